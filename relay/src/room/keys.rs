@@ -9,6 +9,8 @@ use hmac::{Hmac, KeyInit as _, Mac as _};
 use serde::Deserialize;
 use sha2::Sha256;
 
+use super::public;
+
 /// The shortest secret for HS256, in bytes (RFC 7518, 3.2).
 const MIN_SECRET: usize = 32;
 
@@ -58,7 +60,26 @@ impl Key {
             // Before it come its length and the algorithm's name with its length.
             return Self::public(key.get(19..).unwrap_or_default());
         }
+        let der = STANDARD.decode(text.split_whitespace().collect::<String>()).unwrap_or_default();
+        let parse = |der: &[u8]| VerifyingKey::from_public_key_der(der).ok();
+        if let Some(key) = parse(bytes).or_else(|| parse(&der)) {
+            return Ok(Self::Public(key));
+        }
+        if let Some(extra) = decoration(text) {
+            tracing::warn!(
+                "the key file contains {extra}, and the whole file counts as the secret: if tokens \
+                 are refused, leave only the secret in it"
+            );
+        }
         Self::secret(if text.is_empty() { bytes.trim_ascii() } else { text.as_bytes() })
+    }
+
+    /// What kind of key this is, for the log.
+    pub(super) fn kind(&self) -> &'static str {
+        match self {
+            Self::Secret(_) => "a shared secret (HS256)",
+            Self::Public(_) => "an Ed25519 public key (EdDSA)",
+        }
     }
 
     fn public(bytes: &[u8]) -> Result<Self> {
@@ -67,6 +88,13 @@ impl Key {
     }
 
     fn secret(bytes: &[u8]) -> Result<Self> {
+        if let Some(kind) = public::recognise(bytes) {
+            bail!(
+                "it contains {kind}, which cannot serve as a secret: anyone who knows it could sign \
+                 tokens. Use a file with only an Ed25519 public key (PEM, DER, JWK or SSH), or \
+                 create a secret with `openssl rand -hex 32`"
+            );
+        }
         let length = bytes.len();
         ensure!(length >= MIN_SECRET, "a secret needs {MIN_SECRET} bytes, this has {length}");
         Ok(Self::Secret(Hmac::new_from_slice(bytes)?))
@@ -90,6 +118,20 @@ impl Key {
             Self::Public(key) => Signature::from_slice(signature)
                 .is_ok_and(|signature| key.verify_strict(message, &signature).is_ok()),
         }
+    }
+}
+
+/// What a secret's file contains that its author probably did not mean as part of the secret.
+fn decoration(text: &str) -> Option<&'static str> {
+    let is_name = |name: &str| name.chars().all(|it| it.is_alphanumeric() || "_ ".contains(it));
+    if text.starts_with('#') || ["\n#", " #", "// "].iter().any(|mark| text.contains(mark)) {
+        Some("a comment")
+    } else if text.trim_end_matches('=').split_once('=').is_some_and(|(name, _)| is_name(name)) {
+        Some("a variable name (KEY=)")
+    } else if text.starts_with(['"', '\'', '`', '“', '‘']) {
+        Some("quotes")
+    } else {
+        text.contains('\n').then_some("several lines")
     }
 }
 

@@ -53,6 +53,7 @@ mod listen;
 mod logs;
 mod messages;
 mod post;
+mod public;
 mod recent;
 mod registry;
 mod remote;

@@ -77,6 +77,14 @@ impl Tokens {
         let bytes = bytes.with_context(|| format!("cannot read the key {}", path.display()))?;
         let key = Key::read(&bytes);
         let key = key.with_context(|| format!("the key {} cannot be used", path.display()))?;
+        // A bare public key looks like any 32 random bytes. Only the file's name gives it away.
+        anyhow::ensure!(
+            matches!(key, Key::Public(_)) || path.extension().is_none_or(|it| it != "pub"),
+            "the key {} cannot be used: its name says that it is public, but it would be read as a \
+             secret. Save a public key as PEM or JWK, or rename the file if it is a secret",
+            path.display()
+        );
+        tracing::info!("tokens are verified with {} from {}", key.kind(), path.display());
         Ok(Self { key, judges, leeway })
     }
 

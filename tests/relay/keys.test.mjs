@@ -1,0 +1,84 @@
+// Key files as people save them.
+import assert from 'node:assert/strict'
+import crypto from 'node:crypto'
+import { it } from 'node:test'
+import { sign } from '../../www/examples/game/tokens.mjs'
+import { folderWith, relay, secret } from './support.mjs'
+
+const claims = { room: 'r', sub: 'ann', role: 'judge' }
+const withKey = (t, content, name = 'key') => relay(t, ['--memory', '--auth-key', name], { cwd: folderWith({ [name]: content }) })
+const statusOf = async (server, token) => (await server.request('/api/rooms/r', { headers: { authorization: `Bearer ${token}` } })).status
+const unsigned = (alg, more) => [{ alg }, { ...claims, ...more }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
+
+const forms = (key) => {
+  const [pem, der] = ['pem', 'der'].map((format) => key.export({ type: 'spki', format }))
+  const jwk = key.export({ format: 'jwk' })
+  const json = JSON.stringify(jwk)
+  return {
+    pem,
+    der,
+    json,
+    base64: der.toString('base64'),
+    hex: der.toString('hex'),
+    'hex with colons': der.toString('hex').replace(/../g, '$&:'),
+    'in a variable': `PUBLIC_KEY="${der.toString('base64url')}"`,
+    'PEM without BEGIN': pem.replace(/.*\n/, ''),
+    'PEM in Base64': btoa(pem),
+    'PEM in a JSON string': JSON.stringify(pem),
+    'PEM in UTF-16 without a BOM': Buffer.from(pem, 'utf16le'),
+    'PEM after a Latin-1 comment': Buffer.from(`# Schlüssel\n${pem}`, 'latin1'),
+    'Base64 twice': btoa(der.toString('base64')),
+    'JWK in a list': `[${json}]`,
+    'JWK after a comment': `// production\n${json}`,
+    'JWK in a string': JSON.stringify(json),
+    'JWK in YAML': Object.entries(jwk).map((pair) => pair.join(': ')).join('\n'),
+  }
+}
+
+for (const [type, options] of [['ed25519'], ['rsa', { modulusLength: 2048 }], ['ec', { namedCurve: 'P-256' }]]) {
+  it(`parses or refuses a public ${type} key in every form`, async (t) => {
+    const { publicKey, privateKey } = crypto.generateKeyPairSync(type, options)
+    for (const [form, content] of Object.entries(forms(publicKey))) {
+      if (type !== 'ed25519' || !['pem', 'der', 'json', 'base64'].includes(form)) {
+        await assert.rejects(withKey(t, content), /the key key cannot be used/, form)
+        continue
+      }
+      const server = await withKey(t, content)
+      await server.logged(/verified with an Ed25519 public key/)
+      const text = unsigned('EdDSA', { exp: Date.now() / 1000 + 600 })
+      assert.equal(await statusOf(server, `${text}.${crypto.sign(null, Buffer.from(text), privateKey).toString('base64url')}`), 200, form)
+      assert.equal(await statusOf(server, sign(content, claims)), 401, form)
+    }
+  })
+}
+
+it('refuses other public material', async (t) => {
+  const ssh = 'AAAAC3NzaC1lZDI1NTE5AAAAINdamAGCsQq31Uv+08lkBzoO4XLz2qYjJa8CGmj3B1Ea'
+  for (const [content, kind] of [
+    ['https://login.example.org/.well-known/jwks.json', /a URL/],
+    ['JWKS_URL=https://login.example.org/oauth2/v3/certs', /a URL/],
+    ['/etc/conflux/keys/production/public.pem', /the path/],
+    [ssh, /an SSH key/],
+    [`example.org ssh-ed25519 ${ssh}`, /an SSH key/],
+    [`---- BEGIN SSH2 PUBLIC KEY ----\n${ssh}\n---- END SSH2 PUBLIC KEY ----`, /an SSH key/],
+    [sign(secret, claims), /a token/],
+  ]) await assert.rejects(withKey(t, content), kind)
+  await assert.rejects(withKey(t, secret, 'key.pub'), /its name says that it is public/)
+})
+
+it('keeps every secret working, and warns about what looks unintended', async (t) => {
+  for (const [content, warning] of [
+    [secret],
+    [btoa(secret)],
+    ['correct horse battery staple and more words'],
+    [`"${secret}"`, 'quotes'],
+    [`# see https://wiki.example.org\n${secret}`, 'a comment'],
+    [`KEY=${secret}`, 'a variable name (KEY=)'],
+  ]) {
+    const server = await withKey(t, `${content}\n`)
+    await server.logged(/verified with a shared secret \(HS256\)/)
+    assert.equal(/the key file contains (.*?),/.exec(server.log)?.[1], warning)
+    assert.ok(!server.log.includes(secret))
+    assert.equal(await statusOf(server, sign(content, claims)), 200)
+  }
+})
