@@ -4,10 +4,11 @@ use std::fs::{self, File};
 use std::io::BufReader;
 
 use anyhow::{Context as _, Error, ensure};
-use conflux_relay::log::{Database, DatabaseLog, PostgresLog};
+use conflux::wire::relay::MAX_ID;
+use conflux_relay::log::{Database, DatabaseLog, PostgresLog, SqliteLog};
 
+use crate::folder::{FILE, has_logs, open_logs};
 use crate::options::{Command, Options, RoomCommand};
-use crate::room::{FILE, has_logs, open_logs};
 
 /// Runs a command.
 pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
@@ -21,17 +22,20 @@ pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
     let is_import = matches!(command, Command::Room(RoomCommand::Import { .. }));
     let has_logs = has_logs(data).map_err(Error::msg)?;
     ensure!(is_import || has_logs, "there are no rooms in {}: see --data", data.display());
-    let log = open_logs(data).map_err(Error::msg)?;
+    let log = open_logs(data, SqliteLog::open_shared).map_err(Error::msg)?;
     match command {
         Command::Backup { folder } => {
             let file = folder.join(FILE);
-            ensure!(!file.exists(), "{} exists already: choose another folder", file.display());
+            // SQLite would apply the WAL of an earlier database to the copy.
+            let wal = fs::metadata(folder.join(format!("{FILE}-wal")));
+            let exists = file.exists() || wal.is_ok_and(|wal| wal.len() > 0);
+            ensure!(!exists, "{} exists already: choose another folder", file.display());
             fs::create_dir_all(folder)?;
             log.copy(&file).map_err(Error::msg)
         }
         Command::Room(command) => {
             room(&log, command)?;
-            if matches!(command, RoomCommand::Delete { .. }) {
+            if matches!(command, RoomCommand::Delete { .. } | RoomCommand::Import { .. }) {
                 log.shrink().map_err(Error::msg)?;
             }
             Ok(())
@@ -51,6 +55,11 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
             log.export_to(room, file)?;
         }
         RoomCommand::Import { file, name } => {
+            let length = name.as_ref().map_or(1, String::len);
+            ensure!(
+                (1..=MAX_ID).contains(&length),
+                "--name needs 1 to {MAX_ID} bytes, got {length}"
+            );
             let input = File::open(file);
             let input = input.with_context(|| format!("cannot read {}", file.display()))?;
             println!("{}", log.import(&mut BufReader::new(input), name.clone())?);

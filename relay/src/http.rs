@@ -11,12 +11,12 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use conflux::wire::relay::{MAX_ENVELOPE, MAX_ID};
 use serde::Deserialize;
-use tower_http::services::ServeDir;
 use tower_http::set_header::SetResponseHeaderLayer;
 
 use crate::origin::check_origin;
 use crate::queue::CloseReason;
 use crate::rooms::{Node, Permit};
+use crate::site::Site;
 use crate::{Relay, addresses, api, room, rooms};
 
 /// The buffer in which a guest's messages arrive, in bytes. Each guest has one all the time.
@@ -36,11 +36,7 @@ struct JoinQuery {
 
 /// Everything that the relay answers.
 pub(crate) fn app(relay: Arc<Relay>) -> Router {
-    let folder = &relay.options.static_dir;
-    if !folder.is_dir() {
-        tracing::info!("no demo in {}: `cargo xtask demo` builds it", folder.display());
-    }
-    let files = ServeDir::new(folder);
+    let site = Site::new(&relay.options);
     // The demo is rebuilt often, so a browser must ask each time whether a file has changed.
     let fresh = SetResponseHeaderLayer::overriding(
         header::CACHE_CONTROL,
@@ -52,7 +48,7 @@ pub(crate) fn app(relay: Arc<Relay>) -> Router {
         .route("/readyz", get(ready))
         .route("/metrics", get(metrics))
         .merge(api::routes())
-        .fallback_service(files)
+        .fallback(move |request| site.serve(request))
         .layer(fresh)
         .with_state(relay)
 }

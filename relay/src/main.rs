@@ -9,6 +9,7 @@
 mod addresses;
 mod api;
 mod commands;
+mod folder;
 mod http;
 mod listen;
 mod metrics;
@@ -18,6 +19,7 @@ mod queue;
 mod rates;
 mod room;
 mod rooms;
+mod site;
 mod socket;
 
 use std::io::IsTerminal as _;

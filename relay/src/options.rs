@@ -24,9 +24,12 @@ pub(crate) struct Options {
     /// The port to listen on; 0 for any that is free.
     #[arg(long, default_value_t = 8080)]
     pub(crate) port: u16,
-    /// The folder to serve at /, such as the built demo.
+    /// The folder to serve at /. Keys, rooms, backups and exports in it are never served.
     #[arg(long, value_name = "FOLDER", default_value = "target/demo")]
     pub(crate) static_dir: PathBuf,
+    /// Also serve files and folders whose names begin with a dot, such as .env and .git.
+    #[arg(long)]
+    pub(crate) serve_dotfiles: bool,
 
     /// The folder for the logs of rooms. It is created when the first room is used.
     #[arg(

@@ -15,6 +15,8 @@ use conflux::wire::hash64;
 use serde::{Deserialize, Serialize};
 
 use super::database::DatabaseLog;
+use super::deletion;
+use super::files::sync_folder;
 use super::sql::{Database, Problem, Transaction};
 use super::tables::{self, Room};
 use super::values::{decode, seal_chunk, seal_record, unseal_record};
@@ -101,17 +103,6 @@ fn read_row(input: &mut dyn Read) -> Result<Row, ArchiveError> {
         return Err(ArchiveError::Damaged);
     }
     postcard::from_bytes(&bytes).map_err(|_| ArchiveError::Damaged)
-}
-
-/// Has the disk keep that there is this new file. Windows does so by itself.
-pub(super) fn sync_folder(file: &Path) -> io::Result<()> {
-    match file.parent() {
-        Some(folder) if cfg!(unix) => {
-            let here = folder.as_os_str().is_empty();
-            File::open(if here { Path::new(".") } else { folder })?.sync_all()
-        }
-        _ => Ok(()),
-    }
 }
 
 /// Puts a row of an archive into a room. Returns `false` if there is such a room already.
@@ -222,6 +213,8 @@ impl<D: Database> DatabaseLog<D> {
                 failure = Some(why);
                 Problem::Damaged("the archive".into())
             };
+            // Fails while an earlier room of this name is still being deleted.
+            tables::check_not_deleting(sql, &name)?;
             loop {
                 match read_row(input).map_err(&mut fail)? {
                     Row::End => break,
@@ -244,6 +237,6 @@ impl<D: Database> DatabaseLog<D> {
     /// # Errors
     /// When the storage fails.
     pub fn delete(&self, name: &str) -> Result<bool, Error> {
-        self.write_room(name, |sql| tables::delete(sql, name))
+        deletion::delete(&self.0, name, None).map_err(|problem| problem.of(name))
     }
 }

@@ -8,7 +8,7 @@ use conflux::room::{Outcome, Position, Stored};
 
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
-use super::{Append, ArchiveError, Begun, Error, Log, Snapshot, tables};
+use super::{Append, ArchiveError, Begun, Error, Log, Snapshot, deletion, tables};
 
 /// Logs in this database.
 pub struct DatabaseLog<D>(pub(super) D);
@@ -116,7 +116,7 @@ impl<D: Database> Log for DatabaseLog<D> {
         if let Some(path) = archive {
             self.export_to(room, path)?;
         }
-        Ok(self.write_room(room, |sql| tables::forget(sql, room, since))?)
+        Ok(deletion::delete(&self.0, room, Some(since)).map_err(|problem| problem.of(room))?)
     }
 
     fn begin_request(&self, id: &str) -> Result<Begun, Error> {

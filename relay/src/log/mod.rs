@@ -19,6 +19,8 @@
 //! - `memory`: logs that end with the process
 //! - `sql`: what a log needs of a database
 //! - `values`, `tables`: what is stored in one, and what a transaction does with it
+//! - `deletion`: deletes a room in small transactions
+//! - `files`: file system helpers
 //! - `database`: logs in a database
 //! - `archive`: one room of it, to keep it or to take it elsewhere
 //! - `sqlite`: the database in a file
@@ -30,6 +32,8 @@
 mod appender;
 mod archive;
 mod database;
+mod deletion;
+mod files;
 mod leases;
 mod memory;
 mod postgres;
@@ -47,6 +51,7 @@ use conflux::room::{Outcome, Position, Record, Stored};
 pub use self::appender::Appender;
 pub use self::archive::{ArchiveError, RoomInfo};
 pub use self::database::DatabaseLog;
+pub use self::files::{FileId, inherit_owner};
 pub use self::memory::MemoryLog;
 pub use self::postgres::PostgresLog;
 pub use self::sql::Database;

@@ -50,6 +50,12 @@ impl Problem {
     }
 }
 
+impl From<std::io::Error> for Problem {
+    fn from(error: std::io::Error) -> Self {
+        Self::Failed(error.to_string())
+    }
+}
+
 impl Cell {
     pub fn number(self) -> Result<u64, Problem> {
         if let Self::Number(number) = self { Ok(number) } else { Err(self.unexpected()) }

@@ -8,21 +8,28 @@
 //! what a killed relay had written last. So [`SqliteLog::open`] has everything copied and synced before
 //! anybody reads it.
 
-use std::fs::File;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread::sleep;
 use std::time::Duration;
 
+use rusqlite::config::DbConfig;
 use rusqlite::types::{Assign, ValueRef};
 use rusqlite::{Connection, ErrorCode, ToSql, TransactionBehavior};
 
-use super::archive::sync_folder;
 use super::database::DatabaseLog;
+use super::deletion::PAUSE;
+use super::files::{FileId, inherit_owner, sync_folder};
 use super::sql::{self, Cell, Database, Problem, Value};
 use super::{redb, tables};
 
 /// How long a transaction waits for those of other programs, such as `conflux-relay room import`.
 const MAX_WAIT: Duration = Duration::from_secs(10);
+/// How often a waiting transaction tries again. SQLite's own back-off would miss each [`PAUSE`].
+const RETRY_EVERY: Duration = Duration::from_millis(2);
+/// How many free pages one transaction returns to the file system.
+const VACUUM_PAGES: usize = 500;
 
 /// Logs in a file.
 pub type SqliteLog = DatabaseLog<Sqlite>;
@@ -30,9 +37,20 @@ pub type SqliteLog = DatabaseLog<Sqlite>;
 /// A database in a file.
 pub struct Sqlite {
     path: PathBuf,
+    user: User,
+    /// The database file and its WAL, as they were when they were opened.
+    files: [(PathBuf, Option<FileId>); 2],
     writer: Mutex<Connection>,
     /// Connections that read, and do not wait for the one that writes.
     readers: Mutex<Vec<Connection>>,
+}
+
+/// Who opens the database.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum User {
+    Relay,
+    /// A command, which may run beside a relay.
+    Command,
 }
 
 impl SqliteLog {
@@ -43,8 +61,21 @@ impl SqliteLog {
     /// When the file cannot be read or written, is damaged, has the format of a later release, or lacks
     /// something that is in the older relay's file.
     pub fn open(path: &Path, old: &Path) -> Result<Self, String> {
+        Self::open_as(User::Relay, path, old)
+    }
+
+    /// The same for a command that may run beside a relay: it neither blocks the relay nor removes
+    /// its WAL.
+    ///
+    /// # Errors
+    /// As for [`SqliteLog::open`].
+    pub fn open_shared(path: &Path, old: &Path) -> Result<Self, String> {
+        Self::open_as(User::Command, path, old)
+    }
+
+    fn open_as(user: User, path: &Path, old: &Path) -> Result<Self, String> {
         let open = || {
-            let log = Self(Sqlite::open(path)?);
+            let log = Self(Sqlite::open(path, user)?);
             redb::take_over(&log, old)?;
             Ok(log)
         };
@@ -74,49 +105,102 @@ impl Sqlite {
         &self.path
     }
 
-    fn open(path: &Path) -> Result<Self, Problem> {
-        let writer = connect(path)?;
-        // Space that is free again goes back to the disk: see `shrink`.
-        writer.pragma_update(None, "auto_vacuum", "incremental")?;
-        writer.pragma_update(None, "journal_mode", "wal")?;
-        writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?;
-        let path = path.to_path_buf();
-        let database = Self { path, writer: Mutex::new(writer), readers: Mutex::default() };
-        database.write(|sql| {
-            for statement in tables::CREATE {
-                let statement = statement.replace("BYTES", "BLOB");
-                // One page less to write for each record. Chunks are too large for that.
-                let is_small = !statement.contains("conflux_chunks");
-                let statement = statement + if is_small { " WITHOUT ROWID" } else { "" };
-                sql::Transaction::execute(sql, &statement, &[])?;
-            }
-            tables::check_format(sql)
-        })?;
-        Ok(database)
+    fn open(path: &Path, user: User) -> Result<Self, Problem> {
+        let is_new = !path.exists();
+        let mut writer = connect(path, user)?;
+        if is_new {
+            // SQLite gives the WAL to the owner of the database.
+            inherit_owner(path)?;
+        }
+        if user == User::Relay || !writer.table_exists(None, "conflux_about")? {
+            prepare(&mut writer)?;
+        } else {
+            tables::check_format(&mut writer.transaction()?)?;
+        }
+        let wal = format!("{}-wal", writer.path().unwrap_or_default());
+        let files = [path, Path::new(&wal)].map(|file| (file.to_path_buf(), FileId::of(file)));
+        let (path, writer) = (path.to_path_buf(), Mutex::new(writer));
+        Ok(Self { path, user, files, writer, readers: Mutex::default() })
+    }
+
+    /// SQLite keeps writing to a file that was deleted or replaced, and all of that would be lost.
+    fn check_files(&self) -> Result<(), Problem> {
+        match self.files.iter().find(|(path, id)| id.is_some() && FileId::of(path) != *id) {
+            None => Ok(()),
+            Some((path, _)) => Err(Problem::Failed(format!(
+                "{} was deleted or replaced while it was in use",
+                path.display()
+            ))),
+        }
     }
 
     fn shrink(&self) -> Result<(), Problem> {
-        let writer = lock(&self.writer);
-        let mut vacuum = writer.prepare("PRAGMA incremental_vacuum")?;
-        let mut pages = vacuum.query([])?;
-        // Each step gives back one page.
-        while pages.next()?.is_some() {}
-        writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?;
-        Ok(())
+        let writer = connect(&self.path, self.user)?;
+        let mut vacuum = writer.prepare(&format!("PRAGMA incremental_vacuum({VACUUM_PAGES})"))?;
+        // Each row is one page.
+        while vacuum.query_map([], |_| Ok(()))?.collect::<Result<Vec<_>, _>>()?.len()
+            == VACUUM_PAGES
+        {
+            sleep(PAUSE);
+        }
+        writer.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |_| Ok(()))?;
+        // Empty the WAL only if nobody uses it: waiting for a reader would block all writers.
+        writer.busy_timeout(Duration::ZERO)?;
+        Ok(writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
     }
 
     fn copy(&self, to: &Path) -> Result<(), Problem> {
+        // An interrupted copy must not pass for a backup.
         let name = to.to_str().ok_or_else(|| Problem::Failed("a path must be text".into()))?;
-        connect(&self.path)?.execute("VACUUM INTO ?1", [name])?;
-        let synced = File::open(to).and_then(|file| file.sync_all()).and_then(|()| sync_folder(to));
-        synced.map_err(|why| Problem::Failed(why.to_string()))
+        let partial = format!("{name}.partial-{}", std::process::id());
+        if to.exists() {
+            return Err(Problem::Failed(format!("{name} exists already")));
+        }
+        // SQLite syncs the copy, because `synchronous` is on.
+        let copied = connect(&self.path, self.user)?.execute("VACUUM INTO ?1", [&partial]);
+        copied.inspect_err(|_| drop(fs::remove_file(&partial)))?;
+        fs::rename(&partial, to)?;
+        Ok(sync_folder(to)?)
     }
 }
 
+/// Checks what the relay relies on, and creates missing tables.
+fn prepare(writer: &mut Connection) -> Result<(), Problem> {
+    if writer.is_readonly("main")? {
+        return Err(Problem::Failed("it is read-only: check its owner and permissions".into()));
+    }
+    // Space that is free again goes back to the disk: see `shrink`.
+    writer.pragma_update(None, "auto_vacuum", "incremental")?;
+    let mode: String = writer.query_row("PRAGMA journal_mode = wal", [], |row| row.get(0))?;
+    if mode != "wal" {
+        let why = format!("its journal mode stays `{mode}` instead of `wal`: use a local disk");
+        return Err(Problem::Failed(why));
+    }
+    writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?;
+    let mut sql = writer.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    for statement in tables::CREATE {
+        let statement = statement.replace("BYTES", "BLOB");
+        // One page less to write for each record. Chunks are too large for that.
+        let is_small = !statement.contains("conflux_chunks");
+        sql.execute_batch(&(statement + if is_small { " WITHOUT ROWID" } else { "" }))?;
+    }
+    tables::check_format(&mut sql)?;
+    Ok(sql.commit()?)
+}
+
+/// Waits while another program has locked the database. Returns whether to try again.
+fn wait(attempts: i32) -> bool {
+    sleep(RETRY_EVERY);
+    RETRY_EVERY * attempts.unsigned_abs() < MAX_WAIT
+}
+
 /// A connection for which a commit returns when it is durable.
-fn connect(path: &Path) -> Result<Connection, Problem> {
-    let connection = Connection::open(path)?;
-    connection.busy_timeout(MAX_WAIT)?;
+fn connect(path: &Path, user: User) -> Result<Connection, Problem> {
+    let mut connection = Connection::open(path)?;
+    // The last connection removes the WAL. Older relays hold no lock, so a command cannot tell
+    // whether it is the last.
+    connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, user == User::Command)?;
+    connection.busy_handler(Some(wait))?;
     connection.pragma_update(None, "synchronous", "full")?;
     // On a Mac only this reaches the disk.
     connection.pragma_update(None, "fullfsync", true)?;
@@ -137,8 +221,9 @@ impl Database for Sqlite {
         &self,
         work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,
     ) -> Result<T, Problem> {
+        self.check_files()?;
         let idle = lock(&self.readers).pop();
-        let mut reader = idle.map_or_else(|| connect(&self.path), Ok)?;
+        let mut reader = idle.map_or_else(|| connect(&self.path, self.user), Ok)?;
         let result = work(&mut reader.transaction()?);
         lock(&self.readers).push(reader);
         result
@@ -151,6 +236,7 @@ impl Database for Sqlite {
         let mut writer = lock(&self.writer);
         let mut transaction = writer.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let result = work(&mut transaction)?;
+        self.check_files()?;
         transaction.commit()?;
         Ok(result)
     }

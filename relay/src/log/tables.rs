@@ -41,6 +41,8 @@ pub(super) const CREATE: [&str; 6] = [
 
 /// How long a request is known that must not be repeated, in seconds.
 pub(super) const KEPT: u64 = 7 * 24 * 60 * 60;
+/// A note with this prefix before a room's name marks the room as partly deleted.
+pub(super) const DELETING: &str = "deleting ";
 /// How many records are asked for at once.
 const MAX_ROWS: u64 = 1_000;
 
@@ -73,6 +75,7 @@ pub(super) fn find(sql: &mut impl Transaction, name: &str) -> Result<Option<Room
     )?;
     let last = last_record(sql, name, Index::MAX >> 1)?;
     let Some([start, start_epoch, end, end_epoch]) = found else {
+        check_not_deleting(sql, name)?;
         return if last.is_none() { Ok(None) } else { Err(lost_end()) };
     };
     let start = Position::new(start.number()?, start_epoch.number()?);
@@ -414,25 +417,10 @@ pub(super) fn unused(sql: &mut impl Transaction, since: u64) -> Result<Vec<Strin
     found.into_iter().map(|[name]| name.text()).collect()
 }
 
-/// Deletes a room, unless somebody has entered it since this time. Returns whether it was deleted.
-pub(super) fn forget(sql: &mut impl Transaction, name: &str, since: u64) -> Result<bool, Problem> {
-    let statement = "DELETE FROM conflux_rooms WHERE name = $1 AND used < $2";
-    let is_unused = sql.execute(statement, &[Value::Text(name), Value::Number(since)])? > 0;
-    Ok(is_unused && delete(sql, name)?)
-}
-
-/// Deletes everything that there is of a room. Returns whether there was anything.
-pub(super) fn delete(sql: &mut impl Transaction, name: &str) -> Result<bool, Problem> {
-    let mut rows = 0;
-    for statement in [
-        "DELETE FROM conflux_rooms WHERE name = $1",
-        "DELETE FROM conflux_records WHERE room = $1",
-        "DELETE FROM conflux_snapshots WHERE room = $1",
-        "DELETE FROM conflux_chunks WHERE room = $1",
-    ] {
-        rows += sql.execute(statement, &[Value::Text(name)])?;
-    }
-    Ok(rows > 0)
+/// Fails while a room is partly deleted: see [`super::deletion`].
+pub(super) fn check_not_deleting(sql: &mut impl Transaction, name: &str) -> Result<(), Problem> {
+    let why = "the room is being deleted: if `room delete` was interrupted, run it again";
+    noted(sql, &format!("{DELETING}{name}"))?.map_or(Ok(()), |_| Err(Problem::Unknown(why.into())))
 }
 
 /// The names of all rooms.

@@ -1,12 +1,10 @@
 //! The logs of all rooms. Those in a file are opened when the relay starts, or when the first room is
 //! used, if there is no file yet.
 
-use std::fs::{File, OpenOptions, TryLockError};
-use std::io::{self, ErrorKind};
+use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::thread;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use conflux_relay::log::{Appender, Log, MemoryLog, PostgresLog, SqliteLog};
 use tokio::runtime::Handle;
@@ -16,15 +14,8 @@ use tokio::time::{sleep, timeout};
 
 use super::bus::Bus;
 use super::messages::{RelayId, ToBranch};
+use crate::folder::{FILE, has_logs, lock, open_logs};
 
-/// The file with all logs.
-pub(crate) const FILE: &str = "rooms.sqlite";
-/// The same of older relays. SQLite's logs begin with what is in there.
-const OLD_FILE: &str = "rooms.redb";
-/// A file that belongs to the relay which uses the folder.
-const LOCK: &str = "relay.lock";
-/// How long a relay waits for the one before it to end, which takes at most five seconds.
-const LOCK_TIMEOUT: Duration = Duration::from_secs(6);
 /// How often a relay says that it lives.
 const LIVE_EVERY: Duration = Duration::from_secs(1);
 /// How long a working storage takes at most to answer.
@@ -67,7 +58,7 @@ impl Opened {
 
     fn in_folder(folder: &Path) -> Result<Self, String> {
         let lock = lock(folder)?;
-        let log = open_logs(folder)?;
+        let log = open_logs(folder, SqliteLog::open)?;
         tracing::info!("the rooms are in {}", folder.join(FILE).display());
         Ok(Self::new(Arc::new(log), Some(lock), None))
     }
@@ -195,69 +186,5 @@ impl Logs {
         };
         let read = read.map_err(|why| why.to_string())?;
         read.map(drop).map_err(|why| format!("restart the relay: {why}"))
-    }
-}
-
-/// Whether there are rooms in this folder.
-pub(crate) fn has_logs(folder: &Path) -> Result<bool, String> {
-    let exists = |name| {
-        let path = folder.join(name);
-        match path.try_exists() {
-            Err(why) if why.kind() == ErrorKind::NotADirectory => Ok(false),
-            exists => exists.map_err(|why| format!("cannot look for {}: {why}", path.display())),
-        }
-    };
-    Ok(exists(FILE)? || exists(OLD_FILE)?)
-}
-
-/// Opens the logs in this folder, which other programs can use as well. The error says what to do.
-pub(crate) fn open_logs(folder: &Path) -> Result<SqliteLog, String> {
-    let path = folder.join(FILE);
-    let created = create(folder, &path).map_err(|why| why.to_string());
-    let opened = created.and_then(|_| SqliteLog::open(&path, &folder.join(OLD_FILE)));
-    opened.map_err(|why| format!("cannot open {}: {why}", path.display()))
-}
-
-/// Opens a file in this folder, or creates both. If that is done with `sudo`, the file still belongs to
-/// whom the folder belongs to: the service must be able to use it.
-fn create(folder: &Path, path: &Path) -> io::Result<File> {
-    std::fs::create_dir_all(folder)?;
-    match OpenOptions::new().write(true).create_new(true).open(path) {
-        Err(why) if why.kind() == ErrorKind::AlreadyExists => {
-            OpenOptions::new().write(true).open(path)
-        }
-        #[cfg(unix)]
-        Ok(file) => {
-            use std::os::unix::fs::{MetadataExt as _, fchown};
-            let owner = std::fs::metadata(folder)?;
-            if owner.uid() != file.metadata()?.uid() {
-                fchown(&file, Some(owner.uid()), Some(owner.gid()))?;
-            }
-            Ok(file)
-        }
-        opened => opened,
-    }
-}
-
-/// Waits until no other relay uses this folder: each would keep the rooms for its own guests.
-fn lock(folder: &Path) -> Result<File, String> {
-    let path = folder.join(LOCK);
-    let file =
-        create(folder, &path).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
-    let started = Instant::now();
-    loop {
-        match file.try_lock() {
-            Ok(()) => return Ok(file),
-            Err(TryLockError::WouldBlock) if started.elapsed() < LOCK_TIMEOUT => {
-                thread::sleep(Duration::from_millis(100));
-            }
-            Err(TryLockError::WouldBlock) => {
-                return Err(format!("another relay uses {}: end it first", folder.display()));
-            }
-            Err(TryLockError::Error(why)) => {
-                let folder = folder.display();
-                return Err(format!("{folder} cannot be locked ({why}): take a local disk"));
-            }
-        }
     }
 }

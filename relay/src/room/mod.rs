@@ -19,7 +19,7 @@
 //!
 //! - `frames`: what the relay itself says, as frames
 //! - `hello`: the first message of a connection, and the guest's id
-//! - `keys`, `tokens`: who may enter a room, and what for
+//! - `public`, `keys`, `tokens`: who may enter a room, and what for
 //! - `visitor`: who is connected
 //! - `messages`: what a room and its branches tell each other
 //! - `lines`, `bus`: how that reaches another relay
@@ -69,7 +69,7 @@ pub(crate) use self::bus::Bus;
 pub(crate) use self::contents::{Follower, News};
 pub(crate) use self::forget::{Forgetting, forget_rooms};
 pub(crate) use self::listen::listen;
-pub(crate) use self::logs::{FILE, Logs, Storage, has_logs, open_logs};
+pub(crate) use self::logs::{Logs, Storage};
 pub(crate) use self::registry::Registry;
 pub(crate) use self::socket::serve;
 pub(crate) use self::tokens::{Access, Tokens};

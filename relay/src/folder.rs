@@ -1,0 +1,75 @@
+//! The data folder: its files, and the lock that keeps a second relay out.
+
+use std::fs::{self, File, OpenOptions, TryLockError};
+use std::io::{self, ErrorKind};
+use std::path::Path;
+use std::thread;
+use std::time::{Duration, Instant};
+
+use conflux_relay::log::{SqliteLog, inherit_owner};
+
+/// The database with all rooms.
+pub(crate) const FILE: &str = "rooms.sqlite";
+/// The database of older relays. It is migrated at the first start.
+pub(crate) const OLD_FILE: &str = "rooms.redb";
+/// The relay that uses the folder holds a lock on this file.
+pub(crate) const LOCK: &str = "relay.lock";
+/// How long a relay waits for its predecessor, whose shutdown takes at most five seconds.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(6);
+
+/// Whether the folder has a database.
+pub(crate) fn has_logs(folder: &Path) -> Result<bool, String> {
+    let exists = |name| {
+        let path = folder.join(name);
+        match path.try_exists() {
+            Err(why) if why.kind() == ErrorKind::NotADirectory => Ok(false),
+            exists => exists.map_err(|why| format!("cannot look for {}: {why}", path.display())),
+        }
+    };
+    Ok(exists(FILE)? || exists(OLD_FILE)?)
+}
+
+/// Opens or creates the folder's database, with [`SqliteLog::open`] or [`SqliteLog::open_shared`].
+pub(crate) fn open_logs(
+    folder: &Path,
+    open: fn(&Path, &Path) -> Result<SqliteLog, String>,
+) -> Result<SqliteLog, String> {
+    let path = folder.join(FILE);
+    let created = fs::create_dir_all(folder).map_err(|why| why.to_string());
+    let opened = created.and_then(|()| open(&path, &folder.join(OLD_FILE)));
+    opened.map_err(|why| format!("cannot open {}: {why}", path.display()))
+}
+
+fn open_lock_file(folder: &Path, path: &Path) -> io::Result<File> {
+    fs::create_dir_all(folder)?;
+    match File::create_new(path) {
+        Ok(file) => inherit_owner(path).map(|()| file),
+        Err(why) if why.kind() == ErrorKind::AlreadyExists => {
+            OpenOptions::new().write(true).open(path)
+        }
+        failed => failed,
+    }
+}
+
+/// Waits until no other relay uses this folder: each would keep the rooms for its own guests.
+pub(crate) fn lock(folder: &Path) -> Result<File, String> {
+    let path = folder.join(LOCK);
+    let file = open_lock_file(folder, &path)
+        .map_err(|why| format!("cannot write {}: {why}", path.display()))?;
+    let started = Instant::now();
+    loop {
+        match file.try_lock() {
+            Ok(()) => return Ok(file),
+            Err(TryLockError::WouldBlock) if started.elapsed() < LOCK_TIMEOUT => {
+                thread::sleep(Duration::from_millis(100));
+            }
+            Err(TryLockError::WouldBlock) => {
+                return Err(format!("another relay uses {}: end it first", folder.display()));
+            }
+            Err(TryLockError::Error(why)) => {
+                let folder = folder.display();
+                return Err(format!("{folder} cannot be locked ({why}): take a local disk"));
+            }
+        }
+    }
+}
