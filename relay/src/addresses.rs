@@ -5,6 +5,7 @@ use std::net::{IpAddr, Ipv6Addr, SocketAddr};
 use std::sync::{Arc, Mutex};
 
 use axum::http::HeaderMap;
+use ipnet::IpNet;
 
 use crate::queue::lock;
 
@@ -57,17 +58,24 @@ fn network(address: IpAddr) -> IpAddr {
 
 /// The client's address. A proxy, that is a program on this machine or at one of these addresses,
 /// says for whom it connects. `None` if it does not: then it is a client itself, which is trusted.
-pub(crate) fn client(peer: IpAddr, headers: &HeaderMap, proxies: &[IpAddr]) -> Option<IpAddr> {
+pub(crate) fn client(peer: IpAddr, headers: &HeaderMap, proxies: &[IpNet]) -> Option<IpAddr> {
+    let is_proxy = |it: &IpAddr| it.is_loopback() || proxies.iter().any(|net| net.contains(it));
     let peer = peer.to_canonical();
-    if !peer.is_loopback() && !proxies.contains(&peer) {
+    if !is_proxy(&peer) {
         return Some(peer);
     }
-    // Clients can put into this header what they want. The proxy adds the right one at the end.
-    let last = headers.get_all("x-forwarded-for").iter().next_back()?.to_str().ok()?;
-    let address = last.rsplit(',').next()?.trim();
+    // Each proxy appends its peer. Everything before the last untrusted address can be forged.
+    let lines = headers.get_all("x-forwarded-for").iter();
+    let hops = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b','));
+    let hops: Vec<_> = hops.rev().map_while(parse_hop).collect();
+    hops.iter().find(|hop| !is_proxy(hop)).or(hops.last()).copied()
+}
+
+fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
+    let hop = str::from_utf8(hop).ok()?.trim();
     // Some proxies add the port.
-    let with_port = || address.parse().ok().map(|address: SocketAddr| address.ip());
-    address.trim_matches(['[', ']']).parse().ok().or_else(with_port)
+    let with_port = || hop.parse().ok().map(|address: SocketAddr| address.ip());
+    Some(hop.trim_matches(['[', ']']).parse().ok().or_else(with_port)?.to_canonical())
 }
 
 #[cfg(test)]
@@ -92,7 +100,7 @@ mod tests {
     #[test]
     fn only_a_proxy_can_name_another_address() {
         let mut headers = HeaderMap::new();
-        let (proxies, proxy) = ([ip("10.0.0.1")], ip("::ffff:10.0.0.1"));
+        let (proxies, proxy) = ([ip("10.0.0.1").into()], ip("::ffff:10.0.0.1"));
         assert_eq!(client(ip("127.0.0.1"), &headers, &proxies), None);
         headers.insert("x-forwarded-for", "192.0.2.66, 192.0.2.1".parse().expect("a header"));
         assert_eq!(client(ip("127.0.0.1"), &headers, &proxies), Some(ip("192.0.2.1")));

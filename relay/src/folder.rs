@@ -29,6 +29,23 @@ pub(crate) fn has_logs(folder: &Path) -> Result<bool, String> {
     Ok(exists(FILE)? || exists(OLD_FILE)?)
 }
 
+/// Whether the folder has at least one room.
+pub(crate) fn has_rooms(folder: &Path) -> Result<bool, String> {
+    Ok(has_logs(folder)? && open_logs(folder, SqliteLog::open_shared)?.has_rooms()?)
+}
+
+/// Tests whether the folder could be created and written, without leaving it behind.
+pub(crate) fn check_writable(folder: &Path) -> Result<(), String> {
+    let existing = folder.ancestors().find(|it| it.symlink_metadata().is_ok());
+    let name = format!(".conflux-probe-{:x}", getrandom::u64().unwrap_or_default());
+    let probe = existing.unwrap_or(Path::new(".")).join(name);
+    let written = fs::write(&probe, "probe");
+    written.and(fs::remove_file(&probe)).map_err(|why| {
+        let folder = folder.display();
+        format!("cannot write to {folder} ({why}): check its owner, or use --data or --memory")
+    })
+}
+
 /// Opens or creates the folder's database, with [`SqliteLog::open`] or [`SqliteLog::open_shared`].
 pub(crate) fn open_logs(
     folder: &Path,

@@ -55,7 +55,7 @@ pub(crate) fn app(relay: Arc<Relay>) -> Router {
 
 /// Whether the relay works. If not, it has to be started again.
 async fn health(State(relay): State<Arc<Relay>>) -> Response {
-    match relay.registry.check().await {
+    match relay.registry.logs.check().await {
         Ok(()) => "ok\n".into_response(),
         Err(why) => (StatusCode::SERVICE_UNAVAILABLE, why + "\n").into_response(),
     }
@@ -63,14 +63,15 @@ async fn health(State(relay): State<Arc<Relay>>) -> Response {
 
 /// Whether the relay takes guests now.
 async fn ready(State(relay): State<Arc<Relay>>) -> Response {
-    let why = if *relay.stopping.borrow() {
-        "the relay shuts down\n"
-    } else if !relay.registry.is_ready() {
-        "the rooms are being opened\n"
-    } else {
-        return health(State(relay)).await;
+    let is_stopping = *relay.stopping.borrow();
+    let ready = match is_stopping {
+        true => Err("the relay shuts down".into()),
+        false => relay.registry.logs.check_ready().await,
     };
-    (StatusCode::SERVICE_UNAVAILABLE, why).into_response()
+    match ready {
+        Ok(()) => health(State(relay)).await,
+        Err(why) => (StatusCode::SERVICE_UNAVAILABLE, why + "\n").into_response(),
+    }
 }
 
 /// What the relay has counted, for Prometheus.

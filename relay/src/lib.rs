@@ -3,3 +3,4 @@
 //! The relay itself is the program `conflux-relay` (`main.rs`).
 
 pub mod log;
+pub mod repeats;

@@ -8,9 +8,12 @@
 
 mod addresses;
 mod api;
+mod cluster_leases;
 mod commands;
 mod folder;
+mod health;
 mod http;
+mod input;
 mod listen;
 mod metrics;
 mod options;
@@ -28,12 +31,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
-use axum_server::Handle;
 use clap::Parser as _;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 
 use crate::addresses::Addresses;
+use crate::cluster_leases::Leases;
+use crate::health::Health;
 use crate::metrics::Metrics;
 use crate::options::{Judges, LogFormat, Options};
 use crate::room::{Agents, Bus, Forgetting, Logs, Registry, Storage, Tokens, forget_rooms};
@@ -46,6 +50,7 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 struct Relay {
     options: Options,
     rooms: Arc<Rooms>,
+    leases: Leases,
     registry: Arc<Registry>,
     /// Perform for programs that ask by HTTP.
     agents: Agents,
@@ -61,6 +66,7 @@ struct Relay {
 async fn main() -> anyhow::Result<()> {
     let options = Options::parse();
     log_to_stderr(options.log_format);
+    let options = options.checked()?;
     if let Some(command) = &options.command {
         return tokio::task::block_in_place(|| commands::run(command, &options));
     }
@@ -72,17 +78,15 @@ async fn main() -> anyhow::Result<()> {
     let (stop, mut stopping) = watch::channel(false);
     let relay = Relay::new(options, stopping.clone())?;
     println!("Conflux: open http://{address}/ (the relay is at ws://{address}/ws)");
-    let listening = Handle::new();
-    let serve = listen::serve(listener, &relay, listening.clone());
+    let serve = listen::serve(listener, &relay);
     tokio::spawn(async move {
         shutdown_signal().await;
         tracing::info!("shutting down");
         // Sending fails if the server has already ended, and then there is nothing to stop.
         let _ = stop.send(true);
-        listening.graceful_shutdown(None);
     });
     let finish = async {
-        serve.await?;
+        serve.await;
         // `serve` does not wait for WebSockets, which still have to send their close frames, nor
         // for what the logs of rooms are writing.
         while relay.rooms.connections() > 0 || relay.registry.count() > 0 {
@@ -101,7 +105,7 @@ async fn main() -> anyhow::Result<()> {
     }
     tokio::select! {
         finished = finish => finished,
-        Err(why) = registry.open_existing() => bail!(why),
+        Err(why) = registry.logs.monitor() => bail!(why),
         () = async {
             drop(stopping.wait_for(|stopping| *stopping).await);
             tokio::time::sleep(SHUTDOWN_TIMEOUT).await;
@@ -115,6 +119,8 @@ fn log_to_stderr(format: LogFormat) {
     let log = tracing_subscriber::fmt()
         .with_target(false)
         .with_ansi(colours)
+        // Reporting that the log cannot be written, on a full disk, would panic.
+        .log_internal_errors(false)
         .with_writer(std::io::stderr);
     match format {
         LogFormat::Text => log.init(),
@@ -159,14 +165,20 @@ impl Relay {
         let rooms = Arc::new(Rooms::new(options.max_connections, options.limits.max_queue));
         let storage = match &options.database {
             _ if options.memory => Storage::Memory,
-            Some(address) => Storage::Database(address.clone()),
+            Some(address) => Storage::Database {
+                address: address.clone(),
+                connections: options.database_connections,
+                exports: options.archive.clone().unwrap_or_else(|| options.data.clone()),
+            },
             None => Storage::Folder(options.data.clone()),
         };
         let id = getrandom::u64()?;
         let bus = options.bus.as_ref().map(|address| Bus::new(id, address)).transpose();
-        let (bus, messages) = bus.context("--bus is no address of a Redis server")?.unzip();
-        let logs = Logs::new(storage, id, bus);
+        let why = "CONFLUX_BUS (--bus) must look like redis://user:password@host:6379";
+        let (bus, messages) = bus.context(why)?.unzip();
         let metrics = Arc::new(Metrics::default());
+        let health = Arc::new(Health::new(metrics.clone(), bus.is_some()));
+        let logs = Logs::new(storage, id, bus, health);
         let registry = Registry::new(logs, options.limits, metrics.clone(), stopping.clone());
         if let Some(messages) = messages {
             tokio::spawn(messages.pass_on(registry.clone()));
@@ -175,6 +187,7 @@ impl Relay {
         Ok(Arc::new(Self {
             options,
             rooms,
+            leases: Leases::default(),
             registry,
             agents,
             addresses,
@@ -182,13 +195,5 @@ impl Relay {
             tokens,
             stopping,
         }))
-    }
-
-    fn ping_interval(&self) -> Duration {
-        Duration::from_secs_f64(self.options.ping_interval.max(0.01))
-    }
-
-    fn idle_timeout(&self) -> Duration {
-        Duration::from_secs_f64(self.options.idle_timeout.max(0.01))
     }
 }

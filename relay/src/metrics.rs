@@ -11,6 +11,8 @@ use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::Histogram;
 use prometheus_client::registry::Registry;
 
+use crate::queue::CloseReason;
+
 /// The upper bounds of the histogram's buckets, in seconds.
 const BOUNDS: [f64; 9] = [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.2, 1.0];
 
@@ -24,6 +26,12 @@ struct Closed {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
 struct Refused {
     status: u32,
+}
+
+/// Something that the relay depends on.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct Dependency {
+    dependency: &'static str,
 }
 
 /// What the relay counts.
@@ -42,6 +50,7 @@ pub(crate) struct Metrics {
     appends: Histogram,
     closed: Family<Closed, Counter>,
     refused: Family<Refused, Counter>,
+    up: Family<Dependency, Gauge>,
 }
 
 impl Default for Metrics {
@@ -58,7 +67,15 @@ impl Default for Metrics {
             appends: Histogram::new(BOUNDS),
             closed: Family::default(),
             refused: Family::default(),
+            up: Family::default(),
         };
+        // Prometheus computes no increase for a series that starts at 1.
+        for code in CloseReason::CODES {
+            metrics.closed.get_or_create(&Closed { code: code.into() }).inc_by(0);
+        }
+        for status in [400, 403, 429, 503] {
+            metrics.refused.get_or_create(&Refused { status }).inc_by(0);
+        }
         metrics.registered()
     }
 }
@@ -84,7 +101,13 @@ impl Metrics {
         all.register("append_seconds", help, self.appends.clone());
         all.register("closed", "Connections that the relay has closed", self.closed.clone());
         all.register("refused", "Requests to connect that were refused", self.refused.clone());
+        all.register("dependency_up", "Whether the storage and the bus work", self.up.clone());
         self
+    }
+
+    /// A dependency works, or not.
+    pub(crate) fn set_up(&self, dependency: &'static str, is_up: bool) {
+        self.up.get_or_create(&Dependency { dependency }).set(is_up.into());
     }
 
     /// An append took so long.

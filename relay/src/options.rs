@@ -3,8 +3,16 @@
 use std::net::IpAddr;
 use std::num::NonZeroU32;
 use std::path::PathBuf;
+use std::time::Duration;
 
+use anyhow::{Error, ensure};
 use clap::{Args, Parser, Subcommand, ValueEnum, value_parser};
+use conflux_relay::log::PostgresLog;
+use ipnet::IpNet;
+
+use crate::folder;
+use crate::input::{self, at_least};
+use crate::origin::Allowed;
 
 /// The WebSocket relay of Conflux.
 ///
@@ -41,7 +49,7 @@ pub(crate) struct Options {
     )]
     pub(crate) data: PathBuf,
     /// Keep the logs of rooms in memory only: when the relay ends, they are lost.
-    #[arg(long, help_heading = "Rooms", overrides_with = "data", conflicts_with = "database")]
+    #[arg(long, help_heading = "Rooms", overrides_with = "data")]
     pub(crate) memory: bool,
 
     /// Keep the rooms in this PostgreSQL database instead, such as postgres://user:password@host/name.
@@ -55,6 +63,10 @@ pub(crate) struct Options {
         value_name = "ADDRESS"
     )]
     pub(crate) database: Option<String>,
+    /// How many connections this relay opens to the database at most.
+    #[arg(long, help_heading = "Rooms", value_name = "COUNT")]
+    #[arg(default_value_t = PostgresLog::CONNECTIONS, value_parser = at_least::<usize, 2>)]
+    pub(crate) database_connections: usize,
     /// Where relays that share a database reach each other: a Redis or Valkey server, such as
     /// redis://host.
     #[arg(
@@ -62,8 +74,7 @@ pub(crate) struct Options {
         env = "CONFLUX_BUS",
         hide_env_values = true,
         help_heading = "Rooms",
-        value_name = "ADDRESS",
-        requires = "database"
+        value_name = "ADDRESS"
     )]
     pub(crate) bus: Option<String>,
     /// Delete rooms that nobody has entered for so many days. By default they stay.
@@ -80,11 +91,12 @@ pub(crate) struct Options {
     pub(crate) archive: Option<PathBuf>,
 
     /// A page's origin that may connect, such as https://example.org, besides the relay's own.
-    /// May be given several times; `*` allows all.
+    /// Takes a comma-separated list, or may be repeated; `*` allows all.
     #[arg(long = "allow-origin", help_heading = "Access", value_name = "ORIGIN")]
-    pub(crate) allow_origin: Vec<String>,
+    #[arg(value_delimiter = ',')]
+    pub(crate) allow_origin: Vec<Allowed>,
     /// Let only guests with a token (JWT) into rooms, and verify tokens with the key in this file:
-    /// a secret of at least 32 bytes for HS256, or an Ed25519 public key (PEM, JWK or SSH) for EdDSA.
+    /// a secret of at least 32 bytes for HS256, or an Ed25519 public key (PEM, DER, JWK, SSH) for EdDSA.
     ///
     /// A token has the claims `room`, `sub` (who the guest is), `role` (`read`, `write` or `judge`)
     /// and `exp`, and may have `name`. `sub` and all others reach the room's methods.
@@ -95,7 +107,7 @@ pub(crate) struct Options {
     pub(crate) leeway: u32,
     /// Which guests may judge, that is run the methods of the room's application: all that may
     /// write, or only those whose token has the role `judge`.
-    #[arg(long, help_heading = "Access", value_enum, default_value = "all")]
+    #[arg(long, help_heading = "Access", value_enum, ignore_case = true, default_value = "all")]
     pub(crate) judges: Judges,
 
     /// With --auth-key, also pass on the messages of fixed clusters. Their nodes have no tokens, so
@@ -103,30 +115,73 @@ pub(crate) struct Options {
     #[arg(long, help_heading = "Access")]
     pub(crate) allow_clusters: bool,
 
-    /// The address of a proxy in front of the relay, if that runs on another machine: it says from
-    /// which address a connection comes (`X-Forwarded-For`). May be given several times.
-    #[arg(long, help_heading = "Access", value_name = "ADDRESS")]
-    pub(crate) proxy: Vec<IpAddr>,
+    /// The address or network (10.0.0.0/16) of a proxy, load balancer or CDN whose `X-Forwarded-For`
+    /// is trusted, besides this machine. Takes a comma-separated list, or may be repeated.
+    #[arg(long, help_heading = "Access", value_name = "NETWORK")]
+    #[arg(value_delimiter = ',', value_parser = input::network)]
+    pub(crate) proxy: Vec<IpNet>,
 
     /// How the relay writes what happens, to the standard error output.
-    #[arg(long, help_heading = "Operation", value_enum, default_value = "text")]
+    #[arg(
+        long,
+        help_heading = "Operation",
+        value_enum,
+        ignore_case = true,
+        default_value = "text"
+    )]
     pub(crate) log_format: LogFormat,
 
     #[command(flatten)]
     pub(crate) limits: Limits,
     /// How many WebSockets there may be, and how many other connections.
     #[arg(long, help_heading = "Limits", default_value_t = 1000)]
+    #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_connections: usize,
     /// How many connections there may be from one address. Programs on the relay's own machine have
     /// no limit.
     #[arg(long, help_heading = "Limits", default_value_t = 200)]
+    #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_per_address: usize,
     /// How often to ping a socket, in seconds.
-    #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value_t = 15.0)]
-    pub(crate) ping_interval: f64,
+    #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value = "15")]
+    #[arg(value_parser = input::seconds)]
+    pub(crate) ping_interval: Duration,
     /// After how long a silence, pongs included, a socket is disconnected, in seconds.
-    #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value_t = 45.0)]
-    pub(crate) idle_timeout: f64,
+    #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value = "45")]
+    #[arg(value_parser = input::seconds)]
+    pub(crate) idle_timeout: Duration,
+}
+
+impl Options {
+    /// Normalises and checks the options. These checks are not left to clap, whose errors
+    /// quote the value: connection strings contain passwords.
+    pub(crate) fn checked(mut self) -> anyhow::Result<Self> {
+        let is_url = self.data.to_string_lossy().contains("://") && !self.data.exists();
+        ensure!(!is_url, "--data takes a folder, not a URL: use --database for PostgreSQL");
+        for address in [&mut self.database, &mut self.bus].into_iter().flatten() {
+            *address = input::unwrap(address).into();
+        }
+        // Docker Compose passes a variable that is not set as an empty one.
+        if self.database.take_if(|it| it.is_empty()).is_some() && !self.memory {
+            let data = self.data.display();
+            ensure!(
+                folder::has_rooms(&self.data).map_err(Error::msg)?,
+                "CONFLUX_DATABASE (--database) is empty: set it to a PostgreSQL connection string, \
+                 or remove it to start with no rooms in {data}"
+            );
+            tracing::warn!("CONFLUX_DATABASE (--database) is empty: using the rooms in {data}");
+        }
+        if self.bus.take_if(|it| it.is_empty()).is_some() && self.database.is_some() {
+            tracing::warn!("CONFLUX_BUS (--bus) is empty: this relay cannot reach other relays");
+        }
+        let why = "--memory cannot be used with CONFLUX_DATABASE (--database)";
+        ensure!(!self.memory || self.database.is_none(), why);
+        let why = "CONFLUX_BUS (--bus) requires CONFLUX_DATABASE (--database)";
+        ensure!(self.bus.is_none() || self.database.is_some(), why);
+        // Otherwise a healthy connection would time out between two pings.
+        self.ping_interval = self.ping_interval.min(self.idle_timeout / 2);
+        Ok(self)
+    }
 }
 
 /// Which guests may judge, that is run the methods of the room's application.
@@ -193,13 +248,16 @@ pub(crate) enum RoomCommand {
 pub(crate) struct Limits {
     /// How many bytes a guest's message may have.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
+    #[arg(value_parser = at_least::<usize, 16>)]
     pub(crate) max_message: usize,
     /// How many bytes may wait for a socket before it is disconnected as too slow.
     #[arg(long, value_name = "BYTES", default_value_t = 8 << 20)]
+    #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_queue: usize,
     /// How many bytes of proposed entries may wait for a room's log before the judge is disconnected
     /// as too fast. Judges wait by themselves at 16 MiB.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
+    #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_ahead: usize,
     /// How many messages a guest may send per second. Further ones wait.
     #[arg(long, value_name = "COUNT", default_value = "5000")]
@@ -209,13 +267,16 @@ pub(crate) struct Limits {
     pub(crate) byte_rate: NonZeroU32,
     /// How many guests a room may have.
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]
+    #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_guests: usize,
     /// How many bytes a room may have on the disk, or in memory: its last actions and two snapshots
     /// of its state. A room with more stops until this is raised.
     #[arg(long, value_name = "BYTES", default_value_t = 1 << 30)]
+    #[arg(value_parser = at_least::<u64, 1>)]
     pub(crate) max_room: u64,
     /// How many rooms may be in use at a time.
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]
+    #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_rooms: usize,
     /// The newest version of an application that may judge. The newest version upgrades a room for
     /// ever, so without this a page from your tests could do that to a room that is in use.

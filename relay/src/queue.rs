@@ -42,6 +42,8 @@ pub(crate) enum CloseReason {
     Stopped(String),
     /// Another relay has kept the socket's room, which is opened anew.
     Reopened,
+    /// The other nodes of the cluster are connected to another relay.
+    Misdirected,
     /// The relay shuts down.
     GoingAway,
     /// Another relay has a reason, with this code.
@@ -63,6 +65,10 @@ impl<'de> Deserialize<'de> for CloseReason {
 }
 
 impl CloseReason {
+    /// All close codes.
+    pub(crate) const CODES: [u16; 14] =
+        [1001, 1009, 1012, 4400, 4401, 4403, 4408, 4409, 4410, 4419, 4421, 4429, 4500, 4503];
+
     /// The WebSocket close code and reason.
     pub(crate) fn code_and_reason(&self) -> (u16, Cow<'static, str>) {
         let (code, why) = match self {
@@ -82,6 +88,7 @@ impl CloseReason {
             Self::Stopped(why) => return (4500, shortened(why).to_string().into()),
             Self::Other(code, why) => return (*code, shortened(why).to_string().into()),
             Self::Reopened => (1012, "the room is opened anew: connect again"),
+            Self::Misdirected => (4421, "another relay has this cluster: send all its nodes there"),
             Self::GoingAway => (1001, "the relay shuts down"),
         };
         (code, why.into())

@@ -62,7 +62,16 @@ pub(crate) async fn serve(
     let (room, id) = (connection.room.clone(), connection.id.clone());
     tracing::info!(room, id, "in");
     let (queue, notices) = (connection.outbox.queue().clone(), connection.notices);
-    let (socket, end) = socket::serve(&relay, socket, &connection, frames, &queue, notices).await;
+    let lease = relay.leases.of(&room, &relay.registry);
+    let (socket, end) = if lease.is_elsewhere().await {
+        (socket, Some(CloseReason::Misdirected))
+    } else {
+        tokio::select! {
+            end = socket::serve(&relay, socket, &connection, frames, &queue, notices) => end,
+            never = lease.close_when_lost(&queue) => match never {},
+        }
+    };
+    drop(lease);
     drop(connection);
     let code = end.as_ref().map(|reason| reason.code_and_reason().0);
     tracing::info!(room, id, code, "out");

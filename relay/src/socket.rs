@@ -55,7 +55,7 @@ pub(crate) async fn serve(
     notices: bool,
 ) -> (WebSocket, End) {
     let (mut sink, mut stream) = socket.split();
-    let timeout = relay.idle_timeout();
+    let timeout = relay.options.idle_timeout;
     let line = Line {
         relay,
         queue,
@@ -204,7 +204,7 @@ impl Line<'_> {
         sink: &mut SplitSink<WebSocket, Message>,
         mut frames: mpsc::UnboundedReceiver<Bytes>,
     ) -> Result<(), axum::Error> {
-        let mut pings = interval(self.relay.ping_interval());
+        let mut pings = interval(self.relay.options.ping_interval);
         pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
         pings.reset();
         loop {

@@ -128,7 +128,7 @@ async fn a_folder_belongs_to_one_relay_and_goes_to_the_next_one() {
 }
 
 #[tokio::test]
-async fn connections_that_ask_for_nothing_are_ended_and_limited() {
+async fn kept_connections_stay_open_until_their_place_is_needed() {
     let relay = Relay::start(&["--memory", "--idle-timeout", "4", "--max-connections", "3"]);
     let connect = async || TcpStream::connect(&relay.address).await.expect("a connection");
     let mut idle = [connect().await, connect().await, connect().await];
@@ -140,14 +140,14 @@ async fn connections_that_ask_for_nothing_are_ended_and_limited() {
             assert!(connection.read_buf(&mut answer).await.expect("an answer") > 0);
         }
     }
-    let refused = connect().await.read(&mut [0]).await;
-    assert!(!matches!(refused, Ok(1..)), "{refused:?}");
-    for connection in &idle {
+    // A fourth one takes the place of the idlest, and is closed because it sends no request.
+    for connection in [&mut connect().await, &mut idle[0]] {
+        let closed = timeout(Duration::from_secs(60), connection.read(&mut [0])).await;
+        assert!(matches!(closed, Ok(Ok(0) | Err(_))), "{closed:?}");
+    }
+    for connection in &idle[1..] {
         let open = connection.try_read(&mut [0]).expect_err("it is open, and says nothing");
         assert_eq!(open.kind(), ErrorKind::WouldBlock);
-    }
-    for mut connection in idle {
-        let _ = connection.read(&mut [0]).await;
     }
     Guest::join(&relay, "r", "a").await;
 }

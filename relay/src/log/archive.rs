@@ -105,6 +105,24 @@ fn read_row(input: &mut dyn Read) -> Result<Row, ArchiveError> {
     postcard::from_bytes(&bytes).map_err(|_| ArchiveError::Damaged)
 }
 
+/// A file name for a room, whose own name can have any characters. `number` tells several apart.
+pub fn archive_name(room: &str, number: u64) -> String {
+    let plain = |char: char| if char.is_ascii_alphanumeric() { char } else { '_' };
+    let name: String = room.chars().map(plain).take(40).collect();
+    format!("{name}-{:016x}-{number}.room", hash64(&[room.as_bytes()]))
+}
+
+/// Writes an archive with these rows, durably.
+pub(super) fn write_archive(path: &Path, room: &str, rows: &[Row]) -> io::Result<()> {
+    let mut out = BufWriter::new(File::create(path)?);
+    out.write_all(MAGIC)?;
+    for row in [&Row::Name(room.into())].into_iter().chain(rows).chain([&Row::End]) {
+        write_row(&mut out, row)?;
+    }
+    out.into_inner()?.sync_all()?;
+    sync_folder(path)
+}
+
 /// Puts a row of an archive into a room. Returns `false` if there is such a room already.
 pub(super) fn put_row(sql: &mut impl Transaction, name: &str, row: &Row) -> Result<bool, Problem> {
     match row {

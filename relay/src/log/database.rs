@@ -9,6 +9,7 @@ use conflux::room::{Outcome, Position, Stored};
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
 use super::{Append, ArchiveError, Begun, Error, Log, Snapshot, deletion, tables};
+use crate::repeats;
 
 /// Logs in this database.
 pub struct DatabaseLog<D>(pub(super) D);
@@ -63,7 +64,9 @@ impl<D: Database> Log for DatabaseLog<D> {
         match (self.try_append(appends), appends) {
             (Ok(results), _) => results,
             (Err(Problem::Unknown(why)), _) => {
-                tracing::warn!("appending again: {why}");
+                if repeats::is_new(&why) {
+                    tracing::warn!("appending again: {why}");
+                }
                 vec![Ok(Outcome::Unknown); appends.len()]
             }
             (Err(problem), [append]) => vec![Err(problem.of(&append.room))],
@@ -72,6 +75,17 @@ impl<D: Database> Log for DatabaseLog<D> {
                 appends.iter().map(|it| self.append_all(slice::from_ref(it)).remove(0)).collect()
             }
         }
+    }
+
+    fn check_writable(&self) -> Result<(), String> {
+        if !self.0.has_failed() {
+            return Ok(());
+        }
+        let probed = self.0.write(|sql| {
+            let count = tables::noted(sql, "probes")?.unwrap_or_default();
+            tables::note(sql, "probes", count + 1)
+        });
+        probed.map_err(|problem| problem.to_string())
     }
 
     fn end(&self, room: &str) -> Result<Position, Error> {

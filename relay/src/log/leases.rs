@@ -3,17 +3,10 @@
 
 use super::postgres::PostgresLog;
 use super::sql::{Database as _, Problem, Transaction, Value};
+use super::tables;
 
 /// For how long a relay is taken to live after it has said so.
 const LIFE: &str = "3 seconds";
-
-/// The tables, besides those of logs.
-pub(super) const CREATE: [&str; 3] = [
-    "CREATE TABLE IF NOT EXISTS conflux_relays (id BIGINT PRIMARY KEY, until TIMESTAMPTZ NOT NULL)",
-    "CREATE TABLE IF NOT EXISTS conflux_keepers (
-        room TEXT PRIMARY KEY, relay BIGINT NOT NULL, claim BIGINT NOT NULL)",
-    "DELETE FROM conflux_relays WHERE until < now() - INTERVAL '1 day'",
-];
 
 impl PostgresLog {
     /// This relay lives, and keeps what it keeps. Returns `false` if others have taken it for dead before:
@@ -34,6 +27,30 @@ impl PostgresLog {
             Ok(alive > 0)
         });
         lived.map_err(|why| why.to_string())
+    }
+
+    /// Records whether this relay reaches the bus. Returns how many seconds ago any relay last did,
+    /// or `None` if none has within a day.
+    ///
+    /// # Errors
+    /// When the database does not answer.
+    pub fn report_bus(&self, relay: u64, is_reached: bool) -> Result<Option<u64>, String> {
+        let reported = self.0.write(|sql| {
+            let now = sql.row("SELECT CAST(extract(epoch FROM now()) AS BIGINT)", &[])?;
+            let now = now.map_or(Ok(0), |[now]| now.number())?;
+            if is_reached {
+                tables::note(sql, &format!("bus {relay:016x}"), now)?;
+            }
+            let reports = "FROM conflux_about WHERE what LIKE 'bus %'";
+            sql.execute(
+                &format!("DELETE {reports} AND value < $1 - 86400"),
+                &[Value::Number(now)],
+            )?;
+            let last =
+                sql.row(&format!("SELECT value {reports} ORDER BY value DESC LIMIT 1"), &[])?;
+            last.map(|[last]| Ok(now.saturating_sub(last.number()?))).transpose()
+        });
+        reported.map_err(|why| why.to_string())
     }
 
     /// The relay that keeps this room from now on: `relay`, unless another one does and lives. `claim` is a

@@ -49,7 +49,7 @@ use std::path::Path;
 use conflux::room::{Outcome, Position, Record, Stored};
 
 pub use self::appender::Appender;
-pub use self::archive::{ArchiveError, RoomInfo};
+pub use self::archive::{ArchiveError, RoomInfo, archive_name};
 pub use self::database::DatabaseLog;
 pub use self::files::{FileId, inherit_owner};
 pub use self::memory::MemoryLog;
@@ -73,6 +73,14 @@ pub trait Log: Send + Sync {
     fn append(&self, room: &str, prev: Position, record: &Record) -> Result<Outcome, Error> {
         let append = Append { room: room.into(), prev, record: record.clone() };
         self.append_all(&[append]).remove(0)
+    }
+
+    /// After a failed write, tests whether writing works again.
+    ///
+    /// # Errors
+    /// With the reason, if it does not.
+    fn check_writable(&self) -> Result<(), String> {
+        Ok(())
     }
 
     /// The position of the last entry; the default position if there is none.

@@ -45,7 +45,8 @@ impl Problem {
         match self {
             Self::Damaged(what) => Error::Damaged { room, what },
             Self::Full => Error::Full { room },
-            Self::Unknown(what) | Self::Failed(what) => Error::Failed { room, what },
+            Self::Unknown(what) => Error::Unavailable { room, what },
+            Self::Failed(what) => Error::Failed { room, what },
         }
     }
 }
@@ -106,6 +107,11 @@ pub trait Database: Send + Sync {
         &self,
         work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,
     ) -> Result<T, Problem>;
+
+    /// Whether the last attempt to write has failed, if the database keeps track of that.
+    fn has_failed(&self) -> bool {
+        false
+    }
 
     /// Appends the records that stand behind the ends of their rooms' logs, if there is a quicker way for
     /// that than a transaction. No room has two of them. Returns the names of the rooms.

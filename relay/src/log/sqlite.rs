@@ -10,6 +10,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread::sleep;
 use std::time::Duration;
@@ -41,6 +42,8 @@ pub struct Sqlite {
     /// The database file and its WAL, as they were when they were opened.
     files: [(PathBuf, Option<FileId>); 2],
     writer: Mutex<Connection>,
+    /// The last write has failed.
+    has_failed: AtomicBool,
     /// Connections that read, and do not wait for the one that writes.
     readers: Mutex<Vec<Connection>>,
 }
@@ -82,6 +85,15 @@ impl SqliteLog {
         open().map_err(|problem: Problem| problem.to_string())
     }
 
+    /// Whether there is at least one room.
+    ///
+    /// # Errors
+    /// When the file cannot be read.
+    pub fn has_rooms(&self) -> Result<bool, String> {
+        let names = self.0.read(|sql| tables::names(sql));
+        names.map(|names| !names.is_empty()).map_err(|problem| problem.to_string())
+    }
+
     /// Copies all rooms into a new file, while others go on.
     ///
     /// # Errors
@@ -120,7 +132,7 @@ impl Sqlite {
         let wal = format!("{}-wal", writer.path().unwrap_or_default());
         let files = [path, Path::new(&wal)].map(|file| (file.to_path_buf(), FileId::of(file)));
         let (path, writer) = (path.to_path_buf(), Mutex::new(writer));
-        Ok(Self { path, user, files, writer, readers: Mutex::default() })
+        Ok(Self { path, user, files, writer, has_failed: false.into(), readers: Mutex::default() })
     }
 
     /// SQLite keeps writing to a file that was deleted or replaced, and all of that would be lost.
@@ -234,11 +246,23 @@ impl Database for Sqlite {
         work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,
     ) -> Result<T, Problem> {
         let mut writer = lock(&self.writer);
-        let mut transaction = writer.transaction_with_behavior(TransactionBehavior::Immediate)?;
-        let result = work(&mut transaction)?;
-        self.check_files()?;
-        transaction.commit()?;
-        Ok(result)
+        let changes = writer.total_changes();
+        let begun = writer.transaction_with_behavior(TransactionBehavior::Immediate);
+        let written = begun.map_err(Problem::from).and_then(|mut transaction| {
+            let result = work(&mut transaction)?;
+            self.check_files()?;
+            transaction.commit()?;
+            Ok(result)
+        });
+        // A transaction that changes nothing also succeeds on a full disk.
+        if written.is_err() || writer.total_changes() > changes {
+            self.has_failed.store(written.is_err(), Ordering::Relaxed);
+        }
+        written
+    }
+
+    fn has_failed(&self) -> bool {
+        self.has_failed.load(Ordering::Relaxed)
     }
 }
 

@@ -61,6 +61,14 @@ pub enum Error {
         /// How many it may have.
         max: u64,
     },
+    /// The storage cannot be used at the moment.
+    #[error("the storage is unavailable for the room {room:?}: {what}")]
+    Unavailable {
+        /// The room's name.
+        room: String,
+        /// The reason.
+        what: String,
+    },
     /// The storage does not work.
     #[error("the storage failed for the room {room:?}: {what}")]
     Failed {

@@ -1,11 +1,10 @@
 //! Forgets rooms that nobody has entered for long.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use conflux::wire::hash64;
-use conflux_relay::log::{ArchiveError, Log};
+use conflux_relay::log::{ArchiveError, Log, archive_name};
 use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
@@ -27,7 +26,7 @@ pub(crate) struct Forgetting {
 /// Forgets rooms again and again, for as long as the relay runs.
 pub(crate) async fn forget_rooms(registry: Arc<Registry>, forgetting: Forgetting) {
     // An error ends the relay, which says why.
-    let _ = registry.open_existing().await;
+    let _ = registry.logs.open_existing().await;
     loop {
         if let Some(log) = registry.log() {
             let (registry, forgetting) = (registry.clone(), forgetting.clone());
@@ -48,7 +47,8 @@ fn sweep(registry: &Registry, log: &dyn Log, forgetting: &Forgetting) -> Result<
             log.touch(&room)?;
             continue;
         }
-        let archive = forgetting.archive.as_deref().map(|folder| file(folder, &room, now));
+        let archive =
+            forgetting.archive.as_deref().map(|folder| folder.join(archive_name(&room, now)));
         match log.forget(&room, since, archive.as_deref()) {
             Ok(true) => {
                 tracing::info!(
@@ -63,11 +63,4 @@ fn sweep(registry: &Registry, log: &dyn Log, forgetting: &Forgetting) -> Result<
         }
     }
     Ok(())
-}
-
-/// A file for a room, whose name can have any characters. The same room may have been forgotten before.
-fn file(folder: &Path, room: &str, now: u64) -> PathBuf {
-    let plain = |char: char| if char.is_ascii_alphanumeric() { char } else { '_' };
-    let name: String = room.chars().map(plain).take(40).collect();
-    folder.join(format!("{name}-{:016x}-{now}.room", hash64(&[room.as_bytes()])))
 }

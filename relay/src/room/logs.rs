@@ -1,12 +1,13 @@
 //! The logs of all rooms. Those in a file are opened when the relay starts, or when the first room is
 //! used, if there is no file yet.
 
+use std::convert::Infallible;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use conflux_relay::log::{Appender, Log, MemoryLog, PostgresLog, SqliteLog};
+use conflux_relay::log::{Appender, Error, Log, MemoryLog, PostgresLog, SqliteLog};
 use tokio::runtime::Handle;
 use tokio::sync::{OnceCell, watch};
 use tokio::task::spawn_blocking;
@@ -14,7 +15,8 @@ use tokio::time::{sleep, timeout};
 
 use super::bus::Bus;
 use super::messages::{RelayId, ToBranch};
-use crate::folder::{FILE, has_logs, lock, open_logs};
+use crate::folder::{FILE, check_writable, has_logs, lock, open_logs};
+use crate::health::Health;
 
 /// How often a relay says that it lives.
 const LIVE_EVERY: Duration = Duration::from_secs(1);
@@ -27,7 +29,12 @@ pub(crate) enum Storage {
     Memory,
     Folder(PathBuf),
     /// A database at this address, which several relays can use.
-    Database(String),
+    Database {
+        address: String,
+        connections: usize,
+        /// Where a repair exports the second history of a room.
+        exports: PathBuf,
+    },
 }
 
 /// What relays with one database need besides it.
@@ -63,15 +70,18 @@ impl Opened {
         Ok(Self::new(Arc::new(log), Some(lock), None))
     }
 
-    fn in_database(address: &str, id: RelayId, bus: Option<Bus>) -> Result<Self, String> {
-        let runtime = Handle::current();
-        let log = PostgresLog::connect(address);
-        let log = Arc::new(log.map_err(|why| format!("cannot use the database: {why}"))?);
+    fn in_database(
+        log: PostgresLog,
+        id: RelayId,
+        bus: Option<Bus>,
+        health: Arc<Health>,
+    ) -> Result<Self, String> {
+        let (runtime, log) = (Handle::current(), Arc::new(log));
         log.live(id)?;
         tracing::info!("the rooms are in the database");
         let (sender, given_up) = watch::channel(());
         let sharing = Sharing { id, database: log.clone(), bus, given_up };
-        runtime.spawn(live(sharing.clone(), sender));
+        runtime.spawn(live(sharing.clone(), sender, health));
         Ok(Self::new(log, None, Some(sharing)))
     }
 
@@ -82,16 +92,23 @@ impl Opened {
         room: &str,
         claim: u64,
     ) -> Result<Option<(RelayId, Bus)>, String> {
-        let Some(Sharing { id, database, bus, .. }) = self.sharing.clone() else { return Ok(None) };
-        let room = room.to_string();
-        let claimed = spawn_blocking(move || database.claim(&room, id, claim)).await;
-        let keeper = claimed.map_err(|why| why.to_string())??;
+        let Some(keeper) = self.claim(room, claim).await? else { return Ok(None) };
+        let bus = self.sharing.as_ref().and_then(|sharing| sharing.bus.clone());
         let why = "another relay keeps this room: start all relays with the same --bus";
-        if keeper == id { Ok(None) } else { Ok(Some((keeper, bus.ok_or(why)?))) }
+        Ok(Some((keeper, bus.ok_or(why)?)))
+    }
+
+    /// Takes the lease on a name. Returns the relay that holds it, if that is another one.
+    pub(crate) async fn claim(&self, name: &str, claim: u64) -> Result<Option<RelayId>, String> {
+        let Some(Sharing { id, database, .. }) = self.sharing.clone() else { return Ok(None) };
+        let name = name.to_string();
+        let claimed = spawn_blocking(move || database.claim(&name, id, claim)).await;
+        let holder = claimed.map_err(|why| why.to_string())??;
+        Ok((holder != id).then_some(holder))
     }
 
     /// This relay does not keep the room any more, which it has claimed with this number.
-    pub(super) async fn release(&self, room: &str, claim: u64) {
+    pub(crate) async fn release(&self, room: &str, claim: u64) {
         let Some(Sharing { database, .. }) = self.sharing.clone() else { return };
         let room = room.to_string();
         // If this fails, others wait until this relay has ended, or send their guests to it.
@@ -100,7 +117,7 @@ impl Opened {
 
     /// Changes when other relays may have taken this one for dead, and its rooms over. Nobody can if it is
     /// `None`.
-    pub(super) fn given_up(&self) -> Option<watch::Receiver<()>> {
+    pub(crate) fn given_up(&self) -> Option<watch::Receiver<()>> {
         let mut given_up = self.sharing.as_ref()?.given_up.clone();
         given_up.mark_unchanged();
         Some(given_up)
@@ -115,15 +132,27 @@ impl Opened {
 }
 
 /// Says again and again that this relay lives.
-async fn live(sharing: Sharing, given_up: watch::Sender<()>) {
+async fn live(sharing: Sharing, given_up: watch::Sender<()>, health: Arc<Health>) {
     loop {
         sleep(LIVE_EVERY).await;
-        let Sharing { id, database, .. } = sharing.clone();
-        match spawn_blocking(move || database.live(id)).await {
-            Ok(Ok(false)) => drop(given_up.send(())),
-            Ok(Err(why)) => tracing::warn!("the database does not answer: {why}"),
-            _ => {}
-        }
+        let Sharing { id, database, bus, .. } = sharing.clone();
+        let (given_up, reports) = (given_up.clone(), health.clone());
+        let mut beat = spawn_blocking(move || {
+            if !database.live(id)? {
+                given_up.send_replace(());
+            }
+            if bus.is_some() {
+                reports.bus_reached_by_any(database.report_bus(id, reports.has_bus())?);
+            }
+            Ok(())
+        });
+        let Ok(result) = timeout(CHECK_TIMEOUT, &mut beat).await else {
+            health.report_storage(Err("the database does not answer".into()));
+            drop(beat.await);
+            continue;
+        };
+        let result = result.unwrap_or_else(|why| Err(why.to_string()));
+        health.report_storage(result.map_err(|why| format!("cannot write to the database: {why}")));
     }
 }
 
@@ -134,26 +163,43 @@ pub(crate) struct Logs {
     id: RelayId,
     bus: Option<Bus>,
     opened: OnceCell<Arc<Opened>>,
+    pub(super) health: Arc<Health>,
 }
 
 impl Logs {
     /// Logs that are not open yet.
-    pub(crate) fn new(storage: Storage, id: RelayId, bus: Option<Bus>) -> Self {
-        Self { storage, id, bus, opened: OnceCell::new() }
+    pub(crate) fn new(
+        storage: Storage,
+        id: RelayId,
+        bus: Option<Bus>,
+        health: Arc<Health>,
+    ) -> Self {
+        Self { storage, id, bus, health, opened: OnceCell::new() }
     }
 
     /// Opens the logs, unless they are open. The error says what to do.
-    pub(super) async fn open(&self) -> Result<Arc<Opened>, String> {
+    pub(crate) async fn open(&self) -> Result<Arc<Opened>, String> {
         let open = async || {
             let (storage, id, bus) = (self.storage.clone(), self.id, self.bus.clone());
+            let health = self.health.clone();
             let opened = spawn_blocking(move || match storage {
                 Storage::Memory => Ok(Opened::new(Arc::new(MemoryLog::default()), None, None)),
                 Storage::Folder(folder) => Opened::in_folder(&folder),
-                Storage::Database(address) => Opened::in_database(&address, id, bus),
+                Storage::Database { address, connections, exports } => {
+                    let log = PostgresLog::connect_with(&address, connections);
+                    let log = log.and_then(|log| log.migrate(&exports).map(|()| log));
+                    let name = |why| format!("cannot use the database (CONFLUX_DATABASE): {why}");
+                    Opened::in_database(log.map_err(name)?, id, bus, health)
+                }
             });
             opened.await.map_err(|error| error.to_string())?.map(Arc::new)
         };
         self.opened.get_or_try_init(open).await.cloned()
+    }
+
+    /// Whether other relays can use the same logs.
+    pub(crate) fn are_shared(&self) -> bool {
+        matches!(self.storage, Storage::Database { .. })
     }
 
     /// The logs, if they are open.
@@ -169,15 +215,56 @@ impl Logs {
         }
     }
 
-    /// Whether rooms can be used at once.
-    pub(super) fn are_ready(&self) -> bool {
-        let is_new = |folder: &PathBuf| matches!(has_logs(folder), Ok(false));
-        let is_empty = matches!(&self.storage, Storage::Folder(folder) if is_new(folder));
-        self.opened.initialized() || is_empty
+    /// Opens existing logs, and then keeps checking the data folder. Returns only if the logs cannot
+    /// be opened at startup.
+    pub(crate) async fn monitor(&self) -> Result<Infallible, String> {
+        self.open_existing().await?;
+        self.check_folder().await;
+        loop {
+            sleep(LIVE_EVERY).await;
+            // Probing an unused folder creates a file, which would keep waking file watchers.
+            if !self.is_unused_folder() || !self.health.has_storage() {
+                self.check_folder().await;
+            }
+        }
+    }
+
+    fn is_unused_folder(&self) -> bool {
+        !self.opened.initialized()
+            && matches!(&self.storage, Storage::Folder(folder) if has_logs(folder) == Ok(false))
+    }
+
+    /// Reports whether the data folder can be written. For a database, [`live`] does that.
+    async fn check_folder(&self) {
+        let Storage::Folder(folder) = self.storage.clone() else { return };
+        let check = async {
+            // `room import` may have created the database by now.
+            self.open_existing().await?;
+            let opened = self.opened().cloned();
+            let checked = spawn_blocking(move || match opened {
+                None => check_writable(&folder),
+                Some(opened) => {
+                    let name = |why| format!("cannot write to {}: {why}", folder.display());
+                    opened.log.check_writable().map_err(name)
+                }
+            });
+            checked.await.map_err(|why| why.to_string())?
+        };
+        self.health.report_storage(check.await);
+    }
+
+    /// Why a load balancer should send nobody to this relay, if there is a reason.
+    pub(crate) async fn check_ready(&self) -> Result<(), String> {
+        if self.is_unused_folder() {
+            self.check_folder().await;
+        } else if !self.opened.initialized() && self.health.has_storage() {
+            return Err("the rooms are being opened".into());
+        }
+        self.health.readiness()
     }
 
     /// Whether the logs can be read, if they are open. An error says what to do.
-    pub(super) async fn check(&self) -> Result<(), String> {
+    pub(crate) async fn check(&self) -> Result<(), String> {
         let Some(opened) = self.opened.get().cloned() else { return Ok(()) };
         // No room has this name.
         let read = spawn_blocking(move || opened.log.end(""));
@@ -185,6 +272,9 @@ impl Logs {
             return Err("look at the relay's disk: it does not answer".into());
         };
         let read = read.map_err(|why| why.to_string())?;
-        read.map(drop).map_err(|why| format!("restart the relay: {why}"))
+        read.map(drop).map_err(|why| match why {
+            Error::Unavailable { what, .. } => format!("the storage is unavailable: {what}"),
+            why => format!("restart the relay: {why}"),
+        })
     }
 }

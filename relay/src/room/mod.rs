@@ -69,12 +69,12 @@ pub(crate) use self::bus::Bus;
 pub(crate) use self::contents::{Follower, News};
 pub(crate) use self::forget::{Forgetting, forget_rooms};
 pub(crate) use self::listen::listen;
-pub(crate) use self::logs::{Logs, Storage};
+pub(crate) use self::logs::{Logs, Opened, Storage};
 pub(crate) use self::registry::Registry;
 pub(crate) use self::socket::serve;
 pub(crate) use self::tokens::{Access, Tokens};
 
 /// A random number, which nobody can foresee.
-fn random() -> u64 {
+pub(crate) fn random() -> u64 {
     getrandom::u64().expect("the operating system has random numbers")
 }

@@ -1,12 +1,14 @@
 //! Passes messages between relays on, over Redis or Valkey.
 
+use std::collections::HashSet;
+use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
 use conflux::encode::encode;
 use futures_util::StreamExt as _;
 use redis::aio::{MultiplexedConnection, PubSubStream};
-use redis::{AsyncConnectionConfig, RedisResult};
+use redis::{AsyncConnectionConfig, ErrorKind, RedisError, RedisResult};
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep, timeout};
 
 use super::bus::Messages;
@@ -22,10 +24,22 @@ const PAUSES: (Duration, Duration) = (Duration::from_millis(100), Duration::from
 const MAX_BATCH: usize = 100;
 /// How long the bus may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(3);
+/// After so many probes without any message, the subscription counts as lost.
+const MAX_UNANSWERED: u32 = 4;
 
 /// Where a relay hears what others tell it.
 fn channel(relay: RelayId) -> String {
     format!("conflux:{relay:016x}")
+}
+
+fn silence() -> RedisError {
+    std::io::Error::other("it does not answer").into()
+}
+
+/// Whether the bus works, but rejects this relay's credentials.
+fn is_refusal(error: &RedisError) -> bool {
+    error.kind() == ErrorKind::AuthenticationFailed
+        || matches!(error.code(), Some("NOAUTH" | "NOPERM" | "WRONGPASS" | "DENIED"))
 }
 
 impl Messages {
@@ -35,13 +49,17 @@ impl Messages {
         let mut lines = Lines::new(self.id);
         let mut pause = PAUSES.0;
         loop {
-            if let Ok(Ok((sink, stream))) = timeout(2 * TIMEOUT, self.connect()).await {
-                tracing::info!("the bus is there");
-                pause = PAUSES.0;
-                if let Err(why) = self.serve(&registry, &mut lines, started, sink, stream).await {
-                    tracing::warn!("the bus does not work: {why}");
+            let health = &registry.logs.health;
+            let Err(why) = match timeout(2 * TIMEOUT, self.connect()).await {
+                Ok(Ok((sink, stream))) => {
+                    health.bus_connected();
+                    pause = PAUSES.0;
+                    self.serve(&registry, &mut lines, started, sink, stream).await
                 }
-            }
+                Ok(Err(why)) => Err(why),
+                Err(_) => Err(silence()),
+            };
+            health.bus_failed(why.to_string(), is_refusal(&why));
             for relay in lines.lose_all() {
                 registry.lose(relay);
             }
@@ -54,20 +72,20 @@ impl Messages {
         }
     }
 
+    /// Connects, and proves that this relay may publish and subscribe by sending itself a message.
     async fn connect(&self) -> RedisResult<(MultiplexedConnection, PubSubStream)> {
-        let (mut sink, stream) = self.client.get_async_pubsub().await?.split();
-        sink.subscribe(channel(self.id)).await?;
-        // The sink's end would end the stream.
-        tokio::spawn(async move {
-            loop {
-                sleep(TIMEOUT).await;
-                if !matches!(timeout(TIMEOUT, sink.ping::<()>()).await, Ok(Ok(()))) {
-                    return;
-                }
-            }
-        });
         let config = AsyncConnectionConfig::new().set_response_timeout(Some(TIMEOUT));
-        Ok((self.client.get_multiplexed_async_connection_with_config(&config).await?, stream))
+        let mut sink = self.client.get_multiplexed_async_connection_with_config(&config).await?;
+        let mut subscriber = self.client.get_async_pubsub().await?;
+        subscriber.subscribe(channel(self.id)).await?;
+        let mut stream = subscriber.into_on_message();
+        self.probe(&mut sink).await?;
+        stream.next().await.ok_or_else(silence)?;
+        Ok((sink, stream))
+    }
+
+    async fn probe(&self, sink: &mut MultiplexedConnection) -> RedisResult<()> {
+        redis::Cmd::publish(channel(self.id), "").exec_async(sink).await
     }
 
     async fn serve(
@@ -77,7 +95,11 @@ impl Messages {
         started: Instant,
         mut sink: MultiplexedConnection,
         mut stream: PubSubStream,
-    ) -> RedisResult<()> {
+    ) -> RedisResult<Infallible> {
+        // The relays that are subscribed at the same server. In a Redis Cluster, PUBLISH counts no
+        // others, so only for these does a count of 0 mean that they are gone.
+        let mut neighbours = HashSet::new();
+        let mut unanswered = 0;
         let now = || started.elapsed().as_millis() as u64;
         let mut ticks = interval(Duration::from_millis(ALIVE_EVERY));
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -85,6 +107,11 @@ impl Messages {
             let mut sending = Vec::new();
             tokio::select! {
                 _ = ticks.tick() => {
+                    unanswered += 1;
+                    if unanswered > MAX_UNANSWERED {
+                        return Err(silence());
+                    }
+                    self.probe(&mut sink).await?;
                     let (alive, lost) = lines.tick(now());
                     sending = alive;
                     lost.into_iter().for_each(|relay| registry.lose(relay));
@@ -99,6 +126,7 @@ impl Messages {
                     let Some(message) = message else {
                         return Err(std::io::Error::other("the connection has ended").into());
                     };
+                    unanswered = 0;
                     // Another release may say what this one does not know: then the line is broken.
                     if let Ok(envelope) = postcard::from_bytes::<Envelope>(message.get_payload_bytes()) {
                         let from = envelope.from;
@@ -122,7 +150,9 @@ impl Messages {
             }
             let heard: Vec<u64> = batch.query_async(&mut sink).await?;
             for ((relay, _), heard) in sending.into_iter().zip(heard) {
-                if heard == 0 {
+                if heard > 0 {
+                    neighbours.insert(relay);
+                } else if neighbours.remove(&relay) {
                     lines.lose(relay);
                     registry.lose(relay);
                 }

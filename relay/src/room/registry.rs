@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
 use conflux_relay::log::{Error, Log};
+use conflux_relay::repeats;
 use tokio::sync::{Semaphore, mpsc, watch};
 
 use super::branch::Branch;
@@ -29,7 +30,7 @@ pub(super) struct Entrance {
 /// The rooms that are in use.
 pub(crate) struct Registry {
     rooms: Mutex<HashMap<Arc<str>, Entrance>>,
-    logs: Logs,
+    pub(crate) logs: Logs,
     limits: Limits,
     metrics: Arc<Metrics>,
     stopping: watch::Receiver<bool>,
@@ -59,21 +60,6 @@ impl Registry {
     /// The logs, if they are open.
     pub(super) fn log(&self) -> Option<Arc<dyn Log>> {
         self.logs.opened().map(|opened| opened.log.clone())
-    }
-
-    /// Opens the logs if there are any. The error says what to do.
-    pub(crate) async fn open_existing(&self) -> Result<(), String> {
-        self.logs.open_existing().await
-    }
-
-    /// Whether rooms can be used at once.
-    pub(crate) fn is_ready(&self) -> bool {
-        self.logs.are_ready()
-    }
-
-    /// Whether the logs work. An error says what to do.
-    pub(crate) async fn check(&self) -> Result<(), String> {
-        self.logs.check().await
     }
 
     /// Takes a guest to a room, which is opened if it is not in use.
@@ -150,7 +136,9 @@ impl Registry {
         let why = match self.run(&name, events, &mut arriving).await {
             Ok(()) => CloseReason::GoingAway,
             Err(why) => {
-                tracing::error!(room = &*name, "stopped: {why}");
+                if repeats::is_new(&why) {
+                    tracing::error!(room = &*name, "stopped: {why}");
+                }
                 self.metrics.failures.inc();
                 CloseReason::Stopped(why)
             }
@@ -279,7 +267,9 @@ impl Place {
 
 /// What to do about an error of a room's log. The room's name can be long, so it comes last.
 fn advice(room: &str, error: &Error) -> String {
-    tracing::error!("{error}");
+    if repeats::is_new(&error.to_string()) {
+        tracing::error!("{error}");
+    }
     match error {
         Error::Full { .. } => format!("make space on the relay's disk: it is full for room {room}"),
         Error::TooLarge { max, .. } => {
@@ -287,6 +277,9 @@ fn advice(room: &str, error: &Error) -> String {
         }
         Error::Damaged { .. } => {
             format!("restore a backup of the relay's data: it is damaged for room {room}")
+        }
+        Error::Unavailable { .. } => {
+            format!("the relay's storage is temporarily unavailable for room {room}")
         }
         Error::Failed { .. } => {
             format!("see the relay's messages, and restart it: its storage failed for room {room}")

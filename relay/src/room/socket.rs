@@ -88,7 +88,7 @@ async fn greet(relay: &Relay, socket: &mut WebSocket, room: &str) -> Result<Gues
         }
     };
     let hello = tokio::select! {
-        first = timeout(HELLO_TIMEOUT.min(relay.idle_timeout()), first) => {
+        first = timeout(HELLO_TIMEOUT.min(relay.options.idle_timeout), first) => {
             let why = "this connection did not say in time who the guest is";
             first.unwrap_or(Err(Some(CloseReason::BadFrame(why))))?
         }

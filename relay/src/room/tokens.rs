@@ -121,7 +121,7 @@ impl Tokens {
         let claims = self.claims(token).map_err(refused)?;
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs_f64();
         let leeway = self.leeway.as_secs_f64();
-        let time = |name| claims.get(name).map(|value| value.as_f64().unwrap_or(f64::NAN));
+        let time = |name| claims.get(name).map(|value| value.as_f64().map_or(f64::NAN, seconds));
         if !time("nbf").is_none_or(|begins| begins <= now + leeway) {
             return Err(refused("`nbf` is no time that has come".into()));
         }
@@ -165,6 +165,11 @@ impl Tokens {
         let claims = Value::Object(claims).to_string();
         Ok(Access { subject, name, claims, may_write, may_judge, life: Some(life) })
     }
+}
+
+/// A token's time in seconds. From 10¹² on (the year 33658), it can only be milliseconds.
+fn seconds(time: f64) -> f64 {
+    if time >= 1e12 { time / 1e3 } else { time }
 }
 
 /// JSON in which each escape of half a character, which Rust's text cannot have, is one of U+FFFD.
