@@ -47,7 +47,7 @@ pub(crate) fn app(relay: Arc<Relay>) -> Router {
         .route("/healthz", get(health))
         .route("/readyz", get(ready))
         .route("/metrics", get(metrics))
-        .merge(api::routes())
+        .merge(api::routes(relay.options.limits.max_message))
         .fallback(move |request| site.serve(request))
         .layer(fresh)
         .with_state(relay)

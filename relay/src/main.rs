@@ -40,7 +40,7 @@ use crate::cluster_leases::Leases;
 use crate::health::Health;
 use crate::metrics::Metrics;
 use crate::options::{Judges, LogFormat, Options};
-use crate::room::{Agents, Bus, Forgetting, Logs, Registry, Storage, Tokens, forget_rooms};
+use crate::room::{Agents, Bus, Forgetting, Logs, Registry, Storage, Tokens, forget};
 use crate::rooms::Rooms;
 
 /// How long the relay waits for its sockets to close when it shuts down.
@@ -54,6 +54,7 @@ struct Relay {
     registry: Arc<Registry>,
     /// Perform for programs that ask by HTTP.
     agents: Agents,
+    running: api::Running,
     addresses: Arc<Addresses>,
     metrics: Arc<Metrics>,
     /// `None` if rooms are open.
@@ -95,14 +96,13 @@ async fn main() -> anyhow::Result<()> {
         anyhow::Ok(())
     };
     let registry = relay.registry.clone();
-    if let Some(after) = relay.options.forget_after {
-        let archive = relay.options.archive.clone();
-        if let Some(folder) = &archive {
-            std::fs::create_dir_all(folder)
-                .with_context(|| format!("cannot create {}", folder.display()))?;
-        }
-        tokio::spawn(forget_rooms(registry.clone(), Forgetting { after, archive }));
+    let archive = relay.options.archive.clone();
+    if let Some(folder) = &archive {
+        std::fs::create_dir_all(folder)
+            .with_context(|| format!("cannot create {} (--archive)", folder.display()))?;
     }
+    let forgetting = relay.options.forget_after.map(|after| Forgetting { after, archive });
+    tokio::spawn(forget(registry.clone(), forgetting));
     tokio::select! {
         finished = finish => finished,
         Err(why) = registry.logs.monitor() => bail!(why),
@@ -183,13 +183,14 @@ impl Relay {
         if let Some(messages) = messages {
             tokio::spawn(messages.pass_on(registry.clone()));
         }
-        let (addresses, agents) = (Arc::default(), Agents::new(registry.clone()));
+        let (addresses, agents) = (Arc::default(), Agents::new(registry.clone(), &options));
         Ok(Arc::new(Self {
             options,
             rooms,
             leases: Leases::default(),
             registry,
             agents,
+            running: api::Running::default(),
             addresses,
             metrics,
             tokens,

@@ -212,6 +212,11 @@ impl Client {
         performs.map(|(seq, perform)| (perform_id(self.nonce, seq), perform))
     }
 
+    /// The performs that the leader still has to run: each one's number in the session, and its ticket.
+    pub fn numbered(&self) -> impl Iterator<Item = (Seq, u64)> {
+        self.performs.to_run(0).map(|(seq, perform)| (seq, perform.ticket))
+    }
+
     /// When to call [`Self::expire`], or to send something again.
     pub fn deadline(&self) -> Option<Time> {
         let retry = self.has_work().then_some(self.retry_at);
@@ -242,6 +247,13 @@ impl Client {
                 self.performs.push(now, perform);
             }
             Err(failure) => self.settle(perform.ticket, Outcome::Failed(failure)),
+        }
+    }
+
+    /// Gives a perform up without settling it. If it has been sent, it may still take effect.
+    pub fn cancel(&mut self, ticket: u64) {
+        if let Some(pending) = self.performs.iter_mut().find(|it| it.perform.ticket == ticket) {
+            pending.timed_out = true;
         }
     }
 

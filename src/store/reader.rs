@@ -25,6 +25,11 @@ impl Reader {
         Some((reader, contents.version, contents.state))
     }
 
+    /// The sessions that are open after the entries so far.
+    pub fn sessions(&self) -> &Sessions {
+        &self.0.sessions
+    }
+
     /// Reads the next entry. Returns whether it has an effect.
     pub fn read(&mut self, index: Index, command: &Command) -> bool {
         self.0.apply(index, command)

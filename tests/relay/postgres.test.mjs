@@ -135,37 +135,32 @@ it('a relay on PostgreSQL', async (t) => {
     }
   })
 
-  // CONFLUX_OLD_RELAY names a released relay that does the damage, and keeps running during the repair.
+  // CONFLUX_OLD_RELAY names a released relay that writes the rooms, and keeps running during the repair.
   await test('migrates text keys, and separates the histories that a changed collation has caused', async (t, db) => {
-    const startOld = () => on(t, db.url, [], { binary: process.env.CONFLUX_OLD_RELAY })
-    const [first, second] = [await startOld(), await startOld()]
-    const rooms = [...'aBcDeFgHiJkLmNoP']
-    const read = async (server, room) => JSON.parse((await server.request(`/api/rooms/${room}`)).text)
-    // Every other pair of rooms has enough bytes for snapshots. Each visit starts an epoch.
-    const older = (room) => numbers(1, 4).map((number) => room + String(number).repeat(rooms.indexOf(room) % 4 < 2 ? 1 : 150_000))
-    await Promise.all(rooms.map(async (room) => {
-      await visit(t, first, older(room).slice(0, 1), room)
-      await visit(t, first, older(room).slice(1), room)
-    }))
-    await first.stop('SIGTERM')
-    // Like a new C library: the order changes, and the indexes are not rebuilt.
-    const english = "(SELECT oid FROM pg_collation WHERE collname = 'en-x-icu')"
-    await db.sql(
-      'VACUUM FULL conflux_rooms',
-      `UPDATE pg_attribute SET attcollation = ${english} WHERE attcollation <> 0 AND attrelid::regclass::text LIKE 'conflux%'`,
-      `UPDATE pg_index SET indcollation = regexp_replace(indcollation::text, '^[1-9]\\d*', ${english}::text)::oidvector WHERE indrelid::regclass::text LIKE 'conflux%'`,
-      `ALTER DATABASE ${db.name} SET enable_seqscan = off`,
-    )
-    await db.disconnect()
-    await eventually(async () => (await second.status('/readyz')) === 200)
-    const newer = new Map()
-    for (const room of rooms) {
-      if (newer.size === 2 || (await read(second, room)).at !== '0.0') continue
-      await visit(t, second, [1], room)
-      newer.set(room, await visit(t, second, numbers(2, newer.size ? 30 : 2), room))
+    const large = (count) => numbers(1, count).map((number) => String(number).repeat(150_000))
+    // Each room's histories, in the order in which they were written. The large ones have snapshots.
+    const rooms = { a: [numbers(1, 5), [6, 7]], B: [[1, 2], numbers(3, 9)], c: [large(8), [1, 2]], D: [large(4), numbers(1, 30)], e: [[1, 2]], F: [[3]] }
+    const write = async ({ url }, which) => {
+      const old = await on(t, url, [], { binary: process.env.CONFLUX_OLD_RELAY })
+      for (const [room, { [which]: history }] of Object.entries(rooms)) {
+        // Each visit starts an epoch, at the same index in both histories.
+        if (history) for (const part of [history.slice(0, 1), history.slice(1)]) await visit(t, old, part, room)
+      }
+      await old.stop('SIGTERM')
     }
-    assert.equal(newer.size, 2)
-    await db.sql(`ALTER DATABASE ${db.name} RESET enable_seqscan`)
+    const other = await server.database()
+    await Promise.all([write(db, 0), write(other, 1)])
+    const second = await on(t, db.url, [], { binary: process.env.CONFLUX_OLD_RELAY })
+    // What a new C library does: the indexes have another order than their collation, and miss duplicates.
+    const english = "(SELECT oid FROM pg_collation WHERE collname = 'en-x-icu')"
+    const tables = 'conflux_(rooms|records|snapshots|chunks)'
+    const setIndexes = (change) => `UPDATE pg_index SET ${change} WHERE indrelid::regclass::text ~ '${tables}'`
+    await pgDump('--data-only', '--table', tables, '--file', `${second.cwd}/rows`, other.url)
+    await db.sql(setIndexes('indisunique = false'), `\\i ${second.cwd}/rows`)
+    await db.sql(
+      setIndexes(`indisunique = true, indcollation = regexp_replace(indcollation::text, '^\\d+', ${english}::text)::oidvector`),
+      `UPDATE pg_attribute SET attcollation = ${english} WHERE attcollation <> 0 AND attrelid::regclass::text ~ '${tables}'`,
+    )
     await assert.rejects(db.sql('REINDEX TABLE conflux_rooms'), /could not create unique index/)
 
     const repaired = await on(t, db.url)
@@ -173,10 +168,10 @@ it('a relay on PostgreSQL', async (t) => {
     assert.deepEqual(await visit(t, second, [1], 'new'), [1])
     await second.stop('SIGTERM')
     assert.equal(await db.sql(`SELECT count(*) FROM pg_index WHERE indcollation[0] = ${english}`), '0')
-    for (const room of rooms) {
-      const [longer, shorter] = [older(room), newer.get(room) ?? []].sort((a, b) => b.length - a.length)
+    for (const [room, histories] of Object.entries(rooms)) {
+      const [longer, shorter] = histories.toSorted((a, b) => b.length - a.length)
       assert.deepEqual(await visit(t, repaired, [], room), longer, room)
-      if (!newer.has(room)) continue
+      if (!shorter) continue
       const [, file] = await repaired.logged(new RegExp(`two histories.* exported to (\\S+) room="${room}"`))
       await repaired.command('room', 'import', file, '--name', `${room}2`, '--database', db.url)
       assert.deepEqual(await visit(t, repaired, [], `${room}2`), shorter, room)

@@ -37,7 +37,7 @@ it('relays that share a database', async (t) => {
     await eventually(async () => /total_connections_received:(\d+)/.exec(await bus.cli('INFO'))[1] > 40)
     for (const each of relays) {
       assert.deepEqual([await each.status('/readyz'), await each.status('/healthz'), await each.metric(BUS_UP)], [503, 200, 0])
-      assert.equal(each.log.match(/cannot use the bus.*(authentication|permission)/gi)?.length, 1, each.log)
+      assert.equal(each.log.match(/cannot use the bus.*(password|permission)/gi)?.length, 1, each.log)
       assert.ok(!each.log.includes('hunter2'))
     }
     await bus.cli('ACL', 'SETUSER', 'relay', '>hunter2', '&conflux:*')
@@ -72,7 +72,7 @@ it('relays that share a database', async (t) => {
         listen 127.0.0.1:${port};
         location / { proxy_pass http://relays; proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade; }
       }`)
-    const nodes = ['a', 'b', 'c'].map((id) => join(t, { url: `ws://127.0.0.1:${port}/ws` }, { room: undefined }, { id, clusterSize: 3 }))
+    const nodes = ['a', 'b', 'c'].map((id) => join(t, { url: `ws://127.0.0.1:${port}/ws` }, {}, { id, clusterSize: 3 }))
     const error = await new Promise((resolve) => nodes.forEach((node) => node.on('error', resolve)))
     assert.match(error.message, /another relay has this cluster/)
     await Promise.all(nodes.map((node) => node.perform('append', [1])))

@@ -8,7 +8,9 @@ use conflux::room::{Outcome, Position, Stored};
 
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
-use super::{Append, ArchiveError, Begun, Error, Log, Snapshot, deletion, tables};
+use super::{
+    Append, ArchiveError, Error, Log, Reading, Snapshot, Swap, deletion, requests, tables,
+};
 use crate::repeats;
 
 /// Logs in this database.
@@ -133,12 +135,20 @@ impl<D: Database> Log for DatabaseLog<D> {
         Ok(deletion::delete(&self.0, room, Some(since)).map_err(|problem| problem.of(room))?)
     }
 
-    fn begin_request(&self, id: &str) -> Result<Begun, Error> {
-        self.write_room("", |sql| tables::begin_request(sql, id))
+    fn request(&self, id: &str) -> Result<Option<String>, Error> {
+        self.read_room("", |sql| requests::get(sql, id))
     }
 
-    fn end_request(&self, id: &str, answer: Option<&str>) -> Result<(), Error> {
-        self.write_room("", |sql| tables::end_request(sql, id, answer))
+    fn swap_requests(&self, swaps: &[Swap]) -> Result<Vec<bool>, Error> {
+        self.write_room("", |sql| requests::swap(sql, swaps))
+    }
+
+    fn expire(&self, clock: Reading) -> Result<u64, Error> {
+        deletion::resume(&self.0).map_err(|problem| problem.of(""))?;
+        self.write_room("", |sql| {
+            let now = tables::trusted_time(sql, clock)?;
+            requests::expire(sql, now).map(|()| now)
+        })
     }
 
     fn snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {

@@ -41,6 +41,16 @@ pub(super) fn delete(
     Ok(existed)
 }
 
+/// Finishes the deletions that were interrupted.
+pub(super) fn resume(database: &impl Database) -> Result<(), Problem> {
+    for [note] in database.read(|sql| sql.rows("SELECT what FROM conflux_about", &[]))? {
+        if let Some(name) = note.text()?.strip_prefix(DELETING) {
+            finish(database, name)?;
+        }
+    }
+    Ok(())
+}
+
 fn finish(database: &impl Database, name: &str) -> Result<(), Problem> {
     while !database.write(|sql| step(sql, name))? {
         sleep(PAUSE);

@@ -2,19 +2,27 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
 
 use conflux::room::{Outcome, Position, Record, Stored};
 
-use super::tables::{KEPT, now};
-use super::{Append, ArchiveError, Begun, Error, Log, Snapshot};
+use super::clock;
+use super::requests::KEPT;
+use super::{Append, ArchiveError, Error, Log, Reading, Snapshot, Swap};
+
+/// Seconds since 1970. These logs end with the process, so the monotonic clock is enough for them.
+fn now() -> u64 {
+    static START: LazyLock<(u64, Instant)> = LazyLock::new(|| (clock::now(), Instant::now()));
+    START.0 + START.1.elapsed().as_secs()
+}
 
 /// Logs in memory.
 #[derive(Debug, Default)]
 pub struct MemoryLog {
     rooms: Mutex<HashMap<String, Room>>,
-    /// When each request was begun, in seconds since 1970, and the answer.
-    requests: Mutex<HashMap<String, (u64, Option<String>)>>,
+    /// When each idempotency key was written, and its text.
+    requests: Mutex<HashMap<String, (u64, String)>>,
 }
 
 #[derive(Debug, Default)]
@@ -75,6 +83,10 @@ impl Room {
 impl MemoryLog {
     fn rooms(&self) -> MutexGuard<'_, HashMap<String, Room>> {
         self.rooms.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn requests(&self) -> MutexGuard<'_, HashMap<String, (u64, String)>> {
+        self.requests.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn with<T: Default>(&self, room: &str, read: impl FnOnce(&Room) -> T) -> T {
@@ -159,26 +171,25 @@ impl Log for MemoryLog {
         Ok(is_unused && rooms.remove(room).is_some())
     }
 
-    fn begin_request(&self, id: &str) -> Result<Begun, Error> {
-        let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
-        requests.retain(|_, (begun, _)| *begun + KEPT >= now());
-        Ok(match requests.get(id) {
-            Some((_, Some(answer))) => Begun::Answered(answer.clone()),
-            Some((begun, None)) => Begun::Before(now() - begun),
-            None => {
-                requests.insert(id.into(), (now(), None));
-                Begun::Now
-            }
-        })
+    fn request(&self, id: &str) -> Result<Option<String>, Error> {
+        Ok(self.requests().get(id).map(|(_, text)| text.clone()))
     }
 
-    fn end_request(&self, id: &str, answer: Option<&str>) -> Result<(), Error> {
-        let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
-        match (answer, requests.get_mut(id)) {
-            (Some(answer), Some(request)) => request.1 = Some(answer.into()),
-            _ => drop(requests.remove(id)),
-        }
-        Ok(())
+    fn swap_requests(&self, swaps: &[Swap]) -> Result<Vec<bool>, Error> {
+        let mut requests = self.requests();
+        let one = |Swap { id, from, to }: &Swap| {
+            let fits = requests.get(id).is_none_or(|(_, it)| it == to || Some(it) == from.as_ref());
+            if fits {
+                requests.insert(id.clone(), (now(), to.clone()));
+            }
+            fits
+        };
+        Ok(swaps.iter().map(one).collect())
+    }
+
+    fn expire(&self, _: Reading) -> Result<u64, Error> {
+        self.requests().retain(|_, (written, _)| *written + KEPT >= now());
+        Ok(now())
     }
 
     fn snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {

@@ -15,10 +15,11 @@
 //! Files, lower ones first:
 //!
 //! - `types`: appends, snapshots and errors
+//! - `clock`: how far the system clock is trusted
 //! - this file: the trait
 //! - `memory`: logs that end with the process
 //! - `sql`: what a log needs of a database
-//! - `values`, `tables`: what is stored in one, and what a transaction does with it
+//! - `values`, `tables`, `requests`: what is stored in one, and what a transaction does with it
 //! - `deletion`: deletes a room in small transactions
 //! - `files`: file system helpers
 //! - `database`: logs in a database
@@ -31,6 +32,7 @@
 
 mod appender;
 mod archive;
+mod clock;
 mod database;
 mod deletion;
 mod files;
@@ -38,6 +40,7 @@ mod leases;
 mod memory;
 mod postgres;
 mod redb;
+mod requests;
 mod sql;
 mod sqlite;
 mod tables;
@@ -50,13 +53,14 @@ use conflux::room::{Outcome, Position, Record, Stored};
 
 pub use self::appender::Appender;
 pub use self::archive::{ArchiveError, RoomInfo, archive_name};
+pub use self::clock::{Clock, Reading, now};
 pub use self::database::DatabaseLog;
 pub use self::files::{FileId, inherit_owner};
 pub use self::memory::MemoryLog;
 pub use self::postgres::PostgresLog;
 pub use self::sql::Database;
 pub use self::sqlite::SqliteLog;
-pub use self::types::{Append, Begun, Error, Snapshot};
+pub use self::types::{Append, Error, Snapshot, Swap};
 
 /// The logs of all rooms, and their snapshots. A room without records has an empty log.
 ///
@@ -160,17 +164,25 @@ pub trait Log: Send + Sync {
     /// When the room cannot be archived or deleted. Then it is still there.
     fn forget(&self, room: &str, since: u64, archive: Option<&Path>) -> Result<bool, ArchiveError>;
 
-    /// Begins a request that must not be repeated. Returns what came of it if it was begun before.
+    /// The text under an idempotency key.
     ///
     /// # Errors
     /// As for [`Log::append`].
-    fn begin_request(&self, id: &str) -> Result<Begun, Error>;
+    fn request(&self, id: &str) -> Result<Option<String>, Error>;
 
-    /// Notes the answer to a request; or, with `None`, that it has done nothing and may be repeated.
+    /// Changes the texts under keys, in one transaction. Returns for each whether the key holds the
+    /// new text now, so a call whose result is unknown can be repeated.
     ///
     /// # Errors
     /// As for [`Log::append`].
-    fn end_request(&self, id: &str, answer: Option<&str>) -> Result<(), Error>;
+    fn swap_requests(&self, swaps: &[Swap]) -> Result<Vec<bool>, Error>;
+
+    /// Deletes expired keys, and finishes interrupted deletions. Returns the time by which rooms
+    /// expire, in seconds since 1970.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn expire(&self, clock: Reading) -> Result<u64, Error>;
 
     /// A chunk of a snapshot. `None` if there is none, such as when the snapshot has been deleted
     /// since: the reader then begins anew.

@@ -197,6 +197,7 @@ fn prepare(writer: &mut Connection) -> Result<(), Problem> {
         sql.execute_batch(&(statement + if is_small { " WITHOUT ROWID" } else { "" }))?;
     }
     tables::check_format(&mut sql)?;
+    tables::start_clock(&mut sql)?;
     Ok(sql.commit()?)
 }
 

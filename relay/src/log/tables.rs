@@ -4,14 +4,13 @@
 //! that inserts the record. A record's key alone would not do: a snapshot frees old keys, and a relay
 //! that was asleep meanwhile could fill one.
 
-use std::time::{SystemTime, UNIX_EPOCH};
-
 use conflux::room::{Index, Outcome, Position, Stored};
 use serde::{Deserialize, Serialize};
 
+use super::clock::{EARLIEST, Reading, now};
 use super::sql::{Problem, Transaction, Value};
 use super::values::{read_record, unseal_chunk, write_record};
-use super::{Append, Begun, Snapshot};
+use super::{Append, Snapshot};
 
 /// The format of the tables. Those of a later one are refused.
 const FORMAT: u64 = 1;
@@ -39,8 +38,10 @@ pub(super) const CREATE: [&str; 6] = [
         id TEXT PRIMARY KEY, begun BIGINT NOT NULL, answer TEXT NOT NULL)",
 ];
 
-/// How long a request is known that must not be repeated, in seconds.
-pub(super) const KEPT: u64 = 7 * 24 * 60 * 60;
+/// The note with the confirmed time: see [`super::clock`].
+const CLOCK: &str = "clock";
+/// A room's stamp is renewed when it is older than this, in seconds.
+const TOUCH_AFTER: u64 = 11 * 60 * 60;
 /// A note with this prefix before a room's name marks the room as partly deleted.
 pub(super) const DELETING: &str = "deleting ";
 /// How many records are asked for at once.
@@ -57,9 +58,39 @@ pub(super) struct Room {
     pub(super) snapshots: Vec<Snapshot>,
 }
 
-/// The time in seconds since 1970.
-pub(super) fn now() -> u64 {
-    SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs()
+/// Sets the first confirmed time. In the tables of an older relay, that is the last use of a room.
+pub(super) fn start_clock(sql: &mut impl Transaction) -> Result<(), Problem> {
+    if noted(sql, CLOCK)?.is_some() {
+        return Ok(());
+    }
+    let last = sql.row("SELECT used FROM conflux_rooms ORDER BY used DESC LIMIT 1", &[])?;
+    note(sql, CLOCK, last.map_or(Ok(now()), |[last]| last.number())?)
+}
+
+/// The time with which to stamp a room or a key.
+pub(super) fn stamp(sql: &mut impl Transaction) -> Result<u64, Problem> {
+    Ok(now().max(noted(sql, CLOCK)?.unwrap_or_default()))
+}
+
+/// Takes a reading of the clock. Returns the time by which rooms and keys expire.
+pub(super) fn trusted_time(sql: &mut impl Transaction, clock: Reading) -> Result<u64, Problem> {
+    let (now, suspect) = match clock {
+        Reading::Unconfirmed(now) | Reading::Confirmed(now) => (now, now),
+        Reading::Corrected { since, now } => (now, since.saturating_sub(TOUCH_AFTER)),
+    };
+    if let Reading::Confirmed(now) = clock {
+        note(sql, CLOCK, now)?;
+    }
+    // What was stamped while the clock was behind counts as used now.
+    for (table, stamp) in [("conflux_rooms", "used"), ("conflux_requests", "begun")] {
+        sql.execute(
+            &format!(
+                "UPDATE {table} SET {stamp} = $1 WHERE {stamp} < $1 AND ({stamp} < $2 OR {stamp} >= $3)"
+            ),
+            &[now, EARLIEST, suspect].map(Value::Number),
+        )?;
+    }
+    Ok(now.min(noted(sql, CLOCK)?.unwrap_or_default()))
 }
 
 /// A position, as two values.
@@ -145,11 +176,12 @@ fn move_end(
     let [[index, epoch], [old_index, old_epoch]] = [at(to), at(from)];
     let name = Value::Text(name);
     let moved = if from == Position::default() {
+        let now = stamp(sql)?;
         sql.execute(
             "INSERT INTO conflux_rooms
              (name, start_index, start_epoch, end_index, end_epoch, used)
              VALUES ($1, 0, 0, $2, $3, $4) ON CONFLICT DO NOTHING",
-            &[name, index, epoch, Value::Number(now())],
+            &[name, index, epoch, Value::Number(now)],
         )?
     } else {
         sql.execute(
@@ -388,10 +420,11 @@ fn name_snapshot(
 /// Creates a room whose records and chunks are put in one by one. Returns `false` if there is one.
 pub(super) fn create(sql: &mut impl Transaction, name: &str, room: &Room) -> Result<bool, Problem> {
     let [[start, start_epoch], [end, end_epoch]] = [at(room.start), at(room.end)];
+    let now = stamp(sql)?;
     let created = sql.execute(
         "INSERT INTO conflux_rooms (name, start_index, start_epoch, end_index, end_epoch, used)
          VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING",
-        &[Value::Text(name), start, start_epoch, end, end_epoch, Value::Number(now())],
+        &[Value::Text(name), start, start_epoch, end, end_epoch, Value::Number(now)],
     )?;
     if created == 0 {
         return Ok(false);
@@ -402,10 +435,11 @@ pub(super) fn create(sql: &mut impl Transaction, name: &str, room: &Room) -> Res
 
 /// Notes that somebody is in the room, at most twice a day.
 pub(super) fn touch(sql: &mut impl Transaction, name: &str) -> Result<(), Problem> {
-    let earlier = now() - 11 * 60 * 60;
+    let now = stamp(sql)?;
+    let earlier = now.saturating_sub(TOUCH_AFTER);
     sql.execute(
         "UPDATE conflux_rooms SET used = $1 WHERE name = $2 AND used < $3",
-        &[Value::Number(now()), Value::Text(name), Value::Number(earlier)],
+        &[Value::Number(now), Value::Text(name), Value::Number(earlier)],
     )?;
     Ok(())
 }
@@ -427,43 +461,6 @@ pub(super) fn check_not_deleting(sql: &mut impl Transaction, name: &str) -> Resu
 pub(super) fn names(sql: &mut impl Transaction) -> Result<Vec<String>, Problem> {
     let found = sql.rows("SELECT name FROM conflux_rooms ORDER BY name", &[])?;
     found.into_iter().map(|[name]| name.text()).collect()
-}
-
-/// Begins a request that must not be repeated, unless it was begun before. The empty answer is none.
-pub(super) fn begin_request(sql: &mut impl Transaction, id: &str) -> Result<Begun, Problem> {
-    let old = "DELETE FROM conflux_requests WHERE begun < $1";
-    sql.execute(old, &[Value::Number(now() - KEPT)])?;
-    let begun = sql.execute(
-        "INSERT INTO conflux_requests (id, begun, answer) VALUES ($1, $2, '') ON CONFLICT DO NOTHING",
-        &[Value::Text(id), Value::Number(now())],
-    )?;
-    if begun > 0 {
-        return Ok(Begun::Now);
-    }
-    let statement = "SELECT begun, answer FROM conflux_requests WHERE id = $1";
-    let Some([begun, answer]) = sql.row(statement, &[Value::Text(id)])? else {
-        return Err(Problem::Unknown("the request has just ended".into()));
-    };
-    let (begun, answer) = (begun.number()?, answer.text()?);
-    let ago = now().saturating_sub(begun);
-    Ok(if answer.is_empty() { Begun::Before(ago) } else { Begun::Answered(answer) })
-}
-
-/// Notes the answer to a request, or forgets it.
-pub(super) fn end_request(
-    sql: &mut impl Transaction,
-    id: &str,
-    answer: Option<&str>,
-) -> Result<(), Problem> {
-    let id = Value::Text(id);
-    match answer {
-        Some(answer) => {
-            let statement = "UPDATE conflux_requests SET answer = $1 WHERE id = $2";
-            sql.execute(statement, &[Value::Text(answer), id])?
-        }
-        None => sql.execute("DELETE FROM conflux_requests WHERE id = $1", &[id])?,
-    };
-    Ok(())
 }
 
 /// Makes sure that the tables have a format that this relay knows.

@@ -25,15 +25,15 @@ pub struct Snapshot {
     pub chunks: u32,
 }
 
-/// What is known of a request that must not be repeated.
+/// A compare-and-swap of the text under an idempotency key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Begun {
-    /// It begins now.
-    Now,
-    /// It was begun so many seconds ago, and has no answer.
-    Before(u64),
-    /// This was the answer.
-    Answered(String),
+pub struct Swap {
+    /// The key.
+    pub id: String,
+    /// The text that may be replaced, if any.
+    pub from: Option<String>,
+    /// The new text.
+    pub to: String,
 }
 
 /// Why a room's log cannot be used.

@@ -2,70 +2,99 @@
 //!
 //! An agent follows the room's log as every guest does, and its performs go to the judge. It runs no code of
 //! the application, so it never judges and knows no state.
+//!
+//! Its client works as that of a page with an offline queue: it sends a perform, and acknowledges an
+//! outcome, only when that is stored. Here the storage is the request's `Idempotency-Key`.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use axum::body::Bytes;
-use conflux::client::{Client, Outcome, Perform, Settled};
+use conflux::client::Client;
 use conflux::host::transport::Message;
-use conflux::node::{Durability, Input, Node, Packet};
+use conflux::node::{Durability, Input, Node};
 use conflux::raft::{Blob, Saved};
-use conflux::room::{ConnectionId, FromRelay};
+use conflux::room::{FromRelay, GuestId};
 use conflux::store::{CARETAKER, Config, Failure, Machine};
-use conflux::wire::{self, FrameWriter, Header, hash64};
 use tokio::sync::{mpsc, oneshot};
-use tokio::time::{Instant, sleep_until};
+use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::events::{Event, Said};
+use super::answers::Answer;
+use super::calls::{Call, Caller, Calls};
+use super::link::Link;
 use super::random;
-use super::registry::{Entrance, Registry};
+use super::registry::Registry;
 use super::tokens::Access;
-use super::visitor::Visitor;
-use crate::queue::{OutQueue, Outbox, lock};
+use crate::options::Options;
+use crate::queue::{CloseReason, lock};
 
-/// After how long without a perform an agent leaves its room.
-const IDLE: Duration = Duration::from_secs(5 * 60);
+/// After how long without a request an agent leaves its room.
+const IDLE: Duration = Duration::from_secs(10);
+/// How long a caller waits beyond its deadline for an agent that is blocked by the storage.
+const GRACE: Duration = Duration::from_secs(5);
 /// How many bytes may wait for an agent, which reads at once.
 const MAX_QUEUE: usize = 64 << 20;
-/// The first and the longest pause between two attempts to enter.
-const PAUSES: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(5));
+/// The first and the longest pause between two attempts to connect, or to store something.
+const PAUSES: (Duration, Duration) = (Duration::from_millis(200), Duration::from_secs(2));
+const NO_JUDGE: &str = "nobody is in the room who runs its methods: open a page of the application, \
+                        or start a process with its code";
 
-/// What somebody performs.
-pub(crate) struct Call {
-    pub(crate) method: String,
-    /// The arguments, as a list in JSON.
-    pub(crate) args: String,
-    pub(crate) timeout: Duration,
-    pub(crate) answer: oneshot::Sender<Outcome>,
-}
+/// Each agent's inbox, by the room and by the name and the claims of its user.
+type Inboxes = Mutex<HashMap<[String; 3], mpsc::UnboundedSender<(Call, Caller)>>>;
 
 /// The agents of all rooms.
 pub(crate) struct Agents {
     registry: Arc<Registry>,
-    /// By the room and by whom each acts for, as the token says.
-    agents: Mutex<HashMap<[String; 4], mpsc::UnboundedSender<Call>>>,
+    config: Config,
+    idle: Duration,
+    inboxes: Arc<Inboxes>,
 }
 
 impl Agents {
-    pub(crate) fn new(registry: Arc<Registry>) -> Self {
-        Self { registry, agents: Mutex::default() }
+    pub(crate) fn new(registry: Arc<Registry>, options: &Options) -> Self {
+        let config = Config {
+            version: CARETAKER,
+            max_action_bytes: usize::MAX,
+            max_frame: options.limits.max_message,
+            max_pending_bytes: options.limits.max_ahead,
+            ..Config::default()
+        };
+        Self { registry, config, idle: IDLE.min(options.idle_timeout), inboxes: Arc::default() }
     }
 
-    /// Performs something in a room, as the guest whom the token names.
-    pub(crate) fn perform(&self, room: &str, access: &Access, call: Call) {
-        let mut agents = lock(&self.agents);
-        agents.retain(|_, agent| !agent.is_closed());
-        let Access { subject, name, claims, .. } = access.clone();
-        let agent = agents.entry([room.into(), subject, name, claims]).or_insert_with(|| {
-            let (agent, calls) = mpsc::unbounded_channel();
-            let visitor = access.visitor(random());
-            tokio::spawn(Agent::new(self.registry.clone(), room, visitor).run(calls));
-            agent
-        });
-        // Fails if the agent has just left. Then the call has no answer.
-        let _ = agent.send(call);
+    /// Performs something in a room, as the user whom the token names. Returns `None` if another
+    /// request has taken the call's key over.
+    pub(crate) async fn perform(&self, room: &str, access: &Access, call: Call) -> Option<Answer> {
+        let (caller, answer) = oneshot::channel();
+        let latest = call.deadline + GRACE;
+        self.submit(room, access.shared(), (call, caller));
+        let answer = timeout_at(latest, answer).await.ok().and_then(Result::ok);
+        answer.unwrap_or_else(|| Some(Answer::timeout()))
+    }
+
+    fn submit(&self, room: &str, access: Access, call: (Call, Caller)) {
+        let id = [room.into(), access.name.clone(), access.claims.clone()];
+        let mut inboxes = lock(&self.inboxes);
+        if inboxes.get(&id).is_none_or(mpsc::UnboundedSender::is_closed) {
+            let (sender, mut inbox) = mpsc::unbounded_channel();
+            inboxes.insert(id.clone(), sender);
+            let mut agent = Agent::new(self.registry.clone(), room, access, self.config);
+            let (inboxes, id, idle) = (self.inboxes.clone(), id.clone(), self.idle);
+            tokio::spawn(async move {
+                loop {
+                    agent.run(&mut inbox, idle).await;
+                    // Under the lock, so that no call arrives while the agent leaves.
+                    let mut inboxes = lock(&inboxes);
+                    if inbox.is_empty() {
+                        inboxes.remove(&id);
+                        break;
+                    }
+                }
+                agent.leave();
+            });
+        }
+        // Fails only if the agent has panicked. Then the caller gets a timeout.
+        let _ = inboxes[&id].send(call);
     }
 }
 
@@ -94,35 +123,22 @@ impl Machine for NoCode {
     fn committed(&mut self, _: u64) {}
 }
 
-/// An agent's connection to its room. The agent leaves when this is dropped.
-struct Line {
-    connection: ConnectionId,
-    entrance: Entrance,
-    queue: Arc<OutQueue>,
-    frames: mpsc::UnboundedReceiver<Bytes>,
+/// When to try something again that has failed.
+#[derive(Default)]
+struct Backoff {
+    until: Option<Instant>,
+    pause: Duration,
 }
 
-impl Line {
-    fn say(&self, what: Said) {
-        let connection = self.connection;
-        // Fails if the room has ended.
-        let _ = self.entrance.events.send(Event::Said { connection, what, permit: None });
+impl Backoff {
+    fn fail(&mut self) {
+        self.pause = (self.pause * 2).clamp(PAUSES.0, PAUSES.1);
+        self.until = Some(Instant::now() + self.pause);
     }
-}
 
-impl Drop for Line {
-    fn drop(&mut self) {
-        let _ = self.entrance.events.send(Event::Left(self.connection));
-    }
-}
-
-/// The next frame; `None` when the room has closed the connection. Without one there is no answer.
-async fn hear(line: &mut Option<Line>) -> Option<Bytes> {
-    let Some(Line { queue, frames, .. }) = line else { return std::future::pending().await };
-    tokio::select! {
-        biased;
-        _ = queue.closed() => None,
-        frame = frames.recv() => frame.inspect(|frame| queue.written(frame.len())),
+    fn is_over(&mut self) -> bool {
+        self.until.take_if(|until| *until <= Instant::now());
+        self.until.is_none()
     }
 }
 
@@ -130,178 +146,178 @@ async fn hear(line: &mut Option<Line>) -> Option<Bytes> {
 struct Agent {
     registry: Arc<Registry>,
     room: String,
-    visitor: Visitor,
+    access: Access,
+    guest: GuestId,
     started: Instant,
     node: Node<()>,
     client: Client,
-    /// Who waits for the performs, by their tickets, and whether nobody has judged since.
-    waiting: HashMap<u64, (oneshot::Sender<Outcome>, bool)>,
-    ticket: u64,
-}
-
-fn config() -> Config {
-    Config { version: CARETAKER, ..Config::default() }
+    calls: Calls,
+    /// The connection to the room, or why there is none.
+    link: Result<Link, String>,
+    connecting: Backoff,
+    storing: Backoff,
+    /// The number of the client's last record, until all keys are up to date with it.
+    unstored: Option<u64>,
 }
 
 impl Agent {
-    fn new(registry: Arc<Registry>, room: &str, visitor: Visitor) -> Self {
-        Self {
+    fn new(registry: Arc<Registry>, room: &str, access: Access, config: Config) -> Self {
+        let mut client = Client::new(config, random());
+        client.keep();
+        client.go_on(&[], []);
+        let mut agent = Self {
             registry,
             room: room.into(),
-            visitor,
+            access,
+            guest: random(),
             started: Instant::now(),
-            node: Node::new(config(), (), Durability::Volatile, random()),
-            client: Client::new(config(), random()),
-            waiting: HashMap::new(),
-            ticket: 0,
-        }
+            node: Node::new(config, (), Durability::Volatile, random()),
+            client,
+            calls: Calls::default(),
+            link: Err(String::new()),
+            connecting: Backoff::default(),
+            storing: Backoff::default(),
+            unstored: None,
+        };
+        agent.join();
+        agent
     }
 
-    /// Performs what it is asked to, until nobody has asked for long.
-    async fn run(mut self, mut calls: mpsc::UnboundedReceiver<Call>) {
-        let (mut last_call, mut enter_at) = (Instant::now(), Instant::now());
-        let mut pause = PAUSES.0;
-        let mut line: Option<Line> = None;
-        self.join(None);
-        while last_call.elapsed() < IDLE {
-            if line.is_none() && Instant::now() >= enter_at {
-                enter_at = Instant::now() + pause;
-                pause = (pause * 2).min(PAUSES.1);
-                line = self.enter();
+    /// Performs calls, until no caller has been waiting for `idle`.
+    async fn run(&mut self, inbox: &mut mpsc::UnboundedReceiver<(Call, Caller)>, idle: Duration) {
+        let mut leave_at = Instant::now() + idle;
+        while Instant::now() < leave_at {
+            if self.link.is_err() && self.connecting.is_over() {
+                self.connect();
             }
-            let deadlines = [self.node.deadline(), self.client.deadline()];
-            let deadlines = deadlines.into_iter().flatten().map(Duration::from_millis);
-            let next = deadlines.map(|deadline| self.started + deadline);
-            let next =
-                next.chain(line.is_none().then_some(enter_at)).fold(last_call + IDLE, Instant::min);
+            let timers = [self.node.deadline(), self.client.deadline()];
+            let timers = timers.map(|at| Some(self.started + Duration::from_millis(at?)));
+            let others = [self.calls.deadline(), self.connecting.until, self.storing.until];
+            let next = timers.into_iter().chain(others).flatten().fold(leave_at, Instant::min);
             tokio::select! {
-                heard = hear(&mut line) => match heard {
-                    Some(frame) => {
-                        pause = PAUSES.0;
-                        self.hear(&frame, line.as_ref());
+                Some(received) = async { Some(self.link.as_mut().ok()?.receive().await) } => {
+                    match received {
+                        Ok((from, messages)) => self.receive(from, messages),
+                        Err(reason) => self.disconnect(&reason),
                     }
-                    // The room has closed the connection. What waits is performed on the next one.
-                    None => {
-                        drop(line.take());
-                        enter_at = Instant::now() + pause;
-                        self.feed(Input::Connected(false), None);
-                    }
-                },
-                Some(call) = calls.recv() => {
-                    last_call = Instant::now();
-                    self.perform(call, line.as_ref());
                 }
-                () = sleep_until(next) => self.feed(Input::Tick, line.as_ref()),
+                Some((call, caller)) = inbox.recv() => self.calls.push(call, caller),
+                () = sleep_until(next) => self.feed(Input::Tick),
+            }
+            // Calls that arrive together share a transaction.
+            while let Ok((call, caller)) = inbox.try_recv() {
+                self.calls.push(call, caller);
+            }
+            let is_needed = self.calls.deadline().is_some();
+            self.advance().await;
+            if is_needed {
+                leave_at = Instant::now() + idle;
             }
         }
     }
 
-    /// Enters the room, if it has a place.
-    fn enter(&mut self) -> Option<Line> {
-        let visitor = Visitor { connection: random(), ..self.visitor.clone() };
-        let connection = visitor.connection;
-        let (outbox, frames) = Outbox::new(MAX_QUEUE, random() as usize);
-        let queue = outbox.queue().clone();
-        let entrance = self.registry.enter(&self.room, visitor, outbox).ok()?;
-        let line = Line { connection, entrance, queue, frames };
-        self.feed(Input::Connected(true), Some(&line));
-        Some(line)
+    /// Starts, expires and stores calls.
+    async fn advance(&mut self) {
+        let has_judge = self.node.order().is_some_and(|order| order.leader().is_some());
+        let now = self.now();
+        if has_judge && self.calls.start(&mut self.client, now) {
+            self.feed(Input::Tick);
+        }
+        self.calls.expire(&mut self.client, self.link.as_ref().err().map_or(NO_JUDGE, |why| why));
+        while self.storing.is_over() {
+            self.unstored = self.client.take_record().map(|it| it.number).or(self.unstored);
+            if self.store().await.is_err() {
+                return self.storing.fail();
+            }
+            self.storing = Backoff::default();
+            let Some(number) = self.unstored.take() else { return };
+            self.client.kept(number);
+            self.feed(Input::Tick);
+        }
+    }
+
+    /// Brings the keys of all calls up to date.
+    async fn store(&mut self) -> Result<(), String> {
+        let (tickets, swaps): (Vec<_>, Vec<_>) =
+            self.calls.unstored(&self.client, self.guest).into_iter().unzip();
+        if !swaps.is_empty() {
+            let stored = self.registry.with_log(|log| Ok((log.swap_requests(&swaps)?, swaps)));
+            let (results, swaps) = stored.await?;
+            for ((ticket, swap), is_stored) in tickets.into_iter().zip(swaps).zip(results) {
+                self.calls.stored(&mut self.client, ticket, is_stored.then_some(swap.to));
+            }
+        }
+        Ok(())
+    }
+
+    /// Closes the session, unless a retry may still need an outcome from it.
+    fn leave(mut self) {
+        if self.calls.is_empty() {
+            let closed = Failure::new("CLOSED", "the agent has left");
+            self.client.end(&closed, closed.clone());
+            self.feed(Input::Tick);
+        }
+    }
+
+    fn connect(&mut self) {
+        match Link::open(&self.registry, &self.room, (&self.access, self.guest), MAX_QUEUE) {
+            Ok(link) => {
+                self.link = Ok(link);
+                self.feed(Input::Connected(true));
+            }
+            Err(reason) => self.disconnect(&reason),
+        }
+    }
+
+    /// Pending performs continue on the next connection.
+    fn disconnect(&mut self, reason: &CloseReason) {
+        self.link = Err(format!("cannot join the room: {}", reason.code_and_reason().1));
+        self.connecting.fail();
+        self.feed(Input::Connected(false));
     }
 
     /// Begins to follow the room, with nothing.
-    fn join(&mut self, line: Option<&Line>) {
-        let (id, saved) = (self.visitor.guest, Saved::default());
-        self.feed(Input::Join { id, saved }, line);
-    }
-
-    fn perform(&mut self, call: Call, line: Option<&Line>) {
-        let Call { method, args, timeout, answer } = call;
-        self.ticket += 1;
-        self.waiting.insert(self.ticket, (answer, !self.has_judge()));
-        let timeout = Some(timeout.as_millis() as u64);
-        let args = Blob::from(args.as_str());
-        let perform = Perform { ticket: self.ticket, method, args, timeout, optimistic: false };
-        self.client.perform(self.now(), perform);
-        self.feed(Input::Tick, line);
-    }
-
-    fn has_judge(&self) -> bool {
-        self.node.order().is_some_and(|order| order.leader().is_some())
-    }
-
-    /// What somebody has waited for has ended. A perform that nobody could judge has not run.
-    fn settle(&mut self, Settled { ticket, outcome }: Settled) {
-        let Some((answer, without_judge)) = self.waiting.remove(&ticket) else { return };
-        let outcome = match outcome {
-            Outcome::Failed(failure) if failure.code == "TIMEOUT" && without_judge => {
-                let why = "nobody is in the room who runs its methods: open a page of the \
-                           application, or start a process with its code";
-                Outcome::Failed(Failure::new("NO_JUDGE", why))
-            }
-            outcome => outcome,
-        };
-        // Fails if nobody waits any more.
-        let _ = answer.send(outcome);
+    fn join(&mut self) {
+        self.feed(Input::Join { id: self.guest, saved: Saved::default() });
     }
 
     fn now(&self) -> u64 {
         self.started.elapsed().as_millis() as u64
     }
 
-    /// Reads a frame of the relay or of another guest.
-    fn hear(&mut self, frame: &Bytes, line: Option<&Line>) {
-        let Ok((header, messages)) = wire::read_within::<Message>(frame, usize::MAX) else {
-            return;
-        };
+    /// Handles a frame of the relay or of another guest.
+    fn receive(&mut self, from: GuestId, messages: Vec<Message>) {
+        self.connecting = Backoff::default();
         for message in messages {
             match message {
                 Message::Relay(message) => {
                     if let FromRelay::Welcome { anew: true, .. } = message {
                         // The room has another history now.
-                        self.node = Node::new(config(), (), Durability::Volatile, random());
+                        let config = *self.node.store().config();
+                        self.node = Node::new(config, (), Durability::Volatile, random());
                         self.client.leave_node();
                         self.client.forget_session(true);
-                        self.join(None);
+                        self.join();
                     }
-                    self.feed(Input::Relay(message), line);
+                    self.feed(Input::Relay(message));
                 }
-                Message::Node(packet) => {
-                    self.feed(Input::Receive { from: header.from, packet }, line);
-                }
+                Message::Node(packet) => self.feed(Input::Receive { from, packet }),
                 _ => {}
             }
         }
     }
 
     /// Gives the node one input, and does what follows from it.
-    fn feed(&mut self, input: Input<()>, line: Option<&Line>) {
+    fn feed(&mut self, input: Input<()>) {
         let mut next = Some(input);
         while let Some(input) = next.take() {
             let output = self.node.handle(self.now(), input, Some(&mut self.client));
-            if self.has_judge() {
-                self.waiting.values_mut().for_each(|(_, without_judge)| *without_judge = false);
-            }
-            let settled = self.client.take_settled();
-            settled.into_iter().for_each(|settled| self.settle(settled));
-            if let Some(line) = line {
-                if !output.requests.is_empty() {
-                    line.say(Said::Messages(output.requests));
-                }
-                for (to, packet) in output.send {
-                    self.send(line, to, packet);
-                }
+            self.client.take_settled().into_iter().for_each(|it| self.calls.settle(it));
+            if let Ok(link) = &self.link {
+                link.send_to_relay(output.requests);
+                output.send.into_iter().for_each(|(to, packet)| link.send_to_guest(to, packet));
             }
             next = output.call.map(|call| Input::Returned(call.run(&mut NoCode)));
-        }
-    }
-
-    fn send(&self, line: &Line, to: u64, packet: Packet) {
-        let cluster = hash64(&[self.room.as_bytes()]);
-        let header = Header { cluster, set: 0, from: self.visitor.guest, to, version: 0 };
-        let mut writer = FrameWriter::new(header);
-        writer.push(&Message::Node(packet));
-        for frame in writer.finish() {
-            line.say(Said::Frame { to, frame: frame.into() });
         }
     }
 }

@@ -14,9 +14,8 @@ use super::events::{Event, Said};
 use super::frames::Frames;
 use super::guest::{Entering, Guest, Phase, Reading};
 use super::messages::{ToBranch, ToRoom};
-use super::random;
 use super::sync::Sync;
-use super::visitor::Visitor;
+use super::visitor::{Visitor, new_connection};
 use crate::queue::{CloseReason, Outbox};
 
 /// How many messages for the keeper may wait until their guest is up to date.
@@ -60,6 +59,10 @@ impl Branch {
 
     pub(super) fn is_empty(&self) -> bool {
         self.guests.is_empty()
+    }
+
+    pub(super) fn visitors(&self) -> impl Iterator<Item = &Visitor> {
+        self.guests.values().map(|guest| &guest.visitor)
     }
 
     /// What to tell the room, in this order.
@@ -246,7 +249,7 @@ impl Branch {
     /// judges, it has to be appointed again.
     fn enter_again(&mut self, old: ConnectionId, from: Position) {
         let Some(mut guest) = self.guests.remove(&old) else { return };
-        let new = random();
+        let new = new_connection(guest.visitor.is_for_requests());
         self.renumbered.insert(guest.socket, new);
         self.connections.insert(guest.visitor.guest, new);
         guest.visitor.connection = new;

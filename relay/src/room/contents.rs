@@ -2,7 +2,7 @@
 
 use conflux::raft::Blob;
 use conflux::room::{Content, Position, Stored};
-use conflux::store::{Command, Reader};
+use conflux::store::{Command, Reader, Session, SessionRef};
 use conflux_relay::log::{Error, Log};
 use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
@@ -47,6 +47,10 @@ pub(crate) struct Contents {
 pub(crate) struct Follower {
     reader: Reader,
     at: Position,
+    /// The session of interest, if there is one.
+    watched: Option<SessionRef>,
+    /// That session as it was when it was closed.
+    closed: Option<Session>,
 }
 
 /// A position as text.
@@ -56,7 +60,7 @@ pub(crate) fn cursor(at: Position) -> String {
 
 /// What the application has saved. It is JSON, unless the application saves its state in a way of its own:
 /// then it is a text.
-fn json(bytes: &Blob) -> Box<RawValue> {
+pub(super) fn json(bytes: &Blob) -> Box<RawValue> {
     let text = String::from_utf8_lossy(bytes.as_slice());
     let json = serde_json::from_str::<&RawValue>(&text).map(ToOwned::to_owned);
     json.or_else(|_| to_raw_value(&text)).unwrap_or_default()
@@ -73,6 +77,19 @@ impl Contents {
 }
 
 impl Follower {
+    /// One that has read nothing yet, and keeps track of this session.
+    pub(super) fn watching(session: SessionRef) -> Self {
+        Self { watched: Some(session), ..Self::default() }
+    }
+
+    pub(super) fn open_session(&self) -> Option<&Session> {
+        self.reader.sessions().find(self.watched?)
+    }
+
+    pub(super) fn closed_session(&self) -> Option<&Session> {
+        self.closed.as_ref()
+    }
+
     /// The position up to which it has read.
     pub(crate) fn at(&self) -> Position {
         self.at
@@ -87,8 +104,13 @@ impl Follower {
         let news = |(index, entry): (u64, &Blob)| {
             // What a newer release has written is of no effect here.
             let command: Command = postcard::from_bytes(entry.as_slice()).ok()?;
+            let may_close = matches!(command, Command::Open { .. } | Command::Close { .. });
+            let before = self.open_session().filter(|_| may_close).cloned();
             if !self.reader.read(index, &command) {
                 return None;
+            }
+            if before.is_some() && self.open_session().is_none() {
+                self.closed = before;
             }
             match command {
                 Command::Action { action, .. } => {
@@ -106,35 +128,55 @@ impl Follower {
 
     /// Reads a room from its last snapshot on.
     pub(crate) fn open(log: &dyn Log, room: &str) -> Result<(Self, Contents), Error> {
-        'anew: loop {
-            let (mut follower, mut state, mut actions) = (Self::default(), None, Vec::new());
-            if let Some(snapshot) = log.snapshot(room)? {
-                let mut bytes = Vec::new();
-                for number in 0..snapshot.chunks {
-                    // A newer one may have taken its place.
-                    let Some(chunk) = log.chunk(room, snapshot.id, number)? else { continue 'anew };
-                    bytes.extend(chunk);
+        let mut follower = Self::default();
+        let contents = follower.catch_up(log, room)?;
+        Ok((follower, contents))
+    }
+
+    /// Reads up to the end of the log. Returns what is new.
+    pub(super) fn catch_up(&mut self, log: &dyn Log, room: &str) -> Result<Contents, Error> {
+        let is_new = self.at == Position::default();
+        let mut state = if is_new { self.restart(log, room)? } else { None };
+        let mut actions = Vec::new();
+        loop {
+            let Some(records) = log.read(room, self.at, BATCH)? else {
+                let lacking = self.at;
+                (state, actions) = (self.restart(log, room)?, Vec::new());
+                if self.at == lacking {
+                    let what = "its beginning is missing".into();
+                    return Err(Error::Damaged { room: room.into(), what });
                 }
-                let loaded = Reader::load(&bytes, snapshot.at.index);
-                let what = "its snapshot makes no sense".to_string();
-                let (reader, version, saved) =
-                    loaded.ok_or(Error::Damaged { room: room.into(), what })?;
-                follower = Self { reader, at: snapshot.at };
-                state = Some(State { version, state: json(&saved) });
+                continue;
+            };
+            if records.is_empty() {
+                return Ok(Contents { at: cursor(self.at), state, actions });
             }
-            loop {
-                let Some(records) = log.read(room, follower.at, BATCH)? else { continue 'anew };
-                if records.is_empty() {
-                    let at = cursor(follower.at);
-                    return Ok((follower, Contents { at, state, actions }));
-                }
-                for news in records.iter().flat_map(|stored| follower.read(stored)) {
-                    match news {
-                        News::Action(action) => actions.push(action),
-                        News::State(new) => (state, actions) = (Some(new), Vec::new()),
-                    }
+            for news in records.iter().flat_map(|stored| self.read(stored)) {
+                match news {
+                    News::Action(action) => actions.push(action),
+                    News::State(new) => (state, actions) = (Some(new), Vec::new()),
                 }
             }
         }
+    }
+
+    /// Continues from the newest snapshot, or from the beginning. Returns the snapshot's state.
+    fn restart(&mut self, log: &dyn Log, room: &str) -> Result<Option<State>, Error> {
+        while let Some(snapshot) = log.snapshot(room)? {
+            let chunks = (0..snapshot.chunks).map(|number| log.chunk(room, snapshot.id, number));
+            let chunks = chunks.collect::<Result<Option<Vec<_>>, _>>()?;
+            // A newer one may have taken its place.
+            if chunks.is_none() && log.snapshot(room)? != Some(snapshot) {
+                continue;
+            }
+            let loaded = chunks.and_then(|it| Reader::load(&it.concat(), snapshot.at.index));
+            let what = "its snapshot makes no sense".to_string();
+            let (reader, version, saved) =
+                loaded.ok_or(Error::Damaged { room: room.into(), what })?;
+            (self.reader, self.at) = (reader, snapshot.at);
+            return Ok(Some(State { version, state: json(&saved) }));
+        }
+        (self.reader, self.at) = Default::default();
+        Ok(None)
     }
 }

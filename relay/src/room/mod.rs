@@ -20,7 +20,7 @@
 //! - `frames`: what the relay itself says, as frames
 //! - `hello`: the first message of a connection, and the guest's id
 //! - `public`, `keys`, `tokens`: who may enter a room, and what for
-//! - `visitor`: who is connected
+//! - `visitor`, `occupancy`: who is connected
 //! - `messages`: what a room and its branches tell each other
 //! - `lines`, `bus`: how that reaches another relay
 //! - `logs`: the logs of all rooms, and who may use them
@@ -33,14 +33,18 @@
 //! - `remote`: a branch whose room is at another relay
 //! - `registry`: which rooms are in use
 //! - `post`: passes messages between relays on
+//! - `link`: the connection of a guest inside the relay
 //! - `contents`, `listen`: what a room's log says, for programs that read it by HTTP
-//! - `agent`: guests inside the relay, for programs that perform by HTTP
+//! - `answers`, `calls`, `agent`: guests inside the relay that perform for HTTP requests
+//! - `recovery`: finds the outcome of such a perform for a retry
 //! - `forget`: forgets rooms that nobody has entered for long
 //! - `socket`: serves a guest's socket
 
 mod agent;
+mod answers;
 mod branch;
 mod bus;
+mod calls;
 mod contents;
 mod events;
 mod forget;
@@ -49,12 +53,15 @@ mod guest;
 mod hello;
 mod keys;
 mod lines;
+mod link;
 mod listen;
 mod logs;
 mod messages;
+mod occupancy;
 mod post;
 mod public;
 mod recent;
+mod recovery;
 mod registry;
 mod remote;
 mod snapshots;
@@ -64,12 +71,15 @@ mod task;
 mod tokens;
 mod visitor;
 
-pub(crate) use self::agent::{Agents, Call};
+pub(crate) use self::agent::Agents;
+pub(crate) use self::answers::{Answer, Key, Progress};
 pub(crate) use self::bus::Bus;
+pub(crate) use self::calls::Call;
 pub(crate) use self::contents::{Follower, News};
-pub(crate) use self::forget::{Forgetting, forget_rooms};
+pub(crate) use self::forget::{Forgetting, forget};
 pub(crate) use self::listen::listen;
 pub(crate) use self::logs::{Logs, Opened, Storage};
+pub(crate) use self::recovery::{Recovered, recover};
 pub(crate) use self::registry::Registry;
 pub(crate) use self::socket::serve;
 pub(crate) use self::tokens::{Access, Tokens};

@@ -6,11 +6,13 @@ use std::sync::{Arc, Mutex};
 use conflux_relay::log::{Error, Log};
 use conflux_relay::repeats;
 use tokio::sync::{Semaphore, mpsc, watch};
+use tokio::task::spawn_blocking;
 
 use super::branch::Branch;
 use super::events::Event;
 use super::logs::{Logs, Opened};
 use super::messages::{RelayId, ToBranch, ToRoom};
+use super::occupancy::Occupancy;
 use super::random;
 use super::remote::Remote;
 use super::task::{End, Room};
@@ -25,6 +27,7 @@ pub(super) struct Entrance {
     pub(super) events: mpsc::UnboundedSender<Event>,
     /// A permit for each byte that may wait for the room's task.
     pub(super) memory: Arc<Semaphore>,
+    occupancy: Occupancy,
 }
 
 /// The rooms that are in use.
@@ -70,7 +73,7 @@ impl Registry {
         outbox: Outbox,
     ) -> Result<Entrance, CloseReason> {
         let mut rooms = lock(&self.rooms);
-        let entrance = self.open(&mut rooms, room)?;
+        let entrance = self.open(&mut rooms, room, &who)?;
         // This is done under the lock, so that no room ends while a guest is on its way.
         let _ = entrance.events.send(Event::Arrived(who, outbox));
         Ok(entrance)
@@ -81,21 +84,24 @@ impl Registry {
         self: &Arc<Self>,
         rooms: &mut HashMap<Arc<str>, Entrance>,
         room: &str,
+        who: &Visitor,
     ) -> Result<Entrance, CloseReason> {
         let open = rooms.get(room).filter(|entrance| !entrance.events.is_closed());
+        let is_alike = |it: &&Entrance| it.occupancy.is_for_requests() == who.is_for_requests();
+        let needs_place = open.is_none_or(|it| !is_alike(&it) && !who.is_for_requests());
+        let max = self.limits.max_rooms;
+        if needs_place && rooms.len() >= max && rooms.values().filter(is_alike).count() >= max {
+            return Err(CloseReason::Full(format!("{max} rooms are in use: see --max-rooms")));
+        }
         if let Some(open) = open {
             return Ok(open.clone());
-        }
-        let max = self.limits.max_rooms;
-        if rooms.len() >= max {
-            return Err(CloseReason::Full(format!("{max} rooms are in use: see --max-rooms")));
         }
         let name: Arc<str> = room.into();
         let (events, arriving) = mpsc::unbounded_channel();
         let memory = Arc::new(Semaphore::new(self.limits.max_queue.min(Semaphore::MAX_PERMITS)));
-        let entrance = Entrance { events, memory };
+        let entrance = Entrance { events, memory, occupancy: Occupancy::new(who) };
         rooms.insert(name.clone(), entrance.clone());
-        tokio::spawn(self.clone().serve(name, entrance.events.clone(), arriving));
+        tokio::spawn(self.clone().serve(name, entrance.clone(), arriving));
         Ok(entrance)
     }
 
@@ -103,19 +109,25 @@ impl Registry {
     /// in use any more.
     pub(super) fn deliver(self: &Arc<Self>, room: &str, event: Event) -> bool {
         let mut rooms = lock(&self.rooms);
-        let enters = matches!(event, Event::FromBranch(_, ToRoom::Arrived(_)));
-        let entrance = match rooms.get(room) {
-            Some(entrance) if !entrance.events.is_closed() => Some(entrance.clone()),
-            _ if enters => self.open(&mut rooms, room).ok(),
+        let entrance = match (rooms.get(room), &event) {
+            (Some(entrance), _) if !entrance.events.is_closed() => Some(entrance.clone()),
+            (_, Event::FromBranch(_, ToRoom::Arrived(who))) => {
+                self.open(&mut rooms, room, who).ok()
+            }
             _ => None,
         };
         let waits = !matches!(event, Event::FromRoom(..) | Event::FromBranch(_, ToRoom::Left(_)));
         entrance.is_some_and(|entrance| entrance.events.send(event).is_ok()) || !waits
     }
 
-    /// The logs, opened if need be.
-    pub(crate) async fn open_log(&self) -> Result<Arc<dyn Log>, String> {
-        Ok(self.logs.open().await?.log.clone())
+    /// Calls the logs, which are opened if need be, on a thread that may block.
+    pub(crate) async fn with_log<T: Send + 'static>(
+        &self,
+        call: impl FnOnce(&dyn Log) -> Result<T, Error> + Send + 'static,
+    ) -> Result<T, String> {
+        let log = self.logs.open().await?.log.clone();
+        let called = spawn_blocking(move || call(&*log)).await.map_err(|why| why.to_string())?;
+        called.map_err(|why| why.to_string())
     }
 
     /// What another relay has said last may be lost, or it has ended.
@@ -129,11 +141,11 @@ impl Registry {
     async fn serve(
         self: Arc<Self>,
         name: Arc<str>,
-        events: mpsc::UnboundedSender<Event>,
+        entrance: Entrance,
         mut arriving: mpsc::UnboundedReceiver<Event>,
     ) {
         tracing::debug!(room = &*name, "opened");
-        let why = match self.run(&name, events, &mut arriving).await {
+        let why = match self.run(&name, entrance, &mut arriving).await {
             Ok(()) => CloseReason::GoingAway,
             Err(why) => {
                 if repeats::is_new(&why) {
@@ -165,12 +177,12 @@ impl Registry {
     async fn run(
         &self,
         name: &Arc<str>,
-        events: mpsc::UnboundedSender<Event>,
+        entrance: Entrance,
         arriving: &mut mpsc::UnboundedReceiver<Event>,
     ) -> Result<(), String> {
         let logs = self.logs.open().await?;
         let claim = random();
-        let ended = self.run_claimed(name, &logs, claim, events, arriving).await;
+        let ended = self.run_claimed(name, &logs, claim, entrance, arriving).await;
         // This does nothing if another relay keeps the room.
         logs.release(name, claim).await;
         ended
@@ -181,18 +193,20 @@ impl Registry {
         name: &Arc<str>,
         logs: &Arc<Opened>,
         claim: u64,
-        events: mpsc::UnboundedSender<Event>,
+        Entrance { events, occupancy, .. }: Entrance,
         arriving: &mut mpsc::UnboundedReceiver<Event>,
     ) -> Result<(), String> {
         let (mut stopping, mut given_up) = (self.stopping.clone(), logs.given_up());
         let mut place = match logs.keeper(name, claim).await? {
             Some((keeper, bus)) => {
                 let branch = Branch::new(name.clone(), logs.log.clone(), events);
-                Place::Remote(Box::new(Remote::new(name.clone(), keeper, branch, bus)))
+                Place::Remote(Box::new(Remote::new(name.clone(), keeper, branch, bus, occupancy)))
             }
             None => {
                 let (limits, metrics) = (self.limits, self.metrics.clone());
-                let room = Room::open(name.clone(), logs.clone(), events, limits, metrics).await;
+                let room =
+                    Room::open(name.clone(), logs.clone(), events, limits, metrics, occupancy)
+                        .await;
                 Place::Here(Box::new(room.map_err(|error| advice(name, &error))?))
             }
         };

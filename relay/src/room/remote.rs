@@ -9,7 +9,8 @@ use super::branch::Branch;
 use super::bus::Bus;
 use super::events::Event;
 use super::messages::{RelayId, ToBranch, ToRoom};
-use super::task::{End, FORGET_AFTER};
+use super::occupancy::Occupancy;
+use super::task::End;
 use crate::queue::CloseReason;
 use crate::socket::stopped;
 
@@ -19,11 +20,18 @@ pub(super) struct Remote {
     keeper: RelayId,
     branch: Branch,
     bus: Bus,
+    occupancy: Occupancy,
 }
 
 impl Remote {
-    pub(super) fn new(room: Arc<str>, keeper: RelayId, branch: Branch, bus: Bus) -> Self {
-        Self { room, keeper, branch, bus }
+    pub(super) fn new(
+        room: Arc<str>,
+        keeper: RelayId,
+        branch: Branch,
+        bus: Bus,
+        occupancy: Occupancy,
+    ) -> Self {
+        Self { room, keeper, branch, bus, occupancy }
     }
 
     /// Passes everything on to the relay that keeps the room, and back, until there is a reason to end.
@@ -35,10 +43,11 @@ impl Remote {
         let mut quiet_since = Instant::now();
         loop {
             let is_quiet = self.branch.is_empty();
+            let quiet_at = quiet_since + self.occupancy.linger();
             tokio::select! {
                 biased;
                 () = stopped(stopping) => return End::Stopping,
-                () = sleep_until(quiet_since + FORGET_AFTER), if is_quiet => return End::Quiet,
+                () = sleep_until(quiet_at), if is_quiet => return End::Quiet,
                 Some(event) = events.recv() => {
                     if let Some(end) = self.handle(event) {
                         return end;
@@ -47,6 +56,9 @@ impl Remote {
             }
             for message in self.branch.take() {
                 quiet_since = Instant::now();
+                if matches!(message, ToRoom::Arrived(_) | ToRoom::Left(_)) {
+                    self.occupancy.update(self.branch.visitors());
+                }
                 self.bus.to_room(self.keeper, &self.room, message);
             }
         }

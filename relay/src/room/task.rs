@@ -20,6 +20,7 @@ use super::events::Event;
 use super::frames::Frames;
 use super::logs::Opened;
 use super::messages::{RelayId, ToBranch, ToRoom};
+use super::occupancy::Occupancy;
 use super::random;
 use super::recent::Recent;
 use super::snapshots::Snapshots;
@@ -30,8 +31,6 @@ use crate::options::Limits;
 use crate::queue::CloseReason;
 use crate::socket::stopped;
 
-/// After how long without guests a room's task ends.
-pub(super) const FORGET_AFTER: Duration = Duration::from_secs(60);
 /// How often the log is told that a room is in use, so that nobody forgets it.
 const TOUCH_EVERY: Duration = Duration::from_secs(12 * 60 * 60);
 /// How many bytes of the last records are at hand.
@@ -91,6 +90,7 @@ pub(super) struct Room {
     branch: Branch,
     /// The guests at all relays.
     members: HashMap<ConnectionId, Member>,
+    occupancy: Occupancy,
     /// The connection of each guest.
     connections: HashMap<GuestId, ConnectionId>,
     /// How many guests there are at other relays.
@@ -120,6 +120,7 @@ impl Room {
         events: mpsc::UnboundedSender<Event>,
         limits: Limits,
         metrics: Arc<Metrics>,
+        occupancy: Occupancy,
     ) -> Result<Self, Error> {
         let read = |log: &dyn Log, room: &str| {
             log.touch(room)?;
@@ -143,6 +144,7 @@ impl Room {
             is_over: false,
             appending: None,
             members: HashMap::new(),
+            occupancy,
             connections: HashMap::new(),
             relays: BTreeMap::new(),
             // A guest gets all of them at once.
@@ -185,7 +187,7 @@ impl Room {
             if self.is_over {
                 return End::Over;
             }
-            if self.members.is_empty() && self.quiet_since.elapsed() >= FORGET_AFTER {
+            if self.members.is_empty() && self.quiet_since.elapsed() >= self.occupancy.linger() {
                 self.quiet_since = Instant::now();
                 return End::Quiet;
             }
@@ -216,7 +218,7 @@ impl Room {
     /// When to do something even if nothing happens.
     fn wake_at(&self) -> Instant {
         let keeper = self.keeper.deadline().map(|at| self.started + Duration::from_millis(at));
-        let quiet = self.members.is_empty().then(|| self.quiet_since + FORGET_AFTER);
+        let quiet = self.members.is_empty().then(|| self.quiet_since + self.occupancy.linger());
         let is_waiting = self.snapshots.is_waiting();
         let needs =
             || self.members.values().filter_map(Member::needs).map(|(_, until)| until).min();
@@ -338,7 +340,8 @@ impl Room {
             self.leave(other);
         }
         let max = self.limits.max_guests;
-        if self.members.len() >= max {
+        let is_alike = |it: &&Member| it.visitor.is_for_requests() == visitor.is_for_requests();
+        if self.members.len() >= max && self.members.values().filter(is_alike).count() >= max {
             let why = format!("this room has {max} guests: see --max-guests");
             let reason = CloseReason::Full(why);
             return self.send(relay, ToBranch::Close { connection, reason });
@@ -350,10 +353,12 @@ impl Room {
         let introduced = HashSet::new();
         let member = Member { visitor, relay, introduced, is_present: false, reads: None };
         self.members.insert(connection, member);
+        self.occupancy.update(self.members.values().map(|it| &it.visitor));
     }
 
     fn remove(&mut self, connection: ConnectionId) -> Option<Member> {
         let member = self.members.remove(&connection)?;
+        self.occupancy.update(self.members.values().map(|it| &it.visitor));
         self.connections.remove(&member.visitor.guest);
         if let Some(relay) = member.relay
             && let Some(count) = self.relays.get_mut(&relay)

@@ -12,8 +12,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::keys::Key;
-use super::random;
-use super::visitor::Visitor;
+use super::visitor::{Visitor, new_connection};
 use crate::options::Judges;
 use crate::queue::CloseReason;
 
@@ -57,11 +56,21 @@ impl Access {
         Self { may_write: true, may_judge: true, ..Self::default() }
     }
 
+    /// The same without the claims that differ between a user's tokens.
+    pub(super) fn shared(&self) -> Self {
+        let mut shared = self.clone();
+        if let Ok(mut claims) = serde_json::from_str::<Map<_, _>>(&self.claims) {
+            claims.retain(|name, _| !["iat", "nbf", "jti"].contains(&name.as_str()));
+            shared.claims = Value::Object(claims).to_string();
+        }
+        shared
+    }
+
     /// The guest with this id, who may do this.
     pub(super) fn visitor(&self, guest: GuestId) -> Visitor {
         Visitor {
             guest,
-            connection: random(),
+            connection: new_connection(false),
             may_write: self.may_write,
             may_judge: self.may_judge,
             name: Blob::from(self.name.as_str()),

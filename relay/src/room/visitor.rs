@@ -4,6 +4,17 @@ use conflux::raft::Blob;
 use conflux::room::{ConnectionId, FromRelay, GuestId};
 use serde::{Deserialize, Serialize};
 
+use super::random;
+
+/// Connections with smaller numbers serve HTTP requests. A field for that would change the messages
+/// that older relays read.
+const FIRST_USER: ConnectionId = 1 << 48;
+
+/// A number for a new connection.
+pub(super) fn new_connection(is_for_requests: bool) -> ConnectionId {
+    if is_for_requests { random() % FIRST_USER } else { random() | FIRST_USER }
+}
+
 /// Who is connected.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Visitor {
@@ -22,6 +33,15 @@ pub(crate) struct Visitor {
 }
 
 impl Visitor {
+    /// The same as a guest inside the relay, which serves HTTP requests.
+    pub(super) fn for_requests(self) -> Self {
+        Self { connection: new_connection(true), ..self }
+    }
+
+    pub(super) fn is_for_requests(&self) -> bool {
+        self.connection < FIRST_USER
+    }
+
     /// The answer when the guest enters.
     pub(super) fn welcome(&self, anew: bool) -> FromRelay {
         let Self { guest, connection, may_write, .. } = *self;

@@ -4,6 +4,7 @@
 
 mod archive;
 mod disk;
+mod expiry;
 mod faults;
 #[path = "../common/port.rs"]
 mod port;

@@ -67,5 +67,6 @@ pub(super) fn prepare(sql: &mut Transaction<'_>) -> Result<(), Problem> {
         }
     }
     sql.execute("DELETE FROM conflux_relays WHERE until < now() - INTERVAL '1 day'", &[])?;
-    tables::check_format(sql)
+    tables::check_format(sql)?;
+    tables::start_clock(sql)
 }

@@ -1,0 +1,83 @@
+//! The connection to a room of a guest inside the relay, which serves HTTP requests.
+
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use conflux::host::transport::Message;
+use conflux::node::Packet;
+use conflux::room::{ConnectionId, GuestId, ToRelay};
+use conflux::wire::{self, FrameWriter, Header, hash64};
+use tokio::sync::mpsc;
+
+use super::events::{Event, Said};
+use super::registry::{Entrance, Registry};
+use super::tokens::Access;
+use crate::queue::{CloseReason, OutQueue, Outbox};
+
+/// The guest leaves its room when this is dropped.
+pub(super) struct Link {
+    header: Header,
+    connection: ConnectionId,
+    entrance: Entrance,
+    queue: Arc<OutQueue>,
+    frames: mpsc::UnboundedReceiver<Bytes>,
+}
+
+impl Link {
+    /// Connects a guest, in place of its earlier connection. `max_queue` bytes may wait for it.
+    pub(super) fn open(
+        registry: &Arc<Registry>,
+        room: &str,
+        (access, guest): (&Access, GuestId),
+        max_queue: usize,
+    ) -> Result<Self, CloseReason> {
+        let visitor = access.visitor(guest).for_requests();
+        let (outbox, frames) = Outbox::new(max_queue, 0);
+        let (connection, queue) = (visitor.connection, outbox.queue().clone());
+        let entrance = registry.enter(room, visitor, outbox)?;
+        let cluster = hash64(&[room.as_bytes()]);
+        let header = Header { cluster, set: 0, from: guest, to: 0, version: 0 };
+        Ok(Self { header, connection, entrance, queue, frames })
+    }
+
+    pub(super) fn send_to_relay(&self, messages: Vec<ToRelay>) {
+        if !messages.is_empty() {
+            self.send(Said::Messages(messages));
+        }
+    }
+
+    pub(super) fn send_to_guest(&self, to: GuestId, packet: Packet) {
+        let mut writer = FrameWriter::new(Header { to, ..self.header });
+        writer.push(&Message::Node(packet));
+        for frame in writer.finish() {
+            self.send(Said::Frame { to, frame: frame.into() });
+        }
+    }
+
+    fn send(&self, what: Said) {
+        let connection = self.connection;
+        // Fails if the room has stopped.
+        let _ = self.entrance.events.send(Event::Said { connection, what, permit: None });
+    }
+
+    /// The sender and the messages of the next frame, or why the connection was closed.
+    pub(super) async fn receive(&mut self) -> Result<(GuestId, Vec<Message>), CloseReason> {
+        loop {
+            let frame = tokio::select! {
+                biased;
+                reason = self.queue.closed() => return Err(reason),
+                frame = self.frames.recv() => frame.ok_or(CloseReason::Reopened)?,
+            };
+            self.queue.written(frame.len());
+            if let Ok((header, messages)) = wire::read_within(&frame, usize::MAX) {
+                return Ok((header.from, messages));
+            }
+        }
+    }
+}
+
+impl Drop for Link {
+    fn drop(&mut self) {
+        let _ = self.entrance.events.send(Event::Left(self.connection));
+    }
+}

@@ -1,0 +1,61 @@
+//! Idempotency keys, and when they and rooms expire.
+
+use conflux_relay::log::{Log, PostgresLog, Reading, Swap, now};
+
+use super::disk::Disk;
+use super::postgres::Postgres;
+use super::{at, begin, with_each};
+
+const DAY: u64 = 24 * 60 * 60;
+
+fn swap(from: Option<&str>, to: &str) -> Swap {
+    Swap { id: "key".into(), from: from.map(Into::into), to: to.into() }
+}
+
+/// Runs a test with each log that outlives the relay. It has a room and a key.
+fn with_durable(test: impl Fn(&dyn Log)) {
+    let (disk, server) = (Disk::new(), Postgres::shared());
+    let (sqlite, postgres) = (disk.open(), PostgresLog::connect(&server.database()));
+    for log in [&sqlite.expect("a log") as &dyn Log, &postgres.expect("a log")] {
+        log.append("r", at(0, 0), &begin(1, 1)).expect("a room");
+        log.swap_requests(&[swap(None, "answer")]).expect("a key");
+        test(log);
+    }
+}
+
+/// Whether the room and the key survive this reading, with `--forget-after 90`.
+fn survive(log: &dyn Log, reading: Reading) -> [bool; 2] {
+    let trusted = log.expire(reading).expect("a time");
+    let unused = log.unused(trusted - 90 * DAY).expect("rooms");
+    [unused.is_empty(), log.request("key").expect("a key").is_some()]
+}
+
+#[test]
+fn of_two_changes_to_a_key_only_the_first_succeeds_and_can_be_repeated() {
+    with_each(|log| {
+        for (from, first, second) in [(None, "a", "b"), (Some("a"), "c", "d")] {
+            let swaps = [first, second, first].map(|to| swap(from, to));
+            assert_eq!(log.swap_requests(&swaps), Ok(vec![true, false, true]));
+            assert_eq!(log.request("key"), Ok(Some(first.into())));
+        }
+    });
+}
+
+#[test]
+fn rooms_and_keys_expire_only_by_a_confirmed_time() {
+    with_durable(|log| {
+        assert_eq!(survive(log, Reading::Unconfirmed(now() + 100 * DAY)), [true, true]);
+        assert_eq!(survive(log, Reading::Confirmed(now() + 6 * DAY)), [true, true]);
+        assert_eq!(survive(log, Reading::Confirmed(now() + 8 * DAY)), [true, false]);
+        assert_eq!(survive(log, Reading::Confirmed(now() + 100 * DAY)), [false, false]);
+    });
+}
+
+#[test]
+fn what_was_used_while_the_clock_was_behind_does_not_expire_when_it_is_corrected() {
+    with_durable(|log| {
+        let right = now() + 100 * DAY;
+        assert_eq!(survive(log, Reading::Corrected { since: now(), now: right }), [true, true]);
+        assert_eq!(survive(log, Reading::Confirmed(right + 3_600)), [true, true]);
+    });
+}
