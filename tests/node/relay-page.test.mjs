@@ -45,7 +45,8 @@ describe('docs/relay.md', () => {
     assert.deepEqual(all.map(({ name }) => name), [
       // Only whoever builds the relay can run this one.
       'Install it',
-      'Start it', 'TLS', 'TLS, 2', 'As a service', 'As a service, 2', 'Backups', 'Programs without Conflux', 'Several relays',
+      // tests/relay/nginx.test.mjs runs the two for nginx.
+      'Start it', 'TLS', 'TLS, 2', 'TLS, 3', 'As a service', 'As a service, 2', 'Backups', 'Several relays',
     ])
     assert.match(block('Install it'), /^cargo install --locked --path relay\n$/)
   })
@@ -131,21 +132,6 @@ describe('docs/relay.md', () => {
     await relay.stop()
   })
 
-  it('has settings for nginx', needs('nginx'), async () => {
-    const relay = await startRelay({ args: ['--memory', '--max-per-address', '1'] })
-    const port = await freePort()
-    const [key, certificate] = ['key', 'crt'].map((end) => path.join(folder, `localhost.${end}`))
-    await run('openssl', ['req', '-x509', '-newkey', 'ed25519', '-nodes', '-subj', '/CN=localhost', '-keyout', key, '-out', certificate])
-    const settings = block('TLS, 2')
-      .replace('443', `127.0.0.1:${port}`).replace('127.0.0.1:8080', relay.address)
-      .replace('/etc/ssl/example.org.crt', certificate).replace('/etc/ssl/example.org.key', key)
-    const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((name) => `${name}_temp_path ${folder};`).join(' ')
-    const file = path.join(folder, 'nginx.conf')
-    await writeFile(file, `daemon off; pid ${folder}/pid; events {} http { access_log off; ${temporary}\n${settings}}`)
-    await passesOn(port, 'nginx', ['-e', 'stderr', '-c', file])
-    await relay.stop()
-  })
-
   it('has a unit that systemd accepts', needs('systemd-analyze'), async () => {
     const [, installed] = /(\S+\.service) /.exec(block('As a service'))
     const unit = (await readFile(installed, 'utf8')).replace('/usr/local/bin/conflux-relay', program)
@@ -212,7 +198,7 @@ describe('docs/relay.md', () => {
     const relay = await startRelay({ args: ['--memory'] })
     const node = join(`ws://${relay.address}/ws`)
     await node.ready
-    const [read, perform, listen] = block('Programs without Conflux').trim().replaceAll('localhost:8080', relay.address).split('\n')
+    const [read, perform, listen] = (await snippets('docs/http-api.md', 'sh'))[0].code.trim().replaceAll('localhost:8080', relay.address).split('\n')
     const curl = async (command) => JSON.parse((await run('sh', ['-c', `${command} --silent`])).stdout)
     const listener = spawn('sh', ['-c', `exec ${listen} --silent`], { stdio: ['ignore', 'pipe', 'inherit'] })
     let said = ''
