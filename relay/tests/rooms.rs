@@ -248,6 +248,9 @@ async fn a_connection_that_says_nothing_is_closed() {
     assert!(code == 4400 && reason.contains("in time"), "{code} {reason}");
     // Its client does not answer pings, because it does not read.
     let mut frozen = Guest::join(&relay, "r", "a").await;
+    while !relay.get("/metrics").await.contains("conflux_closed_total{code=\"4410\"} 1") {
+        tokio::time::sleep(std::time::Duration::from_millis(50)).await;
+    }
     assert_eq!(frozen.closed().await.0, 4410);
 }
 

@@ -109,13 +109,14 @@ it('reads what released relays have stored', async (t) => {
   const server = await relay(t)
   await join(t, server).ready
   await order(server, 'a')
-  for (const [stored, answer] of [
+  for (const [stored, answer, age = 100] of [
     ['[200,{"action":"old"}]', [200, 'old']],
     ['[504,{"error":{"code":"TIMEOUT","message":""}}]', [409, 'OUTCOME_UNKNOWN']],
+    ['', [409, 'RUNNING'], 0],
     ['', [409, 'OUTCOME_UNKNOWN']],
     ['[422,{"error":{"code":"UNKNOWN_METHOD","message":""}}]', [200, 'a']],
   ]) {
-    await sql(server, `UPDATE conflux_requests SET answer = '${stored}'`)
+    await sql(server, `UPDATE conflux_requests SET answer = '${stored}', begun = unixepoch() - ${age}`)
     assert.deepEqual(await order(server, 'a'), answer)
   }
   assert.deepEqual(await visit(t, server), ['a', 'a'])

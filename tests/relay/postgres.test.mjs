@@ -158,6 +158,7 @@ it('a relay on PostgreSQL', async (t) => {
     await pgDump('--data-only', '--table', tables, '--file', `${second.cwd}/rows`, other.url)
     await db.sql(setIndexes('indisunique = false'), `\\i ${second.cwd}/rows`)
     await db.sql(
+      `ALTER DATABASE ${db.name} SET enable_seqscan = off`,
       setIndexes(`indisunique = true, indcollation = regexp_replace(indcollation::text, '^\\d+', ${english}::text)::oidvector`),
       `UPDATE pg_attribute SET attcollation = ${english} WHERE attcollation <> 0 AND attrelid::regclass::text ~ '${tables}'`,
     )

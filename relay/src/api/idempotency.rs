@@ -55,12 +55,7 @@ pub(super) async fn perform(
     {
         let mut running = lock(&relay.running.0);
         if let Some(other) = running.get(&id) {
-            let why = "a request with this Idempotency-Key is being answered: repeat it later";
-            return if *other == fingerprint {
-                Answer::error(409, "RUNNING", why)
-            } else {
-                reused()
-            };
+            return if *other == fingerprint { Answer::running() } else { reused() };
         }
         running.insert(id.clone(), fingerprint.clone());
     }

@@ -155,6 +155,10 @@ impl<D: Database> Log for DatabaseLog<D> {
         self.read_room(room, |sql| Ok(tables::load(sql, room)?.snapshots.last().copied()))
     }
 
+    fn oldest_snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {
+        self.read_room(room, |sql| Ok(tables::load(sql, room)?.snapshots.first().copied()))
+    }
+
     fn chunk(&self, room: &str, snapshot: u64, number: u32) -> Result<Option<Vec<u8>>, Error> {
         self.read_room(room, |sql| tables::chunk(sql, room, snapshot, number))
     }

@@ -196,6 +196,10 @@ impl Log for MemoryLog {
         Ok(self.with(room, |room| room.snapshots.last().copied()))
     }
 
+    fn oldest_snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {
+        Ok(self.with(room, |room| room.snapshots.first().copied()))
+    }
+
     fn chunk(&self, room: &str, snapshot: u64, number: u32) -> Result<Option<Vec<u8>>, Error> {
         Ok(self.with(room, |room| room.chunks.get(&(snapshot, number)).cloned()))
     }

@@ -58,6 +58,7 @@ pub use self::database::DatabaseLog;
 pub use self::files::{FileId, inherit_owner};
 pub use self::memory::MemoryLog;
 pub use self::postgres::PostgresLog;
+pub use self::requests::RUNNING;
 pub use self::sql::Database;
 pub use self::sqlite::SqliteLog;
 pub use self::types::{Append, Error, Snapshot, Swap};
@@ -143,6 +144,12 @@ pub trait Log: Send + Sync {
     /// # Errors
     /// As for [`Log::append`].
     fn snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error>;
+
+    /// The oldest snapshot that the room still has.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn oldest_snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error>;
 
     /// Notes that somebody has entered the room.
     ///

@@ -1,14 +1,22 @@
 //! What is stored under idempotency keys.
 
+use super::clock::now;
 use super::sql::{Problem, Transaction, Value};
 use super::tables;
 use super::types::Swap;
 
 /// How long a key is kept, in seconds.
 pub(super) const KEPT: u64 = 7 * 24 * 60 * 60;
+/// The text of a key whose request an older relay may still be answering. Those store an empty
+/// text first, and take a minute at most.
+pub const RUNNING: &str = "running";
 
 pub(super) fn get(sql: &mut impl Transaction, id: &str) -> Result<Option<String>, Problem> {
-    let found = sql.row("SELECT answer FROM conflux_requests WHERE id = $1", &[Value::Text(id)])?;
+    let found = sql.row(
+        "SELECT CASE WHEN answer = '' AND begun >= $1 THEN $2 ELSE answer END
+         FROM conflux_requests WHERE id = $3",
+        &[Value::Number(now().saturating_sub(60)), Value::Text(RUNNING), Value::Text(id)],
+    )?;
     found.map(|[text]| text.text()).transpose()
 }
 

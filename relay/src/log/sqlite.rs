@@ -178,9 +178,6 @@ impl Sqlite {
 
 /// Checks what the relay relies on, and creates missing tables.
 fn prepare(writer: &mut Connection) -> Result<(), Problem> {
-    if writer.is_readonly("main")? {
-        return Err(Problem::Failed("it is read-only: check its owner and permissions".into()));
-    }
     // Space that is free again goes back to the disk: see `shrink`.
     writer.pragma_update(None, "auto_vacuum", "incremental")?;
     let mode: String = writer.query_row("PRAGMA journal_mode = wal", [], |row| row.get(0))?;
@@ -210,6 +207,11 @@ fn wait(attempts: i32) -> bool {
 /// A connection for which a commit returns when it is durable.
 fn connect(path: &Path, user: User) -> Result<Connection, Problem> {
     let mut connection = Connection::open(path)?;
+    // Before the first query, which would create `-wal` and `-shm` as read-only files too.
+    if user == User::Relay && connection.is_readonly("main")? {
+        let why = "it is read-only: check the owner and the permissions of all files in its folder";
+        return Err(Problem::Failed(why.into()));
+    }
     // The last connection removes the WAL. Older relays hold no lock, so a command cannot tell
     // whether it is the last.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, user == User::Command)?;

@@ -9,14 +9,14 @@ use axum::response::{IntoResponse, Response};
 use conflux::client::Outcome;
 use conflux::room::GuestId;
 use conflux::store::{Failure, Seq, SessionRef};
-use conflux_relay::log::Swap;
+use conflux_relay::log::{RUNNING, Swap};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::contents::json;
 
 /// After these errors a perform has had no effect, and may succeed later.
-const RETRIABLE: [&str; 3] = ["NO_JUDGE", "UNKNOWN_METHOD", "BUSY"];
+const RETRIABLE: [&str; 2] = ["UNKNOWN_METHOD", "BUSY"];
 
 /// An HTTP status and a JSON body.
 #[derive(Clone, Serialize, Deserialize)]
@@ -51,6 +51,11 @@ impl Answer {
         Self::error(503, "STORAGE_FAILED", why)
     }
 
+    pub(crate) fn running() -> Self {
+        let why = "a request with this Idempotency-Key is being answered: repeat it later";
+        Self::error(409, "RUNNING", why)
+    }
+
     pub(crate) fn timeout() -> Self {
         Self::error(504, "TIMEOUT", "the perform was not settled in time; it may still take effect")
     }
@@ -69,8 +74,7 @@ impl From<Outcome> for Answer {
             }
             Outcome::Nothing => Self(200, Box::default()),
             Outcome::Failed(Failure { code, message }) => {
-                let is_uncertain = code == "TIMEOUT" || code == "OUTCOME_UNKNOWN";
-                Self::error(if is_uncertain { 504 } else { 422 }, &code, message)
+                Self::error(if code == "OUTCOME_UNKNOWN" { 504 } else { 422 }, &code, message)
             }
         }
     }
@@ -109,6 +113,9 @@ pub(crate) enum Progress {
 impl Key {
     pub(crate) fn progress(&self) -> Progress {
         let Some(stored) = &self.stored else { return Progress::NotRun };
+        if stored == RUNNING {
+            return Progress::Answered(Answer::running());
+        }
         let Ok(mut answer) = serde_json::from_str::<Answer>(stored) else {
             return Progress::Unknown;
         };

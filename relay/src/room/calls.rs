@@ -80,10 +80,7 @@ impl Calls {
     }
 
     pub(super) fn settle(&mut self, Settled { ticket, outcome }: Settled) {
-        self.answer(ticket, outcome.into());
-    }
-
-    fn answer(&mut self, ticket: u64, answer: Answer) {
+        let answer = Answer::from(outcome);
         match self.entries.get_mut(&ticket) {
             Some(entry) if entry.call.key.is_some() && !answer.is_uncertain() => {
                 entry.phase = Phase::Answered(answer);
@@ -113,7 +110,7 @@ impl Calls {
                 _ => drop(caller.take().map(|caller| caller.send(Some(Answer::timeout())))),
             }
         }
-        answers.into_iter().for_each(|(ticket, answer)| self.answer(ticket, answer));
+        answers.into_iter().for_each(|(ticket, answer)| self.finish(ticket, Some(answer)));
     }
 
     /// What must be stored before the client sends or acknowledges more, with the tickets.

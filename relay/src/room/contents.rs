@@ -160,13 +160,19 @@ impl Follower {
         }
     }
 
-    /// Continues from the newest snapshot, or from the beginning. Returns the snapshot's state.
+    /// Continues from a snapshot, or from the beginning. Returns the snapshot's state.
     fn restart(&mut self, log: &dyn Log, room: &str) -> Result<Option<State>, Error> {
-        while let Some(snapshot) = log.snapshot(room)? {
+        // The watched session may have been closed before the newest snapshot.
+        let choose = || match self.watched {
+            None => log.snapshot(room),
+            Some(_) if log.start(room)?.index == 0 => Ok(None),
+            Some(_) => log.oldest_snapshot(room),
+        };
+        while let Some(snapshot) = choose()? {
             let chunks = (0..snapshot.chunks).map(|number| log.chunk(room, snapshot.id, number));
             let chunks = chunks.collect::<Result<Option<Vec<_>>, _>>()?;
             // A newer one may have taken its place.
-            if chunks.is_none() && log.snapshot(room)? != Some(snapshot) {
+            if chunks.is_none() && choose()? != Some(snapshot) {
                 continue;
             }
             let loaded = chunks.and_then(|it| Reader::load(&it.concat(), snapshot.at.index));

@@ -40,7 +40,8 @@ impl Key {
         if let Some(begin) = text.find("-----BEGIN") {
             let why = "it must be the public key of an Ed25519 pair, as `openssl pkey -pubout` \
                        writes it";
-            let key = VerifyingKey::from_public_key_pem(&text[begin..]).ok().context(why)?;
+            let pem = text[begin..].lines().map(str::trim).collect::<Vec<_>>().join("\n");
+            let key = VerifyingKey::from_public_key_pem(&pem).ok().context(why)?;
             return Ok(Self::Public(key));
         }
         if text.starts_with('{') {
@@ -65,13 +66,14 @@ impl Key {
         if let Some(key) = parse(bytes).or_else(|| parse(&der)) {
             return Ok(Self::Public(key));
         }
+        let key = Self::secret(if text.is_empty() { bytes.trim_ascii() } else { text.as_bytes() })?;
         if let Some(extra) = decoration(text) {
             tracing::warn!(
                 "the key file contains {extra}, and the whole file counts as the secret: if tokens \
                  are refused, leave only the secret in it"
             );
         }
-        Self::secret(if text.is_empty() { bytes.trim_ascii() } else { text.as_bytes() })
+        Ok(key)
     }
 
     /// What kind of key this is, for the log.
@@ -174,7 +176,7 @@ mod tests {
 
     #[test]
     fn a_public_key_is_the_same_in_each_form_in_which_tools_save_it() {
-        let pem_with_text = format!("subject=me\r\n\r\n{}", PEM.replace('\n', "\r\n"));
+        let pem_with_text = format!("subject=me\r\n\r\n{}", PEM.replace('\n', " \r\n"));
         for text in [PEM, SSH, JWK, &pem_with_text, &format!("\u{feff}{SSH}"), &format!("\n{PEM}")]
         {
             for bytes in [text.as_bytes().to_vec(), utf16(text.trim_start_matches('\u{feff}'))] {

@@ -16,7 +16,7 @@ use conflux::node::Packet;
 use conflux::room::{FromRelay, Position, ToRelay};
 use conflux::store::{self, Body, Recorded, Session, Verdict};
 use conflux_relay::log::{Error, Log, Swap};
-use tokio::time::{Instant, sleep_until, timeout_at};
+use tokio::time::{Instant, sleep, sleep_until, timeout_at};
 
 use super::answers::Attempt;
 use super::contents::Follower;
@@ -26,6 +26,8 @@ use super::tokens::Access;
 
 /// The first and the longest pause between two looks at the log.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(50), Duration::from_secs(1));
+/// A judge that takes longer than this to answer has been replaced.
+const SLOWEST_JUDGE: Duration = Duration::from_secs(30);
 const MAX_QUEUE: usize = 8 << 20;
 
 /// What became of an attempt.
@@ -48,20 +50,53 @@ pub(crate) async fn recover(
     deadline: Instant,
 ) -> Result<Recovered, String> {
     let (mut follower, mut pause) = (Follower::watching(attempt.session), PAUSES.0);
-    loop {
-        let name = room.to_string();
+    let mut is_closing = false;
+    let recovered = loop {
         let recovered;
-        let look = move |log: &dyn Log| Ok((look(log, &name, &mut follower, attempt)?, follower));
-        (recovered, follower) = registry.with_log(look).await?;
-        if !matches!(recovered, Recovered::Pending) || Instant::now() >= deadline {
-            return Ok(recovered);
+        (recovered, follower) = poll(registry, room, follower, attempt).await?;
+        if !matches!(recovered, Recovered::Pending) {
+            break recovered;
         }
         // Also with the shortest timeout, so that the next retry finds the session closed.
         let patience = deadline.max(Instant::now() + PAUSES.1);
-        let _ = timeout_at(patience, close(registry, room, access, attempt, follower.at())).await;
+        let asked = timeout_at(patience, close(registry, room, access, attempt, follower.at()));
+        is_closing |= asked.await == Ok(Some(()));
+        if Instant::now() >= deadline {
+            break recovered;
+        }
         sleep_until(deadline.min(Instant::now() + pause)).await;
         pause = (pause * 2).min(PAUSES.1);
+    };
+    if is_closing {
+        tokio::spawn(keep_watching(registry.clone(), room.into(), follower, attempt));
     }
+    Ok(recovered)
+}
+
+/// A slow judge may close the session after the retry has been answered. That must be stored before
+/// snapshots remove it from the log.
+async fn keep_watching(
+    registry: Arc<Registry>,
+    room: String,
+    mut follower: Follower,
+    attempt: Attempt,
+) {
+    let until = Instant::now() + SLOWEST_JUDGE;
+    while follower.open_session().is_some() && Instant::now() < until {
+        sleep(PAUSES.1).await;
+        let Ok((_, next)) = poll(&registry, &room, follower, attempt).await else { return };
+        follower = next;
+    }
+}
+
+async fn poll(
+    registry: &Registry,
+    room: &str,
+    mut follower: Follower,
+    attempt: Attempt,
+) -> Result<(Recovered, Follower), String> {
+    let room = room.to_string();
+    registry.with_log(move |log| Ok((look(log, &room, &mut follower, attempt)?, follower))).await
 }
 
 fn look(

@@ -12,7 +12,7 @@ use conflux::room::Position;
 use super::histories::{History, Rows};
 use super::schema;
 use super::transaction::Transaction;
-use crate::log::archive::{archive_name, put_row, write_archive};
+use crate::log::archive::{Row, archive_name, put_row, write_archive};
 use crate::log::sql::{Problem, Transaction as _, Value};
 use crate::log::types::Snapshot;
 use crate::log::values::{read_record, unseal_chunk};
@@ -48,7 +48,7 @@ pub(super) fn migrate(sql: &mut Transaction<'_>, exports: &Path) -> Result<(), P
         "SET LOCAL lock_timeout = '500ms'; LOCK TABLE {};
          SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = '5min';
          SET LOCAL enable_indexscan = off; SET LOCAL enable_indexonlyscan = off;
-         SET LOCAL enable_bitmapscan = off",
+         SET LOCAL enable_bitmapscan = off; SET LOCAL enable_seqscan = on",
         names.join(", ")
     ))?;
     let damaged = set_aside(sql)?;
@@ -93,7 +93,17 @@ fn set_aside(sql: &mut Transaction<'_>) -> Result<Vec<String>, Problem> {
 
 /// Gives the room its longest history, and exports the others.
 fn repair(sql: &mut Transaction<'_>, room: &str, exports: &Path) -> Result<(), Problem> {
-    let mut histories = load(sql, room)?.into_histories().into_iter();
+    let rows = load(sql, room)?;
+    let histories = rows.histories();
+    let used = histories.iter().flat_map(|it| &it.rows).filter(|it| matches!(it, Row::Record(..)));
+    if used.count() != rows.records.len() || histories.iter().any(|it| !it.is_complete) {
+        tracing::error!(
+            room,
+            "a history of the room has gaps and cannot be opened: restore it from a backup. What \
+             is left of it is in conflux_damaged_*"
+        );
+    }
+    let mut histories = histories.into_iter();
     let Some(kept) = histories.next() else {
         tracing::error!(room, "the room cannot be repaired: its rows are in conflux_damaged_*");
         return Ok(());
