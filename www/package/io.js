@@ -23,7 +23,9 @@ export const socketIo = ({ host, io }, platform, report) => {
       return socket?.connected ?? false
     },
     connect(id, receive, changed, room) {
-      socket = connect(host, { forceNew: true, reconnectionDelay: 50, reconnectionDelayMax: 1000, transports: ['websocket'] })
+      // The mark separates nodes from the clients of the application's own socket.io server: see sharedserver.cjs.
+      const address = `${host}${host.includes('?') ? '&' : '?'}conflux=1`
+      socket = connect(address, { forceNew: true, reconnectionDelay: 50, reconnectionDelayMax: 1000, transports: ['websocket'] })
       socket.on('connect', () => {
         socket.emit('conflux:join', room, id)
         down.ends()

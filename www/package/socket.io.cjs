@@ -1,5 +1,6 @@
 // The server's side of the channel `socket.io`: passes frames between the nodes that connect to it.
 'use strict'
+const { attachShared } = require('./sharedserver.cjs')
 
 /** The largest length of a channel's or a node's name, in bytes. */
 const MAX_NAME = 256
@@ -50,7 +51,8 @@ const enhanceServerForSocketIOChannel = (server, options = {}) => {
     }
     answer(isGood ? null : 'this origin is not allowed', isGood)
   }
-  const io = new Server(server, { ...HEARTBEAT, maxHttpBufferSize: MAX_FRAME + 1024, serveClient: false, allowRequest, ...options })
+  const io = new Server({ ...HEARTBEAT, maxHttpBufferSize: MAX_FRAME + 1024, serveClient: false, allowRequest, ...options })
+  attachShared(io, server)
   io.on('connection', (socket) => {
     let waiting = 0
     socket.conn.on('drain', () => {
