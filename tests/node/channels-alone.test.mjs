@@ -581,14 +581,14 @@ describe('redis', () => {
     assert.equal(publisher.subscribed.length, 0)
     subscriber.ready()
     await turn()
-    assert.deepEqual(subscriber.subscribed.map(([name, , isBinary]) => [name, isBinary]), [['conflux:room', true], ['conflux:room:me', true]])
+    assert.deepEqual(subscriber.subscribed.map(([name, , isBinary]) => [name, isBinary]), [[['conflux:room', 'conflux:room:me', 'conflux:room:'], true]])
     for (const [, receive] of subscriber.subscribed) receive(Buffer.from([4]))
-    assert.deepEqual(own.received, [[4], [4]])
+    assert.deepEqual(own.received, [[4]])
     // The client itself subscribes again after a lost connection.
     subscriber.fall(new Error('broken'))
     subscriber.ready()
     await turn()
-    assert.equal(subscriber.subscribed.length, 2)
+    assert.equal(subscriber.subscribed.length, 1)
   })
 
   it('reports once per outage that the server cannot be reached', async () => {
@@ -665,7 +665,7 @@ describe('socket.io', () => {
   it('joins its room whenever it is connected, and passes frames both ways', () => {
     const { own, channel, socket } = start()
     const [host, options] = socket.how
-    assert.deepEqual([host, options.forceNew, options.transports], ['http://host', true, ['websocket']])
+    assert.deepEqual([host, options.forceNew, options.transports], ['http://host?conflux=1', true, ['websocket']])
     channel.send('b', frame(1))
     assert.deepEqual([channel.connected, socket.emitted], [false, []])
     socket.connected = true
@@ -703,7 +703,7 @@ describe('socket.io', () => {
     make(node)
     delete globalThis.io
     make(node)
-    assert.deepEqual(made, ['page h', 'socket.io-client'])
+    assert.deepEqual(made, ['page h?conflux=1', 'socket.io-client'])
     const missing = {
       require() {
         throw new Error('not found')

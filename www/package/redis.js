@@ -1,6 +1,7 @@
 // Connects Node.js processes through a Redis server.
 import { bytes, outage, place, requirePeer } from './channel.js'
 import { fail } from './errors.js'
+import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
 
 /** @import { Channel, Platform, Report } from './channel.js' */
 
@@ -12,6 +13,9 @@ const HEARTBEAT = 5_000
 const refused = (/** @type {string} */ where, /** @type {unknown} */ why) =>
   `${where} refuses what this node needs (${why}): its user must be allowed to publish and subscribe to channels that begin with \`conflux:\`; until then this node hears nothing, and it is tried again and again`
 
+const notSeparated = (/** @type {string} */ where, /** @type {unknown} */ why) =>
+  `${where} does not say whether nodes of an earlier release use this database (${why}), so this node also talks to nodes with the same \`channelName\` on other databases: allow its user PUBSUB NUMSUB and CLIENT LIST`
+
 /**
  * @param {{ connectionString?: string }} options
  * @param {Platform} platform
@@ -20,7 +24,8 @@ const refused = (/** @type {string} */ where, /** @type {unknown} */ why) =>
  */
 export const redis = ({ connectionString: url }, platform, report) => {
   const { createClient } = requirePeer(platform, 'redis', 'redis')
-  const down = outage(report, 'REDIS', `the Redis server at ${place(url ?? 'redis://localhost:6379')}`)
+  const where = `the Redis server at ${place(url ?? 'redis://localhost:6379')}`
+  const [down, undecided] = [outage(report, 'REDIS', where), outage(report, 'REDIS', where)]
   // No offline queue: frames that cannot be sent now would be useless later.
   const client = () => {
     let made
@@ -49,8 +54,11 @@ export const redis = ({ connectionString: url }, platform, report) => {
   let retry
   /** @type {ReturnType<typeof setInterval> | undefined} */
   let heart
-  /** @type {string} */
-  let all
+  const database = publisher.options?.database ?? 0
+  /** The prefixes under which this node publishes. @type {Set<string>} */
+  const prefixes = new Set()
+  // The publisher is the client that asks for legacy nodes.
+  const canSubscribe = () => subscriber.isReady && (database === 0 || publisher.isReady)
   const isConnected = () => publisher.isReady && subscriber.isReady && isSubscribed
   /** @param {unknown} error */
   const refuses = (error) => {
@@ -64,29 +72,48 @@ export const redis = ({ connectionString: url }, platform, report) => {
     // A connection that is lost meanwhile is reported by its own event.
     if (publisher.isReady) publisher.publish(to, Buffer.from(frame)).catch((/** @type {unknown} */ error) => publisher.isReady && refuses(error))
   }
+  /** @param {string} room */
+  const needsLegacyNames = (room) =>
+    hasLegacyNodes(publisher, room, database).catch((error) => {
+      // Any other error may be temporary, and must not join the clusters of two databases.
+      if (!/^NOPERM|^ERR .*(unknown|unsupported|not (allowed|available|supported))/i.test(error.message)) throw error
+      undecided.begins(error, notSeparated)
+      return true
+    })
   return {
     get connected() {
       return isConnected()
     },
     connect(id, receive, changed, room) {
-      all = `conflux:${room}`
+      const [own, legacy] = [prefixOf(room, database), prefixOf(room, 0)]
+      prefixes.add(own)
       const hear = (/** @type {Buffer} */ frame) => receive(bytes(frame))
       const update = () => {
         if (isConnected()) down.ends()
         changed()
       }
+      const followLegacyNodes = async () => {
+        if (await needsLegacyNames(room)) {
+          await subscriber.subscribe(subscriptionsOf(legacy, id), hear, true)
+          prefixes.add(legacy)
+        } else if (prefixes.delete(legacy)) {
+          await subscriber.unsubscribe(subscriptionsOf(legacy, id), hear, true)
+        }
+      }
       // Everyone's frames arrive on one Redis channel, those for this node on another.
       const subscribe = async () => {
         clearTimeout(retry)
-        if (isSubscribed || closed || !subscriber.isReady) return
+        if (isSubscribed || closed || !canSubscribe()) return
         try {
-          for (const name of [all, `${all}:${id}`]) await subscriber.subscribe(name, hear, true)
+          // First, so that new nodes do not form a cluster of their own beside the legacy nodes.
+          if (database !== 0) await followLegacyNodes()
+          await subscriber.subscribe(subscriptionsOf(own, id), hear, true)
           isSubscribed = true
           attempt = 0
           update()
         } catch (error) {
           // With a lost connection it is tried again as soon as there is another one.
-          if (!subscriber.isReady || closed) return
+          if (!canSubscribe() || closed) return
           refuses(error)
           retry = setTimeout(subscribe, Math.min(1000 * 2 ** attempt++, LONGEST_PAUSE))
         }
@@ -100,6 +127,8 @@ export const redis = ({ connectionString: url }, platform, report) => {
         changed()
       }
       heart = setInterval(() => {
+        // After a failure, the next heartbeat asks again.
+        if (database !== 0 && isConnected()) followLegacyNodes().catch(() => {})
         for (const one of [publisher, subscriber]) {
           if (!one.isReady) continue
           const late = setTimeout(() => closed || renew(one), HEARTBEAT)
@@ -128,7 +157,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
         Promise.resolve().then(() => (one.destroy ? one.destroy() : one.disconnect())).catch(() => {})
       }
     },
-    send: (to, frame) => publish(`${all}:${to}`, frame),
-    broadcast: (frame) => publish(all, frame),
+    send: (to, frame) => prefixes.forEach((prefix) => publish(`${prefix}:${to}`, frame)),
+    broadcast: (frame) => prefixes.forEach((prefix) => publish(prefix, frame)),
   }
 }
