@@ -6,6 +6,7 @@ import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import fs from 'node:fs/promises'
 import { createRequire } from 'node:module'
+import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
 import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
@@ -48,7 +49,7 @@ const open = (options = {}) => {
     broken: (code, message) => tell('broken', code, message),
     isWhole: (file) => !String(file).includes('damaged'),
   }
-  const files = new Records(new Files({ storage: { path: folder }, durability: 'strict', ...options }), core)
+  const files = new Records(new Files({ storage: { path: folder }, durability: 'strict', ...options }, (...what) => tell('reported', ...what)), core)
   let seen = 0
   const heard = async () => {
     while (told.length === seen) {
@@ -260,7 +261,7 @@ describe('a folder', () => {
     const { files, told, heard, write } = open()
     const [what, code, message] = await heard()
     assert.deepEqual([what, code], ['broken', 'STORAGE_CORRUPT'])
-    assert.match(message, /00000001\.log is damaged: restore it from a copy/)
+    assert.match(message, /00000001\.log is damaged: delete it/)
     // Even if the core wrote all the same.
     write(1, true, 'one')
     await files.close()
@@ -333,13 +334,13 @@ describe('a folder', () => {
 })
 
 describe('the lock of a folder', () => {
-  it('refuses a second opener, is in the folder, and is gone when the folder is closed', async () => {
+  it('makes a second opener wait, is in the folder, and is gone when the folder is closed', async () => {
     const first = await begun()
     assert.ok((await fs.stat(path.join(folder, 'lock'))).isSocket())
     const second = open()
     const [what, code, message] = await second.heard()
-    assert.deepEqual([what, code], ['broken', 'STORAGE_LOCKED'])
-    assert.match(message, /^another node uses the folder .*: give each node a folder of its own$/)
+    assert.deepEqual([what, code], ['reported', 'STORAGE_LOCKED'])
+    assert.match(message, /^another node uses the folder .* waits until it is free: .* give each node a folder of its own$/)
     await second.files.close()
     await first.files.close()
     assert.ok(!existsSync(path.join(folder, 'lock')))
@@ -359,6 +360,24 @@ describe('the lock of a folder', () => {
       await Promise.all([first, second].map(({ files }) => files.close()))
     }
   })
+
+  // exfat.test.mjs has a real disk. Other file systems refuse with other codes.
+  for (const code of ['EPERM', 'ENOTSUP', 'EINVAL']) {
+    it(`is elsewhere if the disk refuses a socket with ${code} and cannot sync a folder`, async (t) => {
+      const { listen } = net.Server.prototype
+      t.mock.method(net.Server.prototype, 'listen', function (options, callback) {
+        if (path.basename(options.path) === 'lock') this.emit('error', { code })
+        else listen.call(this, options, callback)
+      })
+      fs.open = async (...args) => Object.assign(await real.open(...args), { sync: () => Promise.reject({ code: 'EINVAL' }) })
+      const first = await begun()
+      const second = open()
+      assert.equal((await second.heard())[1], 'STORAGE_LOCKED')
+      await first.files.close()
+      assert.deepEqual(await second.heard(), ['restored', 'one'])
+      await second.files.close()
+    })
+  }
 
   it('is a named pipe on Windows', async () => {
     const platform = Object.getOwnPropertyDescriptor(process, 'platform')

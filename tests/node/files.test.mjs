@@ -293,7 +293,6 @@ describe('a folder', () => {
     const error = await errorOf(second)
     assert.equal(error.code, 'STORAGE_LOCKED')
     assert.match(error.message, /give each node a folder of its own/)
-    await assert.rejects(second.perform('append', ['y']), { code: 'STORAGE_LOCKED' })
     await second.close()
     await first.perform('append', ['z'])
     await first.close()
@@ -350,7 +349,7 @@ describe('a folder', () => {
       const again = start('a', 1)
       const error = await errorOf(again)
       assert.equal(error.code, 'STORAGE_CORRUPT', where)
-      assert.match(error.message, /restore it from a copy/)
+      assert.match(error.message, /is damaged: delete it/)
       await assert.rejects(again.perform('append', ['z']), { code: 'STORAGE_CORRUPT' })
       await again.close()
     }

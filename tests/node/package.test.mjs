@@ -60,7 +60,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       // Servers of pages without a build match the names like this: www/examples/game/server.mjs is one.
       assert.ok(files.every((name) => /^[\w.]+$/.test(name)))
       assert.deepEqual(files.toSorted(), [
-        'LICENSE', 'README.md', 'browser.js', 'channels.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'idle.cjs',
+        'LICENSE', 'README.md', 'browser.js', 'channels.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'idle.cjs', 'folderlock.cjs', 'redisnames.js', 'sharedserver.cjs',
         'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'package.json',
         'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'shell.js', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',

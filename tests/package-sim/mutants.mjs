@@ -34,6 +34,8 @@ const FILES = {
   'ports.js': ['tabs-alone', 'few', 'all'],
   'browser.js': ['few'],
   'files.cjs': ['files-alone', 'files'],
+  'folderlock.cjs': ['files-alone', 'deployments'],
+  'sharedserver.cjs': ['shared-server', 'channels'],
   'records.js': ['files-alone', 'storage', 'files'],
   'json.js': ['shell-alone', 'few', 'api', 'files', 'all'],
   'options.js': ['shell-alone', 'api'],

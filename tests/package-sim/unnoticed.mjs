@@ -39,18 +39,6 @@ export const UNNOTICED = [
     why: 'Every outcome but `written` and `missing` means that the node was taken.',
   },
   {
-    file: 'files.cjs', what: "without: socket.once('close', () => resolve(false))", line: "socket.once('close'",
-    why: '`error` comes before `close`, and says the same. Two are safer than one where nobody may wait for ever.',
-  },
-  {
-    file: 'files.cjs', what: 'nothing for: resolve(false)', line: "socket.once('close'",
-    why: '`error` comes before `close`, and says the same.',
-  },
-  {
-    file: 'files.cjs', what: 'nothing for: resolve(false)', line: "once('error'",
-    why: '`close` comes after `error`, and says the same.',
-  },
-  {
     file: 'react.js', what: 'nothing for: () => {}', line: 'const nothing = ',
     why: 'Without a node there is nothing to unsubscribe from, and React takes a subscription without an end.',
   },

@@ -14,6 +14,7 @@ import { fail } from './errors.js'
  * @property {(id: string, frame: Uint8Array) => void} send
  * @property {(frame: Uint8Array) => void} broadcast
  * @property {() => void} disconnect The last call. The shell sees to it that none follows.
+ * @property {() => void} [check] Throws what `connect` would throw because the platform lacks something.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
  * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run several.
@@ -29,6 +30,7 @@ import { fail } from './errors.js'
  * @property {(hasTokens: boolean) => any} connection Makes what decides about a connection: see src/connection.rs.
  * @property {() => Promise<unknown>} ask Makes the relay of a room answer.
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
+ * @property {() => void} outdated The relay does not speak this node's version of Conflux.
  * @property {() => Promise<string> | undefined} secret The secret of a guest whose performs outlive its page.
  */
 
@@ -56,6 +58,38 @@ export const requirePeer = (platform, channel, name, hint = '') => {
     return /** @type {NonNullable<Platform['require']>} */ (platform.require)(name)
   } catch {
     throw fail('MISSING_PEER', `the channel \`${channel}\` needs the npm package ${name}: npm install ${name}${hint}`)
+  }
+}
+
+/**
+ * Wraps a channel so that it connects only when `open` is called. Until then it is disconnected and drops frames.
+ * @param {Channel} channel
+ * @returns {Channel & { open: () => void }}
+ */
+export const deferred = (channel) => {
+  /** @type {Parameters<Channel['connect']>} */
+  let args
+  let isOpen = false
+  return {
+    get connected() {
+      return isOpen && channel.connected
+    },
+    get reason() {
+      return isOpen ? channel.reason : 'the node is waiting for its storage'
+    },
+    connect(...given) {
+      channel.check?.()
+      args = given
+    },
+    open() {
+      channel.connect(...args)
+      isOpen = true
+      const [, , changed] = args
+      changed()
+    },
+    disconnect: () => isOpen && channel.disconnect(),
+    send: (to, frame) => isOpen && channel.send(to, frame),
+    broadcast: (frame) => isOpen && channel.broadcast(frame),
   }
 }
 

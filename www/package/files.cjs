@@ -4,18 +4,16 @@
 //   N.own   the claim of one process to N: the process that creates it may write N.log, and from then on no process
 //           with a lower number may write
 //   N.tmp   an N.log that is still being written
-//   lock    a socket, which the operating system closes when the process ends
+//   lock    a socket: see folderlock.cjs
 //
-// The lock gives a second process a clear error early. The claim N.own is what makes two writers impossible: it is
+// The lock makes a second process wait. The claim N.own is what makes two writers impossible: it is
 // created exclusively, and a process reports nothing as written once there is a claim with a higher number. Node.js has no
 // lock that would do alone.
 'use strict'
-const { createHash } = require('node:crypto')
 const fs = require('node:fs/promises')
 const { existsSync } = require('node:fs')
-const net = require('node:net')
-const os = require('node:os')
 const path = require('node:path')
+const { FolderLock } = require('./folderlock.cjs')
 
 /** Codes of errors that may be temporary: the write is tried again after a pause. */
 const TRANSIENT = ['ENOSPC', 'EDQUOT', 'EAGAIN', 'EINTR', 'EBUSY', 'EMFILE', 'ENFILE']
@@ -24,60 +22,23 @@ const TRIES = 4
 const pause = (attempt) => new Promise((resolve) => setTimeout(resolve, 10 * 4 ** attempt))
 const fail = (code, message) => Object.assign(new Error(message), { code })
 
-/** The address of a folder's lock. The path of a socket must be short, so a long one is replaced by a hash. */
-const lockOf = async (folder) => {
-  const real = await fs.realpath(folder)
-  const name = `conflux-${createHash('sha256').update(real).digest('hex').slice(0, 32)}`
-  if (process.platform === 'win32') return `\\\\.\\pipe\\${name}`
-  const inside = path.join(real, 'lock')
-  return Buffer.byteLength(inside) < 100 ? inside : path.join(os.tmpdir(), `${name}.lock`)
-}
-
-const listen = (address) =>
-  new Promise((resolve, reject) => {
-    const server = net.createServer((socket) => socket.destroy())
-    server.once('error', reject)
-    server.listen(address, () => {
-      // The lock alone must not keep the process running.
-      server.unref()
-      resolve(server)
-    })
-  })
-
-/** Whether a process listens at this address. */
-const answers = (address) =>
-  new Promise((resolve) => {
-    const socket = net.connect(address)
-    socket.once('connect', () => resolve(true)).once('error', () => resolve(false))
-    socket.once('close', () => resolve(false))
-  })
-
-const lock = async (folder) => {
-  const address = await lockOf(folder)
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await listen(address)
-    } catch (error) {
-      if (error.code !== 'EADDRINUSE') throw error
-      if ((await answers(address)) || attempt >= TRIES) {
-        const message = `another node uses the folder ${folder}: give each node a folder of its own`
-        throw fail('STORAGE_LOCKED', message)
-      }
-      // The process that created the socket has died and left the file behind.
-      await fs.rm(address, { force: true })
-    }
-  }
+/** Some file systems, such as SMB, cannot sync a folder. */
+const ignoreUnsupported = (error) => {
+  if (!['EINVAL', 'ENOTSUP', 'ENOSYS'].includes(error.code)) throw error
 }
 
 class Files {
   #folder
   #strict
-  #server
+  #lock = new FolderLock()
+  #report
   #number = 0
   #file
   #length = 0
 
-  constructor({ storage, durability }) {
+  /** `report(code, message)` is called if the node has to wait for the folder. */
+  constructor({ storage, durability }, report) {
+    this.#report = report
     this.#folder = path.resolve(storage.path)
     this.#strict = durability !== 'relaxed'
     /** Where the node is stored, for messages. */
@@ -111,10 +72,11 @@ class Files {
     }
   }
 
-  /** Locks the folder and returns the newest log's bytes, or `undefined` if there is none. */
+  /** Waits for the folder, locks it and returns the newest log's bytes, or `undefined` if there is none. */
   async read() {
     await fs.mkdir(this.#folder, { recursive: true })
-    this.#server = await lock(this.#folder)
+    const message = `another node uses the folder ${this.#folder}, so this one waits until it is free: to run both, give each node a folder of its own`
+    if (!(await this.#lock.acquire(this.#folder, () => this.#report('STORAGE_LOCKED', message)))) return undefined
     this.#number = await this.#claim()
     const newest = Math.max(0, ...(await this.#numbers()).log)
     if (newest === 0) return undefined
@@ -173,7 +135,7 @@ class Files {
     this.place = log
     if (this.#strict && process.platform !== 'win32') {
       const folder = await fs.open(this.#folder, 'r')
-      await folder.sync().finally(() => folder.close())
+      await folder.sync().catch(ignoreUnsupported).finally(() => folder.close())
     }
     this.#fence()
     const found = await this.#numbers()
@@ -186,10 +148,15 @@ class Files {
     this.#fence()
   }
 
+  /** Makes a `read` that is waiting for the folder return. */
+  stopWaiting() {
+    this.#lock.cancel()
+  }
+
   /** Releases the folder. */
   async close() {
     await this.#file?.close()
-    if (this.#server) await new Promise((resolve) => this.#server.close(resolve))
+    await this.#lock.release()
   }
 }
 

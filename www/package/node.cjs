@@ -32,7 +32,7 @@ const conflux = createConflux(load, {
   missing: () => 'a browser, and this is none',
   isServer: () => true,
   opened,
-  files: (options) => new Files(options),
+  files: (options, report) => new Files(options, report),
 })
 module.exports = conflux
 module.exports.conflux = conflux

@@ -3,7 +3,7 @@
 import { fail } from './errors.js'
 
 /** @import { CustomStorage } from './index.js' */
-/** @typedef {CustomStorage & { place?: string }} Storage `place`: where it is, for messages */
+/** @typedef {CustomStorage & { place?: string, stopWaiting?: () => void }} Storage `place`: where it is, for messages */
 
 /** @param {Uint8Array[]} parts */
 export const joined = (parts) => {
@@ -31,17 +31,20 @@ export class Records {
   /**
    * @param {Storage} storage
    * @param {import('./asks.js').Core} core
+   * @param {() => void} [onRestored] called once the core has the stored records
    */
-  constructor(storage, core) {
+  constructor(storage, core, onRestored) {
     this.#storage = storage
     this.#core = core
     this.#work(async () => {
       const all = (await storage.read()) ?? undefined
       if (all && !core.isWhole(all)) {
         const place = storage.place ?? 'what your storage has read'
-        throw fail('STORAGE_CORRUPT', `${place} is damaged: restore it from a copy, or delete it, and the node comes back as one that has lost its memory`)
+        throw fail('STORAGE_CORRUPT', `${place} is damaged: delete it, and the node comes back as one that has lost its memory`)
       }
-      if (!this.#closed) core.restored(all)
+      if (this.#closed) return
+      core.restored(all)
+      onRestored?.()
     })
   }
 
@@ -60,9 +63,10 @@ export class Records {
         const own = String(error?.code).startsWith('STORAGE_')
         const what = [error?.code, error?.message ?? error].filter(Boolean).join(': ')
         const { place } = this.#storage
+        const advice = ['ENOSPC', 'EDQUOT'].includes(error?.code) ? 'make room there' : 'fix that'
         const message = own
           ? error.message
-          : `${place ? `storage in ${place}` : 'your storage'} does not take what must be written (${what}): ${place ? 'make room there' : 'mend that'} and start the node again`
+          : `${place ? `storage in ${place}` : 'your storage'} does not take what must be written (${what}): ${advice} and start the node again`
         this.#core.broken(own ? error.code : 'STORAGE_FAILED', message)
       }
     })
@@ -95,6 +99,7 @@ export class Records {
   /** Waits until everything that is queued is written, then releases the storage. */
   async close() {
     this.#closed = true
+    this.#storage.stopWaiting?.()
     await this.#working
     await this.#storage.close?.()
   }

@@ -2,6 +2,7 @@
 // user's code, with the channel and with storage, and calls subscribers.
 
 import { appOf } from './owner.js'
+import { deferred } from './channel.js'
 import { CHANNELS } from './channels.js'
 import { call, fail, report } from './errors.js'
 import { toJson } from './json.js'
@@ -128,7 +129,7 @@ export const createConflux = (load, platform) => {
         if (lacks) throw fail('UNSUPPORTED', `\`offline\` needs ${lacks}: leave it out`)
         this.#offline = platform.offline(checked, taken)
       }
-      const transport = this.#transport(channel, checked.kind === 'room')
+      const transport = this.#transport(channel, checked.kind === 'room', ['file', 'custom'].includes(checked.storage?.name))
       const elastic = checked.kind === 'elastic'
       const isRoom = checked.kind === 'room'
       // Without a copy in storage a guest begins with what the relay sends.
@@ -198,7 +199,7 @@ export const createConflux = (load, platform) => {
         const app = appOf(this.#machine.names, checked.version ?? 1, JSON.parse(json))
         this.#tabs = platform.tabs({ ...checked, app }, this.#core, (code, message) => this.#notice('error', code, message))
       }
-      if (openStorage) this.#files = new Records(openStorage(), this.#core)
+      if (openStorage) this.#files = new Records(openStorage(), this.#core, () => this.#connect())
       if (isCopied) this.#files = platform.copy(checked, this.#core, () => this.#channel.connected)
       if (this.#offline) this.#goOn(options)
       this.#page = platform.watchPage?.(this.#core, elastic)
@@ -253,7 +254,16 @@ export const createConflux = (load, platform) => {
       if (!platform.files) {
         throw fail('UNSUPPORTED', 'the storage `file` is for Node.js, and this is a browser: leave `storage` out')
       }
-      return () => platform.files(checked)
+      return () => platform.files(checked, (code, message) => this.#notice('error', code, message))
+    }
+
+    /** Connects a node that has opened its storage. Any earlier, it could displace the process that still owns the storage. */
+    #connect() {
+      try {
+        this.#channel.open()
+      } catch (error) {
+        this.#core.broken?.('CHANNEL_FAILED', `the channel cannot connect: ${error?.message ?? error}`)
+      }
     }
 
     /** Makes what decides about the channel's connection. If the core has crashed, it decides nothing more. */
@@ -264,7 +274,7 @@ export const createConflux = (load, platform) => {
     }
 
     /** Makes the channel that carries this node's frames. */
-    #transport(options, isRoom) {
+    #transport(options, isRoom, waitsForStorage) {
       // The core reports a missing or unknown name.
       const channels = { ...CHANNELS, ...platform.channels }
       if (options?.name === 'redis' && !channels.redis) {
@@ -279,16 +289,18 @@ export const createConflux = (load, platform) => {
           checkFunction(`channel.${name}`, value)
         }
       }
-      const channel = this.#channel = make(options, platform, (code, message, ends) => {
+      const made = make(options, platform, (code, message, ends) => {
         if (!ends) this.#notice('error', code, message)
         // A page often makes its next node without waiting until this one has closed.
         else if (!this.#closing) this.#core.broken?.(code, message)
       }, isRoom, {
         connection: (hasTokens) => this.#connection(hasTokens),
         ask: () => this.read(),
-        limit: (max) => this.#core.limit(max),
+        limit: (max) => this.#core.limit?.(max),
+        outdated: () => this.#notice('outdated', 'Infinity'),
         secret: () => this.#offline?.then((offline) => offline.secret),
       })
+      const channel = this.#channel = waitsForStorage ? deferred(made) : made
       for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
       for (const name of ['send', 'broadcast']) {
         const pass = channel[name].bind(channel)
