@@ -319,6 +319,21 @@ describe('the user learns', () => {
     assert.deepEqual(told, [1002, 1008, 1009, 1011, 1012, 1013, 3999, 4400].map((code) => ['RELAY', `the relay closed the connection: ${why(code)} (${code})`]))
   })
 
+  it('each reason once per outage, which lasts until a connection has worked for 5 s', async () => {
+    const { reports } = start({ isRoom: true })
+    const attempt = async (code, ms, message = [1, 2]) => {
+      const socket = sockets.at(-1).open().say(NOTICE).say(message)
+      await pass(ms)
+      socket.fall(code, 'why')
+      await pass(5_000)
+    }
+    for (const code of [4500, 4503, 1012, 4500, 4503, 1012]) await attempt(code, 100)
+    await attempt(4500, 6_000, NOTICE)
+    assert.equal(reports.length, 3)
+    await attempt(4500, 6_000)
+    assert.equal(reports.length, 4)
+  })
+
   /** What is reported in 40 s if a server answers plain requests so. */
   const explained = async (answer) => {
     const asked = []

@@ -13,6 +13,10 @@ const REPLACED = 4409
 const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
 /** The close code for a token that has expired. */
 const EXPIRED = 4419
+/** The close code for a message that the relay cannot read. */
+const UNREADABLE = 4400
+/** An outage is over once a connection has worked for this long, in ms. The relay also greets nodes that it then turns away. */
+const STABLE = 5_000
 /** Close codes that say nothing: whoever closed went away or gave no reason, or the line broke. */
 const SILENT = [1000, 1001, 1005, 1006]
 /** With more than this many unsent bytes a socket is too slow: further frames are dropped instead of queued. */
@@ -93,8 +97,10 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   let isClosed = false
   /** Why there is no connection. @type {string | undefined} */
   let reason = 'it has not been connected yet'
-  /** What the user was told last, so that each reason is reported once an outage. @type {string | undefined} */
-  let told
+  /** What has been reported during this outage. @type {Set<string>} */
+  const reported = new Set()
+  /** Since when the current connection has worked. */
+  let worksSince = Infinity
   /** @type {Receive} */
   let receive = () => {}
   let changed = () => {}
@@ -125,11 +131,11 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     }, Math.max(0, deadline - performance.now()))
   }
 
-  /** @param {string} code @param {string} message */
-  const reportOnce = (code, message) => {
+  /** @param {string} code @param {string} message @param {string} problem what makes two reports the same */
+  const reportOnce = (code, message, problem = message) => {
     reason = message
-    if (told === message) return
-    told = message
+    if (reported.has(problem)) return
+    reported.add(problem)
     report(code, message)
   }
 
@@ -180,7 +186,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   /** @param {string} code @param {string} message */
   const withoutToken = (code, message) => {
     const until = '; `channel.token` is asked again and again, and until then performs wait'
-    if (told === undefined) reportOnce(code, message + until)
+    reportOnce(code, message + until, 'token')
     reason = message
   }
 
@@ -193,6 +199,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   /** @param {string} why */
   const lose = (why) => {
+    if (performance.now() - worksSince >= STABLE) reported.clear()
+    worksSince = Infinity
     reason = why
     left = 0
     changed()
@@ -219,8 +227,11 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     }
     mine.onmessage = (/** @type {{ data: any }} */ { data }) => {
       if (isClosed) return
-      reason = told = undefined
+      reason = undefined
+      reported.delete('token')
       const notice = typeof data === 'string' && parse(data)
+      // The relay sends notices even while the room does not work.
+      if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
       if (notice) return heed(notice)
       tell('heard', false)
       const frame = bytes(data)
@@ -252,6 +263,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   /** The relay, or somebody before it, has closed the connection. @param {number} code @param {string} why */
   const closed = (code, why) => {
+    if (isClosed) return
     const how = code === 1006 ? 'there was no connection, or it broke' : `the connection was closed with code ${code}`
     lose(why ? `${how}: ${why}` : how)
     if (code === REPLACED) {
@@ -274,7 +286,10 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     // Relays of earlier releases name their limit only now. What was refused must not be sent again.
     const max = code === 1009 && isRoom && Number(/^a message may have (\d+) bytes/.exec(why)?.[1])
     if (max) core.limit(max)
-    if (!SILENT.includes(code)) reportOnce('RELAY', `the relay closed the connection: ${why || 'it gave no reason'} (${code})`)
+    const message = `the relay closed the connection: ${why || 'it gave no reason'} (${code})`
+    // The node still reconnects: the relay may be rolled back, and then the pending performs go through.
+    if (code === UNREADABLE && why.includes('version of Conflux') && !reported.has(message)) core.outdated()
+    if (!SILENT.includes(code)) reportOnce('RELAY', message)
     tell('ended', 'lost')
   }
 
@@ -295,7 +310,15 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     else if (!(socket.bufferedAmount >= MAX_BUFFERED)) post(seal(to, frame))
   }
 
+  const check = () => {
+    // Node.js 20 has no global WebSocket, so the user may pass a class.
+    if (typeof WebSocket === 'function') return
+    const message = 'the channel `websocket` needs WebSocket, which is not there: pass one, such as that of the npm package ws, as `channel.WebSocket`'
+    throw fail('UNSUPPORTED', message)
+  }
+
   return {
+    check,
     get connected() {
       return isOpen()
     },
@@ -303,11 +326,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       return reason
     },
     connect(id, onFrame, onChange, room) {
-      // Node.js 20 has no global WebSocket, so the user may pass a class.
-      if (typeof WebSocket !== 'function') {
-        const message = 'the channel `websocket` needs WebSocket, which is not there: pass one, such as that of the npm package ws, as `channel.WebSocket`'
-        throw fail('UNSUPPORTED', message)
-      }
+      check()
       ;[node, receive, changed] = [id, onFrame, onChange]
       const who = isRoom ? '' : `&id=${encodeURIComponent(id)}&client=${client}&notices=1`
       address = `${url}${url.includes('?') ? '&' : '?'}room=${encodeURIComponent(room)}${who}`
