@@ -52,7 +52,7 @@ const PROVOKED = {
     FOREIGN_CLUSTER: 'tests/browser/elastic.test.mjs: an application with another kind of state does not join',
     STORAGE_LOST: 'tests/node/files.test.mjs: stops its node when it is deleted',
     STORAGE_FAILED: 'tests/node/storage-faults.test.mjs: stops a node on files with one error',
-    STORAGE_LOCKED: 'tests/node/files.test.mjs: is for one node at a time',
+    CHANNEL_FAILED: 'tests/node/deployments.test.mjs: stops if its channel cannot connect',
     STORAGE_TAKEN: 'tests/node/files.test.mjs: when another process has taken it over',
     STORAGE_CORRUPT: 'tests/node/files.test.mjs: if a record in it that was durable is damaged',
     STORAGE_MISMATCH: 'tests/node/files.test.mjs: if it belongs to another node',
@@ -70,6 +70,7 @@ const PROVOKED = {
     BAD_MESSAGE: 'tests/core/host.rs: an_impossible_message_is_counted_and_reported_once',
     STORAGE_FAILED: 'tests/browser/elastic.test.mjs: that fails for a while does not stop the node',
     VERSION_FORGOTTEN: 'tests/node/tabs-alone.test.mjs: tells both pages that a `version` was forgotten',
+    STORAGE_LOCKED: 'tests/node/files.test.mjs: is for one node at a time',
     STORAGE_BLOCKED: 'tests/browser/elastic.test.mjs: when another page keeps storage from answering',
     RELAY: 'tests/node/websocket-alone.test.mjs: why a connection was closed, once',
     ROOM_ROLLED_BACK: 'tests/node/rooms.test.mjs: when the relay has lost a part of the room',
@@ -93,6 +94,8 @@ const PROVOKED = {
 const NO_CODES = [
   // The message of a CANNOT_LOAD has the message of this error, and not its code.
   'BAD_SNAPSHOT',
+  // Redis commands.
+  'CLIENT', 'LIST', 'NUMSUB', 'PUBSUB', 'TYPE',
   // What the Redux DevTools send and get.
   'COMMIT', 'DISPATCH', 'IMPORT_STATE', 'JUMP_TO_ACTION', 'JUMP_TO_STATE', 'PERFORM_ACTION', 'REORDER_ACTION', 'RESET',
   'ROLLBACK', 'TOGGLE_ACTION',
