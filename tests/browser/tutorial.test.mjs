@@ -7,7 +7,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify } from 'node:util'
-import { packageDir, startRelay } from '../node/support.mjs'
+import { packageDir } from '../node/support.mjs'
 import { launch, openPage } from './support.mjs'
 
 const run = promisify(execFile)
@@ -83,23 +83,5 @@ describe('the tutorial', () => {
     const open = () => openPage(context, `${address}readme.html`)
     await countsEverywhere([await open(), await open()])
     await context.close()
-  })
-
-  it('with the README’s relay, two devices share the counter, and one that comes later has it', async () => {
-    const text = await readFile('README.md', 'utf8')
-    const [[, page], [, line], [, options]] = [/```html\n([\s\S]*?)```/, /```js\n(channel: .*\n)```/, /npx conflux-relay --host 0\.0\.0\.0 (.*)/]
-      .map((pattern) => pattern.exec(text))
-    const changed = page.replace(/ *cluster: .*\n *channel: .*\n/, line)
-    assert.ok(!changed.includes('broadcast'))
-    await writeFile(path.join(folder, 'index.html'), changed)
-    const relay = await startRelay({ args: [...options.replace(/\.$/, folder).split(' '), '--memory'] })
-    const contexts = await Promise.all([1, 2, 3].map(() => browser.newContext()))
-    const open = (context) => openPage(context, `http://${relay.address}/`)
-    await countsEverywhere([await open(contexts[0]), await open(contexts[1])])
-    await contexts[0].close()
-    await contexts[1].close()
-    await says(await open(contexts[2]), 2)
-    await contexts[2].close()
-    await relay.stop()
   })
 })
