@@ -1,0 +1,17 @@
+// One seed of the operations test for each backend; every seed has every disturbance. run.mjs runs more seeds.
+import assert from 'node:assert/strict'
+import { describe, it } from 'node:test'
+import { NO_FULL_DISK, canMount, runSeed } from './launch.mjs'
+
+const skip = process.platform !== 'linux' && 'the clock is faked with LD_PRELOAD'
+
+describe('whatever an operator does, nothing acknowledged is lost or doubled and everyone reconnects', { concurrency: true, skip }, () => {
+  for (const [seed, backend] of [[1, 'sqlite'], [2, 'postgres']]) {
+    it(`on ${backend}, seed ${seed}`, async (t) => {
+      if (!canMount) t.diagnostic(NO_FULL_DISK)
+      const { passed, output, summary } = await runSeed({ seed, backend })
+      assert.ok(passed, output)
+      t.diagnostic(summary)
+    })
+  }
+})
