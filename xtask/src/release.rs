@@ -48,6 +48,11 @@ fn relay() -> Result<PathBuf> {
         build.args(["--target", &target]);
         folder.push(target);
     }
+    if OS == "windows" {
+        // Otherwise it needs the Visual C++ runtime, which a fresh Windows does not have.
+        let flags = r#"target.'cfg(windows)'.rustflags=["-Ctarget-feature=+crt-static"]"#;
+        build.args(["--config", flags]);
+    }
     run(build)?;
     Ok(folder.join("release").join(format!("conflux-relay{EXE_SUFFIX}")))
 }
