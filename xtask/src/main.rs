@@ -43,7 +43,8 @@ fn run(command: Command) -> Result<()> {
         Command::Demo(options) => demo::demo(&options),
         Command::Lab => lab::build().map(|_| ()),
         Command::Example { name } => example::example(&name),
-        Command::Test { engines } => test::test(engines),
+        Command::Test { engines, full } => test::test(engines, full),
+        Command::Lint => test::lint(),
         Command::Reference => types::reference(),
         Command::Packaging => {
             packaging::install()?.finish()?;

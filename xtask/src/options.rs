@@ -10,7 +10,8 @@ pub(crate) enum Command {
     Demo(Demo),
     Lab,
     Example { name: String },
-    Test { engines: Engines },
+    Test { engines: Engines, full: bool },
+    Lint,
     Reference,
     Packaging,
     Release { relay: bool },
@@ -89,8 +90,12 @@ fn parser() -> OptionParser<Command> {
         let engines =
             long("engines").help("`chromium`, or `all`: also Firefox, WebKit, hidden tabs");
         let engines = engines.argument("NAME").fallback(Engines::default());
-        construct!(Command::Test { engines })
+        let full = long("full").help("Test the build that ships, also in bundlers, as CI does");
+        let full = full.switch();
+        construct!(Command::Test { engines, full })
     });
+    let lint = "Check the formatting, and run Clippy, ESLint and tsc";
+    let lint = command("lint", lint, pure(()).map(|()| Command::Lint));
     let reference = "Write the API reference, docs/api, from the types' doc comments";
     let reference = command("reference", reference, pure(()).map(|()| Command::Reference));
     let packaging = "Try the packed package in the tools of other people: bundlers, frameworks";
@@ -133,8 +138,8 @@ fn parser() -> OptionParser<Command> {
     let ci = "Check everything: what must pass before a change lands";
     let ci = command("ci", ci, pure(()).map(|()| Command::Ci));
     construct!([
-        demo, build, test, ci, example, lab, packaging, release, reference, sim, model, mutants,
-        coverage, bench
+        demo, build, test, lint, ci, example, lab, packaging, release, reference, sim, model,
+        mutants, coverage, bench
     ])
     .to_options()
     .descr("Builds, tests, measures and serves Conflux")
@@ -164,7 +169,7 @@ mod tests {
             assert!((demo.port, demo.lan, demo.no_open) == (81, true, false));
         }
         assert!(matches!(read("demo"), Ok(Command::Demo(Demo { port: 8080, .. }))));
-        let Ok(Command::Test { engines }) = read("test --engines=all") else { panic!() };
+        let Ok(Command::Test { engines, .. }) = read("test --engines=all") else { panic!() };
         assert_eq!(engines, Engines::All);
     }
 

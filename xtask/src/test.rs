@@ -1,6 +1,5 @@
 //! All tests, and what CI runs.
 
-use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -32,6 +31,7 @@ impl Built {
         let chromium = tools::ensure_chromium()?;
         tools::ensure_redis()?;
         tools::ensure_postgres()?;
+        tools::ensure_operator_tools()?;
         step("building all that runs natively");
         // Meanwhile npm, which mostly waits for the network.
         let tests = Process::start(native(&["test", "--no-run"]))?;
@@ -63,28 +63,43 @@ pub(crate) fn tell(program: &mut Command, package: &Path, chromium: &Path) {
     program.env("CONFLUX_PACKAGE", package).env("CHROMIUM", chromium);
     program.env("CONFLUX_RELAY", tools::target().join("debug/conflux-relay"));
     program.env("CONFLUX_LAB", tools::target().join("debug/conflux-lab"));
+    program.env("PATH", tools::search_path());
     // The npm packages that some channels need are here, wherever the package was built.
     program.env("NODE_PATH", tools::root().join("node_modules"));
 }
 
-/// Runs every test.
-pub(crate) fn test(engines: Engines) -> Result<()> {
+/// Runs the tests. With `full`, on the build that ships, and with the slow ones.
+pub(crate) fn test(engines: Engines, full: bool) -> Result<()> {
     if engines == Engines::All {
         tools::ensure_engines()?;
     }
-    let built = Built::new(Build::Tested)?;
-    all(&built, false)?;
+    let built = if full { build_full()? } else { Built::new(Build::Tested)? };
+    all(&built, full)?;
     match engines {
         Engines::Chromium => Ok(()),
         Engines::All => other_engines(&built),
     }
 }
 
-/// Runs all tests. In CI also whether the simulators find known mistakes, which changes only with the
+/// Builds the package as it ships, checks its size, and installs it beside bundlers and frameworks.
+fn build_full() -> Result<Built> {
+    tools::check_node()?;
+    let bundlers = packaging::install()?;
+    let built = Built::new(Build::Small)?;
+    let mut size = command("node", ["xtask/size.mjs"]);
+    size.arg(&built.package).arg("--check");
+    run(size)?;
+    bundlers.finish()?;
+    packaging::prepare(&built.package)?;
+    Ok(built)
+}
+
+/// Runs all tests. With `full` also whether the simulators find known mistakes, which changes only with the
 /// simulators, the demo from its command on, and the package in other people's tools.
-fn all(built: &Built, ci: bool) -> Result<()> {
+fn all(built: &Built, full: bool) -> Result<()> {
     let mut native = native(&["test"]);
-    if !ci {
+    native.env("PATH", tools::search_path());
+    if !full {
         native.args(["--", "--skip", "every_known_mistake"]);
     }
     // They use one processor for much of their time, and the tests in Node.js mostly wait.
@@ -95,9 +110,9 @@ fn all(built: &Built, ci: bool) -> Result<()> {
     // One process for each core.
     tools::run_together(PACKAGE_SEEDS.map(|options| sims::package(&built.package, options)))?;
     step("the built package in Node.js, and real tabs in a real browser");
-    let always: &[&str] = &["node", "released", "browser"];
-    let only_ci: &[&str] = if ci { &["package-sim", "demo", "packaging"] } else { &[] };
-    node_tests(&[only_ci, always].concat(), built)?;
+    let always: &[&str] = &["node", "released", "operations", "browser"];
+    let slow: &[&str] = if full { &["package-sim", "demo", "packaging"] } else { &[] };
+    node_tests(&[slow, always].concat(), built)?;
     step("native tests, and the simulators");
     native.finish()
 }
@@ -164,33 +179,31 @@ pub(crate) fn mutants(only: Option<&str>, js: bool) -> Result<()> {
     run(mutants)
 }
 
-/// Runs every check: formatting, linters, all tests, and the package in other tools.
-pub(crate) fn ci() -> Result<()> {
-    const WRAPPER: &str = "RUSTC_WORKSPACE_WRAPPER";
-    if env::var_os(WRAPPER).is_none() {
-        // Clippy compiles, and says meanwhile what it does not like. So nothing is compiled again for it.
-        let mut ci = cargo(["xtask", "ci"]);
-        ci.env(WRAPPER, tools::root().join("xtask/clippy.sh"));
-        return run(ci);
-    }
+/// With `xtask/clippy.sh` in this variable Clippy is the compiler, so linting needs no second build.
+const WRAPPER: &str = "RUSTC_WORKSPACE_WRAPPER";
+
+fn with_clippy(mut command: Command) -> Command {
+    command.env(WRAPPER, tools::root().join("xtask/clippy.sh"));
+    command
+}
+
+/// Checks the formatting, and runs Clippy on the native code, and ESLint and tsc on the JavaScript.
+pub(crate) fn lint() -> Result<()> {
     tools::check_node()?;
     step("formatting");
     run(cargo(["fmt", "--all", "--check"]))?;
     step("building all that runs natively, and linters");
-    // Meanwhile npm, which mostly waits for the network, installs first our tools and then those of others.
-    let tests = Process::start(native(&["test", "--no-run"]))?;
+    // Meanwhile npm, which mostly waits for the network.
+    let tests = Process::start(with_clippy(native(&["test", "--no-run"])))?;
     tools::ensure_node()?;
-    let tools_of_others = packaging::install()?;
     run(command(&npm_tool("eslint"), ["--max-warnings=0", "."]))?;
     run(command("node", ["xtask/check-types.mjs"]))?;
     tests.finish()?;
-    run(native(&["build", "--benches"]))?;
-    // What ships.
-    let built = Built::new(Build::Small)?;
-    let mut size = command("node", ["xtask/size.mjs"]);
-    size.arg(&built.package).arg("--check");
-    run(size)?;
-    tools_of_others.finish()?;
-    packaging::prepare(&built.package)?;
-    all(&built, true)
+    run(with_clippy(native(&["build", "--benches"])))
+}
+
+/// Runs the same checks as `.ci/run`.
+pub(crate) fn ci() -> Result<()> {
+    lint()?;
+    run(with_clippy(cargo(["xtask", "test", "--full"])))
 }

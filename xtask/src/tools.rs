@@ -1,7 +1,7 @@
 //! Finds the tools that a task needs, and installs them where possible.
 
 use std::env;
-use std::ffi::OsStr;
+use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::{LazyLock, Mutex};
@@ -149,9 +149,17 @@ pub(crate) fn npm_tool(name: &str) -> String {
     root().join("node_modules/.bin").join(name).display().to_string()
 }
 
+/// `$PATH` and `/usr/sbin`, where Debian puts nginx and PgBouncer. Only root has that in its path.
+pub(crate) fn search_path() -> OsString {
+    let mut path = env::var_os("PATH").unwrap_or_default();
+    if cfg!(unix) {
+        path.push(":/usr/sbin");
+    }
+    path
+}
+
 fn on_path(name: &str) -> Option<PathBuf> {
-    let paths = env::var_os("PATH")?;
-    env::split_paths(&paths).map(|folder| folder.join(name)).find(|file| file.is_file())
+    env::split_paths(&search_path()).map(|folder| folder.join(name)).find(|file| file.is_file())
 }
 
 /// Installs packages through apt. Returns false without doing anything if this process is not root
@@ -213,6 +221,23 @@ pub(crate) fn ensure_postgres() -> Result<()> {
     )
 }
 
+/// Makes sure that the programs are installed that operators run beside the relay.
+pub(crate) fn ensure_operator_tools() -> Result<()> {
+    let needed = [
+        ("nginx", "nginx-light"),
+        ("pgbouncer", "pgbouncer"),
+        ("caddy", "caddy"),
+        ("sqlite3", "sqlite3"),
+        ("faketime", "faketime"),
+        ("openssl", "openssl"),
+    ];
+    if on_path("mkfs.exfat").and(on_path("mount.exfat-fuse")).is_none() {
+        // Optional: only root can mount a disk, so the test of exFAT is skipped for others.
+        apt_install(&["exfatprogs", "exfat-fuse"])?;
+    }
+    ensure_programs("the tests of the relay", &needed)
+}
+
 /// Makes sure that Firefox, WebKit's driver and a virtual display (Xvfb) are installed.
 pub(crate) fn ensure_engines() -> Result<()> {
     let needed = [
@@ -221,13 +246,18 @@ pub(crate) fn ensure_engines() -> Result<()> {
         ("xvfb-run", "xvfb"),
         ("xauth", "xauth"),
     ];
+    ensure_programs("the other engines", &needed)
+}
+
+/// Installs the missing ones of these programs, each given with its Debian package.
+fn ensure_programs(users: &str, needed: &[(&str, &str)]) -> Result<()> {
     let missing: Vec<_> =
         needed.iter().filter(|(program, _)| on_path(program).is_none()).map(|(_, p)| *p).collect();
     if missing.is_empty() || apt_install(&missing)? {
         return Ok(());
     }
     bail!(
-        "the other engines need {}: install them (on Debian: `sudo apt install {}`)",
+        "{users} need {}: install them (on Debian: `sudo apt install {}`)",
         missing.join(", "),
         missing.join(" ")
     )
