@@ -72,6 +72,7 @@ describe('conflux-wasm/socket.io', () => {
   it('names the npm package that it needs, if that is not installed', async () => {
     const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-entries-'))
     await cp(path.join(packageDir, 'socket.io.cjs'), path.join(folder, 'socket.io.cjs'))
+    await cp(path.join(packageDir, 'sharedserver.cjs'), path.join(folder, 'sharedserver.cjs'))
     const program = `
       try {
         require('./socket.io.cjs').enhanceServerForSocketIOChannel({})

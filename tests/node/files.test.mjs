@@ -349,7 +349,7 @@ describe('a folder', () => {
       const again = start('a', 1)
       const error = await errorOf(again)
       assert.equal(error.code, 'STORAGE_CORRUPT', where)
-      assert.match(error.message, /is damaged: delete it/)
+      assert.match(error.message, /is damaged.*delete it/)
       await assert.rejects(again.perform('append', ['z']), { code: 'STORAGE_CORRUPT' })
       await again.close()
     }
