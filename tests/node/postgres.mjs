@@ -37,7 +37,7 @@ export const startPostgres = async ({ tablespace } = {}) => {
     exited = once(server, 'exit')
     while (!(await sql('SELECT 1').catch(() => false))) {
       assert.equal(server.exitCode, null, 'PostgreSQL did not start')
-      await sleep(50)
+      await sleep(200)
     }
   }
   /** Stops without a checkpoint, so the next start recovers as after a crash. */

@@ -60,7 +60,7 @@ const clock = async ({ deployment, load, random }) => {
   // A wrong clock at boot.
   if (random.below(2)) await relay.restart('SIGTERM')
   // The Date header is cached, and does not follow a jump backwards.
-  const isAhead = async () => Date.parse((await relay.get('/healthz')).headers.get('date')) > Date.now() + DAY
+  const isAhead = async () => Date.parse((await relay.get('/healthz')).headers.date) > Date.now() + DAY
   if (days > 0) await eventually('libfaketime to take effect (the relay must be linked dynamically)', isAhead)
   await load.visitNewRoom()
   await load.request(random.pick(BUSY_ROOMS), `clock-${load.ledger.size}`)

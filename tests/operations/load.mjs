@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Ledger, enter } from './ledger.mjs'
-import { eventually, randomOf } from './support.mjs'
+import { eventually, randomOf, request } from './support.mjs'
 
 export const BUSY_ROOMS = ['red', 'blue']
 
@@ -16,7 +16,7 @@ export class Load {
   /** `{ room, value }` for every HTTP request that has succeeded. */
   requests = []
   /** The random bytes in each action of a guest. */
-  padding = 2_000
+  padding = 1_000
   #port
   #seed
   #writers = []
@@ -48,24 +48,19 @@ export class Load {
     const loop = async () => {
       for (let count = 1; !this.#isStopping; count++) {
         await write(`${name}-${count}`)
-        await sleep(random.below(50))
+        await sleep(random.below(100))
       }
     }
     this.#writers.push(loop())
   }
 
   /** Sends one attempt, with the value as its Idempotency-Key. After a connection error, the answer has no `status`. */
-  async #post(room, value, timeout) {
-    try {
-      const response = await fetch(`http://127.0.0.1:${this.#port}/api/rooms/${room}/perform`, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json', 'idempotency-key': value },
-        body: JSON.stringify({ method: 'add', args: [value], timeout }),
-      })
-      return { status: response.status, text: await response.text() }
-    } catch (error) {
-      return { text: String(error.cause ?? error) }
-    }
+  #post(room, value, timeout) {
+    return request(this.#port, `/api/rooms/${room}/perform`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json', 'idempotency-key': value },
+      body: JSON.stringify({ method: 'add', args: [value], timeout }),
+    }).catch((error) => ({ text: String(error) }))
   }
 
   /** Repeats a request until its answer is final. That answer must be the action. */

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
-import { eventually } from './support.mjs'
+import { eventually, request } from './support.mjs'
 
 // The `faketime` command would not pass signals on to the relay, so it only says where its library is.
 const LD_PRELOAD = execFileSync('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD'], { encoding: 'utf8' }).trim()
@@ -62,6 +62,6 @@ export class Relay {
   }
 
   get(path) {
-    return fetch(`http://127.0.0.1:${this.port}${path}`)
+    return request(this.port, path)
   }
 }

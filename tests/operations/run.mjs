@@ -32,7 +32,8 @@ const failed = []
 const work = async () => {
   while (seeds.length > 0) {
     const seed = seeds.shift()
-    const backend = seed % 2 === 1 ? 'sqlite' : 'postgres'
+    // A seed on PostgreSQL costs about twice as much, so this gives both backends the same time.
+    const backend = seed % 3 === 2 ? 'postgres' : 'sqlite'
     const older = values['upgrade-from'].filter((program) => backend === 'sqlite' || hasFlag(program, '--database'))
     const upgradeFrom = randomOf(seed, 'upgrade').pick([undefined, ...older])
     const { passed, output, summary } = await runSeed({ seed, backend, relay: values.relay, upgradeFrom, without })

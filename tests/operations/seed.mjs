@@ -38,7 +38,7 @@ const disturb = async (names) => {
     step(name)
     await DISTURBANCES[options.backend][name]({ deployment, load, random })
     // Not every user has to be back, so the next disturbance meets some in the middle of their recovery.
-    await load.progress(5 + random.below(30))
+    await load.progress(4 + random.below(12))
   }
 }
 
@@ -73,7 +73,7 @@ const verify = async () => {
     for (const { node } of load.guests.filter((guest) => guest.room === room)) assert.deepEqual(node.getState(), state)
   }
   for (const relay of deployment.relays) {
-    await eventually('/readyz', async () => (await relay.get('/readyz')).ok)
+    await eventually('/readyz', async () => (await relay.get('/readyz')).status === 200)
     assert.equal(/.*panicked.*\n.*/.exec(relay.log)?.[0], undefined)
   }
 }

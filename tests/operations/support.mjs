@@ -1,6 +1,8 @@
 // Helpers that the parts of the operations test share.
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
+import http from 'node:http'
+import { text } from 'node:stream/consumers'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
 
@@ -8,6 +10,14 @@ import { promisify } from 'node:util'
 export const STUCK = 90_000
 
 export const run = (program, args) => promisify(execFile)(program, args, { timeout: STUCK })
+
+/** An HTTP request to a local port. `fetch` would cost each seed noticeably more processor time. */
+export const request = async (port, path, { body, ...options } = {}) => {
+  const response = await new Promise((resolve, reject) => {
+    http.request({ host: '127.0.0.1', port, path, ...options }, resolve).on('error', reject).end(body)
+  })
+  return { status: response.statusCode, headers: response.headers, text: await text(response) }
+}
 
 /** Polls until `check` returns something truthy. `what` is a text, or a function that returns one. */
 export const eventually = async (what, check) => {
