@@ -110,7 +110,7 @@ fn all(built: &Built, full: bool) -> Result<()> {
     // One process for each core.
     tools::run_together(PACKAGE_SEEDS.map(|options| sims::package(&built.package, options)))?;
     step("the built package in Node.js, and real tabs in a real browser");
-    let always: &[&str] = &["node", "released", "operations", "browser"];
+    let always: &[&str] = &["node", "relay", "released", "operations", "browser"];
     let slow: &[&str] = if full { &["package-sim", "demo", "packaging"] } else { &[] };
     node_tests(&[slow, always].concat(), built)?;
     step("native tests, and the simulators");
