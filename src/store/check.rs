@@ -67,6 +67,9 @@ pub(super) struct Unsaved<S> {
     pub(super) due: Option<Time>,
     /// The right hash, if the others have found it already.
     pub(super) right: Option<u64>,
+    /// The last decided check, if this one was applied before that was compared, as in a replay.
+    /// It is compared first: otherwise a wrong state could win this check unnoticed.
+    pub(super) verified: Option<Box<Self>>,
 }
 
 /// The node's own state at a check.

@@ -75,14 +75,18 @@ impl<S: Clone + PartialEq> Store<S> {
         (self.checks.unchecked_bytes, self.checks.change_due) = (0, None);
         let is_mine = self.replica.meta.release == Some(self.config.version);
         // A node whose turn has not come since the last check does not wait anew.
-        let due = self.unsaved.take().and_then(|unsaved| unsaved.due);
+        let due = self.unsaved.as_ref().and_then(|unsaved| unsaved.due);
+        let verified = self.unsaved.take().and_then(|last| match last.right {
+            Some(_) => Some(Box::new(last)),
+            None => last.verified,
+        });
         let log_bytes = self.checks.log_bytes;
         if version != self.config.version || !is_mine || self.is_stopped() {
             return self.keep_own(at, None, Blob::from(""), log_bytes);
         }
         let (state, sessions) =
             (self.replica.committed.clone(), self.replica.meta.sessions.clone());
-        self.unsaved = Some(Unsaved { at, state, sessions, log_bytes, due, right: None });
+        self.unsaved = Some(Unsaved { at, state, sessions, log_bytes, due, right: None, verified });
     }
 
     /// Begins to save the state of the last check, if that is due.
@@ -96,12 +100,14 @@ impl<S: Clone + PartialEq> Store<S> {
             return None;
         }
         self.ongoing = OngoingCall::Checking;
-        Some(Call::Save(unsaved.state.clone()))
+        Some(Call::Save(unsaved.verified.as_deref().unwrap_or(unsaved).state.clone()))
     }
 
     /// The state at the check was saved.
     pub(super) fn state_saved(&mut self, result: Result<Vec<u8>, Failure>) -> Step<S> {
-        let Some(Unsaved { at, sessions, log_bytes, right, .. }) = self.unsaved.take() else {
+        let verified = self.unsaved.as_mut().and_then(|unsaved| unsaved.verified.take());
+        let saved = verified.map(|verified| *verified).or_else(|| self.unsaved.take());
+        let Some(Unsaved { at, sessions, log_bytes, right, .. }) = saved else {
             return Step::Idle;
         };
         match result {
@@ -159,7 +165,7 @@ impl<S: Clone + PartialEq> Store<S> {
     /// The right hash of a check is committed.
     pub(super) fn checked(&mut self, check: Index, hash: u64) {
         if let Some(unsaved) = self.unsaved.as_mut().filter(|unsaved| unsaved.at.index == check) {
-            unsaved.right = Some(hash);
+            (unsaved.right, unsaved.verified) = (Some(hash), None);
             return;
         }
         let Some(own) = self.checks.own.take_if(|own| own.at.index == check) else { return };

@@ -1,6 +1,9 @@
 //! Nodes that start anew with a reducer that makes another state of the same log, as after each edit of an
 //! application's author.
 
+use conflux::node::Packet;
+use conflux::store::{Body, Message};
+
 use crate::common::host_cluster::ListMachine;
 use crate::common::node_cluster::Cluster;
 
@@ -64,4 +67,24 @@ fn if_most_start_with_it_and_the_last_one_is_away_they_go_on_and_it_follows_them
     cluster.run(3_000);
     cluster.append(3, "later");
     assert_eq!(cluster.state(), ["before altered", "after", "later"]);
+}
+
+#[test]
+fn another_state_is_reported_although_the_log_ends_with_an_undecided_check() {
+    let mut cluster = checked(3);
+    cluster.loses = Box::new(|_, _, packet| {
+        matches!(packet, Packet::Store(Message { body: Body::Hash { .. }, .. }))
+    });
+    cluster.check();
+    assert_eq!((cluster.checks().len(), cluster.checked().len()), (2, 1));
+    let disks = [1, 2, 3].map(|id| cluster.kill(id));
+    cluster.lose_nothing();
+    for (id, disk) in (1..).zip(disks) {
+        cluster.start_with(id, disk, edited());
+    }
+    cluster.run(3_000);
+    cluster.append(1, "after");
+    for id in 1..=3 {
+        assert_eq!(cluster.node(id).diverged(), [(cluster.checked()[0], None)], "node {id}");
+    }
 }
