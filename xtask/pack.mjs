@@ -2,7 +2,7 @@
 // sources and the bindings, and packs it into a tarball beside the folder.
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { copyFileSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
@@ -19,8 +19,11 @@ for (const name of shared) {
   const renamed = hashes.reduce((text, hash, at) => text.replaceAll(hash, String(at).padStart(16, '0')), readFileSync(inside(name), 'latin1'))
   writeFileSync(inside(name), renamed, 'latin1')
 }
+// The package is flat, so each store entry becomes one file.
+buildSync({ absWorkingDir: path.resolve(folder), entryPoints: ['stores/redux.js', 'stores/zustand.js'], outdir: '.', bundle: true, format: 'esm' })
+rmSync(inside('stores'), { recursive: true })
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
-for (const name of ['shell', 'redis', 'react', 'redux']) {
+for (const name of ['shell', 'redis', 'react', 'redux', 'zustand']) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
     outfile: inside(`${name}.cjs`),

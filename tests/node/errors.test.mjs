@@ -35,6 +35,8 @@ const PROVOKED = {
     NOT_JSON: 'tests/node/api.test.mjs: rejects what JSON cannot carry',
     FORBIDDEN: 'tests/node/rooms.test.mjs: who may only read sees everything',
     UNKNOWN_METHOD: 'tests/node/shell-alone.test.mjs: is called with the node and its arguments',
+    REJECTED: 'tests/node/enhancer.test.mjs: rolls back what `validate` rejects',
+    LATE_SLICE: 'tests/node/replicated-store.test.mjs: rejects actions for a slice',
     ASYNC_METHOD: 'tests/node/api.test.mjs: rejects when the method returns a Promise',
     METHOD_FAILED: 'tests/node/api.test.mjs: rejects with the message of an Error',
     REDUCER_FAILED: 'tests/node/api.test.mjs: rejects when the reducer throws',

@@ -63,6 +63,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'LICENSE', 'README.md', 'browser.js', 'channels.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'idle.cjs', 'folderlock.cjs', 'redisnames.js', 'sharedserver.cjs',
         'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'package.json',
         'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
+        'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'shell.js', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'delay.js', 'offline.js', 'queue.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'channel.js', 'tokens.js', 'io.js', 'redis.js', 'websocket.js', 'copy.js', 'database.js', 'indexeddb.js', 'locks.js', 'machine.js', 'presence.js', 'tickets.js', 'nodes.js', 'owner.js', 'platform.js', 'records.js', 'registry.js', 'tabs.js', 'json.js', 'options.js', 'page.js', 'timer.js', 'ports.js', 'errors.js',
       ].toSorted())
@@ -79,7 +80,8 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/vue': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
         'conflux-wasm/svelte': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
         'conflux-wasm/solid': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
-        'conflux-wasm/redux': ['createStore', 'reduxOptions'],
+        'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
+        'conflux-wasm/zustand': ['shared'],
         'conflux-wasm/undo': ['createUndo'],
         'conflux-wasm/effects': ['runEffects'],
         'conflux-wasm/devtools': ['changes', 'devtools'],

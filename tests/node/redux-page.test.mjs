@@ -1,25 +1,65 @@
-// The store of docs/redux.md, as it stands there, but in a cluster of one.
+// The code of docs/redux.md and docs/zustand.md as it is written, but in a cluster of one.
 import assert from 'node:assert/strict'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { buildSync, transformSync } from 'esbuild'
+import { gzipped } from '../../xtask/size.mjs'
+import { settle } from './stores.mjs'
 import { packageDir, snippets } from './support.mjs'
 
-it('a store of Redux Toolkit runs thunks in the page, and shares the actions', async () => {
-  const [{ code }, ...more] = await snippets('docs/redux.md')
-  assert.equal(more.length, 0)
+const [enhancer, judge, importing, whole, ...more] = await snippets('docs/redux.md')
+const APP = `
+  import { combineSlices, createSlice } from '@reduxjs/toolkit'
+  export const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (cart) => void cart.push(1) } })
+  export const reducer = combineSlices(cartSlice)
+  export const channel = {}`
+
+const load = async (t, { code }) => {
   // Where the tools of this repository are found.
   const folder = await mkdtemp(path.join(packageDir, '../redux-'))
-  const url = (name) => pathToFileURL(path.join(packageDir, name)).href
-  const alone = "id: 'a', clusterSize: 1, channel: { name: 'memory' }"
+  t.after(() => rm(folder, { recursive: true }))
   const here = code
-    .replace("'conflux-wasm'", `'${url('node.js')}'`)
-    .replace("'conflux-wasm/redux'", `'${url('redux.js')}'`)
-    .replace("channel: { name: 'broadcast' }", alone)
-  assert.ok(here.includes(alone))
-  await writeFile(path.join(folder, 'store.mjs'), here)
-  const { add, node, store } = await import(pathToFileURL(path.join(folder, 'store.mjs')))
+    .replace(/'conflux-wasm\/?(\w*)'/g, (_, entry) => `'${pathToFileURL(path.join(packageDir, `${entry || 'node'}.js`))}'`)
+    .replace(/channel(: { name: 'broadcast' }|(?=,))/, "id: 'a', clusterSize: 1, channel: { name: 'memory' }")
+  await writeFile(path.join(folder, 'reducer.js'), APP)
+  await writeFile(path.join(folder, 'store.mjs'), transformSync(here, { loader: 'ts' }).code)
+  return import(pathToFileURL(path.join(folder, 'store.mjs')))
+}
+
+it('the enhancer shares a slice', async (t) => {
+  const { store } = await load(t, enhancer)
+  store.dispatch({ type: 'cart/added' })
+  await store.disconnect()
+  assert.deepEqual(store.node.getState().cart, [1])
+})
+
+it('the judge rejects the 51st item', async (t) => {
+  const { judge: node } = await load(t, judge)
+  const add = () => node.perform('dispatch', [{ type: 'cart/added' }])
+  await Promise.all(Array.from({ length: 50 }, add))
+  await assert.rejects(add(), /The cart is full/)
+  await node.close()
+})
+
+it('the import is the one that the example runs', async () => {
+  assert.ok((await readFile('www/examples/redux/src/store.js', 'utf8')).includes(importing.code))
+  assert.equal(more.length, 0)
+})
+
+it('the Zustand store shares its keys', async (t) => {
+  const { usePoll } = await load(t, (await snippets('docs/zustand.md', 'ts'))[0])
+  usePoll.getState().vote()
+  usePoll.getState().rename('Lunch')
+  await settle(usePoll)
+  const { title, votes, menuOpen } = usePoll.conflux.node.getState()
+  assert.deepEqual([title, votes, menuOpen], ['Lunch', 1, undefined])
+  await usePoll.conflux.disconnect()
+})
+
+it('a store of Redux Toolkit runs thunks in the page, and shares the actions', async (t) => {
+  const { add, node, store } = await load(t, whole)
   assert.deepEqual(store.getState(), [])
   let told = 0
   store.subscribe(() => told++)
@@ -32,5 +72,13 @@ it('a store of Redux Toolkit runs thunks in the page, and shares the actions', a
   await node.read()
   assert.deepEqual(store.getState().map((todo) => todo.text), ['milk', 'bread'])
   await node.close()
-  await rm(folder, { recursive: true })
+})
+
+it('each way to share a store adds less than 4 KB to a bundle', (t) => {
+  for (const [names, entry] of [['confluxEnhancer, sharedOptions, sharedChanged, actionRejected', 'redux'], ['createStore, reduxOptions', 'redux'], ['shared', 'zustand']]) {
+    const stdin = { contents: `export { ${names} } from './${entry}.js'`, resolveDir: packageDir }
+    const bytes = gzipped(buildSync({ stdin, bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0].contents)
+    t.diagnostic(`${names}: ${bytes} bytes`)
+    assert.ok(bytes < 4000, names)
+  }
 })

@@ -27,15 +27,16 @@ const classOf = (/** @type {object} */ value) => {
  * @param {WeakSet<object>} [seen] Given for a state: objects in it were checked before and are not walked again, and
  * new ones are added. In a state, `undefined` properties and -0 are refused, too: the state that others load would
  * not have them.
+ * @param {(path: string, key: string) => void} [dropped] Called for each `undefined` property that JSON will leave out.
  */
-export const checkJson = (value, root, seen) => {
+export const checkJson = (value, root, seen, dropped) => {
   /** The lists and objects around the part that is checked. @type {unknown[]} */
   const above = []
   /** The way to the part that is checked: indexes of lists and names of properties. @type {(string | number)[]} */
   const keys = []
+  const path = () => root + keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
   const refuse = (/** @type {string} */ what) => {
-    const path = keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
-    throw fail('NOT_JSON', `${root}${path} is ${what}, which JSON cannot carry`)
+    throw fail('NOT_JSON', `${path()} is ${what}, which JSON cannot carry`)
   }
   const checkPart = (/** @type {any} */ value, /** @type {string | number} */ key) => {
     keys.push(key)
@@ -66,8 +67,9 @@ export const checkJson = (value, root, seen) => {
       const name = classOf(value)
       if (name) refuse(`a ${name}`)
       for (const key of Object.keys(value)) {
-        // Elsewhere an undefined property is allowed: JSON leaves it out, and code rarely tells the two apart.
         if (seen || value[key] !== undefined) checkPart(value, key)
+        // Redux Toolkit gives every action without an argument `payload: undefined`.
+        else if (key !== 'payload' || !value.type) dropped?.(`${path()}.${key}`, key)
       }
     }
     above.pop()
@@ -85,9 +87,10 @@ export const checkJson = (value, root, seen) => {
  * Converts a value to JSON, after `checkJson`.
  * @param {unknown} value
  * @param {string} root
+ * @param {(path: string, key: string) => void} [dropped]
  */
-export const toJson = (value, root) => {
-  checkJson(value, root)
+export const toJson = (value, root, dropped) => {
+  checkJson(value, root, undefined, dropped)
   return JSON.stringify(value)
 }
 

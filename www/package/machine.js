@@ -18,12 +18,21 @@ const refusePromise = (value, code, message) => {
 
 /** The longest JSON of a state for which it is checked whether the reducer changes it, in characters. */
 const SMALL = 10_000
+/** Keys can be ids, so warnings about `undefined` properties need a limit. */
+const MAX_WARNINGS = 10
 
 export class Machine {
   #methods
   #reduce
   #migrate
   #serializer
+  /** The names of `undefined` properties that have had their warning. @type {Set<unknown>} */
+  #dropped = new Set()
+  /**
+   * What the package's own bindings add: `start` gets the new node, and the others may throw to refuse a loaded state or a call of a method.
+   * @type {{ start?(node: any): void, load?(state: unknown): void, call?(node: any, name: string, args: unknown[]): void }}
+   */
+  hooks
   /** The local first state and its JSON, until the cluster's is there. @type {{ state: unknown, json: string } | undefined} */
   #first
   /** For how many more actions that is checked: who writes a reducer has a small state, and meets the mistake at once. */
@@ -40,6 +49,7 @@ export class Machine {
     if (typeof methods !== 'object') throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
     checkFunction('reduce', reduce)
     for (const [name, method] of Object.entries(methods)) checkFunction(`methods.${name}`, method)
+    this.hooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
     this.#methods = methods
     this.#reduce = reduce
     this.#serializer = serializer(options)
@@ -72,7 +82,9 @@ export class Machine {
     if (typeof method !== 'function') throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
     let action
     try {
-      action = method.apply(node, JSON.parse(args))
+      const list = JSON.parse(args)
+      this.hooks.call?.(node, name, list)
+      action = method.apply(node, list)
       if (action instanceof Error) throw action
     } catch (error) {
       this.thrown = error
@@ -80,7 +92,16 @@ export class Machine {
     }
     if (action === null || action === undefined) return undefined
     refusePromise(action, 'ASYNC_METHOD', `\`${name}\` returned a Promise: methods must be synchronous`)
-    return toJson(action, `\`${name}\`: action`)
+    return this.toJson(action, `\`${name}\`: action`)
+  }
+
+  /** The JSON of an action or of arguments. Warns of `undefined` properties. @param {unknown} value @param {string} root */
+  toJson(value, root) {
+    return toJson(value, root, (path, key) => {
+      if (this.#dropped.has(key) || this.#dropped.size >= MAX_WARNINGS) return
+      this.#dropped.add(key)
+      console.warn(`conflux: ${path} is undefined, so JSON drops it: use null to clear a field`)
+    })
   }
 
   /** The JSON of a state; nothing for one that has none, or that is too large to be watched. @param {unknown} state */
@@ -137,6 +158,7 @@ export class Machine {
   load(json, isOld) {
     if (json.length > SMALL) this.#watched = 0
     const state = this.#serializer.load(json, isOld)
+    if (!isOld) this.hooks.load?.(state)
     // The same object as long as the state is the same.
     const first = this.#first
     this.#first = undefined

@@ -6,3 +6,8 @@ export type StoreOptions<A extends ReduxAction> = api.StoreOptions<A>
 export type ConfluxStore<State, A extends ReduxAction> = api.ConfluxStore<State, A>
 export declare const reduxOptions: typeof api.reduxOptions
 export declare const createStore: typeof api.createStore
+export type SharedOptions<Shared> = api.SharedOptions<Shared>
+export declare const confluxEnhancer: typeof api.confluxEnhancer
+export declare const sharedOptions: typeof api.sharedOptions
+export declare const sharedChanged: typeof api.sharedChanged
+export declare const actionRejected: typeof api.actionRejected

@@ -1,4 +1,41 @@
-import type { ConfluxError, Methods, Node, Options } from './index.js'
+// @ts-ignore `createStore` works without the package `redux`, which only the enhancer's users have.
+import type { StoreEnhancer } from 'redux'
+import type { ConfluxError, Methods, Node, Options, Performer, conflux } from './index.js'
+import type { Controls, NodeOptions, SharedAction, SharingOptions, StoreMethods } from './stores.js'
+
+/** Which slices and actions are shared. All other options go to the node. */
+export type SharedOptions<Shared> = NodeOptions<Shared> & SharingOptions<Shared> & {
+  /** The reducer of each shared slice, under its key in the root state. Changing the keys needs a higher `version`. */
+  shared: { [Key in keyof Shared]: (state: any, action: any) => Shared[Key] }
+  /** Shares actions besides those whose type starts with a shared key and `/`. */
+  predicate?(action: SharedAction): boolean
+}
+
+/**
+ * A store enhancer that shares some slices of your store. Put it after the middleware. `dispatch` stays synchronous.
+ * @param create the default export of `conflux-wasm`, or of its `inline` or `slim` entry
+ * @param options with `autoConnect: false`, shared actions stay in the page until `store.connect()`
+ */
+export declare function confluxEnhancer<Shared, Auto extends boolean = true>(
+  create: typeof conflux,
+  options: SharedOptions<Shared> & { autoConnect?: Auto },
+): StoreEnhancer<Controls<Shared, SharedOptions<Shared>, Auto>>
+
+/** The options of a node without a store, such as a trusted judge: `conflux(sharedOptions({ shared, validate, channel }))`. */
+export declare function sharedOptions<Shared>(options: SharedOptions<Shared>): Options<Shared, StoreMethods>
+
+/** Matches an action of the enhancer, in `addCase` or `startListening`. */
+export interface EnhancerAction<Type extends string, Payload> {
+  (payload: Payload): { type: Type; payload: Payload }
+  readonly type: Type
+  match(action: unknown): action is { type: Type; payload: Payload }
+}
+
+/** Dispatched when the shared slices change from outside. `commits` is empty if a whole state has arrived. */
+export declare const sharedChanged: EnhancerAction<'@@conflux/changed', { commits: { action: SharedAction; performer: Performer }[] }>
+
+/** Dispatched when an action of this page has failed. It also rolls the shared slices back. */
+export declare const actionRejected: EnhancerAction<'@@conflux/rejected', { action: SharedAction; error: { code: string; message: string } }>
 
 /** A Redux action: a plain object with a `type`. */
 export interface ReduxAction {
@@ -16,7 +53,10 @@ type Dispatch<A> = { dispatch: (action: A) => A }
  */
 export declare function reduxOptions<State, A extends ReduxAction>(
   reducer: Reducer<State, A>,
-  options: Omit<Options<State, Methods>, 'methods' | 'reduce'>,
+  options: Omit<Options<State, Methods>, 'methods' | 'reduce'> & {
+    /** Accepts actions for slices that were injected after `ready`, although their data can be lost. Default `false`: `LATE_SLICE`. */
+    allowLateSlices?: boolean
+  },
 ): Options<State, Dispatch<A>>
 
 /** A store with Redux's own interface, for react-redux, middleware and other tools of Redux. */
@@ -59,6 +99,8 @@ export interface StoreOptions<A extends ReduxAction> {
    * instance's name in the extension, by default `Conflux`. Default `true`, which does nothing without the extension.
    */
   devTools?: boolean | { name?: string }
+  /** Shows the provisional state, so that `dispatch` changes the state before it returns. Default `false`. */
+  provisional?: boolean
 }
 
 /** Makes a store for a node that was made with `reduxOptions`. */

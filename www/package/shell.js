@@ -5,7 +5,6 @@ import { appOf } from './owner.js'
 import { deferred } from './channel.js'
 import { CHANNELS } from './channels.js'
 import { call, fail, report } from './errors.js'
-import { toJson } from './json.js'
 import { Delay } from './delay.js'
 import { Machine } from './machine.js'
 import { checkFunction, describe, invalid, plain } from './options.js'
@@ -203,6 +202,7 @@ export const createConflux = (load, platform) => {
       if (isCopied) this.#files = platform.copy(checked, this.#core, () => this.#channel.connected)
       if (this.#offline) this.#goOn(options)
       this.#page = platform.watchPage?.(this.#core, elastic)
+      this.#machine.hooks.start?.(this)
     }
 
     /** Goes on with what an earlier page has left. Its promises are gone, so refusals are events. */
@@ -502,7 +502,8 @@ export const createConflux = (load, platform) => {
         const limit = timeout >= 0 && timeout < Infinity ? timeout : undefined
         // JSON cannot carry `undefined` in a list.
         const list = (args ?? []).map((arg) => (arg === undefined ? null : arg))
-        this.#core.perform(ticket, name, toJson(list, `\`${name}\`: arguments`), limit, optimistic)
+        this.#machine.hooks.call?.(this, name, list)
+        this.#core.perform(ticket, name, this.#machine.toJson(list, `\`${name}\`: arguments`), limit, optimistic)
         this.#tellProvisional()
       } catch (error) {
         // If the core has crashed, the stack may have been too full to say so.

@@ -19,9 +19,11 @@ pub(crate) fn check(package: &Path) -> Result<()> {
     // The types of the bindings refer to other packages, which are looked up here, too.
     files::link(&tools::root().join("node_modules"), &around.join("node_modules"))?;
     let tsc = tools::root().join("node_modules/typescript-7/bin/tsc");
-    let mut tsc = command("node", [tsc]);
-    tsc.arg("--project").arg(folder);
-    run(tsc)?;
+    for project in ["tsconfig.json", "tsconfig.stores.json"] {
+        let mut tsc = command("node", [&tsc]);
+        tsc.arg("--project").arg(folder.join(project));
+        run(tsc)?;
+    }
     step("the API reference");
     let written = reference_into(&tools::target().join("reference"))?;
     let same = written == pages(&tools::root().join(REFERENCE))?;

@@ -1,26 +1,24 @@
 // A Redux store for a node. Existing reducers and react-redux work unchanged. The difference is in timing: the state
 // changes when the cluster has committed an action, not when `dispatch` returns.
 
-import { fail } from './errors.js'
+import { fail } from '../errors.js'
+import { guardLateSlices } from './late-slices.js'
+import { isPlain } from './values.js'
 
 /** The action with which a Redux reducer is called for its first state. */
 const INIT = { type: '@@conflux/INIT' }
 
-const isPlain = (value) => {
-  if (value === null || typeof value !== 'object') return false
-  const prototype = Object.getPrototypeOf(value)
-  return prototype === null || Object.getPrototypeOf(prototype) === null
-}
-
 /** Makes the options for `conflux({...})` from a Redux reducer. */
-export const reduxOptions = (reducer, options) => {
+export const reduxOptions = (reducer, { allowLateSlices, ...options } = {}) => {
   if (typeof reducer !== 'function') {
     throw fail('INVALID_OPTIONS', `Invalid options: the reducer must be a function, and is a ${typeof reducer}`)
   }
+  const reduce = (state, action) => reducer(state, action ?? INIT)
   return {
     ...options,
     methods: { ...options.methods, dispatch: (action) => action },
-    reduce: (state, action) => reducer(state, action ?? INIT),
+    reduce,
+    [Symbol.for('conflux.hooks')]: allowLateSlices ? {} : guardLateSlices(reduce),
   }
 }
 
@@ -82,15 +80,15 @@ const showInDevTools = (node, { name = 'Conflux' }, show) => {
  * Makes a store.
  * @param node made with `reduxOptions`
  */
-export const createStore = (node, { onError = (error) => console.error('conflux:', error), devTools = true } = {}) => {
+export const createStore = (node, { onError = (error) => console.error('conflux:', error), devTools = true, provisional } = {}) => {
   /** The past state selected in DevTools, if any. Only this store shows it; the cluster is not affected. */
   let past
   const listeners = new Set()
-  const getState = () => (past ? past.state : node.getState())
+  const getState = () => (past ? past.state : provisional ? node.getProvisionalState() : node.getState())
   const subscribe = (listener) => {
     const notify = () => listener()
     listeners.add(notify)
-    const stop = node.subscribe(notify)
+    const stop = provisional ? node.on('provisional', notify) : node.subscribe(notify)
     return () => {
       listeners.delete(notify)
       stop()
@@ -109,7 +107,7 @@ export const createStore = (node, { onError = (error) => console.error('conflux:
     if (!isPlain(action) || typeof action.type !== 'string') {
       throw fail('INVALID_ARGUMENT', 'dispatch() wants a plain object with a `type` that is a string')
     }
-    return node.perform('dispatch', [action])
+    return node.perform('dispatch', [action], provisional ? { optimistic: true } : undefined)
   }
   return {
     node,

@@ -1,0 +1,37 @@
+// Helpers for the tests of the Redux enhancer and the Zustand middleware.
+import { createRequire } from 'node:module'
+import path from 'node:path'
+import { packageDir } from './support.mjs'
+
+const require = createRequire(path.join(packageDir, 'package.json'))
+export const redux = require('conflux-wasm/redux')
+export const zustand = require('conflux-wasm/zustand')
+
+let clusters = 0
+
+/** The options of each node of a new cluster. */
+export const members = (size) => {
+  const channel = { name: 'memory', channel: `stores-${++clusters}` }
+  return Array.from({ length: size }, (_, i) => ({ id: `n${i}`, clusterSize: size, channel }))
+}
+
+/** A storage that outlives its node. */
+export const disk = () => {
+  let parts
+  return { name: 'custom', read: () => parts && Buffer.concat(parts), append: (bytes) => parts.push(bytes.slice()), replace: (bytes) => (parts = [bytes.slice()]) }
+}
+
+/** Waits until these stores have each other's actions. */
+export const settle = async (...stores) => {
+  const nodes = stores.map((store) => store.node ?? store.conflux.node)
+  // Performs settle in order, so the rejection of this one comes after all earlier ones.
+  await Promise.all(nodes.map((node) => node.perform('no such method').catch(() => {})))
+  await Promise.all(nodes.map((node) => node.read()))
+}
+
+/** Collects what is written to `console.warn` during a test. */
+export const warnings = (t) => {
+  const all = []
+  t.mock.method(console, 'warn', (...parts) => all.push(parts.join(' ')))
+  return all
+}

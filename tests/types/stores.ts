@@ -1,0 +1,56 @@
+// The Redux enhancer and the Zustand middleware need no cast.
+import { type PayloadAction, combineSlices, configureStore, createListenerMiddleware, createSlice } from '@reduxjs/toolkit'
+import conflux from 'conflux-wasm'
+import { actionRejected, confluxEnhancer, sharedChanged, sharedOptions } from 'conflux-wasm/redux'
+import { shared } from 'conflux-wasm/zustand'
+import { legacy_createStore } from 'redux'
+import { create } from 'zustand'
+import { devtools, persist } from 'zustand/middleware'
+import { immer } from 'zustand/middleware/immer'
+
+const where = { cluster: 'shop', channel: { name: 'broadcast' } } as const
+const cart = createSlice({ name: 'cart', initialState: { count: 0 }, reducers: { added: (state, { payload }: PayloadAction<number>) => void (state.count += payload) } })
+const ui = createSlice({ name: 'ui', initialState: '', reducers: {}, extraReducers: (builder) => builder.addCase(actionRejected, (_, { payload }) => payload.error.message) })
+const reducer = combineSlices(cart, ui)
+
+const store = configureStore({
+  reducer,
+  enhancers: (defaults) =>
+    defaults().concat(confluxEnhancer(conflux, {
+      shared: { cart: cart.reducer },
+      validate: (action, state, { name }) => !cart.actions.added.match(action) || state.cart.count + action.payload < 9 || `too many, ${name}`,
+      migrate: (old) => ({ cart: { count: old.count } }),
+      ...where,
+    })),
+})
+store.getState().ui satisfies string
+store.node.getState().cart.count satisfies number
+store.dispatch(() => 1) satisfies number
+store.connect({ cluster: 'other' })
+// @ts-expect-error the node has only the shared slices
+store.node.getState().ui
+createListenerMiddleware().startListening({ actionCreator: sharedChanged, effect: ({ payload }) => void payload.commits[0]?.performer.id })
+conflux(sharedOptions({ shared: { cart: cart.reducer }, ...where })).getState().cart.count satisfies number
+
+const later = legacy_createStore(reducer, confluxEnhancer(conflux, { shared: { cart: cart.reducer }, autoConnect: false, ...where }))
+// @ts-expect-error there may be no node yet
+later.node.ready
+// @ts-expect-error a slice is not a reducer
+confluxEnhancer(conflux, { shared: { cart }, ...where })
+
+interface Counter {
+  count: number
+  add: (by: number) => void
+  reset: () => void
+}
+const useCounter = create<Counter>()(
+  devtools(persist(shared(immer((set, _get, { operation }) => ({
+    count: 0,
+    add: operation((state, by) => ({ count: state.count + by })),
+    reset: () => set((state) => void (state.count = 0), false, 'reset'),
+  })), { conflux, keys: ['count'], ...where }), { name: 'counter' })),
+)
+useCounter.conflux.node.getState().count satisfies number
+useCounter.persist.rehydrate()
+// @ts-expect-error no such key
+create<{ count: number }>()(shared(() => ({ count: 0 }), { conflux, keys: ['cuont'], ...where }))

@@ -1,0 +1,69 @@
+// Helpers for the plain data in actions and states.
+
+/** Stands for `undefined`, which JSON would drop. A string that starts like this gets one more character. */
+const UNDEFINED = '@@conflux/undefined'
+
+/** @param {any} value */
+export const isPlain = (value) => value !== null && typeof value === 'object' && !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value)
+
+/** @param {any} value */
+const isContainer = (value) => Array.isArray(value) || isPlain(value)
+
+/** Maps the items of an array or the values of an object. @type {(value: any, change: (part: any, key: any) => unknown) => any} */
+export const map = (value, change) =>
+  Array.isArray(value) ? Array.from(value, change) : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, change(part, key)]))
+
+/** @type {(state: any, keys: string[]) => Record<string, any>} */
+export const pick = (state, keys) => Object.fromEntries(keys.map((key) => [key, state[key]]))
+
+/**
+ * Prepares a value for JSON. What JSON cannot carry stays, so that the node reports its path; with `lossy` it is left out.
+ * @type {(value: any, lossy?: boolean, above?: unknown[]) => any}
+ */
+export const encode = (value, lossy, above = []) => {
+  if (value === undefined) return UNDEFINED
+  if (typeof value === 'string') return value.startsWith(UNDEFINED) ? `${value}_` : value
+  if (!isContainer(value) || above.includes(value)) {
+    return !lossy || value === null || typeof value === 'boolean' || Number.isFinite(value) ? value : undefined
+  }
+  const encoded = map(value, (part) => encode(part, lossy, [...above, value]))
+  return lossy ? JSON.parse(JSON.stringify(encoded)) : encoded
+}
+
+/** @type {(value: any) => any} */
+export const decode = (value) => {
+  if (value === UNDEFINED) return undefined
+  if (typeof value === 'string' && value.startsWith(UNDEFINED)) return value.slice(0, -1)
+  return isContainer(value) ? map(value, decode) : value
+}
+
+/**
+ * Returns a value equal to `next` that reuses every unchanged part of `shown`, so that nothing renders again without need.
+ * An `undefined` property equals a missing one. `twins` remembers earlier results, so only new parts of `next` are compared.
+ * The order of keys counts only with `isOrdered`: a field that was cleared and set again has moved in the node, but not in the store.
+ * @type {(shown: any, next: any, twins?: WeakMap<object, object>, isOrdered?: boolean) => any}
+ */
+export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
+  if (shown === next || twins.get(next) === shown && shown) return shown
+  const isList = Array.isArray(next)
+  if (!isContainer(next) || !isContainer(shown) || isList !== Array.isArray(shown)) return twins.get(next) ?? next
+  /** Items move when another one is inserted before them. @type {Map<unknown, unknown> | undefined} */
+  let items
+  const moved = (/** @type {any} */ item) =>
+    (items ??= new Map(shown.map((/** @type {any} */ item) => [item?.id ?? item, item]))).get(item.id ?? twins.get(item) ?? item)
+  const keysOf = (/** @type {any} */ value) => (isList ? [...value.keys()] : Object.keys(value))
+  const keys = keysOf(next)
+  let before = keysOf(shown)
+  if (before.length > keys.length && !isList) before = before.filter((key) => shown[key] !== undefined)
+  let isSame = before.length === keys.length
+  const parts = keys.map((key, i) => {
+    const old = shown[key]
+    let part = next[key]
+    if (part !== old) part = reuse((isList && isContainer(part) && moved(part)) || old, part, twins, isOrdered)
+    isSame &&= part === old && (!isOrdered || key === before[i])
+    return part
+  })
+  const result = isSame ? shown : isList ? parts : Object.fromEntries(keys.map((key, i) => [key, parts[i]]))
+  twins.set(next, result)
+  return result
+}
