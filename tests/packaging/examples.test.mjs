@@ -7,7 +7,7 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify, stripVTControlCharacters } from 'node:util'
 import { launch, openPage } from '../browser/support.mjs'
-import { freePort } from '../node/support.mjs'
+import { freePort, startRelay } from '../node/support.mjs'
 import { startRedis } from '../node/servers.mjs'
 
 const running = new Set()
@@ -118,12 +118,61 @@ describe('examples', () => {
     await one.click('text=write')
     await shows(two, '1 open')
     await two.click('text=Clear what is done')
-    await one.waitForFunction(() => !document.body.innerText.includes('write'))
+    await one.waitForFunction(() => !document.querySelector('ul').innerText.includes('write'))
     await one.close()
     await two.close()
     const three = await openPage(context, address)
     await shows(three, 'read')
     await context.close()
+    await stop()
+  })
+
+  it('redux: tabs that start together import the old data once, and keep the slice of a lazy route', async () => {
+    const { address, stop } = await vite('redux')
+    const context = await browser.newContext()
+    const old = await context.newPage()
+    await old.goto(`${address}/suggestions.json`)
+    const todos = JSON.stringify({ ids: ['a'], entities: { a: { id: 'a', text: 'from before', done: false } } })
+    await old.evaluate((todos) => localStorage.setItem('persist:todos', JSON.stringify({ todos })), todos)
+    const [one, two] = await Promise.all([1, 2].map(() => openPage(context, address)))
+    await shows(two, 'from before')
+    await one.click('button:text("Water the plants")')
+    await shows(two, '2 open')
+    await shows(one, 'Added “Water the plants”')
+    await two.waitForFunction(() => document.title === 'To do (2)')
+    assert.equal(await two.textContent('[role=status]'), '')
+    await one.click('a:text("Notes")')
+    await one.waitForSelector('[placeholder="Write a note"]')
+    await submit(one, 'lazy note')
+    await one.click('a:text("To do")')
+    await one.click('text=from before')
+    await shows(two, '1 open')
+    await Promise.all([one.close(), two.close()])
+    const three = await openPage(context, address)
+    await shows(three, '1 open')
+    await three.click('a:text("Notes")')
+    await shows(three, 'lazy note')
+    await context.close()
+    await stop()
+  })
+
+  it('redux: two devices share it in a room, also what was added offline', async (t) => {
+    const port = await freePort()
+    const relay = await startRelay({ args: ['--memory', '--allow-origin', `http://127.0.0.1:${port}`] })
+    t.after(() => relay.stop())
+    const { address, stop } = await start('redux', ['--', '--host', '127.0.0.1', '--port', String(port)], { VITE_RELAY: `ws://${relay.address}/ws` })
+    const contexts = await Promise.all([1, 2].map(() => browser.newContext()))
+    const [one, two] = await Promise.all(contexts.map((context) => openPage(context, address)))
+    await submit(one, 'online')
+    await shows(two, 'online')
+    await one.evaluate(async () => (await import('/src/store.js')).store.node.simulate({ isolated: true }))
+    await submit(one, 'in a tunnel')
+    await shows(one, '2 open')
+    await one.evaluate(async () => (await import('/src/store.js')).store.node.close())
+    assert.match(await one.textContent('[role=status]'), /^Added/, 'a stored action does not count as rejected')
+    await one.reload()
+    for (const page of [one, two]) await shows(page, '2 open')
+    await Promise.all(contexts.map((context) => context.close()))
     await stop()
   })
 

@@ -1,19 +1,14 @@
-// Plain Redux reducers, which do not know of Conflux.
-import { combineReducers } from 'redux'
+import { combineSlices, createSlice } from '@reduxjs/toolkit'
+import { createApi, fetchBaseQuery } from '@reduxjs/toolkit/query/react'
+import { todos } from './todos.js'
 
-const todos = (state = [], action) => {
-  switch (action.type) {
-    case 'todos/added':
-      return [...state, { id: action.id, text: action.text, done: false }]
-    case 'todos/toggled':
-      return state.map((todo) => (todo.id === action.id ? { ...todo, done: !todo.done } : todo))
-    case 'todos/cleared':
-      return state.filter((todo) => !todo.done)
-    default:
-      return state
-  }
-}
+export const api = createApi({
+  baseQuery: fetchBaseQuery({ baseUrl: import.meta.env.BASE_URL }),
+  endpoints: (build) => ({ suggestions: build.query({ query: () => 'suggestions.json' }) }),
+})
 
-const title = (state = 'To do', action) => (action.type === 'title/changed' ? action.title : state)
+export const hideDone = createSlice({ name: 'hideDone', initialState: false, reducers: { toggled: (hide) => !hide } })
+export const toast = createSlice({ name: 'toast', initialState: '', reducers: { shown: (_, { payload }) => payload } })
 
-export const reducer = combineReducers({ title, todos })
+/** The notes route injects its slice when it loads. */
+export const reducer = combineSlices(todos, hideDone, toast, api)
