@@ -1,0 +1,61 @@
+// One Redux Toolkit app: plain, with redux-state-sync, and with the Conflux enhancer.
+import { combineSlices, configureStore, createEntityAdapter, createSlice } from '@reduxjs/toolkit'
+import { createStateSyncMiddleware, initMessageListener } from 'redux-state-sync'
+import conflux from './conflux-wasm/browser.js'
+import { confluxEnhancer } from './conflux-wasm/redux.js'
+
+const ENTITIES = 10_000
+const adapter = createEntityAdapter()
+const jobs = createSlice({ name: 'jobs', initialState: adapter.getInitialState(), reducers: { set: adapter.setAll, update: adapter.updateOne } })
+const log = createSlice({ name: 'log', initialState: [], reducers: { added: (list, { payload }) => void list.push(payload) } })
+const ui = createSlice({ name: 'ui', initialState: { hovered: 0 }, reducers: { hovered: (state, { payload }) => void (state.hovered = payload) } })
+const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
+let store
+
+export const start = async (way, name) => {
+  const predicate = ({ type }) => !type.startsWith('ui/')
+  const options = { shared: { jobs: jobs.reducer, log: log.reducer }, cluster: name, channel: { name: 'broadcast' } }
+  store = configureStore({
+    reducer: combineSlices(jobs, log, ui),
+    middleware: (defaults) => defaults().concat(way === 'sync' ? createStateSyncMiddleware({ channel: name, predicate }) : []),
+    enhancers: (defaults) => defaults().concat(way === 'conflux' ? confluxEnhancer(conflux, options) : []),
+  })
+  if (way === 'sync') initMessageListener(store)
+  await store.node?.ready
+}
+
+/** The µs of a local dispatch. */
+export const local = () =>
+  Array.from({ length: 40 }, () => {
+    const begin = performance.now()
+    for (let i = 0; i < 1000; i++) store.dispatch(ui.actions.hovered(i))
+    return performance.now() - begin
+  }).slice(10)
+
+/** The ms of a dispatch that changes one entity, and until the store has handled its commit. */
+export const shared = async (count) => {
+  const dispatch = async (action) => {
+    const begin = performance.now()
+    store.dispatch(action)
+    const returned = performance.now() - begin
+    if (store.node) await new Promise((resolve) => { const stop = store.node.subscribe(() => resolve(stop())) })
+    const committed = performance.now() - begin
+    await pause(20)
+    return { returned, committed }
+  }
+  await dispatch(jobs.actions.set(Array.from({ length: ENTITIES }, (_, i) => ({ id: `job-${i}`, title: `Job ${i}`, rank: 0 }))))
+  const times = []
+  for (let i = 1; i <= count + 10; i++) times.push(await dispatch(jobs.actions.update({ id: `job-${(i * 7919) % ENTITIES}`, changes: { rank: i } })))
+  return times.slice(10)
+}
+
+/** Dispatches this tab's third of 1,000 actions. Returns the state once all have arrived. */
+export const race = async (tab) => {
+  for (let i = tab; i < 1000; i += 3) {
+    store.dispatch(log.actions.added(i))
+    if (i % 30 === tab) await pause(1)
+  }
+  while (store.getState().log.length < 1000 || store.node?.status().pending) await pause(10)
+  await store.node?.read()
+  return String(store.getState().log)
+}

@@ -1,0 +1,31 @@
+// What the Redux enhancer adds to a dispatch, and whether tabs agree afterwards.
+import { openSite, openTabs } from './site.mjs'
+
+export const compares =
+  'a production build of one Redux Toolkit app in three tabs of Chromium: plain, with redux-state-sync, and with the enhancer ' +
+  '(IndexedDB). The shared action updates one of 10,000 entities. For the last rows the tabs append 1,000 items to one list at the same time.'
+
+const PLAIN = 'Redux Toolkit'
+const WAYS = [[PLAIN, 'plain'], ['redux-state-sync', 'sync'], ['conflux-wasm', 'conflux']]
+
+const call = (page, name, ...args) => page.evaluate(async ([name, args]) => (await import('/redux.js'))[name](...args), [name, args])
+
+export default async ({ results, rounds, quick }) => {
+  const site = await openSite()
+  for (const round of rounds()) {
+    for (const [who, way] of round % 2 ? WAYS.toReversed() : WAYS) {
+      const { pages, close } = await openTabs(site, 3)
+      for (const page of pages) await call(page, 'start', way, `redux-${round}`)
+      const times = await call(pages[0], 'shared', quick ? 10 : 30)
+      results.add('a local dispatch', who, 'µs', await call(pages[0], 'local'), PLAIN)
+      results.add('a shared dispatch, 10,000 entities', who, 'ms', times.map(({ returned }) => returned), PLAIN)
+      if (way === 'conflux') results.add('the same until it is committed', who, 'ms', times.map(({ committed }) => committed))
+      if (way !== 'plain') {
+        const states = await Promise.all(pages.map((page, tab) => call(page, 'race', tab)))
+        results.add('different states in 3 tabs after 1,000 actions', who, 'states', new Set(states).size)
+      }
+      await close()
+    }
+  }
+  await site.close()
+}
