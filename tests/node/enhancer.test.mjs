@@ -226,6 +226,27 @@ it('imports a slice once, however many stores try', async (t) => {
   assert.deepEqual(b.getState(), { cart: ['old', 1], ui: [] })
 })
 
+it('holds actions back while an import is loading, also before it connects', async (t) => {
+  const store = make(t, { ...members(1)[0], allowImport: true, autoConnect: false })
+  let loaded
+  const imported = store.importState(new Promise((resolve) => (loaded = resolve)))
+  store.dispatch(added('startup'))
+  await store.connect().ready
+  assert.deepEqual(store.getState().cart, ['startup'])
+  loaded({ cart: ['old'] })
+  assert.deepEqual(await imported, ['cart'])
+  await settle(store)
+  assert.deepEqual(store.getState().cart, ['old', 'startup'])
+})
+
+it('keeps the identity of items with the same id', async (t) => {
+  const store = make(t, members(1)[0])
+  for (const size of [1, 2]) store.dispatch(added({ id: 'shirt', size }))
+  const own = store.getState()
+  await settle(store)
+  assert.equal(store.getState(), own)
+})
+
 it('renders on a server', async (t) => {
   const store = make(t, { cluster: 'shop', channel: { name: 'broadcast' } }, { preloadedState: { cart: [1] } })
   store.dispatch(added(2))
@@ -236,7 +257,7 @@ it('renders on a server', async (t) => {
 it('connects late, switches rooms, reloads its reducers, and logs out', async (t) => {
   warnings(t)
   const server = await relay(t, ['--memory'])
-  const store = make(t, { autoConnect: false })
+  const store = make(t, { autoConnect: false, cluster: 'tabs' })
   store.dispatch(ui.actions.added('local'))
   store.dispatch(added('early'))
   const first = store.connect(room(server, 'one'))
@@ -247,13 +268,15 @@ it('connects late, switches rooms, reloads its reducers, and logs out', async (t
   assert.deepEqual(store.getState(), { cart: ['second'], ui: ['local'] })
   await Promise.all([closed, store.disconnect()])
   store.dispatch(added('after logout'))
+  await new Promise((resolve) => store.subscribe(resolve))
   await store.connect(room(server, 'one')).ready
   assert.deepEqual(store.getState().cart, ['early', 'last'])
   assert.deepEqual(rejections(store).map(({ error }) => error.code), ['CLOSED'])
   const edited = (state, action) => (action.type === 'cart/reversed' ? state.toReversed() : cart.reducer(state, action))
-  await store.disconnect()
+  const { node } = store
   store.replaceReducer(combineSlices({ cart: edited }, ui))
-  store.connect({ shared: { cart: edited } })
+  assert.equal(store.connect({ shared: { cart: edited } }), node)
+  assert.throws(() => store.connect({ version: 'two' }), { code: 'INVALID_OPTIONS' })
   store.dispatch({ type: 'cart/reversed' })
   await settle(store)
   assert.deepEqual(store.getState(), { cart: ['last', 'early'], ui: ['local'] })

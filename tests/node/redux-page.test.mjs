@@ -44,7 +44,8 @@ it('the judge rejects the 51st item', async (t) => {
 })
 
 it('the import is the one that the example runs', async () => {
-  assert.ok((await readFile('www/examples/redux/src/store.js', 'utf8')).includes(importing.code))
+  const example = await readFile('www/examples/redux/src/store.js', 'utf8')
+  for (const part of importing.code.split(/^\/\/.*\n/m)) assert.ok(example.includes(part), part)
   assert.equal(more.length, 0)
 })
 

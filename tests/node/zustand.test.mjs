@@ -5,7 +5,7 @@ import { produce } from 'immer'
 import { createJSONStorage, devtools, persist } from 'zustand/middleware'
 import { immer } from 'zustand/middleware/immer'
 import { createStore } from 'zustand/vanilla'
-import { members, settle, zustand } from './stores.mjs'
+import { disk, members, settle, warnings, zustand } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 
 const creator = (set, get, { operation }) => ({
@@ -59,6 +59,28 @@ it('rolls a rejected change back, and names mistakes', async (t) => {
   assert.throws(() => make(t, share({ keys: ['cuont'] })), /`cuont`/)
 })
 
+it('does not overwrite shared data with what `set` computed before it had arrived', async (t) => {
+  const [warned, options] = [warnings(t), { ...members(1)[0], storage: disk() }]
+  for (const item of ['first', 'second']) {
+    const store = make(t, share(options))
+    store.setState(({ items }) => ({ items: [...items, item] }))
+    await settle(store)
+    assert.deepEqual(store.getState().items, ['first'])
+    await store.conflux.disconnect()
+  }
+  assert.match(warned.join(), /computed `items` before/)
+})
+
+it('imports what `persist` has saved, or warns that it is replaced', async (t) => {
+  const warned = warnings(t)
+  const storage = createJSONStorage(() => ({ getItem: () => '{"state": {"count": 9}, "version": 0}', setItem() {} }))
+  const [kept] = [true, undefined].map((allowImport) => make(t, (inner) => persist(inner, { name: 'app', storage }), share({ ...members(1)[0], allowImport })))
+  await kept.conflux.importState(kept.getState())
+  await settle(kept)
+  assert.equal(kept.getState().count, 9)
+  assert.deepEqual(warned.map((text) => text.includes('importState')), [true])
+})
+
 const orders = (names) => (names.length ? names.flatMap((name) => orders(names.filter((other) => other !== name)).map((rest) => [name, ...rest])) : [[]])
 
 it('composes with immer and persist in every order, inside devtools', async (t) => {
@@ -71,7 +93,7 @@ it('composes with immer and persist in every order, inside devtools', async (t) 
       let saved, jump
       const storage = createJSONStorage(() => ({ getItem: () => (isAsync ? Promise.resolve(stale) : stale), setItem: (_, text) => (saved = text) }))
       globalThis.window = { __REDUX_DEVTOOLS_EXTENSION__: { connect: () => ({ init() {}, send: (action) => shown.push(action), subscribe: (listener) => (jump = listener) }) } }
-      const all = { shared: share(one), immer, devtools: (inner) => devtools(inner, { enabled: true }), persist: (inner) => persist(inner, { name: 'app', storage }) }
+      const all = { shared: share({ ...one, allowImport: false }), immer, devtools: (inner) => devtools(inner, { enabled: true }), persist: (inner) => persist(inner, { name: 'app', storage }) }
       if (order.indexOf('devtools') > order.indexOf('shared')) {
         assert.throws(() => make(t, ...order.map((name) => all[name])), /put `devtools` around `shared`/)
         continue

@@ -32,13 +32,13 @@ export interface SharingOptions<Shared> {
 export interface Controls<Shared, Changes, Auto extends boolean = true> {
   /** The latest node. With `autoConnect: false`, there is none until `connect()`. */
   readonly node: Auto extends true ? StoreNode<Shared> : StoreNode<Shared> | undefined
-  /** Connects with these changes to the options, for example to another room. Disconnects first if needed. */
+  /** Connects with these changes to the options, for example to another room. If only the reducers change, the node stays. */
   connect(this: object, changes?: Partial<Changes>): StoreNode<Shared>
   /**
    * Resets the shared keys in this page only, and closes the node once its pending actions are committed, or after ten
    * seconds. Shared actions are rejected until the next `connect()`.
    */
   disconnect(): Promise<void>
-  /** Imports those shared keys of `state` that no action or import has changed yet. Resolves with their names. Needs `allowImport`. */
+  /** Imports those shared keys of `state` that no action or import has changed yet. Resolves with their names. Needs `allowImport`. If `state` is a promise, shared actions wait for it. */
   importState(state: object | undefined): Promise<string[]>
 }

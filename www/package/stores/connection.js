@@ -27,9 +27,8 @@ const CLOSE_DELAY = 10_000
  * @param {boolean} isFirst Whether the store may show preloaded slices, which stay until the cluster's state arrives.
  */
 const createConnection = (model, host, isFirst) => {
-  const keys = Object.keys(model.initial)
   const twins = new WeakMap()
-  /** The actions that were dispatched before there was a node. @type {Action[]} */
+  /** Sends what was dispatched while there was no node, or while an import was loading. @type {(() => void)[]} */
   const queued = []
   /** @type {Set<Promise<unknown>>} */
   const pending = new Set()
@@ -41,17 +40,20 @@ const createConnection = (model, host, isFirst) => {
   let timer
   /** @type {Promise<void> | undefined} */
   let closed
+  let imports = 0
+  let hasState = false
   let isOffline = false
   let isScheduled = false
   let isWaiting = isFirst
 
-  const shown = () => pick(host.read(), keys)
+  const shown = () => pick(host.read(), model.keys)
   /** What the store should show. */
-  const current = (slices = shown()) => reuse(slices, pick(node && !closed ? node.getProvisionalState() : model.initial, keys), twins, commits.length > 0)
+  const current = (slices = shown()) => reuse(slices, pick(node && !closed ? node.getProvisionalState() : model.initial, model.keys), twins, commits.length > 0)
   const update = () => {
     clearTimeout(timer)
     timer = isScheduled = false
-    if (closed) return
+    // The node lacks the queued actions, so they would disappear for a moment.
+    if (closed || queued.length > 0) return
     const slices = shown()
     isWaiting &&= reuse(slices, model.initial) !== slices
     if (!isWaiting && (commits.length > 0 || current(slices) !== slices)) call(host.changed, commits)
@@ -60,7 +62,7 @@ const createConnection = (model, host, isFirst) => {
   /** The node has the cluster's state. All commits of one turn make one update. */
   const schedule = () => {
     if (!isScheduled) queueMicrotask(update)
-    isScheduled = true
+    isScheduled = hasState = true
     isWaiting = false
   }
   /** @type {Host['rejected']} */
@@ -69,38 +71,50 @@ const createConnection = (model, host, isFirst) => {
     if (error.code !== 'REJECTED') console.warn(`conflux: ${action.type} failed:`, error)
     call(host.rejected, action, error)
   }
-  /** @param {Action} action */
+  /** @type {(action: Action) => Promise<any>} */
   const perform = ({ meta, ...rest }) => {
-    if (!node || closed) return Promise.reject(fail('CLOSED', 'the store is not connected'))
     const encoded = encode(rest)
     const kept = meta === undefined ? meta : encode(meta, true)
-    return node.perform('dispatch', [kept === undefined ? encoded : { ...encoded, meta: kept }], { optimistic: rest.type !== IMPORT })
+    const isImport = rest.type === IMPORT
+    return new Promise((resolve, reject) => {
+      const start = () => resolve(node.perform('dispatch', [kept === undefined ? encoded : { ...encoded, meta: kept }], { optimistic: !isImport }))
+      // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
+      const refuse = () => setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
+      if (closed) refuse()
+      else queued[isImport ? 'unshift' : 'push'](() => (node ? start() : refuse()))
+      drain()
+    })
+  }
+  const drain = () => {
+    if (closed || (node && imports === 0)) for (const start of queued.splice(0)) start()
   }
   /** @param {Action} action */
   const send = (action) => {
-    if (!node && !closed) return void queued.push(action)
-    const isStored = isOffline && !closed && /forming|member/.test(node.status().phase)
-    const sent = perform(action).catch((/** @type {any} */ error) => {
-      // A server only renders, and what is stored is sent by the next page.
-      const isExpected = isStored ? /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code) : isWaiting && error.code === 'UNSUPPORTED'
-      if (!isExpected) reject(action, error)
+    const wasRunning = !closed && (!isOffline || /forming|member/.test(node.status().phase))
+    /** @type {Promise<unknown>} */
+    const sent = perform(action).catch((error) => {
+      // What is stored is sent by the next page, and a server only renders.
+      const isStored = isOffline && wasRunning && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)
+      if (!isStored && (hasState || error.code !== 'UNSUPPORTED')) reject(action, error)
     }).then(() => pending.delete(sent))
     pending.add(sent)
   }
 
   return {
     model,
-    keys,
     send,
     update,
     current: () => (isWaiting ? shown() : current()),
-    isUsed: () => node ?? closed,
+    hasState: () => hasState,
+    isClosed: () => closed,
+    node: () => node,
     /** @param {Function} conflux @param {Record<string, any>} options */
     open(conflux, options) {
       node = conflux(nodeOptions(model, options))
       isOffline = options.offline
       // At once, so that the store has the state when the app's `await node.ready` continues.
       node.ready.then(() => {
+        hasState = true
         isWaiting = false
         update()
       }, () => {})
@@ -108,21 +122,29 @@ const createConnection = (model, host, isFirst) => {
       node.on('provisional', () => (timer ||= setTimeout(update, COMMIT_DELAY)))
       node.on('commit', (/** @type {any} */ { isOwn, action, performer }) => isOwn || (action && commits.push({ action: decode(action), performer })))
       node.on('refused', (/** @type {any} */ { args, error }) => reject(decode(args[0]), error))
-      queued.splice(0).forEach(send)
-      return node
+      drain()
     },
-    /** @param {Slices | undefined} state */
-    async import(state) {
-      const given = keys.filter((key) => state?.[key] !== undefined)
-      return given.length > 0 ? Object.keys((await perform({ type: IMPORT, payload: pick(state, given) })).payload) : []
+    /** Actions wait meanwhile, because a slice that has changed cannot be imported. @param {Slices | Promise<Slices> | undefined} loading */
+    async import(loading) {
+      imports += 1
+      try {
+        const state = await loading
+        const given = model.keys.filter((key) => state?.[key] !== undefined)
+        return given.length > 0 ? perform({ type: IMPORT, payload: pick(state, given) }).then(({ payload }) => Object.keys(payload)) : []
+      } finally {
+        imports -= 1
+        drain()
+      }
     },
     close() {
       isWaiting = false
       clearTimeout(timer)
-      return (closed ??= new Promise((resolve) => {
+      closed ??= new Promise((resolve) => {
         const limit = setTimeout(resolve, CLOSE_DELAY)
         Promise.all(pending).then(() => resolve(clearTimeout(limit)))
-      }).then(() => node?.close()))
+      }).then(() => node?.close())
+      drain()
+      return closed
     },
   }
 }
@@ -142,13 +164,23 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, h
     controls: {
       node: undefined,
       /** @param {Record<string, any>} [changes] */
-      connect(changes) {
-        const [model, rest] = split((options = { ...options, ...changes }))
-        if (link.connection.isUsed()) {
-          this.disconnect()
-          link.connection = createConnection(model, host, false)
+      connect(changes = {}) {
+        const old = link.connection
+        // A room has no `cluster`.
+        const merged = { ...options, ...(changes.channel?.room && { cluster: undefined }), ...changes }
+        const [model, rest] = split(merged)
+        const isHotReload = `${model.keys}` === `${old.model.keys}` && Object.keys(changes).every((name) => name === 'shared')
+        const next = old.isClosed() || (old.node() && !isHotReload) ? createConnection(model, host, false) : old
+        Object.assign(next.model, model)
+        // Wrong options throw here, and the old connection stays.
+        if (!next.node()) next.open(conflux, rest)
+        options = merged
+        this.node = next.node()
+        if (next !== old) {
+          link.controls.disconnect()
+          link.connection = next
         }
-        return (this.node = link.connection.open(conflux, rest))
+        return this.node
       },
       disconnect() {
         const closed = link.connection.close()

@@ -18,12 +18,13 @@ const split = ({ shared, predicate, ...options }) => {
   if (!isPlain(shared) || Object.values(shared).some((reducer) => typeof reducer !== 'function')) {
     throw fail('INVALID_OPTIONS', 'Invalid options: `shared` must be an object of reducers')
   }
-  const prefixes = Object.keys(shared).map((key) => `${key}/`)
+  const keys = Object.keys(shared)
+  const prefixes = keys.map((key) => `${key}/`)
   /** @type {Model['reduce']} */
   const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
   /** @type {Model['accepts']} */
   const accepts = (action) => prefixes.some((prefix) => action.type.startsWith(prefix)) || predicate?.(action)
-  return [{ initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts }, options]
+  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts }, options]
 }
 
 /** @param {Record<string, any>} options */
@@ -53,7 +54,7 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
 
   /** @type {(reducer: Function) => (state: Slices | undefined, action: Action) => Slices} */
   const guard = (reducer) => (state, action) => {
-    const { model, keys } = link.connection
+    const { model } = link.connection
     const { type } = action
     const update = updates.get(action)
     const isShared = !type.startsWith('@@') && model.accepts(action)
@@ -63,7 +64,7 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     let next = reducer(input, action)
     /** @type {Slices | undefined} */
     let absent
-    for (const key of keys) {
+    for (const key of model.keys) {
       const isGiven = input && key in input
       if (isShared && isGiven && key in next) continue
       const source = update ?? (state && key in state ? state : model.initial)

@@ -15,21 +15,23 @@ export const IMPORT = '@@conflux/import'
  * @typedef {Record<string, any>} Slices
  * @typedef {{ type: string, [key: string]: any }} Action
  * @typedef {object} Model
+ * @property {string[]} keys
  * @property {Slices} initial
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have changed.
  * @property {(action: Action) => unknown} accepts Whether an action is shared.
  */
 
 /** @param {Model} model @param {Record<string, any>} options */
-export const nodeOptions = ({ initial, reduce, accepts }, { validate, allowImport, migrate, ...options }) => {
-  const keys = Object.keys(initial).sort()
+export const nodeOptions = (model, { validate, allowImport, migrate, ...options }) => {
+  const { initial } = model
+  const keys = [...model.keys].sort()
   /** @type {(state: Slices, encoded: Action) => Slices} */
   const apply = (state, encoded) => {
     const action = decode(encoded)
     const { unused = [], missed = [] } = state[META] ?? {}
     const [slice] = action.type.split('/')
-    const changes = action.type === IMPORT ? action.payload : reduce(state, action)
-    const isMissed = Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !accepts(action)
+    const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
+    const isMissed = Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !model.accepts(action)
     const isUnused = (/** @type {string} */ key) => !(key in changes) || changes[key] === state[key]
     return { ...state, ...changes, [META]: { keys, unused: unused.filter(isUnused), missed: isMissed ? [...missed, encoded] : missed } }
   }
@@ -50,7 +52,7 @@ export const nodeOptions = ({ initial, reduce, accepts }, { validate, allowImpor
         const { [META]: meta, ...slices } = this.getProvisionalState()
         const isImport = action.type === IMPORT
         // A page decides what it sends, so the judge checks again.
-        if (!(isImport ? allowImport : accepts(action))) return fail('REJECTED', isImport ? 'set `allowImport`' : `${action.type} is not shared`)
+        if (!(isImport ? allowImport : model.accepts(action))) return fail('REJECTED', isImport ? 'set `allowImport`' : `${action.type} is not shared`)
         const verdict = this.optimistic || validate?.(action, slices, this.performer)
         // The node reports an Error and a Promise itself.
         if (verdict instanceof Error || verdict?.then) return verdict

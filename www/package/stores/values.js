@@ -59,7 +59,7 @@ export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
   const parts = keys.map((key, i) => {
     const old = shown[key]
     let part = next[key]
-    if (part !== old) part = reuse((isList && isContainer(part) && moved(part)) || old, part, twins, isOrdered)
+    if (part !== old) part = reuse((isList && isContainer(part) && (part.id === undefined || part.id !== old?.id) && moved(part)) || old, part, twins, isOrdered)
     isSame &&= part === old && (!isOrdered || key === before[i])
     return part
   })

@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/zustand`: a middleware that shares some keys of a store.
 import { fail } from '../errors.js'
 import { createLink } from './connection.js'
-import { pick } from './values.js'
+import { pick, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
 
@@ -25,7 +25,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     const [change, replace] = args
     // What `persist` loads stays in this page.
     const isLocal = replace && api.persist?.hasHydrated() === false
-    cause = causes.has(change) ? causes.get(change) : isLocal ? null : { type: SET }
+    cause = causes.has(change) ? causes.get(change) : isLocal ? null : { type: SET, isDerived: typeof change === 'function' }
     try {
       return setState(...args)
     } finally {
@@ -39,7 +39,9 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     if (!link || !action) return
     if (action.type !== SET) return link.connection.send(action)
     const changed = keys.filter((/** @type {string} */ key) => !Object.is(state[key], before[key]))
-    if (changed.length > 0) link.connection.send({ type: SET, payload: pick(state, changed) })
+    // A value that was computed from the defaults must not overwrite data that this page has never seen.
+    const guard = action.isDerived && !link.connection.hasState() && { expected: pick(before, changed) }
+    if (changed.length > 0) link.connection.send({ type: SET, payload: pick(state, changed), ...guard })
   })
   /** Goes through all middleware. The DevTools show `label`. @type {(change: Slices, action: Action | null, label: Action) => void} */
   const apply = (change, action, label) => {
@@ -48,7 +50,9 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   }
 
   /** @type {Model['reduce']} */
-  const reduce = (state, { type, payload }) => {
+  const reduce = (state, { type, payload, expected = {} }) => {
+    const stale = Object.keys(expected).find((key) => reuse(expected[key], state[key]) !== expected[key])
+    if (stale) throw fail('REDUCER_FAILED', `\`set\` computed \`${stale}\` before its shared value had arrived: use an operation, or wait for \`ready\``)
     const changes = type === SET ? payload : reducers.get(initial[type])?.(pick(state, keys), ...payload)
     if (!changes || changes.then) throw fail('REDUCER_FAILED', `the operation \`${type}\` must exist and return the changed keys`)
     const local = Object.keys(changes).find((key) => !keys.includes(key))
@@ -82,7 +86,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   if (wrong) throw fail('INVALID_OPTIONS', `Invalid options: \`keys\` has \`${wrong}\`, which is no value of the initial state`)
 
   const update = (/** @type {Action} */ label) => apply({ ...link?.connection.current() }, null, label)
-  link = createLink(conflux, options, (rest) => [{ initial: pick(initial, keys), reduce, accepts }, rest], {
+  link = createLink(conflux, options, (rest) => [{ keys, initial: pick(initial, keys), reduce, accepts }, rest], {
     read: get,
     changed: (commits) => update({ type: '@@conflux/changed', payload: { commits } }),
     rejected(action, error) {
@@ -92,6 +96,13 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   })
   api.conflux = link.controls
   // Later, because `persist` may be around this middleware.
-  queueMicrotask(() => api.persist?.onFinishHydration(() => link?.connection.update()))
+  queueMicrotask(() => {
+    if (!api.persist) return
+    api.persist.onFinishHydration(() => link?.connection.update())
+    const persisted = keys.find((key) => key in api.persist.getOptions().partialize(get()))
+    if (persisted && options.allowImport === undefined) {
+      console.warn(`conflux: the shared state replaces what \`persist\` has saved of \`${persisted}\`: keep it with importState(), or set \`allowImport: false\``)
+    }
+  })
   return state
 }

@@ -2,7 +2,7 @@
 import { configureStore } from '@reduxjs/toolkit'
 import conflux from 'conflux-wasm'
 import { actionRejected, confluxEnhancer } from 'conflux-wasm/redux'
-import { PERSIST, getStoredState, persistReducer, persistStore } from 'redux-persist'
+import { PERSIST, getStoredState, persistReducer, persistStore, purgeStoredState } from 'redux-persist'
 import storage from 'redux-persist/es/storage'
 import { listeners } from './listeners.js'
 import { notes } from './notes.js'
@@ -12,7 +12,9 @@ import { todos } from './todos.js'
 const url = import.meta.env.VITE_RELAY
 const where = url ? { channel: { name: 'websocket', url, room: 'planner' }, offline: true } : { cluster: 'planner', channel: { name: 'broadcast' } }
 const shared = { todos: todos.reducer, notes: notes.reducer }
-const persistConfig = { key: 'todos', storage, whitelist: ['hideDone'] }
+// redux-persist used to store the to-dos, too. Its old key stays untouched until they are imported.
+const oldConfig = { key: 'todos', storage }
+const persistConfig = { key: 'local', storage, whitelist: ['hideDone'], migrate: async (state) => state ?? getStoredState(oldConfig) }
 
 export const store = configureStore({
   reducer: persistReducer(persistConfig, reducer),
@@ -20,9 +22,8 @@ export const store = configureStore({
   enhancers: (defaults) => defaults().concat(confluxEnhancer(conflux, { shared, allowImport: true, ...where })),
 })
 
-// redux-persist used to store the to-dos. It overwrites them when it starts, so they are imported first.
-export const persistor = persistStore(store, { manualPersist: true })
-getStoredState(persistConfig).then(store.importState).then(persistor.persist)
+export const persistor = persistStore(store)
+store.importState(getStoredState(oldConfig)).then((keys) => keys.includes('todos') && purgeStoredState(oldConfig))
 
 listeners.startListening({
   actionCreator: actionRejected,
