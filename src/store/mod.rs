@@ -313,6 +313,13 @@ impl<S: Clone + PartialEq> Store<S> {
     /// The first perform of a session that the provisional state does not have.
     pub fn first_unjudged(&self, session: Option<SessionRef>) -> Seq {
         let Some(session) = session else { return 0 };
+        // The sessions count an entry before it is reduced, which may wait for the next turn.
+        if let OngoingCall::Reducing(TailEntry { command, .. }) = &self.ongoing
+            && let Some(Command::Action { session: id, seq, .. }) = command
+            && *id == session.id
+        {
+            return *seq;
+        }
         match self.replica.tip_meta.sessions.find(session) {
             Some(session) => session.next(),
             None if session.id > self.replica.followed() => 0,

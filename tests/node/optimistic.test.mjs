@@ -164,3 +164,16 @@ describe('an optimistic perform', () => {
     assert.equal(reduced, 3000, 'each node has reduced each action once')
   })
 })
+
+it('an optimistic perform stays visible while a slow subscriber interrupts a turn', async (t) => {
+  const nodes = cluster(conflux, 2)
+  t.after(() => closeAll(nodes))
+  const leader = await leaderOf(nodes)
+  const follower = nodes.find((node) => node !== leader)
+  follower.subscribe(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20))
+  const done = [1, 2, 3].map((n) => follower.perform('append', [n], { optimistic: true }))
+  const changes = []
+  follower.on('provisional', (state) => changes.push(state))
+  await Promise.all(done)
+  assert.deepEqual(changes.filter((state) => state.length !== 3), [])
+})
