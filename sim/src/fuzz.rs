@@ -455,9 +455,17 @@ pub fn forming(data: &[u8]) {
             1 => node.handle_other_set(source.number()),
             _ => {
                 let message = forming_message(&mut source, &node);
-                node.handle_message(now, message)
+                match node.number() {
+                    Some(id) => {
+                        let config = raft::Config::new(id, raft::Members::voters(1..=3));
+                        let raft = raft::Raft::new(config, raft::Saved::default(), now, 1);
+                        node.handle_as_member(now, message, &raft, source.below(2) > 0)
+                    }
+                    None => node.handle_message(now, message),
+                }
             }
         };
+        let before = before.filter(|_| !output.events.contains(&formation::Event::StartedOver));
         assert!(before.is_none() || node.set() == before.as_ref(), "a set that formed stays");
         let belongs = |set: &Set| set.members().contains(node.me()) || node.is_joining();
         assert!(node.set().is_none_or(belongs));
@@ -480,7 +488,7 @@ fn forming_message(source: &mut Source<'_>, node: &Formation) -> formation::Mess
     };
     let from = member(source);
     let bound = |source: &mut Source<'_>| (source.below(2) > 0).then(|| source.number());
-    let body = match source.below(7) {
+    let body = match source.below(11) {
         0 | 1 => formation::Body::Hello {
             size: source.number(),
             bound: bound(source),
@@ -490,6 +498,10 @@ fn forming_message(source: &mut Source<'_>, node: &Formation) -> formation::Mess
         3 => formation::Body::Formed { set: set(source) },
         4 => formation::Body::Goodbye,
         5 => formation::Body::Readmit { set: set(source) },
+        6 => formation::Body::Rival { age: source.number(), has_actions: source.below(2) > 0 },
+        7 => formation::Body::Yield { to: source.text() },
+        8 => formation::Body::Acknowledged { index: source.number() },
+        9 => formation::Body::Behind,
         _ => formation::Body::Refuse {
             why: Refusal::OtherSet,
             members: source.list(3, Source::text),

@@ -4,7 +4,7 @@ use rand::{Rng, RngExt};
 
 use super::set::{Member, Set};
 use super::types::{Body, Event, To};
-use super::{ACCEPT_TIMEOUT, AcceptedSet, Formation, HELLO_PAUSE, Peer, State};
+use super::{ACCEPT_TIMEOUT, AcceptedSet, DISCOVERY_WAIT, Formation, HELLO_PAUSE, Peer, State};
 use crate::mistakes::{Mistake, made};
 
 impl Formation {
@@ -31,6 +31,7 @@ impl Formation {
             }
             return;
         }
+        self.note_empty_start(&from.id);
         let is_new = self.note_peer(&from, accepted);
         if ask {
             self.send(To::Member(from.clone()), self.hello(false));
@@ -86,7 +87,7 @@ impl Formation {
     /// Proposes a set if enough nodes are free and this node has the smallest id of them.
     pub(super) fn try_propose(&mut self) {
         let State::Forming(None) = &self.state else { return };
-        if self.now < self.propose_after {
+        if self.now < self.propose_after || !self.answers.is_empty() {
             return;
         }
         let free = self.peers.iter().filter(|(_, peer)| peer.accepted.is_none());
@@ -95,6 +96,13 @@ impl Formation {
         members.sort();
         members.truncate(self.plan.size());
         if members.len() < self.plan.size() || members[0] != self.me {
+            return;
+        }
+        if self.discovers && !std::mem::replace(&mut self.has_listened, true) {
+            // The wait starts only now: earlier hellos may have left before the channel was connected.
+            self.send_hello();
+            self.propose_after = self.now + DISCOVERY_WAIT;
+            self.next_hello = self.propose_after;
             return;
         }
         let Some(set) = Set::new(members) else { return };
@@ -122,7 +130,7 @@ impl Formation {
         let Some(set) = set.checked() else { return };
         let fits = set.members().len() == self.plan.size()
             && set.members().iter().all(|member| self.plan.admits(&member.id));
-        if !fits || !set.has(&from) || !set.has(&self.me) {
+        if !fits || !set.has(&from) || !set.has(&self.me) || !self.answers.is_empty() {
             // The sender may know only an earlier start of this node. The hello has the current
             // nonce.
             return self.send(To::Member(from), self.hello(false));
@@ -162,12 +170,14 @@ impl Formation {
         }
     }
 
-    /// Another member has seen that all members have accepted the set.
-    pub(super) fn handle_formed(&mut self, set: &Set) {
+    /// Another node has seen that all members have accepted the set.
+    pub(super) fn handle_formed(&mut self, from: Member, set: &Set) {
         if let State::Forming(Some(own)) = &self.state
             && own.set == *set
         {
             self.form(set.clone());
+        } else if self.is_other_cluster(set) {
+            self.note_cluster(from.id);
         }
     }
 
@@ -175,7 +185,7 @@ impl Formation {
         for member in set.members().iter().filter(|m| **m != self.me).cloned().collect::<Vec<_>>() {
             self.send(To::Member(member), Body::Formed { set: set.clone() });
         }
-        self.set_hash = set.hash();
+        (self.set_hash, self.formed_at) = (set.hash(), self.now);
         self.roster = set.roster();
         self.state = State::Formed(set.clone());
         self.out.events.push(Event::Formed(set));

@@ -17,9 +17,10 @@
 //!   one with a smaller hash.
 //! - A node also withdraws from a set that is not complete in time.
 //! - A node that sees that all members have accepted starts Raft and informs the others.
-//! - A cluster that has formed keeps its size. A further node waits until a member's place is free
-//!   (see `rejoin`), and is refused when all members are alive (`CLUSTER_FULL`). A node with a known
-//!   id and another nonce is a member that has lost its memory. It becomes a member again.
+//! - A node that has heard of a running cluster neither proposes nor accepts a set (see `discover`).
+//! - A cluster that has formed keeps its number of voters. A further node follows as a learner until
+//!   a seat is free. A node with a known id and another nonce is a member that has lost its memory.
+//!   It becomes a member again.
 //!
 //! **Why it is safe.**
 //!
@@ -39,10 +40,16 @@
 //! - `types`: messages, events and the output of a call
 //! - this file: the state of one node, and the dispatch of ticks and messages
 //! - `agree`: proposing, accepting, withdrawing and starting
-//! - `rejoin`: nodes that take the place of a member (dissertation §3.8, §4.2.1)
+//! - `discover`: finding a running cluster, and what two clusters on one channel do
+//! - `seats`: which members vote, and handing a seat over
+//! - `rollback`: storage that was restored from an old copy
+//! - `rejoin`: adding nodes to a running cluster (dissertation §3.8, §4.2.1)
 
 mod agree;
+mod discover;
 mod rejoin;
+mod rollback;
+mod seats;
 mod set;
 mod types;
 
@@ -53,7 +60,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 pub use self::set::{Member, Plan, Set};
 pub use self::types::{Body, Event, Message, Output, Refusal, To};
-use crate::raft::{NodeId, Time};
+use crate::raft::{self, Index, NodeId, Raft, Time};
 use crate::sorted::{SortedMap, SortedSet};
 
 /// How long a node counts as present after its last hello, in ms. Several times the longest pause
@@ -65,6 +72,20 @@ const PRESENT_FOR: Time = 4_000;
 const ACCEPT_TIMEOUT: Time = 4_000;
 /// The first and the longest pause between two hellos, in ms.
 const HELLO_PAUSE: (Time, Time) = (100, 1_000);
+/// How long a node waits for a cluster without a leader before that is reported, in ms.
+const NO_LEADER_TIMEOUT: Time = 10_000;
+/// The pause between two announcements of a cluster, in ms.
+const ANNOUNCE_PAUSE: Time = 1_000;
+/// How long a proposer waits for the answer of a running cluster, in ms. Every founding takes that
+/// much longer.
+pub const DISCOVERY_WAIT: Time = 75;
+
+/// When a member's goodbyes arrived.
+#[derive(Clone, Debug)]
+struct Goodbyes {
+    first: Time,
+    last: Time,
+}
 
 /// Another node, as long as no cluster has formed.
 #[derive(Clone, Debug)]
@@ -142,7 +163,27 @@ pub struct Formation {
     /// place, in ms. `Time::MAX`: no other node ever may.
     replace_after: Time,
     /// The members that have announced that they close, by their numbers in Raft, and when.
-    left: SortedMap<NodeId, Time>,
+    left: SortedMap<NodeId, Goodbyes>,
+    /// See [`Formation::with_discovery`].
+    discovers: bool,
+    /// This node has begun its one wait of [`DISCOVERY_WAIT`].
+    has_listened: bool,
+    /// The members of a running cluster that have answered this newcomer, by id, and when.
+    answers: SortedMap<String, Time>,
+    /// When this node began to run in its cluster.
+    formed_at: Time,
+    /// When this node next broadcasts its set.
+    next_announcement: Option<Time>,
+    /// The members that run a newer version of the application.
+    newer: SortedSet<NodeId>,
+    /// The last leader that closed, and a committed index that its storage has.
+    closed_leader: Option<(NodeId, Index)>,
+    /// A member that has lost entries, and when it said so.
+    behind: Option<(NodeId, Time)>,
+    /// The member that this leader is removing. It is told once that is committed.
+    removing: Option<NodeId>,
+    /// This node was closed.
+    closing: bool,
     /// This node waits to be added itself.
     joining: bool,
     /// Since when Raft has had no leader; `None` while there is one.
@@ -176,6 +217,16 @@ impl Formation {
             newcomers: SortedMap::new(),
             replace_after: Time::MAX,
             left: SortedMap::new(),
+            discovers: false,
+            has_listened: false,
+            answers: SortedMap::new(),
+            formed_at: now,
+            next_announcement: None,
+            newer: SortedSet::new(),
+            closed_leader: None,
+            behind: None,
+            removing: None,
+            closing: false,
             joining: false,
             leaderless_since: Some(now),
             next_review: None,
@@ -203,6 +254,14 @@ impl Formation {
     /// many ms, or that have closed. A plan that names the members excludes that.
     pub fn replace_after(mut self, ms: Time) -> Self {
         self.replace_after = ms;
+        self
+    }
+
+    /// Makes this node look for a running cluster before it founds one, and announce its own.
+    pub fn with_discovery(mut self) -> Self {
+        // Clusters of one node share a channel without affecting each other.
+        self.discovers = self.size() > 1;
+        self.next_announcement = self.set().map(|_| self.now + ANNOUNCE_PAUSE);
         self
     }
 
@@ -245,6 +304,10 @@ impl Formation {
         for (id, peer) in self.peers.iter() {
             (id, peer.nonce, peer.accepted, (self.now - peer.heard).min(PRESENT_FOR)).hash(hasher);
         }
+        self.has_listened.hash(hasher);
+        for (id, at) in self.answers.iter() {
+            (id, (self.now - at).min(PRESENT_FOR)).hash(hasher);
+        }
         std::mem::discriminant(&self.state).hash(hasher);
         match &self.state {
             State::Forming(None) | State::Refused => {}
@@ -281,7 +344,8 @@ impl Formation {
             }
             State::Formed(_) => {
                 let hello = self.joining.then_some(self.next_hello);
-                hello.into_iter().chain(self.next_review).min()
+                let review = self.next_review.into_iter().chain(self.next_announcement).min();
+                hello.into_iter().chain(review).min()
             }
             State::Refused => None,
         }
@@ -299,6 +363,7 @@ impl Formation {
             }
             if self.now >= self.next_hello {
                 self.send_hello();
+                self.check_answers();
             }
             self.try_propose();
         } else if self.joining && self.now >= self.next_hello {
@@ -307,13 +372,76 @@ impl Formation {
         std::mem::take(&mut self.out)
     }
 
-    /// A message arrived.
+    /// A message arrived while this node runs Raft. `has_actions` says whether its log may contain
+    /// an action, committed or not.
+    pub fn handle_as_member(
+        &mut self,
+        now: Time,
+        message: Message,
+        raft: &Raft,
+        has_actions: bool,
+    ) -> Output {
+        self.now = self.now.max(now);
+        let from = message.from.clone();
+        let (Some(own), false) = (self.set(), self.ignores(&from)) else {
+            return Output::default();
+        };
+        let number = own.number(from.nonce).unwrap_or(from.nonce);
+        let is_member = raft.members().contains(number);
+        match &message.body {
+            Body::Hello { ask: true, .. } if !is_member && self.represents_cluster(raft) => {
+                self.send(To::Member(from), Body::Formed { set: own.clone() });
+            }
+            Body::Formed { set } if self.is_other_cluster(set) && !self.closing => {
+                self.handle_other_cluster(from, raft, has_actions);
+            }
+            Body::Formed { set } if set == own && !is_member && raft.can_change() => {
+                self.refuse(To::Member(from), Refusal::Replaced);
+            }
+            Body::Rival { age, has_actions: theirs } => {
+                self.handle_rival(from, (*age, *theirs), raft, has_actions);
+            }
+            Body::Yield { to } if is_member && !has_actions => self.start_over(to.clone()),
+            Body::Acknowledged { index } if raft.log().last().index < *index => {
+                self.out.events.push(Event::Behind);
+                self.send(To::Member(from), Body::Behind);
+            }
+            Body::Behind => (self.behind, self.next_review) = (Some((number, now)), Some(now)),
+            // A node finishes its writes when it closes. If it is killed first, it rejoins needlessly.
+            Body::Goodbye if raft.leader() == Some(number) => {
+                self.closed_leader = Some((number, raft.commit_index()));
+            }
+            _ => {}
+        }
+        self.handle_message(now, message)
+    }
+
+    /// A message for Raft arrived from the node with this number. Call this before Raft gets it.
+    pub fn handle_raft_message(&mut self, from: NodeId, body: &raft::Body, raft: &Raft) -> Output {
+        match body {
+            raft::Body::PreVote { .. } | raft::Body::Vote { .. } => self.refuse_former(from, raft),
+            raft::Body::AppendReply { result, .. } => {
+                self.check_reply(from, *result, raft);
+                // A learner that has caught up takes a free seat at once.
+                if self.next_review.is_some() && raft.members().count_voters() < self.size() {
+                    self.next_review = Some(self.now);
+                }
+            }
+            _ => {}
+        }
+        std::mem::take(&mut self.out)
+    }
+
+    /// Some channels return a node's own messages to it, also those of an earlier nonce.
+    fn ignores(&self, from: &Member) -> bool {
+        from.id == self.me.id && self.nonces.contains(&from.nonce) || !from.is_valid()
+    }
+
+    /// A message arrived. Once Raft runs, call [`Formation::handle_as_member`] instead.
     pub fn handle_message(&mut self, now: Time, message: Message) -> Output {
         self.now = self.now.max(now);
         let Message { from, body } = message;
-        // Some channels return a node's own messages to it, also those of an earlier nonce.
-        let is_own = from.id == self.me.id && self.nonces.contains(&from.nonce);
-        if is_own || !from.is_valid() {
+        if self.ignores(&from) {
             return Output::default();
         }
         // A hello cannot complete a set whose time is over, even if the hello arrived in time while
@@ -344,55 +472,72 @@ impl Formation {
                 self.handle_hello(from, size, bound, ask);
             }
             (State::Forming(_), Body::Propose { set }) => self.handle_propose(from, set),
-            (State::Forming(_), Body::Formed { set }) => self.handle_formed(&set),
+            (State::Forming(_), Body::Formed { set }) => self.handle_formed(from, &set),
             (State::Forming(_), Body::Readmit { set }) => self.handle_readmit(set),
-            // Not final: the cluster may have a leader again, which adds this node.
-            (State::Forming(_) | State::Formed(_), Body::Refuse { why, members })
-                if why == Refusal::Amnesia =>
-            {
-                if self.set().is_none() || self.joining {
-                    self.out.events.push(Event::Refused { why, members });
-                }
-            }
-            (State::Formed(_), Body::Refuse { why, members })
-                if self.joining || why == Refusal::Replaced =>
-            {
-                self.state = State::Refused;
-                self.out.events.push(Event::Refused { why, members });
-            }
-            (State::Forming(_), Body::Refuse { why, members }) => {
-                self.state = State::Refused;
-                self.out.events.push(Event::Refused { why, members });
-            }
-            (State::Formed(_), Body::Refuse { why: Refusal::OtherSet, members }) => {
-                let why = Refusal::OtherSet;
-                self.out.events.push(Event::Refused { why, members });
-            }
+            (_, Body::Refuse { why, members }) => self.handle_refusal(from, why, members),
             (State::Formed(set), Body::Goodbye) => {
                 let number = set.number(from.nonce).unwrap_or(from.nonce);
                 if self.roster.get(&from.id) == Some(&number) {
-                    self.left.insert(number, self.now);
+                    self.note_goodbye(number);
                 }
             }
             (State::Forming(_), Body::Goodbye) => {
                 self.peers.remove(&from.id);
             }
-            (State::Formed(_), _) => {}
+            _ => {}
         }
         std::mem::take(&mut self.out)
     }
 
+    fn handle_refusal(&mut self, from: Member, mut why: Refusal, members: Vec<String>) {
+        let is_member = self.set().is_some() && !self.joining;
+        match why {
+            // Only another start with this id keeps the node from joining again.
+            Refusal::Replaced if self.closing || !members.contains(&self.me.id) => {
+                return self.start_over(from.id);
+            }
+            Refusal::Replaced | Refusal::OtherSet => {}
+            // A leader of an earlier release answers a hello only after this node has founded a cluster.
+            Refusal::Full
+                if is_member && self.size() > 1 && !self.roster.contains_key(&from.id) =>
+            {
+                why = Refusal::OtherSet;
+            }
+            _ if is_member => return,
+            Refusal::Full => self.note_cluster(from.id),
+            Refusal::DuplicateId => self.note_cluster(self.me.id.clone()),
+            Refusal::Amnesia | Refusal::NotAMember => {}
+        }
+        if why.is_final() {
+            self.stop();
+        }
+        self.out.events.push(Event::Refused { why, members });
+    }
+
     /// This node is closing.
     pub fn handle_close(&mut self) -> Output {
-        if let Some(set) = self.set().cloned() {
-            for (id, number) in self.roster.clone() {
-                let nonce = set.member(number).map_or(number, |member| member.nonce);
-                if nonce != self.me.nonce {
-                    self.send(To::Member(Member { id, nonce }), Body::Goodbye);
-                }
+        self.closing = true;
+        self.send_to_members(&Body::Goodbye);
+        std::mem::take(&mut self.out)
+    }
+
+    fn send_to_members(&mut self, body: &Body) {
+        let Some(set) = self.set().cloned() else { return };
+        for (id, number) in self.roster.clone() {
+            let nonce = set.member(number).map_or(number, |member| member.nonce);
+            if nonce != self.me.nonce {
+                self.send(To::Member(Member { id, nonce }), body.clone());
             }
         }
-        std::mem::take(&mut self.out)
+    }
+
+    /// Whether nodes may join whose ids are not in the set. Those of size 1 found their own cluster.
+    fn takes_new_ids(&self) -> bool {
+        self.replace_after < Time::MAX && self.size() > 1
+    }
+
+    fn is_leaderless_for(&self, ms: Time) -> bool {
+        self.leaderless_since.is_some_and(|since| self.now >= since + ms)
     }
 
     /// Whether every other member has announced that it closes.

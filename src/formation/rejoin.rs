@@ -7,30 +7,24 @@
 //! as a learner (dissertation §4.2.1), then as a voter. Each step is a configuration change, for
 //! which a majority must be there.
 //!
-//! A newcomer with an id of its own takes the place of another member in the same way, if the
-//! members were not named: one that has closed, or was silent for long. If that member comes back
-//! with its memory, it is refused (`REPLACED`).
+//! A newcomer with an id of its own is added as a learner, if the members were not named.
+//! `seats` decides when it votes. A member that was removed and comes back starts over as a newcomer,
+//! unless another start has taken its id (`REPLACED`).
 //!
 //! - Only the leader acts on it, because only the leader knows which members answer. If the former
-//!   self does, two nodes have one id, and the newcomer is refused (`DUPLICATE_ID`). If all members
-//!   do, there is no place for a new node (`CLUSTER_FULL`).
+//!   self does, two nodes have one id: the newcomer is told (`DUPLICATE_ID`) and waits.
 //! - The newcomer repeats its hello until it is a member in a committed configuration.
 //! - Members that have had no leader for ten seconds report that to the newcomer and to their own
 //!   users: without a majority no node can add it. It keeps waiting.
-//!
-//! A member is removed before another takes its place, so the cluster never has more members than
-//! its size. It must have closed, or the leader must not have heard of it for `replaceAfter`, and
-//! a live majority of the others must remain. A node is refused only two seconds after it has
-//! asked, because a member that has just died still looks alive.
 
 use super::set::{Member, Set};
 use super::types::{Body, Event, Output, Refusal, To};
-use super::{Formation, HELLO_PAUSE, Newcomer, PRESENT_FOR, State};
+use super::{Formation, HELLO_PAUSE, NO_LEADER_TIMEOUT, Newcomer, PRESENT_FOR, State};
 use crate::raft::{Change, NodeId, Raft, Time};
 use crate::sorted::SortedSet;
 
-/// How long members must have had no leader before they report that to a newcomer, in ms.
-const NO_LEADER_TIMEOUT: Time = 10_000;
+/// How many learners a cluster takes: enough to replace the largest cluster at once.
+const MAX_LEARNERS: usize = 63;
 /// A member that still answers this long after the newcomer's first hello counts as alive, in ms.
 /// What answers earlier may be a late message of a start that is dead.
 const ALIVE_AFTER: Time = 2_000;
@@ -60,7 +54,8 @@ impl Formation {
 
     /// Whether [`Formation::handle_raft`] is due.
     pub fn is_review_due(&self, now: Time) -> bool {
-        self.next_review.is_some_and(|at| now >= at)
+        let is_due = |at: Option<Time>| at.is_some_and(|at| now >= at);
+        is_due(self.next_review) || is_due(self.next_announcement)
     }
 
     /// From now on the node neither is nor becomes a member of a cluster.
@@ -93,6 +88,22 @@ impl Formation {
         let (_, committed) = raft.committed_members();
         self.joining &= !committed.contains(number(&set, self.me.nonce));
         self.next_review = None;
+        let now = self.now;
+        self.newcomers.retain(|_, newcomer| {
+            now < newcomer.heard + PRESENT_FOR
+                && !members.contains(number(&set, newcomer.member.nonce))
+        });
+        self.announce(&set, raft);
+        if let Some(removed) = self.removing.take_if(|id| !committed.contains(*id)) {
+            self.refuse_former(removed, raft);
+        }
+        let hands_over = self.closing && self.must_stay(raft);
+        if hands_over {
+            self.note_goodbye(raft.id());
+            self.send_to_members(&Body::Goodbye);
+        } else if self.closing {
+            return std::mem::take(&mut self.out);
+        }
         if raft.takes_proposals() {
             self.out.change = self.next_change(&set, raft);
         } else if raft.is_leader() {
@@ -100,97 +111,65 @@ impl Formation {
             // then.
             self.next_review = Some(self.now + raft.config().election_timeout.0);
         }
+        if hands_over {
+            self.next_review = Some(now + REVIEW_PAUSE);
+        }
         std::mem::take(&mut self.out)
     }
 
-    /// The next change: to promote a learner that has caught up, or else to remove a member whose
-    /// place a newcomer takes, or to add the newcomer.
+    /// The next configuration change of this leader.
     fn next_change(&mut self, set: &Set, raft: &Raft) -> Option<Change> {
-        let members = raft.members();
-        let now = self.now;
-        self.newcomers.retain(|_, newcomer| now < newcomer.heard + PRESENT_FOR);
-        let mut change = None;
-        for (id, newcomer) in self.newcomers.clone() {
-            let number = number(set, newcomer.member.nonce);
-            match self.roster.get(&id).copied() {
-                Some(member) if member == number => {
-                    self.newcomers.remove(&id);
+        let learners = self.learners(set, raft);
+        if !self.newcomers.is_empty() || !learners.is_empty() || self.behind.is_some() {
+            self.next_review = Some(self.now + REVIEW_PAUSE);
+        }
+        // A newcomer overwrites its storage when it is admitted, so the removal of its former self
+        // must be committed by then.
+        if !raft.can_change() {
+            return None;
+        }
+        let change = self.next_rollback_change(raft).or(self.next_seat_change(&learners, raft));
+        if let Some(Change::Remove(id)) = change {
+            self.removing = Some(id);
+        }
+        change.or_else(|| self.next_admission(set, raft))
+    }
+
+    /// The change that adds a newcomer, or first removes its former self.
+    fn next_admission(&mut self, set: &Set, raft: &Raft) -> Option<Change> {
+        for (id, Newcomer { member, since, heard: asked }) in self.newcomers.clone() {
+            let why = if let Some(former) = self.roster.get(&id).copied() {
+                let heard = raft.last_heard(former).unwrap_or_default();
+                let is_alive = heard >= since + ALIVE_AFTER;
+                // A short pause must not cost a live member its seat.
+                let patience =
+                    if is_alive { self.replace_after } else { raft.config().election_timeout.0 };
+                let is_silent = self.now >= heard.max(since).saturating_add(patience);
+                if is_silent || self.has_left(former, raft) {
+                    return Some(Change::Remove(former));
                 }
-                Some(former) => {
-                    let heard = raft.last_heard(former).unwrap_or_default();
-                    let silent_from = heard.max(newcomer.since) + raft.config().election_timeout.0;
-                    if now >= silent_from || self.has_left(former, raft) {
-                        change = change.or(Some(Change::Remove(former)));
-                    } else if heard >= newcomer.since + ALIVE_AFTER {
-                        self.newcomers.remove(&id);
-                        self.refuse(To::Member(newcomer.member), Refusal::DuplicateId);
-                    }
-                }
-                None if change.is_some() => {}
-                None if self.replace_after == Time::MAX || members.len() < self.plan.size() => {
-                    self.send(To::Member(newcomer.member), Body::Readmit { set: set.clone() });
-                    change = Some(Change::Add { id: number, name: id });
-                }
-                None => match self.vacant(raft) {
-                    Some(member) => change = Some(Change::Remove(member)),
-                    None if self.all_alive_since(newcomer.since, raft) => {
-                        self.newcomers.remove(&id);
-                        self.refuse(To::Member(newcomer.member), Refusal::Full);
-                    }
-                    None => {}
-                },
+                is_alive.then_some(Refusal::DuplicateId)
+            } else if !self.may_admit(since, raft) {
+                None
+            } else if raft.members().len() < self.size() + MAX_LEARNERS {
+                let change = Change::Add { id: number(set, member.nonce), name: id };
+                self.send(To::Member(member), Body::Readmit { set: set.clone() });
+                return Some(change);
+            } else {
+                Some(Refusal::Full)
+            };
+            // One answer for each hello.
+            if let Some(why) = why.filter(|_| self.now < asked + REVIEW_PAUSE) {
+                self.refuse(To::Member(member), why);
             }
         }
-        // Members that were added under a new number get a vote.
-        let is_learner = |id: &NodeId| set.member(*id).is_none() && !members.is_voter(*id);
-        let was_in_set = |id: &NodeId| {
-            let named = members.get(*id).is_some_and(|m| set.with_id(&m.name).is_some());
-            named || self.replace_after < Time::MAX
-        };
-        let learners: Vec<_> =
-            members.iter().map(|(id, _)| id).filter(is_learner).filter(was_in_set).collect();
-        let ready = learners.iter().find(|id| raft.is_ready(**id));
-        if !self.newcomers.is_empty() || !learners.is_empty() {
-            self.next_review = Some(now + REVIEW_PAUSE);
-        }
-        ready.map(|id| Change::Promote(*id)).or(change)
+        None
     }
 
-    /// A member whose place a node with another id may take, if the majority can do without it: the
-    /// member has closed, or this leader has not heard of it for [`Formation::replace_after`].
-    fn vacant(&self, raft: &Raft) -> Option<NodeId> {
-        let is_silent = |id: NodeId| {
-            let since = raft.silent_since(id);
-            since.is_some_and(|since| self.now >= since.saturating_add(self.replace_after))
-        };
-        let is_vacant =
-            |id: &NodeId| (is_silent(*id) || self.has_left(*id, raft)) && raft.can_spare(*id);
-        raft.members().iter().map(|(id, _)| id).find(is_vacant)
-    }
-
-    /// Whether a member has closed and has not come back with its memory since.
-    fn has_left(&self, member: NodeId, raft: &Raft) -> bool {
-        let (left, since) = (self.left.get(&member), raft.silent_since(member));
-        let Some((left, since)) = left.zip(since) else { return false };
-        // Its last replies may arrive after its goodbye. If it is back, a new leader soon hears it.
-        let timeout = raft.config().election_timeout.0;
-        let is_back = raft.last_heard(member).is_some_and(|heard| heard > left + timeout);
-        !is_back && self.now >= since + timeout
-    }
-
-    /// Whether every other member was heard of lately, and long enough after this time.
-    fn all_alive_since(&self, since: Time, raft: &Raft) -> bool {
-        let is_alive = |id: NodeId| {
-            let heard = raft.last_heard(id).unwrap_or_default();
-            id == raft.id() || heard >= since + ALIVE_AFTER
-        };
-        raft.members().iter().all(|(id, _)| is_alive(id))
-    }
-
-    /// A message for Raft arrived from the node with this number. If that node was a member and the
+    /// If the node with this number was a member and the
     /// committed configuration no longer has it, it is refused (`REPLACED`): the leader sends
     /// nothing to a node that was removed, so it would never learn of its removal otherwise.
-    pub fn handle_former(&mut self, from: NodeId, raft: &Raft) -> Output {
+    pub(super) fn refuse_former(&mut self, from: NodeId, raft: &Raft) {
         let (_, committed) = raft.committed_members();
         let is_member = raft.members().contains(from) || committed.contains(from);
         let was_member = self.past_numbers.contains(&from)
@@ -199,7 +178,6 @@ impl Formation {
             let nonce = self.set().and_then(|set| set.member(from)).map_or(from, |m| m.nonce);
             self.refuse(To::Nonce(nonce), Refusal::Replaced);
         }
-        std::mem::take(&mut self.out)
     }
 
     /// Answers the hello of a node that does not know that the cluster has formed.
@@ -210,6 +188,7 @@ impl Formation {
             // This node is not a member yet and may know nothing of the present ones.
         } else if member == Some(number(&set, from.nonce)) {
             // A member that has not learned yet that the cluster has formed, or that it was added.
+            self.left.remove(&number(&set, from.nonce));
             let body = match set.has(&from) {
                 true => Body::Formed { set },
                 false => Body::Readmit { set },
@@ -221,7 +200,7 @@ impl Formation {
             self.refuse(To::Member(from), Refusal::Replaced);
         } else if !self.plan.admits(&from.id) {
             self.refuse(To::Member(from), Refusal::NotAMember);
-        } else if set.with_id(&from.id).is_some() || self.replace_after < Time::MAX {
+        } else if set.with_id(&from.id).is_some() || self.takes_new_ids() {
             self.note_newcomer(from);
         } else {
             self.refuse(To::Member(from), Refusal::Full);
@@ -246,7 +225,7 @@ impl Formation {
         self.next_review = Some(now);
     }
 
-    /// The leader of a cluster adds this node in the place of a member.
+    /// The leader of a cluster adds this node.
     pub(super) fn handle_readmit(&mut self, set: Set) {
         let Some(set) = set.checked() else { return };
         let fits = set.members().len() == self.plan.size();
@@ -259,7 +238,8 @@ impl Formation {
             // hello is answered by another `Readmit`.
             return self.withdraw();
         }
-        self.set_hash = set.hash();
+        (self.set_hash, self.formed_at) = (set.hash(), self.now);
+        self.leaderless_since = Some(self.now);
         self.state = State::Formed(set.clone());
         self.joining = true;
         self.next_hello = self.now + HELLO_PAUSE.0;

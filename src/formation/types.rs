@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::set::{Member, Set};
-use crate::raft::Change;
+use crate::raft::{Change, Index, Time};
 
 /// A message between nodes whose cluster forms, or an answer to a node that comes too late.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -32,7 +32,8 @@ pub enum Body {
         /// The set.
         set: Set,
     },
-    /// "All members of this set have accepted it: start."
+    /// "All members of this set have accepted it: start." To a node outside the set it says that a
+    /// cluster already runs on this channel.
     Formed {
         /// The set.
         set: Set,
@@ -52,12 +53,31 @@ pub enum Body {
         /// The ids of the members.
         members: Vec<String>,
     },
+    /// The reply to [`Body::Formed`] from a member of another cluster.
+    Rival {
+        /// How long the sender has run in its cluster, in ms; 0 unless it leads.
+        age: Time,
+        /// Whether the sender's log may contain an action.
+        has_actions: bool,
+    },
+    /// The leader gives up its cluster, which has acknowledged nothing, and joins another.
+    Yield {
+        /// The id of a member of the other cluster.
+        to: String,
+    },
+    /// The leader knows that the receiver once had this committed entry, and suspects it is gone.
+    Acknowledged {
+        /// The entry's index.
+        index: Index,
+    },
+    /// The reply to [`Body::Acknowledged`] if the sender's log ends before that entry.
+    Behind,
 }
 
 /// Why a node cannot join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Refusal {
-    /// The cluster has all its members, and they are alive.
+    /// The cluster takes no more members at present.
     Full,
     /// The cluster has had no leader for long, so nobody can add the node: a member that has lost its
     /// memory, or a new one.
@@ -73,6 +93,11 @@ pub enum Refusal {
 }
 
 impl Refusal {
+    /// Whether waiting cannot help.
+    pub fn is_final(self) -> bool {
+        matches!(self, Self::NotAMember | Self::Replaced)
+    }
+
     /// The stable code that users see.
     pub fn code(self) -> &'static str {
         match self {
@@ -104,8 +129,11 @@ pub enum Event {
     Formed(Set),
     /// The cluster that began with this set adds this node: start Raft without members.
     Readmitted(Set),
-    /// This node cannot join and stops trying. Two reasons are only reported: after
-    /// [`Refusal::Amnesia`] it keeps waiting, and after [`Refusal::OtherSet`] a member runs on.
+    /// This node has left its cluster and is a newcomer again, with a new nonce: stop Raft.
+    StartedOver,
+    /// This node's log lacks entries that it once had.
+    Behind,
+    /// This node cannot join. It stops if [`Refusal::is_final`], and otherwise waits or runs on.
     Refused {
         /// Why.
         why: Refusal,
@@ -127,7 +155,7 @@ pub enum Event {
     /// Another node has this node's id. Reported once.
     DuplicateId,
     /// A node wants to join or to come back, and this cluster has had no leader for long that could
-    /// add it. Reported once for each id.
+    /// add it. Reported once for each other id, and repeatedly by a learner about itself.
     NoMajority {
         /// The node's id.
         id: String,

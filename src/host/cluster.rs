@@ -87,6 +87,8 @@ pub(super) enum Action {
     PeerLeft(NodeId),
     /// Make this node, which leads, contact every other member now.
     Wake(NodeId),
+    /// Make this node write a record, even if nothing has changed.
+    Write(NodeId),
     /// Send a message.
     Send(Address, Message),
     /// Give something to do to storage, locks or the channel.
@@ -151,6 +153,14 @@ pub(super) trait Cluster: fmt::Debug {
 
     /// The address for a message from a node here to another node. `own` is the own node.
     fn address(&self, from: NodeId, to: NodeId, own: Option<&Raft>) -> Address;
+
+    /// A node is about to write, and its Raft is in this state.
+    fn before_write(&mut self, _raft: &Raft) {}
+
+    /// Whether a host that closes must keep its node running, to hand its seat over.
+    fn must_stay(&self, _nodes: &dyn View) -> bool {
+        false
+    }
 
     /// The effect that carries out a node's write, unless that has to wait. `hard` is the node's current term
     /// and vote.

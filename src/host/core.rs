@@ -47,6 +47,17 @@ const SHARE_DELAY: Time = 8;
 /// How long a closing host tries at most to hand leadership over, in ms.
 const LONGEST_CLOSE: Time = 500;
 
+/// How long a closing host stays at most to hand its seat over ([`Cluster::must_stay`]), in ms. It is
+/// half the time that Docker gives a process to exit.
+const LONGEST_STAY: Time = 5_000;
+
+/// The step at which a closing host is.
+#[derive(Clone, Copy, Debug)]
+enum Handover {
+    Seat,
+    Leadership,
+}
+
 /// A node that runs here.
 #[derive(Debug)]
 struct HostedNode<S> {
@@ -92,8 +103,8 @@ pub struct Host<S> {
     looked_after: Time,
     /// The tab is visible.
     visible: bool,
-    /// When closing ends at the latest.
-    close_by: Option<Time>,
+    /// What a closing host hands over, and when it gives that up.
+    handover: Option<(Handover, Time)>,
     /// Counts how often the host has released all its nodes. Answers to what was asked of storage
     /// and locks in an earlier generation are ignored.
     generation: u32,
@@ -158,7 +169,7 @@ impl<S: Clone + PartialEq> Host<S> {
             looked_after: 0,
             cluster,
             visible,
-            close_by: None,
+            handover: None,
             generation: 0,
             queue: VecDeque::new(),
             calling: false,
@@ -353,10 +364,17 @@ impl<S: Clone + PartialEq> Host<S> {
                 self.work(now, work, &mut out);
             }
             let nodes = Nodes(&self.nodes, self.waiting());
-            if self.calling || !self.cluster.wants_review(now, &nodes) {
+            if self.calling || self.phase == Phase::Closed {
+                break;
+            } else if self.cluster.wants_review(now, &nodes) {
+                self.queue.push_back(Work::Cluster(Event::Changed));
+            } else if let Some((Handover::Seat, by)) = self.handover
+                && (now >= by || !self.cluster.must_stay(&nodes))
+            {
+                self.close_node(now);
+            } else {
                 break;
             }
-            self.queue.push_back(Work::Cluster(Event::Changed));
         }
         if !self.calling {
             self.finish_closing(now, &mut out);
@@ -387,12 +405,13 @@ impl<S: Clone + PartialEq> Host<S> {
 
     /// When to call with [`Input::Tick`] at the latest.
     pub fn deadline(&self) -> Option<Time> {
+        let close_by = self.handover.map(|(_, by)| by);
         if self.phase == Phase::Closed || self.cluster.is_loading() {
             // Nothing of a client waits that closes.
-            return self.client.deadline().or(self.close_by);
+            return self.client.deadline().or(close_by);
         }
         let nodes = self.nodes.values().filter_map(|hosted| hosted.node.deadline());
-        let others = [self.client.deadline(), self.cluster.deadline(), self.close_by];
+        let others = [self.client.deadline(), self.cluster.deadline(), close_by];
         nodes.chain(others.into_iter().flatten()).chain(self.presence.deadline()).min()
     }
 
@@ -571,6 +590,7 @@ impl<S: Clone + PartialEq> Host<S> {
             Action::PeerDown(peer) => self.tell_of(peer, node::Input::PeerDown),
             Action::PeerLeft(peer) => self.tell_of(peer, node::Input::PeerLeft),
             Action::Wake(node) => self.feed(now, node, node::Input::Wake, out),
+            Action::Write(node) => self.feed(now, node, node::Input::Write, out),
             Action::Send(address, message) => self.transport.send(address, &message),
             Action::Effect(effect) => out.effects.push(effect),
             Action::Ask(effect) => {
@@ -717,24 +737,34 @@ impl<S: Clone + PartialEq> Host<S> {
         }
         self.phase = Phase::Closing;
         self.leave();
-        self.close_by = Some(now + self.settings.election_timeout.0.min(LONGEST_CLOSE));
         let failure = Failure::new(
             "CLOSED",
             "the node was closed before this was settled; it may still take effect",
         );
         self.client.end(&failure, Failure::new("CLOSED", "the node is closed"));
         self.do_first([Work::Cluster(Event::Close)]);
+        if self.cluster.must_stay(&Nodes(&self.nodes, 0)) {
+            self.handover = Some((Handover::Seat, now + LONGEST_STAY));
+            self.queue.push_back(Work::Cluster(Event::Changed));
+        } else {
+            self.close_node(now);
+        }
+    }
+
+    fn close_node(&mut self, now: Time) {
+        let by = now + self.settings.election_timeout.0.min(LONGEST_CLOSE);
+        self.handover = Some((Handover::Leadership, by));
         self.do_first(self.own.map(|own| Work::Node(own, node::Input::Close)));
     }
 
     /// Closes the host when leadership is handed over, or when that has taken too long.
     fn finish_closing(&mut self, now: Time, out: &mut Output<S>) {
-        let Some(close_by) = self.close_by else { return };
+        let Some((Handover::Leadership, close_by)) = self.handover else { return };
         let raft = self.own().and_then(Node::raft);
         let handing_over = raft.is_some_and(|raft| raft.is_leader() && !raft.takes_proposals());
         if now >= close_by || !handing_over || self.cluster.is_last() {
             self.phase = Phase::Closed;
-            self.close_by = None;
+            self.handover = None;
             out.notices.push(Notice::Closed);
         }
     }
@@ -759,6 +789,9 @@ impl<S: Clone + PartialEq> Host<S> {
                 let (epoch, generation) = (hosted.epoch, self.generation);
                 let hard = hosted.node.raft().map(Raft::hard_state).unwrap_or_default();
                 for persist in output.persist {
+                    if let Some(raft) = hosted.node.raft() {
+                        self.cluster.before_write(raft);
+                    }
                     out.effects.extend(self.cluster.write(id, epoch, generation, persist, hard));
                 }
                 output.requests.iter().for_each(|request| self.request(request));

@@ -4,6 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::cluster::{Action, Admission, Cluster, Event, Route};
+use super::commit_mark::CommitMark;
 use super::transport::{Address, Message};
 use super::types::{Effect, Notice, Settings, Status};
 use crate::elastic::View;
@@ -11,9 +12,11 @@ use crate::encode::encode;
 use crate::formation::{self, Formation, Plan, Refusal, Set, To};
 use crate::node::{Durability, Packet};
 use crate::presence::EVERYONE;
-use crate::raft::{self, HardState, Members, NodeId, Persist, PersistSeq, Raft, Saved, Time};
+use crate::raft::{
+    self, HardState, Members, NodeId, Persist, PersistSeq, Position, Raft, Saved, Time,
+};
 use crate::storage::file;
-use crate::store::Failure;
+use crate::store::{Command, Failure};
 use crate::wire::Header;
 
 /// After how many ms the first member of a new cluster campaigns. By the time that it asks the
@@ -28,6 +31,8 @@ pub(super) struct FixedCluster {
     plan: Plan,
     replace_after: Time,
     durability: Durability,
+    /// The version of the application.
+    version: u32,
     seed: u64,
     formation: Formation,
     /// Storage has not answered yet whether it has this node.
@@ -37,8 +42,11 @@ pub(super) struct FixedCluster {
     owner: Option<Owner>,
     /// The number of the last record that is durable.
     durable: PersistSeq,
-    /// The own node runs.
-    running: bool,
+    /// How many records with the number 0 are being written. Each begins the storage of one start.
+    beginnings: u32,
+    commit: CommitMark,
+    /// The own node, while it runs.
+    running: Option<NodeId>,
     /// What the host is to do; returned by the next [`Cluster`] method that returns actions.
     actions: Vec<Action>,
 }
@@ -71,7 +79,8 @@ impl FixedCluster {
     ) -> Self {
         let formation = Formation::new(id.clone(), plan.clone(), now, seed);
         Self {
-            formation: formation.replace_after(replace_after),
+            formation: formation.replace_after(replace_after).with_discovery(),
+            version: settings.store.version,
             replace_after,
             id,
             name: settings.cluster.clone(),
@@ -82,13 +91,20 @@ impl FixedCluster {
             closing: false,
             owner: None,
             durable: 0,
-            running: false,
+            beginnings: 0,
+            commit: CommitMark::default(),
+            running: None,
             actions: Vec::new(),
         }
     }
 
     fn own_raft<'a>(&self, nodes: &'a dyn View) -> Option<&'a Raft> {
         nodes.raft(self.formation.number()?)
+    }
+
+    /// The own node's Raft, if the node has storage.
+    fn stored_raft<'a>(&self, nodes: &'a dyn View) -> Option<&'a Raft> {
+        self.own_raft(nodes).filter(|_| self.durability == Durability::Durable)
     }
 
     /// Turns the output of the formation into actions.
@@ -99,7 +115,7 @@ impl FixedCluster {
                 To::Nonce(nonce) => (None, nonce),
                 To::Member(member) => (Some(member.id), member.nonce),
             };
-            let address = Address { id, to, from: self.formation.me().nonce, set: 0 };
+            let address = Address { id, to, from: message.from.nonce, set: 0 };
             self.actions.push(Action::Send(address, Message::Formation(message)));
         }
         for event in output.events {
@@ -113,6 +129,16 @@ impl FixedCluster {
     fn take_event(&mut self, event: formation::Event) {
         match event {
             formation::Event::Formed(set) | formation::Event::Readmitted(set) => self.begin(set),
+            // Storage stays as it is until a cluster admits the node.
+            formation::Event::StartedOver => {
+                if let Some(node) = self.running.take() {
+                    self.actions.push(Action::Stop(node));
+                }
+            }
+            formation::Event::Behind => {
+                let message = "storage lacks entries that this node once had: the node gets the state from the leader";
+                self.actions.push(Action::ReportOnce("STORAGE_ROLLED_BACK", message.into()));
+            }
             formation::Event::Refused { why, members } => self.refused(why, &members),
             formation::Event::SizeMismatch { id, size } => {
                 let message = format!(
@@ -134,7 +160,10 @@ impl FixedCluster {
                      it in: start the others again with what they have stored, or close all nodes \
                      and begin a new cluster"
                 );
-                self.report("NO_MAJORITY", message);
+                match id == self.id {
+                    true => self.actions.push(Action::ReportOnce("NO_MAJORITY", message)),
+                    false => self.report("NO_MAJORITY", message),
+                }
             }
             formation::Event::DuplicateId => {
                 let message = format!(
@@ -157,7 +186,8 @@ impl FixedCluster {
         }
         let (cluster, id) = (self.name.clone(), self.id.clone());
         self.owner = Some(Owner { cluster, id, nonce: self.formation.me().nonce, set });
-        self.record(&Persist::begin(0, &Saved::default()), true);
+        (self.durable, self.commit) = (0, CommitMark::default());
+        self.begin_file(&Saved::default());
     }
 
     /// Storage has answered. If it has this node, the node runs on from there; if what it has
@@ -169,14 +199,15 @@ impl FixedCluster {
         let owner = read.and_then(|contents| {
             let owner = postcard::from_bytes::<Owner>(&contents.owner).ok();
             let owner = owner.filter(Owner::is_possible).ok_or("it does not say whose it is")?;
+            self.commit.advance(contents.commit);
             Ok((owner, contents.saved))
         });
         let (owner, saved) = match owner {
             Ok(read) => read,
             Err(why) => {
                 let message = format!(
-                    "what storage has of this node cannot be read ({why}): restore it from a copy, \
-                     or delete it, and the node comes back as one that has lost its memory"
+                    "what storage has of this node cannot be read ({why}): delete it, and the \
+                     node gets the state from the other members"
                 );
                 return self.refuse(Failure::new("STORAGE_CORRUPT", message));
             }
@@ -195,14 +226,15 @@ impl FixedCluster {
         let (set, nonce) = (owner.set.clone(), owner.nonce);
         let plan = self.plan.clone();
         let formation = Formation::resume(id.clone(), nonce, set.clone(), plan, now, self.seed);
-        self.formation = formation.replace_after(self.replace_after);
+        self.formation = formation.replace_after(self.replace_after).with_discovery();
         self.owner = Some(owner);
-        self.record(&Persist::begin(0, &saved), true);
+        self.begin_file(&saved);
         self.run(&set, saved);
     }
 
-    fn record(&mut self, persist: &Persist, begins: bool) {
-        let effect = self.record_of(persist, begins);
+    fn begin_file(&mut self, saved: &Saved) {
+        self.beginnings += 1;
+        let effect = self.record_of(&Persist::begin(0, saved), true);
         self.actions.push(Action::Effect(effect));
     }
 
@@ -212,7 +244,8 @@ impl FixedCluster {
         let (seq, durable) = (persist.seq, self.durable);
         let owner = self.owner.as_ref().filter(|_| begins);
         let owner = owner.map(encode);
-        Effect::Record { seq, begins, bytes: file::record(seq, durable, owner, persist) }
+        let bytes = file::record_with_commit(seq, durable, owner, persist, self.commit.stored());
+        Effect::Record { seq, begins, bytes }
     }
 
     fn run(&mut self, set: &Set, saved: Saved) {
@@ -228,7 +261,7 @@ impl FixedCluster {
             None => Members::default(),
         };
         let first_election = (node == 1 && is_new).then_some(FIRST_ELECTION);
-        self.running = true;
+        self.running = Some(node);
         self.actions.push(Action::Run {
             node,
             epoch: 0,
@@ -243,11 +276,9 @@ impl FixedCluster {
         let (id, list) = (&self.id, members.join(", "));
         let is_known = members.contains(id);
         let message = match why {
-            Refusal::Full => format!(
-                "the cluster is full: its {} members ({list}) are all there; to take part, close \
-                 one of them, or give all nodes a greater `clusterSize`",
-                members.len()
-            ),
+            Refusal::Full => {
+                format!("the cluster is full ({list}): this node waits until a member closes")
+            }
             Refusal::Amnesia => {
                 let (code, lost) = match is_known {
                     true => (why.code(), " has lost its memory and"),
@@ -261,13 +292,8 @@ impl FixedCluster {
                 return self.actions.push(Action::ReportOnce(code, message));
             }
             Refusal::DuplicateId => format!(
-                "another node with the id `{id}` is a member of this cluster, and lives: every node \
-                 needs an id of its own"
-            ),
-            Refusal::Replaced if !is_known => format!(
-                "node `{id}` was taken for dead, and the place was given to another one; the members \
-                 are {list} now: start it anew, without what it has stored, and it joins when there \
-                 is a place"
+                "another node with the id `{id}` is a member of this cluster, and is running: this \
+                 node waits until it closes"
             ),
             Refusal::Replaced => format!(
                 "node `{id}` was taken for dead, and another start of it took its place: reload the \
@@ -276,15 +302,14 @@ impl FixedCluster {
             Refusal::NotAMember => {
                 format!("this cluster takes only its members ({list}), and `{id}` is none")
             }
-            Refusal::OtherSet => {
-                let message = format!(
-                    "there is another cluster on this channel ({list}); give each a channel of \
-                     its own"
-                );
-                return self.actions.push(Action::ReportOnce(why.code(), message));
-            }
+            Refusal::OtherSet => format!(
+                "there is another cluster on this channel ({list}); give each a channel of its own"
+            ),
         };
-        self.refuse(Failure::new(why.code(), message));
+        match why.is_final() {
+            true => self.refuse(Failure::new(why.code(), message)),
+            false => self.actions.push(Action::ReportOnce(why.code(), message)),
+        }
     }
 
     /// Stops the formation and the host.
@@ -296,14 +321,27 @@ impl FixedCluster {
     }
 }
 
+/// Whether a log may contain an action. A snapshot does not say, so it counts as one.
+fn has_actions(raft: &Raft) -> bool {
+    let log = raft.log();
+    let is_action = |index| {
+        let command = log.command(index).map(|bytes| postcard::from_bytes(bytes.as_slice()));
+        matches!(command, Some(Ok(Command::Action { .. }) | Err(_)))
+    };
+    log.base().index > 0 || (1..=log.last().index).any(is_action)
+}
+
 impl Cluster for FixedCluster {
     fn handle(&mut self, now: Time, event: Event, nodes: &dyn View) -> Vec<Action> {
         let output = match event {
             Event::Start | Event::Tick => self.formation.handle_tick(now),
-            Event::Message(Message::Formation(message)) => {
-                self.formation.handle_message(now, message)
-            }
-            Event::Changed => match self.own_raft(nodes).filter(|_| !self.closing) {
+            Event::Message(Message::Formation(message)) => match self.own_raft(nodes) {
+                Some(raft) => {
+                    self.formation.handle_as_member(now, message, raft, has_actions(raft))
+                }
+                None => self.formation.handle_message(now, message),
+            },
+            Event::Changed => match self.own_raft(nodes) {
                 Some(raft) => self.formation.handle_raft(now, raft),
                 None => formation::Output::default(),
             },
@@ -330,6 +368,11 @@ impl Cluster for FixedCluster {
             | Event::Destroy => formation::Output::default(),
         };
         self.take(output);
+        if let Some(raft) = self.stored_raft(nodes)
+            && self.commit.poll(now, raft.commit_index(), self.closing)
+        {
+            self.actions.push(Action::Write(raft.id()));
+        }
         std::mem::take(&mut self.actions)
     }
 
@@ -338,11 +381,19 @@ impl Cluster for FixedCluster {
     }
 
     fn deadline(&self) -> Option<Time> {
-        self.formation.deadline()
+        let commit = self.commit.deadline().filter(|_| self.formation.set().is_some());
+        self.formation.deadline().into_iter().chain(commit).min()
     }
 
     fn wants_review(&self, now: Time, nodes: &dyn View) -> bool {
-        !self.closing && self.formation.is_review_due(now) && self.own_raft(nodes).is_some()
+        self.formation.is_review_due(now) && self.own_raft(nodes).is_some()
+            || self
+                .stored_raft(nodes)
+                .is_some_and(|raft| self.commit.needs_timer(raft.commit_index()))
+    }
+
+    fn must_stay(&self, nodes: &dyn View) -> bool {
+        self.own_raft(nodes).is_some_and(|raft| self.formation.must_stay(raft))
     }
 
     fn admit(&self, header: &Header) -> Admission {
@@ -368,16 +419,17 @@ impl Cluster for FixedCluster {
             return (None, std::mem::take(&mut self.actions));
         }
         let from = set.number(header.from).unwrap_or(header.from);
-        let asks_for_vote = |packet: &Packet| match packet {
-            Packet::Raft(message) => {
-                matches!(message.body, raft::Body::PreVote { .. } | raft::Body::Vote { .. })
+        if let (Some(raft), Packet::Raft(message)) = (self.own_raft(nodes), packet) {
+            if raft.contradicts_committed(self.commit.stored().index, message) {
+                let message = "the leader lacks actions that this node has committed, because a \
+                               member's storage is an old copy: this node has stopped to keep them";
+                self.refuse(Failure::new("CLUSTER_ROLLED_BACK", message));
+                return (None, std::mem::take(&mut self.actions));
             }
-            Packet::Store(_) => false,
-        };
-        if let Some(raft) = self.own_raft(nodes)
-            && asks_for_vote(packet)
-        {
-            let output = self.formation.handle_former(from, raft);
+            if header.version > self.version && raft.members().contains(from) {
+                self.formation.note_newer_version(from);
+            }
+            let output = self.formation.handle_raft_message(from, &message.body, raft);
             self.take(output);
         }
         (Some(Route { to, from }), std::mem::take(&mut self.actions))
@@ -392,6 +444,11 @@ impl Cluster for FixedCluster {
             from: self.formation.me().nonce,
             set: self.formation.set_hash(),
         }
+    }
+
+    fn before_write(&mut self, raft: &Raft) {
+        let index = raft.commit_index();
+        self.commit.advance(Position::new(index, raft.log().term(index).unwrap_or_default()));
     }
 
     fn write(
@@ -411,12 +468,23 @@ impl Cluster for FixedCluster {
     }
 
     fn persisted(&mut self, seq: PersistSeq) -> Vec<Action> {
-        self.durable = self.durable.max(seq);
-        if let Some(set) = self.formation.set().cloned().filter(|_| !self.running) {
-            // The record of the owner has just become durable.
+        self.beginnings = self.beginnings.saturating_sub(u32::from(seq == 0));
+        if self.running.is_some() {
+            self.durable = self.durable.max(seq);
+        } else if let Some(set) = self.formation.set().cloned().filter(|_| self.beginnings == 0) {
+            // The record of the owner has just become durable. All before it were of an earlier start.
             self.run(&set, Saved::default());
         }
         std::mem::take(&mut self.actions)
+    }
+
+    fn incarnation(&self) -> u64 {
+        self.formation.set_hash()
+    }
+
+    /// When a cluster yields, the performs that it was never sent run in the other one.
+    fn is_restored(&self) -> bool {
+        true
     }
 
     fn id(&self) -> String {

@@ -40,6 +40,7 @@
 //!
 //! - [`core`] is the host, for all kinds of cluster
 //! - `cluster` is the seam between the host and a kind of cluster (`Cluster`, `Event`, `Action`)
+//! - `commit_mark` decides when a node of a fixed cluster stores its commit index
 //! - `faults` describes faults of user code
 //! - `fixed`, [`elastic`] and `room` are the three kinds, on top of [`crate::formation`],
 //!   [`crate::elastic`] and [`crate::room`]
@@ -49,6 +50,7 @@
 //! - `web` executes a host's effects in a browser or in Node.js (only on wasm)
 
 mod cluster;
+mod commit_mark;
 pub mod core;
 pub mod elastic;
 mod faults;

@@ -89,6 +89,8 @@ pub enum Input<S> {
     /// Work waits for the other members, so this node is quiesced no longer
     /// ([`raft::Config::quiesce_interval`]).
     Wake,
+    /// [`raft::Input::Write`].
+    Write,
     /// If this node leads: hand leadership to this member, or, if it is `None`, to the live voter
     /// with the longest log.
     Transfer(Option<NodeId>),
@@ -307,6 +309,7 @@ impl<S: Clone + PartialEq> Node<S> {
                 }
                 self.feed(now, raft::Input::PeerDown(id), &mut out);
             }
+            Input::Write => self.feed(now, raft::Input::Write, &mut out),
             Input::Wake => self.feed(now, raft::Input::Wake, &mut out),
             Input::Transfer(to) => self.feed(now, raft::Input::Transfer(to), &mut out),
             Input::Close => (self.closing, self.hand_over) = (true, true),

@@ -100,10 +100,12 @@
 //! - `snapshot`: compaction, and the chunks of snapshots and large entries
 //! - `write`: what a node writes, and when it counts
 //! - `quiesce`: agreeing on silence
+//! - `completeness`: noticing a leader that lacks committed entries
 //! - `display`: messages and entries as text
 //! - `fingerprint`: a node's state as a hash, for a model checker
 
 mod chunks;
+mod completeness;
 mod config;
 mod display;
 mod election;
@@ -278,6 +280,7 @@ impl Raft {
                 self.out.proposed = Some(result);
             }
             Input::PeerDown(id) => self.peer_down(id),
+            Input::Write => self.unsaved.round = true,
             Input::Wake => self.wake(),
             Input::Confirm { id, at_least } => self.confirm(id, at_least),
             Input::Persisted(seq) => self.persisted(seq),

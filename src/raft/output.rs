@@ -41,6 +41,8 @@ pub enum Input {
     /// ([`super::Config::quiesce_interval`]), it counts their silence: a leader that of its
     /// followers, a follower that of its leader.
     Wake,
+    /// Ask for a write even if nothing has changed, so that storage can record the commit index.
+    Write,
     /// Compact the log up to `last`: the state machine's state there replaces the entries.
     Compact {
         /// The last entry that the state includes.

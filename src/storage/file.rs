@@ -14,13 +14,14 @@
 //! the file is damaged, and the node must not run.
 //!
 //! A record is its length (4 bytes, little-endian), a checksum of its contents (8 bytes,
-//! [`hash64`]), and the contents in postcard's encoding.
+//! [`hash64`]), and the contents in postcard's encoding. The contents may end with the position of
+//! the newest committed entry, which earlier releases ignore.
 
 use serde::{Deserialize, Serialize};
 
 use super::{Batch, restore};
-use crate::encode::encode;
-use crate::raft::{Index, Persist, PersistSeq, Saved};
+use crate::encode::{append, encode};
+use crate::raft::{Index, Persist, PersistSeq, Position, Saved};
 use crate::sorted::SortedMap;
 use crate::wire::hash64;
 
@@ -35,6 +36,9 @@ struct Record {
     /// The owner of the file, as bytes of the caller. Only the first record has it.
     owner: Option<Vec<u8>>,
     batch: Batch,
+    /// Encoded behind the record, if at all.
+    #[serde(skip)]
+    commit: Position,
 }
 
 /// The contents of a file.
@@ -44,6 +48,8 @@ pub struct Contents {
     pub owner: Vec<u8>,
     /// The saved state of the node's Raft.
     pub saved: Saved,
+    /// The newest entry that is known to be committed; index 0 if there is none.
+    pub commit: Position,
     /// How many bytes of the file count. Behind them is at most a torn end.
     pub end: usize,
 }
@@ -69,8 +75,21 @@ pub fn record(
     owner: Option<Vec<u8>>,
     persist: &Persist,
 ) -> Vec<u8> {
-    let record = Record { seq, durable, owner, batch: Batch::new(persist) };
-    let contents = encode(&record);
+    record_with_commit(seq, durable, owner, persist, Position::default())
+}
+
+/// The same as [`record`], with the position of the newest committed entry.
+pub fn record_with_commit(
+    seq: PersistSeq,
+    durable: PersistSeq,
+    owner: Option<Vec<u8>>,
+    persist: &Persist,
+    commit: Position,
+) -> Vec<u8> {
+    let mut contents = encode(&Record { seq, durable, owner, batch: Batch::new(persist), commit });
+    if commit.index > 0 {
+        contents = append(&commit, contents);
+    }
     let length = u32::try_from(contents.len()).expect("a write is smaller than 4 GiB");
     let mut bytes = length.to_le_bytes().to_vec();
     bytes.extend(hash64(&[&contents]).to_le_bytes());
@@ -93,8 +112,9 @@ pub fn read(bytes: &[u8]) -> Result<Contents, Corrupt> {
     let (mut hard, mut snapshot) = (None, None);
     let mut values: SortedMap<Index, Vec<u8>> = SortedMap::new();
     let (mut next, mut seq) = (Some(first), 0);
-    while let Some(Record { batch, seq: number, .. }) = next {
-        seq = number;
+    let mut commit = Position::default();
+    while let Some(Record { batch, seq: number, commit: committed, .. }) = next {
+        (seq, commit) = (number, committed);
         hard = batch.hard.or(hard);
         if batch.snapshot.is_some() {
             // Without bytes there is none any more.
@@ -116,7 +136,11 @@ pub fn read(bytes: &[u8]) -> Result<Contents, Corrupt> {
         return Err(Corrupt::Damaged(end));
     }
     let saved = restore(hard.as_deref(), snapshot.as_deref(), values.values().map(Vec::as_slice))?;
-    Ok(Contents { owner, saved, end })
+    // The entry may have been in a later record, which a crash tore off.
+    if !saved.entries.iter().any(|entry| entry.at == commit) {
+        commit = Position::default();
+    }
+    Ok(Contents { owner, saved, commit, end })
 }
 
 /// The record at the beginning of these bytes, and its length.
@@ -128,7 +152,9 @@ fn parse(bytes: &[u8]) -> Option<(Record, usize)> {
     if hash64(&[contents]).to_le_bytes() != *checksum {
         return None;
     }
-    Some((postcard::from_bytes(contents).ok()?, HEAD + length))
+    let (mut record, rest) = postcard::take_from_bytes::<Record>(contents).ok()?;
+    record.commit = postcard::from_bytes(rest).unwrap_or_default();
+    Some((record, HEAD + length))
 }
 
 #[cfg(test)]

@@ -76,15 +76,14 @@ describe('broadcast', () => {
     await context.close()
   })
 
-  it('a fourth tab is told that a cluster of three is full', async () => {
+  it('a fourth tab follows a cluster of three as a learner', async () => {
     const context = await browser.newContext()
     const pages = await openTabs([context], site.origin, { name: 'full', size: 3 })
     await leader(pages)
     const late = await context.newPage()
     await late.goto(`${site.origin}/page.html?name=full&size=3&id=late`)
-    await late.waitForFunction("tab.errors.includes('CLUSTER_FULL')")
-    const code = await late.evaluate('tab.first().catch((error) => error.code)')
-    assert.equal(code, 'CLUSTER_FULL')
+    await late.waitForFunction("globalThis.tab?.node.status().role === 'learner'")
+    await late.evaluate('tab.first()')
     await context.close()
   })
 })

@@ -329,12 +329,12 @@ fn a_formed_cluster_answers_nodes_that_come_late() {
 }
 
 #[test]
-fn a_refusal_stops_a_forming_node_but_not_a_member() {
+fn a_final_refusal_stops_a_forming_node_but_not_a_member() {
     let refuse = |why| Body::Refuse { why, members: vec!["x".into()] };
     let mut a = node("a");
     let b = member("b", 7);
-    let output = receive(&mut a, 1_001, &b, refuse(Refusal::Full));
-    let (why, members) = (Refusal::Full, vec!["x".into()]);
+    let output = receive(&mut a, 1_001, &b, refuse(Refusal::NotAMember));
+    let (why, members) = (Refusal::NotAMember, vec!["x".into()]);
     assert_eq!(output.events, [Event::Refused { why, members }]);
     assert_eq!(a.deadline(), None);
     assert!(is_quiet(&receive(&mut a, 1_002, &b, hello(2, None, true))));
@@ -372,8 +372,8 @@ fn a_node_that_its_cluster_adds_anew_is_joining_and_can_be_refused() {
     assert!(is_quiet(&a.handle_tick(1_100)));
     assert_eq!(bodies(&a.handle_tick(1_101)), [(&To::Everyone, &hello(2, None, true))]);
     let refuse = |why| Body::Refuse { why, members: vec!["x".into()] };
-    let output = receive(&mut a, 1_102, &b, refuse(Refusal::DuplicateId));
-    let (why, members) = (Refusal::DuplicateId, vec!["x".into()]);
+    let output = receive(&mut a, 1_102, &b, refuse(Refusal::NotAMember));
+    let (why, members) = (Refusal::NotAMember, vec!["x".into()]);
     assert_eq!(output.events, [Event::Refused { why, members }]);
     assert_eq!((a.set(), a.deadline()), (None, None));
     // A node that restarts with its storage is joining if the set does not have its nonce.

@@ -132,6 +132,18 @@ fn messages() -> Vec<Message> {
         .collect()
 }
 
+/// What members of fixed clusters say about another cluster, and about restored storage.
+fn deployment_messages() -> Vec<Message> {
+    let bodies = [
+        formation::Body::Rival { age: 300, has_actions: true },
+        formation::Body::Yield { to: "b".into() },
+        formation::Body::Acknowledged { index: 9 },
+        formation::Body::Behind,
+    ];
+    let from = || formation::Member { id: "a".into(), nonce: 1 };
+    bodies.map(|body| Message::Formation(formation::Message { from: from(), body })).into()
+}
+
 /// What nodes say about themselves.
 fn presence_messages() -> Vec<Message> {
     let message = |id: &str, asks, value: &str| {
@@ -251,9 +263,12 @@ fn written() -> Vec<(&'static str, Vec<u8>)> {
     };
     let mut log = file::record(7, 7, Some(b"owner".to_vec()), &Persist::begin(7, &saved));
     log.extend(file::record(8, 7, None, &more));
+    let (first, commit) = (Persist::begin(7, &saved), saved.entries[0].at);
+    let with_commit = file::record_with_commit(7, 7, Some(b"owner".to_vec()), &first, commit);
     vec![
         ("frame", frame(header, &messages())),
         ("frame-later", frame(header, &later_messages())),
+        ("frame-deployment", frame(header, &deployment_messages())),
         ("frame-presence", frame(header, &presence_messages())),
         ("frame-from-relay", frame(header, &from_relay())),
         ("frame-to-relay", frame(header, &to_relay())),
@@ -261,6 +276,7 @@ fn written() -> Vec<(&'static str, Vec<u8>)> {
         ("snapshot", batch.snapshot.expect("a snapshot")),
         ("entries", batch.entries.expect("entries")),
         ("file", log),
+        ("file-commit", with_commit),
     ]
 }
 
@@ -284,9 +300,17 @@ fn the_same_things_are_written_as_the_same_bytes() {
 }
 
 #[test]
+fn a_file_is_read_with_and_without_a_commit_index() {
+    let commit = |name| file::read(&page(name)).expect("a file").commit;
+    assert_eq!(commit("3/file"), Position::default());
+    assert_eq!(commit("3/file-commit"), saved(commands()).entries[0].at);
+}
+
+#[test]
 fn a_frame_is_read_message_by_message() {
     let later = [
         ("frame-later", later_messages()),
+        ("frame-deployment", deployment_messages()),
         ("frame-presence", presence_messages()),
         ("frame-from-relay", from_relay()),
     ];

@@ -87,6 +87,8 @@ impl Runner {
                 Event::SizeMismatch { id, size } => format!("sees that {id} expects {size}"),
                 Event::NotAMember { id } => format!("sees {id}, which is no member"),
                 Event::NoMajority { id } => format!("reports that nobody can take in {id}"),
+                Event::StartedOver => "starts over".into(),
+                Event::Behind => "has lost entries".into(),
                 Event::DuplicateId => "sees another node with its id".into(),
             };
             let _ = writeln!(self.output, "{name} {text}");
@@ -124,6 +126,7 @@ impl Runner {
             Body::Readmit { set } => format!("welcome to [{}]", self.set(set)),
             Body::Goodbye => "goodbye".into(),
             Body::Refuse { why, .. } => format!("refuse {}", why.code()),
+            other => format!("{other:?}"),
         };
         let from = self.name(&message.from.clone());
         if !self.nodes.contains_key(&to) {

@@ -73,7 +73,7 @@ fn the_first_member_of_a_new_cluster_campaigns_after_5_ms_and_the_others_wait() 
     for id in ["a", "b", "c"] {
         hosts.start(id, size(3));
     }
-    hosts.deliver_all();
+    hosts.run(formation::DISCOVERY_WAIT);
     assert_eq!(raft_is_due_in(&hosts, "a"), 5);
     assert!(raft_is_due_in(&hosts, "b") >= 300 && raft_is_due_in(&hosts, "c") >= 300);
 }
@@ -187,17 +187,18 @@ fn a_node_whose_storage_cannot_be_read_or_fails_is_refused() {
 
 #[test]
 fn a_node_that_its_cluster_does_not_take_is_refused_with_the_list_of_members() {
-    let mut hosts = three();
-    hosts.start("d", size(3));
-    hosts.run(2_000);
-    assert_eq!(errors(&hosts, "d"), [], "a member might turn out to be dead");
+    let mut hosts = Hosts::new(1);
+    for id in ["a", "b"] {
+        hosts.start(id, Plan::Ids(["a".into(), "b".into()].into_iter().collect()));
+    }
     hosts.run(1_000);
-    let full = "the cluster is full: its 3 members (a, b, c) are all there; to take part, close one \
-                of them, or give all nodes a greater `clusterSize`";
-    assert_eq!(errors(&hosts, "d"), [error("CLUSTER_FULL", full)]);
+    hosts.start("d", size(2));
+    hosts.run(1_000);
+    let text = "this cluster takes only its members (a, b), and `d` is none";
+    assert_eq!(errors(&hosts, "d"), [error("NOT_A_MEMBER", text)]);
     assert_eq!(hosts.host("d").core.status().phase, Phase::Refused);
     let ticket = hosts.perform("d", "append", "x");
-    assert_eq!(failed(hosts.host("d").outcome(ticket)), ("CLUSTER_FULL", full));
+    assert_eq!(failed(hosts.host("d").outcome(ticket)), ("NOT_A_MEMBER", text));
     let before = hosts.host("d").core.status().counters.sent;
     hosts.run(10_000);
     assert_eq!(hosts.host("d").core.status().counters.sent, before, "it is silent");
@@ -299,7 +300,7 @@ fn the_last_member_that_closes_does_not_wait_for_the_others() {
 /// when the node starts with its storage at the time `now`.
 fn resumed(id: &str, nonce: u64, now: Time) -> Formation {
     let plan = Plan::Size(3);
-    Formation::resume(id.into(), nonce, members_of("abc"), plan, now, 1)
+    Formation::resume(id.into(), nonce, members_of("abc"), plan, now, 1).with_discovery()
 }
 
 /// A set of nodes with these letters as their ids; their nonces are 11, 12 and so on.
@@ -354,7 +355,9 @@ fn a_former_self_that_replies_two_seconds_after_the_newcomer_s_hello_counts_as_a
     for (first, is_alive) in [(3_001, false), (3_000, true)] {
         let mut a = resumed("a", 11, first);
         hello_from(&mut a, first, newcomer());
-        let output = a.handle_raft(5_000, &cluster.node(1).raft);
+        hello_from(&mut a, 5_000, newcomer());
+        let mut output = a.handle_raft(5_000, &cluster.node(1).raft);
+        output.messages.retain(|(to, _)| *to != To::Everyone);
         assert_eq!(output.change, None);
         let (why, members) =
             (Refusal::DuplicateId, vec!["a".to_string(), "b".to_string(), "c".to_string()]);
@@ -362,7 +365,7 @@ fn a_former_self_that_replies_two_seconds_after_the_newcomer_s_hello_counts_as_a
         let refusal = formation::Message { from, body: Body::Refuse { why, members } };
         let expected = if is_alive { vec![(To::Member(newcomer()), refusal)] } else { vec![] };
         assert_eq!(output.messages, expected);
-        assert_eq!(a.deadline(), (!is_alive).then_some(5_060), "no newcomer is left");
+        assert_eq!(a.deadline(), Some(5_060), "the newcomer waits");
     }
 }
 
@@ -373,7 +376,7 @@ fn a_leader_forgets_a_newcomer_four_seconds_after_its_last_hello() {
         let mut a = resumed("a", 11, 10_000);
         hello_from(&mut a, 10_000, newcomer());
         let output = a.handle_raft(now, &cluster.node(1).raft);
-        assert_eq!((output.change, a.deadline()), (change.clone(), change.map(|_| now + 60)));
+        assert_eq!((a.is_review_due(now + 60), output.change), (change.is_some(), change));
     }
 }
 
@@ -382,7 +385,7 @@ fn a_leader_adds_a_newcomer_and_watches_it_until_it_votes_again() {
     let mut cluster = rafts();
     let mut a = resumed("a", 11, 10_000);
     let _ = a.handle_raft(10_000, &cluster.node(1).raft);
-    assert_eq!(a.deadline(), None, "there is nothing to do");
+    assert_eq!(a.deadline(), Some(11_000), "only the next announcement is due");
     cluster.handle(1, raft::Input::Change(Change::Remove(3)));
     cluster.stabilize();
     hello_from(&mut a, 10_000, newcomer());
@@ -422,16 +425,21 @@ fn a_leader_that_hands_leadership_over_looks_again_after_an_election_timeout() {
 fn a_node_that_was_removed_is_refused_when_it_asks_for_votes() {
     let mut cluster = rafts();
     let mut b = resumed("b", 12, 10_000);
+    let asks = raft::Body::PreVote { last: raft::Position::default() };
     let none = formation::Output::default();
-    assert_eq!(b.handle_former(3, &cluster.node(2).raft), none, "it is a member");
+    assert_eq!(b.handle_raft_message(3, &asks, &cluster.node(2).raft), none, "it is a member");
     cluster.handle(1, raft::Input::Change(Change::Remove(3)));
     cluster.advance(1, 50);
     cluster.stabilize();
-    let output = b.handle_former(3, &cluster.node(2).raft);
+    let output = b.handle_raft_message(3, &asks, &cluster.node(2).raft);
     let (why, members) = (Refusal::Replaced, vec!["a".into(), "b".into(), "c".into()]);
     let refusal = formation::Message { from: b.me().clone(), body: Body::Refuse { why, members } };
     assert_eq!(output.messages, [(To::Nonce(13), refusal)]);
-    assert_eq!(b.handle_former(99, &cluster.node(2).raft), none, "it never was a member");
+    assert_eq!(
+        b.handle_raft_message(99, &asks, &cluster.node(2).raft),
+        none,
+        "it never was a member"
+    );
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod changed_reducers;
 mod checks;
 mod common;
 mod connection;
+mod deployments;
 mod elastic;
 mod elastic_controller;
 mod elastic_host;

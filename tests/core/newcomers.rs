@@ -1,7 +1,7 @@
 //! Nodes with ids of their own that join a fixed cluster after it has formed: they take the place of
 //! members that are gone, and of no others.
 
-use crate::common::host_cluster::{Disk, Hosts, durable, failed, follower, size, three};
+use crate::common::host_cluster::{Disk, Hosts, durable, follower, size, three};
 use conflux::client::Outcome;
 use conflux::formation::Plan;
 use conflux::host::types::{Input, Phase};
@@ -84,7 +84,7 @@ fn a_member_that_closes_and_starts_again_with_its_storage_keeps_its_place() {
     hosts.run(1_000);
     hosts.start("new", size(3));
     hosts.run(5_000);
-    assert_eq!(hosts.host("new").errors(), ["CLUSTER_FULL"]);
+    assert_eq!(hosts.host("new").core.status().learners, ["new"]);
     assert_eq!(hosts.host(&closing).core.status().phase, Phase::Member);
 }
 
@@ -112,7 +112,7 @@ fn places_are_taken_again_and_again_until_no_first_member_is_left() {
 }
 
 #[test]
-fn a_member_whose_place_was_given_away_is_refused_when_it_comes_back_with_its_storage() {
+fn a_member_whose_place_was_given_away_is_a_learner_when_it_comes_back_with_its_storage() {
     let mut hosts = durable();
     let dead = follower(&hosts);
     hosts.kill(&dead);
@@ -122,10 +122,8 @@ fn a_member_whose_place_was_given_away_is_refused_when_it_comes_back_with_its_st
     assert_eq!(hosts.host("new").core.status().phase, Phase::Member);
     hosts.start(&dead, size(3));
     hosts.run(3_000);
-    assert_eq!(hosts.host(&dead).errors(), ["REPLACED"]);
-    let ticket = hosts.perform(&dead, "append", "x");
-    let (_, message) = failed(hosts.host(&dead).outcome(ticket));
-    assert!(message.contains("the place was given to another one"), "{message}");
+    let status = hosts.host(&dead).core.status();
+    assert_eq!((status.phase, status.learners), (Phase::Member, vec![dead]));
     // The new member starts again with its storage, like any other.
     hosts.kill("new");
     hosts.start("new", size(3));
@@ -179,7 +177,7 @@ fn no_member_is_replaced_if_too_few_others_would_answer() {
 }
 
 #[test]
-fn of_two_newcomers_for_one_place_one_joins_and_the_other_waits_until_it_is_refused() {
+fn of_two_newcomers_for_one_place_one_votes_and_the_other_is_a_learner() {
     let mut hosts = three();
     let dead = follower(&hosts);
     hosts.handle(&dead, Input::Close);
@@ -189,9 +187,9 @@ fn of_two_newcomers_for_one_place_one_joins_and_the_other_waits_until_it_is_refu
     hosts.start("y", size(3));
     hosts.run(5_000);
     let phases = ["x", "y"].map(|id| hosts.host(id).core.status().phase);
-    assert!(phases.contains(&Phase::Member) && phases.contains(&Phase::Refused), "{phases:?}");
-    let refused = if phases[0] == Phase::Refused { "x" } else { "y" };
-    assert_eq!(hosts.host(refused).errors(), ["CLUSTER_FULL"]);
+    assert_eq!(phases, [Phase::Member; 2]);
+    let status = hosts.host("x").core.status();
+    assert_eq!((status.members.len(), status.learners.len()), (4, 1));
 }
 
 #[test]

@@ -101,7 +101,7 @@ describe('forming', () => {
     await closeAll([first, second, third])
   })
 
-  it('refuses one node too many, with a code and a clear message', async () => {
+  it('takes one node too many as a learner', async () => {
     const nodes = cluster(conflux, 3)
     await leaderOf(nodes)
     const channel = { name: 'memory', channel: `full-${Math.random()}` }
@@ -109,11 +109,8 @@ describe('forming', () => {
     const three = ['a', 'b', 'c'].map((id) => node(id, 3, channel))
     await leaderOf(three)
     const fourth = node('d', 3, channel)
-    const error = await new Promise((resolve) => fourth.on('error', resolve))
-    assert.equal(error.code, 'CLUSTER_FULL')
-    assert.match(error.message, /its 3 members \(a, b, c\) are all there/)
-    await assert.rejects(fourth.perform('append', ['x']), { code: 'CLUSTER_FULL' })
-    assert.equal(fourth.status().phase, 'refused')
+    await fourth.ready
+    assert.equal(fourth.status().role, 'learner')
     await works(three)
     await closeAll([...three, fourth])
   })
@@ -125,7 +122,7 @@ describe('forming', () => {
     const second = node('b', 3, channel)
     const error = await new Promise((resolve) => second.on('error', resolve))
     assert.equal(error.code, 'DUPLICATE_ID')
-    await assert.rejects(second.perform('append', ['x']), { code: 'DUPLICATE_ID' })
+    assert.equal(second.status().phase, 'forming')
     await second.close()
     await three[1].close()
     three[1] = node('b', 3, channel)

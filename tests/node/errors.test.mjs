@@ -43,9 +43,9 @@ const PROVOKED = {
     INVALID_ARGUMENT: 'tests/node/api.test.mjs: rejects arguments of the wrong type',
   },
   'The node has stopped': {
-    CLUSTER_FULL: 'tests/node/cluster.test.mjs: refuses one node too many',
+    CLUSTER_ROLLED_BACK: 'tests/node/deployments.test.mjs: report CLUSTER_ROLLED_BACK and keep it',
     NOT_A_MEMBER: 'tests/node/errors.test.mjs: NOT_A_MEMBER',
-    DUPLICATE_ID: 'tests/node/cluster.test.mjs: refuses a second node with the same id',
+    DUPLICATE_ID: 'tests/node/channels.test.mjs: does not let a node that was away throw off',
     REPLACED: 'tests/node/errors.test.mjs: REPLACED',
     UNAUTHORIZED: 'tests/node/rooms.test.mjs: whoever has no good token is told so',
     FORBIDDEN: 'tests/node/rooms.test.mjs: whoever has no good token is told so',
@@ -61,6 +61,8 @@ const PROVOKED = {
     CRASHED: 'tests/node/crash.test.mjs: ends all nodes of its instance',
   },
   'The node goes on': {
+    CLUSTER_FULL: 'tests/core/deployments.rs: a_node_beyond_the_limit_of_learners_reports_it_and_waits',
+    STORAGE_ROLLED_BACK: 'tests/node/deployments.test.mjs: reports STORAGE_ROLLED_BACK and rejoins empty',
     AMNESIA: 'tests/node/cluster.test.mjs: reports AMNESIA',
     NO_MAJORITY: 'tests/core/newcomers.rs: without_a_majority_both_sides_are_told',
     DUPLICATE_ID: 'tests/node/cluster.test.mjs: refuses a second node with the same id',

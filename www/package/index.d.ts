@@ -129,7 +129,8 @@ export interface Options<State, M extends Methods> {
    */
   id?: string
   /**
-   * How many nodes the cluster has, 1 to 63. A cluster with a `clusterSize` or `members` is *fixed*. A cluster with
+   * How many voters the cluster has, 1 to 63; from 2 on, further nodes follow as learners until a seat is free.
+   * A cluster with a `clusterSize` or `members` is *fixed*. A cluster with
    * neither, on the channel `broadcast`, is *elastic*: it has one node for each open tab, and a node outlives its tab.
    * With neither, on the channel `websocket`, the node is a guest of a *room*: any number of devices come and go, and
    * the relay keeps the state.
@@ -577,6 +578,7 @@ export interface Node<State, M extends Methods = Methods> {
   /**
    * Hands leadership over, stops this node and releases its storage. Pending performs and reads reject with `CLOSED`;
    * such a perform may still take effect. Never rejects. If you call `close` again, it returns the same promise.
+   * In a fixed cluster, a voter first hands its seat to a waiting learner, for at most 5 s.
    */
   close(): Promise<void>
   /** The same with a callback. */

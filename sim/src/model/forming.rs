@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use conflux::formation::{Event, Formation, Message, Output, Plan, To};
+use conflux::formation::{Body, Event, Formation, Member, Message, Output, Plan, Set, To};
 use conflux::raft::Time;
 use stateright::{Model, Property};
 
@@ -23,13 +23,26 @@ pub struct Bounds {
     pub restarts: u8,
     /// How many messages arrive twice.
     pub duplicates: u8,
+    /// Whether another cluster runs. Its answer may reach one node at any time, or never.
+    pub beside_cluster: bool,
     /// How many messages may be in flight at once. States with more are not visited.
     pub network: usize,
 }
 
 /// A cluster of two with one node too many. One of the nodes gives up a set.
-pub const SMALL: Bounds =
-    Bounds { size: 2, nodes: 3, ticks: 2, withdrawals: 1, restarts: 0, duplicates: 0, network: 3 };
+pub const SMALL: Bounds = Bounds {
+    size: 2,
+    nodes: 3,
+    ticks: 2,
+    withdrawals: 1,
+    restarts: 0,
+    duplicates: 0,
+    beside_cluster: false,
+    network: 3,
+};
+
+/// Two newcomers beside a running cluster of two.
+pub const BESIDE: Bounds = Bounds { nodes: 2, ticks: 4, beside_cluster: true, ..SMALL };
 
 /// The same with one more timer, and no node gives up.
 pub const LONGER: Bounds = Bounds { ticks: 3, withdrawals: 0, ..SMALL };
@@ -48,13 +61,15 @@ pub struct State {
     withdrawals: u8,
     restarts: u8,
     duplicates: u8,
+    /// The node that heard of the running cluster before it had one.
+    answered: Option<usize>,
 }
 
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.nodes.iter().for_each(|node| node.fingerprint(hasher));
         self.network.hash(hasher);
-        (self.ticks, self.withdrawals, self.restarts, self.duplicates).hash(hasher);
+        (self.ticks, self.withdrawals, self.restarts, self.duplicates, self.answered).hash(hasher);
     }
 }
 
@@ -86,6 +101,8 @@ pub enum Action {
     GiveUp(usize),
     /// A node dies, and starts again without memory.
     Restart(usize),
+    /// The running cluster's answer reaches a node.
+    Answer(usize),
 }
 
 fn name(node: usize) -> String {
@@ -121,7 +138,10 @@ impl Model for Bounds {
     type Action = Action;
 
     fn init_states(&self) -> Vec<State> {
-        let node = |n| Formation::new(name(n), Plan::Size(self.size), 0, n as u64 + 1);
+        let node = |n| {
+            let node = Formation::new(name(n), Plan::Size(self.size), 0, n as u64 + 1);
+            if self.beside_cluster { node.with_discovery() } else { node }
+        };
         vec![State {
             nodes: (0..self.nodes).map(node).collect(),
             clocks: vec![0; self.nodes],
@@ -131,6 +151,7 @@ impl Model for Bounds {
             withdrawals: 0,
             restarts: 0,
             duplicates: 0,
+            answered: None,
         }]
     }
 
@@ -148,6 +169,10 @@ impl Model for Bounds {
             }
             if state.withdrawals < self.withdrawals && state.nodes[node].gives_up_at().is_some() {
                 actions.push(Action::GiveUp(node));
+            }
+            if self.beside_cluster && state.answered.is_none() && state.nodes[node].set().is_none()
+            {
+                actions.push(Action::Answer(node));
             }
             if state.restarts < self.restarts {
                 actions.push(Action::Restart(node));
@@ -180,6 +205,13 @@ impl Model for Bounds {
                 state.clocks[node] = state.clocks[node].max(state.nodes[node].gives_up_at()?);
                 (node, state.nodes[node].handle_tick(state.clocks[node]))
             }
+            Action::Answer(node) => {
+                state.answered = Some(node);
+                let member = |nonce| Member { id: format!("old{nonce}"), nonce };
+                let set = Set::new((1..=self.size as u64).map(member).collect())?;
+                let answer = Message { from: member(1), body: Body::Formed { set } };
+                (node, state.nodes[node].handle_message(state.clocks[node], answer))
+            }
             Action::Restart(node) => {
                 state.restarts += 1;
                 state.starts += 1;
@@ -205,6 +237,9 @@ impl Model for Bounds {
             Property::<Self>::always("a set that formed has the planned size", |bounds, state| {
                 let sets = state.nodes.iter().filter_map(Formation::set);
                 sets.into_iter().all(|set| set.members().len() == bounds.size)
+            }),
+            Property::<Self>::always("a node that was answered founds no cluster", |_, state| {
+                state.answered.is_none_or(|node| state.nodes[node].set().is_none())
             }),
             Property::<Self>::sometimes("all members run", |bounds, state| {
                 running_majorities(bounds, state).any(|(_, runs)| runs == bounds.size)

@@ -16,7 +16,7 @@ use stateright::{Checker, HasDiscoveries, Model};
 pub type Named = (&'static str, fn() -> Visited);
 
 /// Checks that take seconds.
-pub static SMALL: [Named; 9] = [
+pub static SMALL: [Named; 10] = [
     ("raft: 2 nodes, slow disks, a crash", || check(raft::SMALL)),
     ("raft: 2 nodes, a command, a crash", || check(raft::Bounds { network: 2, ..raft::COMMANDS })),
     ("raft: 3 nodes, a crash", || check(raft::THREE)),
@@ -26,6 +26,7 @@ pub static SMALL: [Named; 9] = [
     ("forming: 2 of 3, one loses patience", || {
         check(forming::Bounds { network: 2, ..forming::SMALL })
     }),
+    ("forming: 2 beside a running cluster", || check(forming::BESIDE)),
     ("rooms: a relay, a connection ends", || check(rooms::ONE)),
     ("rooms: 2 relays", || check(rooms::TWO)),
 ];

@@ -226,15 +226,30 @@ impl World {
                     self.join(process, Identity { number, nonce, set }, false)?;
                 }
                 formation::Event::Readmitted(set) => {
+                    self.stats.admitted += 1;
                     let nonce = self.processes[process].formation.me().nonce;
                     self.join(process, Identity { number: nonce, nonce, set }, false)?;
                 }
-                // The process keeps waiting.
-                formation::Event::Refused { why: formation::Refusal::Amnesia, .. } => {}
+                formation::Event::StartedOver if self.processes[process].membership.is_some() => {
+                    self.stats.started_over += 1;
+                    self.crash(process, "starts over");
+                    self.processes[process].disk = Disk::default();
+                }
+                formation::Event::Behind if !self.killed_closing[process] => {
+                    return Err(format!(
+                        "{} lacks an entry that it has acknowledged",
+                        name(process)
+                    ));
+                }
+                // The process keeps waiting. Where no seat ever gets free, it gives up instead.
+                formation::Event::Refused { why, .. }
+                    if !why.is_final()
+                        && (self.assigns_seats || why != formation::Refusal::Full) => {}
                 formation::Event::Refused { why, .. } if !self.processes[process].refused => {
                     note!(self, "{} is refused: {why:?}", name(process));
                     if self.processes[process].membership.is_none() {
                         self.processes[process].refused = true;
+                        self.processes[process].formation.stop();
                         let failure = Failure::new(why.code(), "refused");
                         self.processes[process].asked.end(&failure, failure.clone());
                         self.feed(process, node::Input::Close)?;

@@ -146,7 +146,7 @@ impl World {
     pub(super) fn leader_due(&self, healed: Micros) -> Micros {
         let forming = self.processes.iter().any(|p| p.membership.is_none() && !p.refused && p.up);
         let patience = self.conditions.election.1 * 1000 * LEADER_WITHIN;
-        healed + if forming { FORMED_WITHIN } else { patience.max(2_000_000) }
+        healed.max(self.last_join) + if forming { FORMED_WITHIN } else { patience.max(2_000_000) }
     }
 
     /// Checks that all members have the same state, and that nothing is left unsettled.

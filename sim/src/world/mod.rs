@@ -197,6 +197,13 @@ pub(crate) struct World {
     returned: BTreeMap<u64, usize>,
     /// The version of the application that each process runs.
     versions: [u32; MAX_PROCESSES],
+    /// When a founding member last began to run.
+    last_join: Micros,
+    /// Nodes discover running clusters and leaders decide who votes, as in the product. That is so
+    /// in every eighth seed, unless the simulator changes the members itself.
+    assigns_seats: bool,
+    /// Which processes have died after their goodbye. They may lack entries that they have sent.
+    killed_closing: [bool; MAX_PROCESSES],
     /// Bit b of `cut[a]`: what a sends does not reach b.
     cut: [u8; MAX_PROCESSES],
     /// `arrivals[a][b]`: when the last message from a to b arrives.
@@ -253,6 +260,7 @@ impl World {
         let mut world = Self {
             steps: plan.steps,
             tracing: plan.trace,
+            assigns_seats: plan.seed % 8 == 7 && !changes,
             expendable: if changes { 0 } else { (size - 1) / 2 },
             ..Self::empty(rng, conditions, size, member_plan)
         };
@@ -289,6 +297,9 @@ impl World {
             joined: Vec::new(),
             returned: BTreeMap::new(),
             versions: [1; MAX_PROCESSES],
+            killed_closing: [false; MAX_PROCESSES],
+            last_join: 0,
+            assigns_seats: false,
             cut: [0; MAX_PROCESSES],
             arrivals: [[0; MAX_PROCESSES]; MAX_PROCESSES],
             clusters: Vec::new(),
@@ -322,6 +333,10 @@ impl World {
                 let Identity { nonce, set, .. } = identity.clone();
                 Formation::resume(id, nonce, set, self.member_plan.clone(), now, seed)
             }
+        };
+        let formation = match self.assigns_seats {
+            true => formation.replace_after(1_000).with_discovery(),
+            false => formation,
         };
         let newest = self.versions[process];
         // Only a voter can judge. In runs with both, nothing makes the processes with newer code

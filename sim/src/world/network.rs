@@ -90,7 +90,10 @@ impl World {
             Message::Elastic(_) | Message::Relay(_) | Message::Presence(_) => Ok(()),
             Message::Formation(_) if joiner(own).is_some() => Ok(()),
             Message::Formation(message) => {
-                let output = p.formation.handle_message(now, message);
+                let output = match p.node.raft().filter(|_| self.assigns_seats) {
+                    Some(raft) => p.formation.handle_as_member(now, message, raft, true),
+                    None => p.formation.handle_message(now, message),
+                };
                 self.take_forming(to, output)?;
                 self.look_after_members(to)
             }
@@ -105,6 +108,13 @@ impl World {
                 let number = number.unwrap_or(header.from);
                 let to_adopt = term_to_adopt(&packet);
                 let start = self.processes[to].start;
+                if self.versions[from] > self.versions[to] {
+                    self.processes[to].formation.note_newer_version(number);
+                }
+                self.inspect(to, number, &packet)?;
+                if !self.is_current(to, start) {
+                    return Ok(());
+                }
                 let settled = self.settled_term(to, number, &packet);
                 self.feed(to, node::Input::Receive { from: number, packet })?;
                 let raft = self.processes[to].node.raft().filter(|_| self.is_current(to, start));
@@ -123,6 +133,24 @@ impl World {
 }
 
 impl World {
+    /// Shows a packet to the formation before the node gets it, as a host does. No disk here is
+    /// restored from a copy, so every report of that is false.
+    fn inspect(&mut self, process: usize, from: u64, packet: &Packet) -> Check {
+        let p = &mut self.processes[process];
+        let (Some(raft), Packet::Raft(message)) = (p.node.raft(), packet) else { return Ok(()) };
+        if raft.contradicts_committed(0, message) {
+            return Err(format!(
+                "n{from} leads without an entry that {} has committed",
+                name(process)
+            ));
+        }
+        if !self.assigns_seats {
+            return Ok(());
+        }
+        let output = p.formation.handle_raft_message(from, &message.body, raft);
+        self.take_forming(process, output)
+    }
+
     /// The term of a node that has just heard from its leader and is asked for a vote by a removed
     /// node. It must stay in this term (dissertation §4.2.3).
     fn settled_term(&self, process: usize, from: u64, packet: &Packet) -> Option<u64> {

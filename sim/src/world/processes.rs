@@ -33,7 +33,7 @@ impl World {
     }
 
     /// Whether a process can start. A process that joins later waits until a cluster has formed. A
-    /// process that was removed from its cluster starts as a new node.
+    /// process that the simulator has removed from its cluster starts as a new node.
     fn may_start(&mut self, process: usize) -> bool {
         let joins = process >= self.size && self.conditions.faults.has(Fault::Membership);
         let identity = self.processes[process].disk.identity();
@@ -41,7 +41,7 @@ impl World {
             let hash = identity.set.hash();
             let cluster = self.clusters.iter().find(|(known, _)| *known == hash);
             let is_out = cluster.is_some_and(|(_, cluster)| cluster.is_out(identity.number));
-            if self.healed.is_some() || !is_out {
+            if self.healed.is_some() || !is_out || self.assigns_seats {
                 return true;
             }
         } else if !joins {
@@ -92,6 +92,9 @@ impl World {
             }
         };
         note!(self, "{} is n{number} of the set {hash:016x}", name(process));
+        if set.member(number).is_some() {
+            self.last_join = self.now;
+        }
         let conditions = &self.conditions;
         let config = raft::Config {
             first_election: (number == 1 && !again).then_some(5),
@@ -144,6 +147,7 @@ impl World {
             return;
         }
         p.up = false;
+        self.killed_closing[process] |= p.closing;
         p.writing = false;
         p.stash.clear();
         let lost = p.disk.crash(&mut self.rng);

@@ -16,6 +16,10 @@ numbers! {
     crashes: "crashes",
     /// Membership changes that were requested of a leader.
     changes: "membership changes requested",
+    /// Newcomers that a leader added as learners.
+    admitted: "newcomers admitted",
+    /// Nodes that left their cluster to join as newcomers.
+    started_over: "nodes started over",
     /// Snapshots that were taken or installed.
     snapshots: "snapshots",
     /// How often a node reported that its state may be wrong.

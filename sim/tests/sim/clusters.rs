@@ -43,6 +43,19 @@ fn seeds_that_once_failed_pass() {
 }
 
 #[test]
+fn leaders_admit_newcomers_and_removed_members_start_over() {
+    let without: Faults = [Fault::Membership].into_iter().collect();
+    let (mut admitted, mut started_over) = (0, 0);
+    for seed in (7..800).step_by(8) {
+        let report = run(&Plan { without, ..Plan::new(seed) });
+        assert_eq!(report.failure, None, "seed {seed} without membership");
+        admitted += report.stats.admitted;
+        started_over += report.stats.started_over;
+    }
+    assert!(admitted > 0 && started_over > 0);
+}
+
+#[test]
 fn every_size_passes() {
     for nodes in 1..=7 {
         pass(

@@ -173,6 +173,8 @@ pub struct Hosts {
     /// How many nodes have been started, which gives each a seed of its own.
     pub starts: u64,
     pub seed: u64,
+    /// The version of the application for the nodes that start from now on.
+    pub version: Option<u32>,
     pub compact_bytes: Option<usize>,
     pub max_sessions: Option<usize>,
     pub max_message_bytes: Option<usize>,
@@ -199,6 +201,7 @@ impl Hosts {
 
     pub fn settings(&self, id: &str, plan: Plan) -> Settings {
         let mut store = store::Config::default();
+        store.version = self.version.unwrap_or(store.version);
         store.compact_bytes = self.compact_bytes.unwrap_or(store.compact_bytes);
         store.max_sessions = self.max_sessions.unwrap_or(store.max_sessions);
         store.max_message_bytes = self.max_message_bytes.unwrap_or(store.max_message_bytes);
