@@ -54,7 +54,7 @@ const PROVOKED = {
     FOREIGN_CLUSTER: 'tests/browser/elastic.test.mjs: an application with another kind of state does not join',
     STORAGE_LOST: 'tests/node/files.test.mjs: stops its node when it is deleted',
     STORAGE_FAILED: 'tests/node/storage-faults.test.mjs: stops a node on files with one error',
-    CHANNEL_FAILED: 'tests/node/deployments.test.mjs: stops if its channel cannot connect',
+    CHANNEL_FAILED: 'tests/node/restarts.test.mjs: stops if its channel cannot connect',
     STORAGE_TAKEN: 'tests/node/files.test.mjs: when another process has taken it over',
     STORAGE_CORRUPT: 'tests/node/files.test.mjs: if a record in it that was durable is damaged',
     STORAGE_MISMATCH: 'tests/node/files.test.mjs: if it belongs to another node',
