@@ -181,8 +181,8 @@ describe('a disk that fails', () => {
     await again.files.close()
   })
 
-  it('four times in a row stops the node, and so does another error at once', async () => {
-    for (const [code, tries] of [['ENOSPC', 4], ['EIO', 1]]) {
+  it('with an error that is not temporary stops the node at once', async () => {
+    for (const [code, tries] of [['EROFS', 1], ['EIO', 1]]) {
       folder = path.join(root, `${tests}-${code}`)
       let writes = 0
       wrapFiles(() => ({ write: () => ++writes && Promise.reject(failing(code)) }))

@@ -355,7 +355,7 @@ describe('a folder', () => {
     }
   })
 
-  it('with no room left stops the node, and nothing acknowledged is lost', async (test) => {
+  it('with no room left waits for space, and nothing acknowledged is lost', async (test) => {
     const small = path.join(root, 'small')
     await mkdir(small)
     const mount = `mount -t tmpfs -o size=200k none ${small}`
@@ -366,11 +366,11 @@ describe('a folder', () => {
     }
     // The child writes until the small file system is full. Then its folder is copied, and a node starts on the copy.
     const child = `${process.execPath} tests/node/files-child.mjs ${small}/a`
-    const script = `${mount} && ${child} fill; cp -r ${small}/a ${folder}`
+    const script = `${mount} && head -c 60000 /dev/zero > ${small}/spare && ${child} fill; cp -r ${small}/a ${folder}`
     const out = execFileSync('unshare', ['-m', 'sh', '-c', script], { encoding: 'utf8', timeout: 30_000 })
     const lines = out.trim().split('\n')
     assert.match(out, /error STORAGE_FAILED storage in .* \(ENOSPC/)
-    assert.match(out, /rejected STORAGE_FAILED/)
+    assert.match(out, /ENOSPC.*\n(acknowledged\n)+error STORAGE_FAILED.*\nrejected CLOSED/)
     const acknowledged = lines.filter((line) => line === 'acknowledged').length
     assert.ok(acknowledged > 10)
     const node = start('a', 1, {

@@ -87,3 +87,20 @@ describe('a storage of the user’s own', () => {
     assert.throws(() => start('a', 1, 'wrong', without), { code: 'INVALID_OPTIONS', message: /`storage.append` must be a function, and is nothing/ })
   })
 })
+
+it('a cluster continues while its leader waits for its storage', async () => {
+  let blocked, release
+  const space = new Promise((resolve) => (release = resolve))
+  const nodes = ['a', 'b', 'c'].map((id) => {
+    const write = () => (id === blocked ? space : undefined)
+    return start(id, 3, 'blocked', { name: 'custom', read() {}, append: write, replace: write })
+  })
+  await nodes[0].perform('append', [1])
+  blocked = nodes[0].status().leaderId
+  const other = nodes.find((node) => node.status().id !== blocked)
+  await other.perform('append', [2])
+  release()
+  await Promise.all(nodes.map((node) => node.read()))
+  for (const node of nodes) assert.deepEqual(node.getState(), [1, 2])
+  await Promise.all(nodes.map((node) => node.close()))
+})

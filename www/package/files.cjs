@@ -17,6 +17,7 @@ const { FolderLock } = require('./folderlock.cjs')
 
 /** Codes of errors that may be temporary: the write is tried again after a pause. */
 const TRANSIENT = ['ENOSPC', 'EDQUOT', 'EAGAIN', 'EINTR', 'EBUSY', 'EMFILE', 'ENFILE']
+/** After so many attempts the node reports the error, and its pauses stop growing. */
 const TRIES = 4
 
 const pause = (attempt) => new Promise((resolve) => setTimeout(resolve, 10 * 4 ** attempt))
@@ -32,6 +33,7 @@ class Files {
   #strict
   #lock = new FolderLock()
   #report
+  #closing = false
   #number = 0
   #file
   #length = 0
@@ -49,9 +51,26 @@ class Files {
     return path.join(this.#folder, `${String(number).padStart(8, '0')}.${kind}`)
   }
 
+  /** Repeats a step until its temporary error has passed, or the node closes. */
+  async #retry(step) {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await step()
+      } catch (error) {
+        if (!TRANSIENT.includes(error.code) || (this.#closing && attempt >= TRIES)) throw error
+        if (attempt === TRIES) this.#report('STORAGE_FAILED', `storage in ${this.#folder} cannot be written (${error.message}): the node waits and retries`)
+        await pause(Math.min(attempt, TRIES))
+      }
+    }
+  }
+
+  #open(file, flags) {
+    return this.#retry(() => fs.open(file, flags))
+  }
+
   async #numbers() {
     const found = { own: [], log: [], tmp: [] }
-    for (const file of await fs.readdir(this.#folder)) {
+    for (const file of await this.#retry(() => fs.readdir(this.#folder))) {
       const [, number, kind] = /^(\d{8,})\.(own|log|tmp)$/.exec(file) ?? []
       if (kind) found[kind].push(Number(number))
     }
@@ -64,7 +83,7 @@ class Files {
       const { own, log } = await this.#numbers()
       const next = Math.max(0, this.#number, ...own, ...log) + 1
       try {
-        await (await fs.open(this.#name(next, 'own'), 'wx')).close()
+        await (await this.#open(this.#name(next, 'own'), 'wx')).close()
         return next
       } catch (error) {
         if (error.code !== 'EEXIST') throw error
@@ -74,7 +93,7 @@ class Files {
 
   /** Waits for the folder, locks it and returns the newest log's bytes, or `undefined` if there is none. */
   async read() {
-    await fs.mkdir(this.#folder, { recursive: true })
+    await this.#retry(() => fs.mkdir(this.#folder, { recursive: true }))
     const message = `another node uses the folder ${this.#folder}, so this one waits until it is free: to run both, give each node a folder of its own`
     if (!(await this.#lock.acquire(this.#folder, () => this.#report('STORAGE_LOCKED', message)))) return undefined
     this.#number = await this.#claim()
@@ -105,13 +124,8 @@ class Files {
 
   async #write(bytes) {
     // When the disk is almost full, `write` may write only a part of the bytes without an error.
-    for (let attempt = 1, done = 0; done < bytes.length; ) {
-      try {
-        done += (await this.#file.write(bytes, done, bytes.length - done, this.#length + done)).bytesWritten
-      } catch (error) {
-        if (attempt >= TRIES || !TRANSIENT.includes(error.code)) throw error
-        await pause(attempt++)
-      }
+    for (let done = 0; done < bytes.length; ) {
+      done += (await this.#retry(() => this.#file.write(bytes, done, bytes.length - done, this.#length + done))).bytesWritten
     }
     // A failed sync is not tried again: the system may have dropped the unwritten pages from its cache, and a second
     // sync would then succeed without having written them.
@@ -127,14 +141,14 @@ class Files {
       this.#number = next
     }
     const [tmp, log] = [this.#name(this.#number, 'tmp'), this.#name(this.#number, 'log')]
-    const file = await fs.open(tmp, 'w')
+    const file = await this.#open(tmp, 'w')
     await this.#file?.close()
     ;[this.#file, this.#length] = [file, 0]
     await this.#write(bytes)
-    await fs.rename(tmp, log)
+    await this.#retry(() => fs.rename(tmp, log))
     this.place = log
     if (this.#strict && process.platform !== 'win32') {
-      const folder = await fs.open(this.#folder, 'r')
+      const folder = await this.#open(this.#folder, 'r')
       await folder.sync().catch(ignoreUnsupported).finally(() => folder.close())
     }
     this.#fence()
@@ -148,8 +162,9 @@ class Files {
     this.#fence()
   }
 
-  /** Makes a `read` that is waiting for the folder return. */
+  /** Makes a `read` that is waiting for the folder return, and a write that keeps failing give up. */
   stopWaiting() {
+    this.#closing = true
     this.#lock.cancel()
   }
 
