@@ -68,11 +68,11 @@ describe('docs/security.md is right that', () => {
     assert.deepEqual(found, [true, true, false, false, false])
   })
 
-  it('the relay serves hidden files too', async () => {
+  it('the relay serves no dotfiles', async (t) => {
     await mkdir(path.join(folder, 'site'))
     await writeFile(path.join(folder, 'site/.hidden'), 'x')
     const relay = await start('--memory', '--static-dir', path.join(folder, 'site'))
-    assert.equal((await fetch(`http://${relay.address}/.hidden`)).status, 200)
-    await relay.stop()
+    t.after(() => relay.stop())
+    assert.equal((await fetch(`http://${relay.address}/.hidden`)).status, 404)
   })
 })
