@@ -25,7 +25,7 @@ const CONTESTS = {
   'fan-out': [30, 5],
   relay: [30, 6],
   rooms: [30, 10],
-  redux: [60, 15],
+  redux: [90, 15],
   board: [45, 10],
   core: [40, 6],
   size: [20, 20],
