@@ -1,17 +1,20 @@
-// `node xtask/pack.mjs FOLDER VERSION [--between-releases]`: makes an npm package of a folder that has the package's
-// sources and the bindings, and packs it into a tarball beside the folder.
+// `node xtask/pack.mjs FOLDER VERSION [--between-releases]`: makes an npm package of a folder that has the
+// WebAssembly bindings, and packs it into a tarball beside the folder.
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { copyFileSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
+import { bundle } from './bundle.mjs'
+import { flatten } from './flatten.mjs'
 
 const [folder, release, ...flags] = process.argv.slice(2)
 const root = fileURLToPath(new URL('..', import.meta.url))
 /** @param {string} name */
 const inside = (name) => path.join(folder, name)
 
+flatten(folder)
 // The module of pages and its script share names that end in a hash. Numbers of the same length compress better.
 const shared = ['conflux_bg.wasm', 'conflux.js']
 const hashes = [...new Set(readFileSync(inside(shared[0]), 'latin1').match(/(?<=__wbg_\w+_)[0-9a-f]{16}/g))]
@@ -19,9 +22,6 @@ for (const name of shared) {
   const renamed = hashes.reduce((text, hash, at) => text.replaceAll(hash, String(at).padStart(16, '0')), readFileSync(inside(name), 'latin1'))
   writeFileSync(inside(name), renamed, 'latin1')
 }
-// The package is flat, so each store entry becomes one file.
-buildSync({ absWorkingDir: path.resolve(folder), entryPoints: ['stores/redux.js', 'stores/zustand.js'], outdir: '.', bundle: true, format: 'esm' })
-rmSync(inside('stores'), { recursive: true })
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
 for (const name of ['shell', 'redis', 'react', 'redux', 'zustand']) {
   buildSync({
@@ -52,6 +52,7 @@ copyFileSync(path.join(root, 'LICENSE'), inside('LICENSE'))
 /** Builds between two releases differ, so that npm replaces one by the other. */
 const version = () => {
   const hash = createHash('sha256')
+  hash.update(readFileSync(new URL('bundle.mjs', import.meta.url)))
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
   const names = files.map(({ parentPath, name }) => path.relative(folder, path.join(parentPath, name)))
   for (const name of names.sort()) hash.update(name).update(readFileSync(inside(name)))
@@ -66,6 +67,11 @@ delete manifest.devDependencies
 manifest.version = flags.includes('--between-releases') ? version() : release
 manifest.files = ['*']
 writeFileSync(inside('package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
+
+// Unit tests and mutants need the separate modules, so an unbundled copy stays beside the package.
+const modules = `${path.resolve(folder)}-modules`
+cpSync(folder, modules, { recursive: true })
+await bundle(path.resolve(folder))
 
 const destination = path.dirname(folder)
 const tarball = execFileSync('npm', ['pack', '--silent', '--pack-destination', destination], { cwd: folder, encoding: 'utf8' })

@@ -3,7 +3,7 @@
 //! when its tab dies.
 //!
 //! What needs several databases is done in several transactions, in the order of
-//! `www/package/tabs.js`. Between two of them other pages have their turn, and the page may die.
+//! `www/package/browser/tabs.js`. Between two of them other pages have their turn, and the page may die.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 

@@ -391,15 +391,21 @@ fn in_the_other_crates_no_two_folders_import_each_other() {
 
 #[test]
 fn no_two_scripts_of_the_package_import_each_other() {
-    let folder = fs::read_dir(Path::new(ROOT).join("www/package")).expect("the scripts");
-    let names = folder.map(|entry| entry.expect("an entry").file_name().into_string());
-    let names = names.map(|name| name.expect("a name")).filter(|name| name.ends_with("js"));
-    let imports = |name: &String| {
-        let text = read(&Path::new("www/package").join(name));
-        let imported = text.split("from './").skip(1).filter_map(|rest| rest.split('\'').next());
-        imported.map(|name| vec![name.to_string()]).collect::<BTreeSet<_>>()
-    };
-    let edges: BTreeMap<_, _> = names.map(|name| (vec![name.clone()], imports(&name))).collect();
+    let mut paths = vec![Path::new(ROOT).join("www/package")];
+    let mut edges = BTreeMap::new();
+    // File names are unique across folders, because the published package is flat.
+    let name = |path: &Path| vec![path.file_name().expect("a name").to_string_lossy().to_string()];
+    while let Some(path) = paths.pop() {
+        if path.is_dir() {
+            let entries = fs::read_dir(path).expect("the scripts");
+            paths.extend(entries.map(|entry| entry.expect("an entry").path()));
+        } else if path.to_string_lossy().ends_with("js") {
+            let text = fs::read_to_string(&path).expect("a script");
+            let imports = text.split("from '.").skip(1).filter_map(|rest| rest.split('\'').next());
+            let scripts = imports.filter(|path| !path.contains("/types/")).map(Path::new);
+            edges.insert(name(&path), scripts.map(name).collect::<BTreeSet<_>>());
+        }
+    }
     assert!(edges[&vec!["shell.js".to_string()]].len() > 5, "the imports are found");
     assert_eq!(circle(&edges), [""; 0]);
 }

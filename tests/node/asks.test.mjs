@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
 
-const [rust, script] = await Promise.all(['src/host/web/asks.rs', 'www/package/asks.d.ts'].map((file) => readFile(file, 'utf8')))
+const [rust, script] = await Promise.all(['src/host/web/asks.rs', 'www/package/types/asks.d.ts'].map((file) => readFile(file, 'utf8')))
 
 /** The names in an interface of the declarations. */
 const declared = (name) => {

@@ -5,9 +5,9 @@ import path from 'node:path'
 import { afterEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import vm from 'node:vm'
-import { packageDir } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
-const address = pathToFileURL(path.join(packageDir, 'channels.js')).href
+const address = pathToFileURL(path.join(modulesDir, 'channels.js')).href
 const { CHANNELS } = await import(address)
 const { redis } = await import(new URL('redis.js', address))
 

@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { WebSocket } from 'ws'
 import { brisk, closeAll, cluster, imported as conflux, leaderOf, methods, packageDir, reduce, startRelay, until } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
 const require = createRequire(import.meta.url)
 
@@ -347,7 +348,7 @@ describe('faults', () => {
 
 describe('broadcast', () => {
   it('keeps a bounded number of BroadcastChannels open, however many nodes come and go', async () => {
-    const { CHANNELS } = await import(pathToFileURL(path.join(packageDir, 'channels.js')))
+    const { CHANNELS } = await import(pathToFileURL(path.join(modulesDir, 'channels.js')))
     const Real = globalThis.BroadcastChannel
     const open = new Set()
     globalThis.BroadcastChannel = class extends Real {

@@ -8,9 +8,10 @@ import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { closeAll, leaderOf, methods, packageDir, reduce, until } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
 const require = createRequire(pathToFileURL(path.join(packageDir, 'package.json')))
-const { createConflux } = await import(pathToFileURL(path.join(packageDir, 'shell.js')))
+const { createConflux } = await import(pathToFileURL(path.join(modulesDir, 'shell.js')))
 const { Files } = require(path.join(packageDir, 'files.cjs'))
 
 /** A `conflux` with a WebAssembly instance of its own. The channels are those of all others. */

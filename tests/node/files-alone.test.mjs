@@ -13,10 +13,11 @@ import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { packageDir } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
 const require = createRequire(path.join(packageDir, 'package.json'))
 const { Files } = require(path.join(packageDir, 'files.cjs'))
-const { Records } = await import(pathToFileURL(path.join(packageDir, 'records.js')))
+const { Records } = await import(pathToFileURL(path.join(modulesDir, 'records.js')))
 
 let root, folder
 let tests = 0

@@ -9,7 +9,8 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { after, before, beforeEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { closeAll, imported as conflux, leaderOf, methods, packageDir, reduce, until } from './support.mjs'
+import { closeAll, imported as conflux, leaderOf, methods, reduce, until } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
 let root, folder
 let tests = 0
@@ -78,7 +79,7 @@ describe('a node on files', () => {
   })
 
   it('saves a state that is too deep for `JSON.stringify`', async () => {
-    const { serializer } = await import(pathToFileURL(path.join(packageDir, 'json.js')).href)
+    const { serializer } = await import(pathToFileURL(path.join(modulesDir, 'json.js')).href)
     const part = { text: 'a"b', list: [1, [], {}, null] }
     const deep = Array.from({ length: 20_000 }).reduce((before) => ({ ...part, before }), null)
     assert.throws(() => JSON.stringify(deep), RangeError)

@@ -6,9 +6,9 @@ import path from 'node:path'
 import { afterEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { packageDir } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
-const { createConflux } = await import(pathToFileURL(path.join(packageDir, 'shell.js')))
+const { createConflux } = await import(pathToFileURL(path.join(modulesDir, 'shell.js')))
 
 const turn = () => new Promise((resolve) => setImmediate(resolve))
 
@@ -1072,7 +1072,7 @@ describe('a crash of the core', () => {
 
   it('keeps the core in memory as long as the node: to free it would be to call it', async () => {
     const program = `
-      import { createConflux } from ${JSON.stringify(pathToFileURL(path.join(packageDir, 'shell.js')).href)}
+      import { createConflux } from ${JSON.stringify(pathToFileURL(path.join(modulesDir, 'shell.js')).href)}
       const refs = []
       class Core {
         constructor() {

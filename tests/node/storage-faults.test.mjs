@@ -6,9 +6,10 @@ import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { methods, packageDir, reduce } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
 const require = createRequire(pathToFileURL(path.join(packageDir, 'package.json')))
-const { createConflux } = await import(pathToFileURL(path.join(packageDir, 'shell.js')))
+const { createConflux } = await import(pathToFileURL(path.join(modulesDir, 'shell.js')))
 const load = () => require(path.join(packageDir, 'conflux.cjs')).CoreNode
 
 const broken = () => {

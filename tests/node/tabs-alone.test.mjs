@@ -6,13 +6,14 @@ import { afterEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import vm from 'node:vm'
 import * as esbuild from 'esbuild'
-import { bundle, packageDir } from '../package-sim/bundle.mjs'
+import { bundle } from '../package-sim/bundle.mjs'
 import { Page } from '../package-sim/page.mjs'
 import { World } from '../package-sim/world.mjs'
+import { modulesDir } from '../modules.mjs'
 
 const { worker, ports } = await bundle()
 const { outputFiles } = await esbuild.build({
-  entryPoints: [path.join(packageDir, 'platform.js')], bundle: true, format: 'iife', globalName: 'tabs', write: false,
+  entryPoints: [path.join(modulesDir, 'platform.js')], bundle: true, format: 'iife', globalName: 'tabs', write: false,
   define: { 'import.meta.url': '"https://app.example/tabs.js"' }, logLevel: 'silent',
 })
 const script = { worker, ports, page: new vm.Script(outputFiles[0].text, { filename: 'tabs.js' }) }
@@ -1006,7 +1007,7 @@ describe('page events', () => {
 
 describe('outside of a page', () => {
   it('it is said what is missing, and nothing is hidden or watched', async () => {
-    const { browser } = await import(pathToFileURL(path.join(packageDir, 'platform.js')))
+    const { browser } = await import(pathToFileURL(path.join(modulesDir, 'platform.js')))
     const names = ['indexedDB', 'document', 'navigator', 'origin', 'location']
     const before = names.map((name) => Object.getOwnPropertyDescriptor(globalThis, name))
     const set = (name, value) => Object.defineProperty(globalThis, name, { value, configurable: true, writable: true })

@@ -5,8 +5,9 @@ import path from 'node:path'
 import { afterEach, beforeEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { packageDir } from './support.mjs'
+import { modulesDir } from '../modules.mjs'
 
-const { websocket } = await import(pathToFileURL(path.join(packageDir, 'websocket.js')).href)
+const { websocket } = await import(pathToFileURL(path.join(modulesDir, 'websocket.js')).href)
 const { CoreNode } = createRequire(import.meta.url)(path.join(packageDir, 'conflux.cjs'))
 
 const names = ['setTimeout', 'clearTimeout', 'WebSocket', 'fetch']

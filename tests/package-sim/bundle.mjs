@@ -4,12 +4,13 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import vm from 'node:vm'
 import * as esbuild from 'esbuild'
+import { modulesDir } from '../modules.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
 export const packageDir = process.env.CONFLUX_PACKAGE ?? path.resolve(here, '../../target/npm/conflux-wasm')
 
 /** The source of one of the package's files. */
-export const sourceOf = (file) => readFileSync(path.join(packageDir, file), 'utf8')
+export const sourceOf = (file) => readFileSync(path.join(modulesDir, file), 'utf8')
 
 /** A named mutant's file and its source. The text that it replaces must be there exactly once. */
 export const apply = ({ name, file, from, to }) => {
@@ -31,13 +32,14 @@ const wasm = () => {
  * @param {{ file: string, source: string }=} changed one of the package's files, with another source
  */
 export const bundle = async (changed) => {
-  const read = (file) => (changed?.file === file ? changed.source : sourceOf(file))
+  const folder = changed ? modulesDir : packageDir
+  const read = (file) => (changed?.file === file ? changed.source : readFileSync(path.join(folder, file), 'utf8'))
   const shipped = {
     name: 'shipped',
     setup(build) {
-      build.onResolve({ filter: /^conflux-wasm$/ }, () => ({ path: path.join(packageDir, 'browser.js') }))
+      build.onResolve({ filter: /^conflux-wasm$/ }, () => ({ path: path.join(folder, 'browser.js') }))
       build.onLoad({ filter: /\.js$/ }, ({ path: file }) => {
-        const name = path.relative(packageDir, file).replaceAll(path.sep, '/')
+        const name = path.relative(folder, file).replaceAll(path.sep, '/')
         return name.startsWith('..') ? undefined : { contents: read(name) }
       })
     },

@@ -14,7 +14,8 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import * as esbuild from 'esbuild'
-import { apply, packageDir, sourceOf } from './bundle.mjs'
+import { modulesDir } from '../modules.mjs'
+import { apply, sourceOf } from './bundle.mjs'
 import { mutantsOf } from './mutator.mjs'
 import { NAMED } from './named.mjs'
 import { OPEN, UNNOTICED } from './unnoticed.mjs'
@@ -48,7 +49,9 @@ const FILES = {
   ...Object.fromEntries(['channel', 'redis', 'io'].map((name) => [`${name}.js`, ['channels-alone', 'channels']])),
   'channels.js': ['channels-alone', 'few', 'api', 'cluster', 'channels', 'all'],
   'react.js': ['bindings'],
-  'redux.js': ['bindings'],
+  ...Object.fromEntries(
+    ['connection', 'enhancer', 'late-slices', 'replicated', 'slices', 'values'].map((name) => [`${name}.js`, ['bindings']]),
+  ),
   'socket.io.cjs': ['entries', 'channels'],
   'slim.js': ['entries'],
   'inline.js': ['entries'],
@@ -133,7 +136,7 @@ const test = async (name, folder) => {
 /** Makes a copy of the package with the mutant in it, below the repository, so that its peers are found. */
 const makeCopy = async (folder, file, source) => {
   rmSync(folder, { recursive: true, force: true })
-  cpSync(packageDir, folder, { recursive: true })
+  cpSync(modulesDir, folder, { recursive: true })
   writeFileSync(path.join(folder, file), source)
   for (const name of ['shell', 'react', 'redux']) {
     const [from, to] = ['js', 'cjs'].map((end) => path.join(folder, `${name}.${end}`))

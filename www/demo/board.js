@@ -42,8 +42,8 @@ const stroke = (context, points, hue) => {
 
 /**
  * @param {{
- *   node: import('../package/index.js').Node<Board, any>,
- *   undo: import('../package/undo.js').Undo<any>,
+ *   node: import('../package/types/index.js').Node<Board, any>,
+ *   undo: import('../package/types/undo.js').Undo<any>,
  *   me: Me,
  *   say: (change: Partial<Me>) => void,
  *   fail: (error: Error) => void,

@@ -48,7 +48,6 @@ fn package_as(build: Build, options: &[&str]) -> Result<PathBuf> {
     for folder in ["web", "nodejs"] {
         files::copy(&bindings.join(folder), &package)?;
     }
-    files::copy(&tools::root().join("www/package"), &package)?;
     let mut pack = command("node", ["xtask/pack.mjs"]);
     pack.arg(&package).arg(env!("CARGO_PKG_VERSION")).args(options);
     run(pack)?;
@@ -70,7 +69,9 @@ pub(crate) fn tarball(package: &Path) -> Result<PathBuf> {
 /// Writes what a page needs of the package into a folder: no bundler, and nothing from npm.
 pub(crate) fn for_pages(folder: &Path) -> Result<()> {
     files::copy(&bindings(Build::Quick, &["web"])?.join("web"), folder)?;
-    files::copy(&tools::root().join("www/package"), folder)
+    let mut flatten = command("node", ["xtask/flatten.mjs"]);
+    flatten.arg(folder);
+    run(flatten)
 }
 
 /// Builds the core, and the scripts that load it: `web` is for browsers and `nodejs` for Node.js.

@@ -8,7 +8,7 @@ use super::*;
 const SALT: u64 = 0x4A46;
 
 /// After this time without an answer a page gives a request up (`LONGEST` in
-/// `www/package/database.js`).
+/// `www/package/storage/database.js`).
 const PATIENCE: Micros = 10_000_000;
 
 /// How often a request that cannot go on is looked at.

@@ -1,5 +1,5 @@
 //! What the core asks of a browser's storage and locks, and what it is answered. For JavaScript the same
-//! list is `www/package/asks.d.ts`.
+//! list is `www/package/types/asks.d.ts`.
 
 use wasm_bindgen::prelude::*;
 

@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// A channel, as `www/package/channels.js` describes it.
+    /// A channel, as `www/package/channels/channels.js` describes it.
     pub type Channel;
     /// Begins to receive frames for the node with this id (empty: for no node yet). `room` is the
     /// name under which the nodes find each other. Frames go to `CoreNode.receive`, and

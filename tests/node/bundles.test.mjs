@@ -1,0 +1,35 @@
+// Constraints on the published bundles: file names, number of requests and shared module state.
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { it } from 'node:test'
+import { packageDir } from './support.mjs'
+
+const read = (name) => readFileSync(path.join(packageDir, name), 'utf8')
+
+/** The entries and every file that they can load: imports, workers and the WebAssembly module. */
+const loadedBy = (...entries) => {
+  const found = new Set(entries)
+  for (const name of found) {
+    if (name.startsWith('conflux_bg')) continue
+    const code = read(name).replace(/\/\*\*[^]*?\*\//g, '')
+    for (const [, file] of code.matchAll(/(?:from ?|import[ (]?|new URL\()["'](?:\.\/)?([\w.-]+\.(?:js|wasm))["']/g)) found.add(file)
+  }
+  return [...found].sort()
+}
+
+it('a page loads at most five files, and a sixth for the offline option', () => {
+  assert.deepEqual(loadedBy('browser.js'), ['browser.js', 'conflux.js', 'conflux_bg.wasm', 'offline.js', 'ports.js', 'timer.js'])
+})
+
+it('entries load only file names that deployed servers know', () => {
+  const entries = ['browser', 'inline', 'slim', 'react', 'vue', 'svelte', 'solid', 'redux', 'undo', 'effects', 'devtools'].map((name) => `${name}.js`)
+  const released = ['bindings.js', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.wasm', 'offline.js', 'ports.js', 'timer.js']
+  assert.deepEqual(loadedBy(...entries), [...entries, ...released].sort())
+})
+
+it('entries that create nodes share one copy of each module', () => {
+  const sources = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap((name) => JSON.parse(read(`${name}.js.map`)).sources)
+  assert.ok(sources.includes('channels.js'))
+  assert.deepEqual(sources, [...new Set(sources)])
+})

@@ -1,0 +1,261 @@
+// A panel that any page can show: who takes part, what was committed and what it has changed, what waits, and how the node
+// does on a bad line. It is a custom element without dependencies, and uses only what every program can.
+
+/** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
+/** @typedef {ConfluxNode<any, any>} AnyNode */
+/** @typedef {{ commit: Commit<any>, before: any, after: any }} Entry */
+
+/** How many entries the panel keeps. */
+const ENTRIES = 200
+/** How many changes of the state it shows for one entry. */
+const CHANGES = 50
+
+const STYLE = `
+  :host { display: block; min-width: 0; font: 13px/1.45 ui-sans-serif, system-ui, sans-serif; color: light-dark(#1c2226, #e9edef); color-scheme: inherit;
+    --line: light-dark(#e2dccf, #2c363e); --soft: light-dark(#5d676c, #98a5ad); --accent: light-dark(#0f6e66, #4fc4b4); --warn: light-dark(#a8452c, #f0906f); }
+  * { box-sizing: border-box; margin: 0; }
+  section { padding: 10px 0; border-top: 1px solid var(--line); }
+  section:first-of-type { border: 0; padding-top: 0; }
+  h3 { font-size: 12px; font-weight: 600; color: var(--soft); margin-bottom: 6px; }
+  ul { list-style: none; padding: 0; }
+  code, pre { font: 12px/1.5 ui-monospace, "SF Mono", Menlo, monospace; }
+  button { font: inherit; color: inherit; background: none; border: 1px solid var(--line); border-radius: 7px; padding: 4px 10px; cursor: pointer; }
+  button:hover { border-color: var(--accent); }
+  button:focus-visible, summary:focus-visible { outline: 2px solid var(--accent); outline-offset: 1px; }
+  button[aria-pressed=true] { border-color: var(--warn); color: var(--warn); }
+  .row { display: flex; flex-wrap: wrap; gap: 6px; }
+  .state::before { content: ""; display: inline-block; width: 8px; height: 8px; margin-right: 6px; border-radius: 50%; background: var(--accent); }
+  .bad.state::before { background: var(--warn); }
+  .who li { display: flex; gap: 6px; align-items: baseline; padding: 2px 0; }
+  .who b { font-weight: 600; overflow-wrap: anywhere; }
+  .who span { color: var(--soft); }
+  .log { max-height: 340px; overflow: auto; }
+  .log li { border-top: 1px solid var(--line); }
+  .log li:first-child { border: 0; }
+  summary { cursor: pointer; padding: 4px 0; display: flex; gap: 8px; list-style: none; }
+  summary::-webkit-details-marker { display: none; }
+  summary code { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  summary span { color: var(--soft); font-variant-numeric: tabular-nums; }
+  pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: 0 0 8px 12px; }
+  del { color: var(--warn); text-decoration: none; }
+  ins { color: var(--accent); text-decoration: none; }
+  p { color: var(--soft); }
+`
+
+/**
+ * Makes an element.
+ * @template {keyof HTMLElementTagNameMap} T
+ * @param {T} tag
+ * @param {Record<string, unknown>} [properties]
+ * @param {(string | Node)[]} children
+ * @returns {HTMLElementTagNameMap[T]}
+ */
+const make = (tag, properties = {}, ...children) => {
+  const element = Object.assign(document.createElement(tag), properties)
+  element.append(...children)
+  return element
+}
+
+/** @type {(value: unknown) => boolean} */
+const isObject = (value) => typeof value === 'object' && value !== null
+const write = (/** @type {unknown} */ value) => (value === undefined ? 'nothing' : JSON.stringify(value))
+
+/**
+ * What differs between two states, as paths with the values before and after.
+ * @param {any} before
+ * @param {any} after
+ * @param {string} [path]
+ * @returns {Generator<[path: string, before: unknown, after: unknown]>}
+ */
+export const changes = function* (before, after, path = '') {
+  if (Object.is(before, after)) return
+  if (!isObject(before) || !isObject(after) || Array.isArray(before) !== Array.isArray(after)) {
+    if (write(before) !== write(after)) yield [path || 'state', before, after]
+    return
+  }
+  for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {
+    const name = Array.isArray(after) ? `[${key}]` : path ? `.${key}` : key
+    yield* changes(before[key], after[key], path + name)
+  }
+}
+
+/** What can be wrong with a line, as `simulate` takes it. @type {Record<string, [on: object, off: object, title: string]>} */
+const FAULTS = {
+  'Slow line': [{ latency: 400 }, { latency: 0 }, 'Each message takes 400 ms longer'],
+  'Cut off': [{ isolated: true }, { isolated: false }, 'No message arrives or leaves'],
+  Frozen: [{ paused: true }, { paused: false }, 'As if the browser had frozen this tab'],
+}
+
+/** What the node of this page does. @type {Record<string, string>} */
+const ROLES = { leader: 'leads', judge: 'judges', candidate: 'asks for votes', learner: 'learns', follower: '', guest: '' }
+
+/** The class of the element. It is made when it is needed, because there are no elements on a server. */
+const define = () => {
+  class ConfluxDevtools extends HTMLElement {
+    /** @type {AnyNode | undefined} */
+    #node
+    /** @type {Entry[]} */
+    #entries = []
+    /** @type {(() => void)[]} */
+    #stops = []
+    #isDue = false
+    /** The index of the newest entry in the list. */
+    #newest = 0
+    #state = make('p', { className: 'state' })
+    #who = make('ul', { className: 'who' })
+    #waits = make('p')
+    #log = make('ul', { className: 'log' })
+
+    constructor() {
+      super()
+      const faults = Object.entries(FAULTS).map(([name, [on, off, title]]) => {
+        const button = make('button', { type: 'button', title, textContent: name, ariaPressed: 'false' })
+        button.onclick = () => {
+          const isOn = button.ariaPressed !== 'true'
+          button.ariaPressed = String(isOn)
+          this.#node?.simulate(isOn ? on : off)
+        }
+        return button
+      })
+      this.attachShadow({ mode: 'open' }).append(
+        make('style', { textContent: STYLE }),
+        make('section', {}, this.#state, this.#waits),
+        make('section', {}, make('h3', { textContent: 'Who takes part' }), this.#who),
+        make('section', {}, make('h3', { textContent: 'Try a bad day' }), make('div', { className: 'row' }, ...faults)),
+        make('section', {}, make('h3', { textContent: 'What was committed' }), this.#log),
+      )
+    }
+
+    /** The node that the panel shows. */
+    get node() {
+      return this.#node
+    }
+
+    set node(node) {
+      this.#leave()
+      this.#node = node
+      this.#entries = []
+      this.#log.replaceChildren()
+      this.#newest = 0
+      if (this.isConnected) this.#watch()
+    }
+
+    connectedCallback() {
+      this.#watch()
+    }
+
+    disconnectedCallback() {
+      this.#leave()
+    }
+
+    #leave() {
+      for (const stop of this.#stops) stop()
+      this.#stops = []
+    }
+
+    #watch() {
+      const node = this.#node
+      if (!node || this.#stops.length > 0) return
+      let before = node.getState()
+      const draw = () => this.#drawSoon()
+      this.#stops = [
+        node.on('commit', (commit) => {
+          const after = node.getState()
+          this.#entries.push({ commit, before, after })
+          if (this.#entries.length > ENTRIES) this.#entries.shift()
+          before = after
+          draw()
+        }),
+        node.on('status', draw),
+        node.on('presence', draw),
+        node.on('provisional', draw),
+      ]
+      draw()
+    }
+
+    /** Draws once for all that happens before the next frame. */
+    #drawSoon() {
+      if (this.#isDue) return
+      this.#isDue = true
+      requestAnimationFrame(() => {
+        this.#isDue = false
+        if (this.#node) this.#draw(this.#node)
+      })
+    }
+
+    #draw(/** @type {AnyNode} */ node) {
+      const status = node.status()
+      const { phase, connected, reason, pending, isolated, paused } = status
+      const isWell = phase === 'member' && connected && !paused
+      this.#state.className = isWell ? 'state' : 'state bad'
+      this.#state.textContent = paused ? 'frozen' : isolated ? 'cut off' : connected ? phase : `not connected${reason ? `: ${reason}` : ''}`
+      this.#waits.textContent = pending === 0 ? '' : `${pending} ${pending === 1 ? 'perform waits' : 'performs wait'} for an answer`
+      this.#who.replaceChildren(...this.#members(node, status))
+      const news = this.#entries.filter(({ commit }) => commit.index > this.#newest)
+      if (this.#newest === 0) this.#log.replaceChildren()
+      this.#newest = news.at(-1)?.commit.index ?? this.#newest
+      const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
+      this.#log.prepend(...news.reverse().map((entry) => this.#entry(entry, names)))
+      while (this.#log.childElementCount > ENTRIES) this.#log.lastChild?.remove()
+      if (this.#log.childElementCount === 0) this.#log.append(make('li', { textContent: 'Nothing since this panel is here.' }))
+    }
+
+    #members(/** @type {AnyNode} */ node, /** @type {ReturnType<AnyNode['status']>} */ status) {
+      const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
+      // A room has no members: who says something about itself is known.
+      const ids = status.members.length > 0 ? status.members : [...new Set([status.id, ...names.keys()])].filter(Boolean)
+      return ids.map((id) => {
+        const doing = [
+          id === status.id && 'you',
+          id === status.leaderId && (status.members.length > 0 ? 'leads' : 'judges'),
+          id === status.id && id !== status.leaderId && ROLES[status.role],
+          status.learners.includes(id) && id !== status.id && 'learns',
+          status.adopted.includes(id) && 'its tab is closed, another one runs it',
+          status.hidden.includes(id) && 'hidden',
+        ]
+        const name = typeof names.get(id) === 'string' ? names.get(id) : id
+        return make('li', {}, make('b', { textContent: name, title: id }), make('span', { textContent: doing.filter(Boolean).join(', ') }))
+      })
+    }
+
+    #entry(/** @type {Entry} */ { commit, before, after }, /** @type {Map<string, unknown>} */ names) {
+      const { index, term, action, performer, isOwn } = commit
+      const { type, ...rest } = isObject(action) ? action : { type: undefined }
+      // What an action is called comes first, as in Redux.
+      const text = typeof type === 'string' ? [make('b', { textContent: type }), ` ${write(rest)}`] : [action === undefined ? 'a state with many actions' : write(action)]
+      const by = isOwn ? 'you' : String(performer?.name ?? names.get(performer?.id ?? '') ?? performer?.id ?? '')
+      const summary = make('summary', { title: `entry ${index}, term ${term}` }, make('span', { textContent: `${index}` }), make('code', {}, ...text), make('span', { textContent: by }))
+      const details = make('details', {}, summary)
+      // Large states take a moment to compare, so only what somebody looks at is compared.
+      details.ontoggle = () => {
+        if (details.childElementCount > 1) return
+        const all = []
+        for (const change of changes(before, after)) {
+          if (all.length === CHANGES) break
+          all.push(change)
+        }
+        const lines = all.flatMap(([path, old, now]) => [
+          `${path}: `, ...(old === undefined ? [] : [make('del', { textContent: write(old) }), ' → ']), make('ins', { textContent: now === undefined ? 'gone' : write(now) }), '\n',
+        ])
+        details.append(make('pre', {}, ...(lines.length > 0 ? lines : ['The state is the same.'])))
+      }
+      return make('li', {}, details)
+    }
+  }
+  customElements.define('conflux-devtools', ConfluxDevtools)
+  return ConfluxDevtools
+}
+
+/** @type {ReturnType<typeof define> | undefined} */
+let Panel
+
+/**
+ * Makes the panel of a node.
+ * @param {AnyNode} node
+ */
+export const devtools = (node) => {
+  Panel ??= define()
+  const panel = new Panel()
+  panel.node = node
+  return panel
+}

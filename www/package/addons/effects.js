@@ -1,0 +1,75 @@
+// Effects outside of the state, such as mails and calls of an API. Part of the state is their outbox. One node at a time, the
+// leader's or the judge's, carries out what is there, and a method says when it is done.
+import { report } from '../common/errors.js'
+import { checkFunction, describe, invalid } from '../common/options.js'
+
+/** @import { Node } from '../types/index.js' */
+/** @typedef {{ id: string | number }} Item */
+
+const SHORTEST_PAUSE = 1000
+const LONGEST_PAUSE = 60_000
+
+/** Resolves after so many ms, or when the signal is aborted. */
+const wait = (/** @type {number} */ ms, /** @type {AbortSignal} */ signal) =>
+  /** @type {Promise<void>} */ (new Promise((resolve) => {
+    const timer = setTimeout(resolve, ms)
+    signal.addEventListener('abort', () => {
+      clearTimeout(timer)
+      resolve()
+    })
+  }))
+
+/**
+ * @param {Node<any, any>} node
+ * @param {{ outbox: (state: any) => Iterable<Item>, run: (item: any, signal: AbortSignal) => unknown, done: string }} options
+ */
+export const runEffects = (node, { outbox, run, done }) => {
+  checkFunction('outbox', outbox)
+  checkFunction('run', run)
+  if (typeof done !== 'string') throw invalid(`\`done\` must be the name of a method, and is ${describe(done)}`)
+  /** What is carried out here, by id. @type {Map<Item['id'], AbortController>} */
+  const running = new Map()
+  const ended = new AbortController()
+  const isThere = (/** @type {Item} */ { id }) => [...outbox(node.getState())].some((item) => item.id === id)
+
+  /** Repeats something until it succeeds, or nobody needs it here any more. Returns whether it has succeeded. */
+  const insist = async (/** @type {Item} */ item, /** @type {AbortSignal} */ signal, /** @type {() => unknown} */ attempt) => {
+    for (let pause = SHORTEST_PAUSE; !signal.aborted && isThere(item); pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+      try {
+        await attempt()
+        return true
+      } catch (error) {
+        if (signal.aborted) return false
+        report(error)
+        await wait(pause, signal)
+      }
+    }
+    return false
+  }
+  const carryOut = async (/** @type {Item} */ item) => {
+    const controller = new AbortController()
+    running.set(item.id, controller)
+    const isDone = await insist(item, controller.signal, () => run(item, controller.signal))
+    // Also when another node has taken over meanwhile: it need not do it again then.
+    if (isDone) await insist(item, ended.signal, () => node.perform(done, [item.id]))
+    if (running.get(item.id) === controller) running.delete(item.id)
+  }
+  const look = () => {
+    const { phase, role } = node.status()
+    if (['closed', 'refused'].includes(phase)) ended.abort()
+    if (phase !== 'member' || !['leader', 'judge'].includes(role)) {
+      running.forEach((controller) => controller.abort())
+      return running.clear()
+    }
+    for (const item of outbox(node.getState())) if (!running.has(item.id)) carryOut(item)
+    return undefined
+  }
+  const stops = [node.subscribe(look), node.on('status', look)]
+  look()
+  return () => {
+    stops.forEach((stop) => stop())
+    ended.abort()
+    running.forEach((controller) => controller.abort())
+    running.clear()
+  }
+}

@@ -1,0 +1,176 @@
+// The user's methods and reducer, as the core calls them. To the core actions are JSON, and states are any values.
+import { fail } from '../common/errors.js'
+import { isThenable, serializer, toJson } from '../common/json.js'
+import { checkFunction, describe, invalid } from '../common/options.js'
+
+/**
+ * Refuses a Promise where user code must be synchronous.
+ * @param {any} value
+ * @param {string} code
+ * @param {string} message
+ */
+const refusePromise = (value, code, message) => {
+  if (!isThenable(value)) return
+  // Nobody else handles it: without this, a rejection would be reported as unhandled.
+  value.then(undefined, () => {})
+  throw fail(code, message)
+}
+
+/** The longest JSON of a state for which it is checked whether the reducer changes it, in characters. */
+const SMALL = 10_000
+/** Keys can be ids, so warnings about `undefined` properties need a limit. */
+const MAX_WARNINGS = 10
+
+export class Machine {
+  #methods
+  #reduce
+  #migrate
+  #serializer
+  /** The names of `undefined` properties that have had their warning. @type {Set<unknown>} */
+  #dropped = new Set()
+  /**
+   * What the package's own bindings add: `start` gets the new node, and the others may throw to refuse a loaded state or a call of a method.
+   * @type {{ start?(node: any): void, load?(state: unknown): void, call?(node: any, name: string, args: unknown[]): void }}
+   */
+  hooks
+  /** The local first state and its JSON, until the cluster's is there. @type {{ state: unknown, json: string } | undefined} */
+  #first
+  /** For how many more actions that is checked: who writes a reducer has a small state, and meets the mistake at once. */
+  #watched = 20
+  /** What a method or the reducer has thrown last. @type {any} */
+  thrown
+
+  /** @param {Record<string, any>} options */
+  constructor(options) {
+    const { methods, reduce, migrate } = options
+    for (const [name, value] of Object.entries({ methods, reduce })) {
+      if (value === undefined || value === null) throw invalid(`\`${name}\` is required`)
+    }
+    if (typeof methods !== 'object') throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
+    checkFunction('reduce', reduce)
+    for (const [name, method] of Object.entries(methods)) checkFunction(`methods.${name}`, method)
+    this.hooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
+    this.#methods = methods
+    this.#reduce = reduce
+    this.#serializer = serializer(options)
+    const state = this.reduce(undefined, null)
+    // Check now that the state can be saved, because snapshots carry it.
+    this.#serializer.check(state)
+    this.#first = { state, json: this.save(state) }
+    if (migrate !== undefined && migrate !== null) checkFunction('migrate', migrate)
+    this.#migrate = migrate
+  }
+
+  /** With what the application begins; `undefined` once the state of the cluster is there. */
+  get first() {
+    return this.#first
+  }
+
+  /** The names of the methods. */
+  get names() {
+    return Object.keys(this.#methods)
+  }
+
+  /**
+   * Runs a method. Returns the action as JSON, or nothing.
+   * @param {unknown} node What the method has as `this`.
+   * @param {string} name
+   * @param {string} args
+   */
+  judge(node, name, args) {
+    const method = Object.hasOwn(this.#methods, name) ? this.#methods[name] : undefined
+    if (typeof method !== 'function') throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
+    let action
+    try {
+      const list = JSON.parse(args)
+      this.hooks.call?.(node, name, list)
+      action = method.apply(node, list)
+      if (action instanceof Error) throw action
+    } catch (error) {
+      this.thrown = error
+      throw error
+    }
+    if (action === null || action === undefined) return undefined
+    refusePromise(action, 'ASYNC_METHOD', `\`${name}\` returned a Promise: methods must be synchronous`)
+    return this.toJson(action, `\`${name}\`: action`)
+  }
+
+  /** The JSON of an action or of arguments. Warns of `undefined` properties. @param {unknown} value @param {string} root */
+  toJson(value, root) {
+    return toJson(value, root, (path, key) => {
+      if (this.#dropped.has(key) || this.#dropped.size >= MAX_WARNINGS) return
+      this.#dropped.add(key)
+      console.warn(`conflux: ${path} is undefined, so JSON drops it: use null to clear a field`)
+    })
+  }
+
+  /** The JSON of a state; nothing for one that has none, or that is too large to be watched. @param {unknown} state */
+  #tellApart(state) {
+    try {
+      const json = this.save(state)
+      if (json.length <= SMALL) return json
+      this.#watched = 0
+    } catch {
+      // Whoever saves it says why.
+    }
+    return undefined
+  }
+
+  /** @param {unknown} state @param {unknown} action */
+  reduce(state, action) {
+    const before = this.#watched-- > 0 ? this.#tellApart(state) : undefined
+    let reduced
+    try {
+      reduced = this.#reduce(state, action)
+    } catch (error) {
+      this.thrown = error
+      throw error
+    }
+    const next = this.#serializer.settle(reduced, state)
+    if (before !== undefined && before !== this.#tellApart(state)) {
+      this.#watched = 0
+      const what = `with the action ${JSON.stringify(action)}`.slice(0, 200)
+      console.warn(`conflux: the reducer has changed the old state, ${what}: it must return a new one, or React and others see no change`)
+    }
+    if (next === undefined) throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
+    refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
+    return next
+  }
+
+  /**
+   * @param {unknown} state
+   * @param {() => boolean} meetsUndefined whether a tab is there that keeps `undefined` properties, as earlier releases do
+   */
+  check(state, meetsUndefined) {
+    if (this.#serializer.isChanged(state) && meetsUndefined()) {
+      const why = 'which a tab that was opened before an update of Conflux would keep'
+      throw fail('NOT_JSON', `the state has a property that is \`undefined\`, or -0, ${why}: reload all tabs, or keep it out of the state`)
+    }
+    this.#serializer.check(state)
+  }
+
+  /** @param {unknown} state @returns {string} */
+  save(state) {
+    return this.#serializer.save(state)
+  }
+
+  /** @param {string} json @param {boolean} isOld whether an older version of the application has saved it */
+  load(json, isOld) {
+    if (json.length > SMALL) this.#watched = 0
+    const state = this.#serializer.load(json, isOld)
+    if (!isOld) this.hooks.load?.(state)
+    // The same object as long as the state is the same.
+    const first = this.#first
+    this.#first = undefined
+    return first?.json === json ? first.state : state
+  }
+
+  /** @param {unknown} state @param {number} from */
+  migrate(state, from) {
+    if (!this.#migrate) throw fail('MIGRATION_FAILED', `there is no \`migrate\` for a state of version ${from}`)
+    const next = this.#serializer.settle(this.#migrate(state, from), state)
+    refusePromise(next, 'MIGRATION_FAILED', '`migrate` returned a Promise: it must be synchronous')
+    this.#serializer.check(next)
+    return this.save(next)
+  }
+}

@@ -1,0 +1,62 @@
+// What nodes say about themselves, as the application sees it.
+import { fail } from '../common/errors.js'
+import { toJson } from '../common/json.js'
+
+/** @typedef {{ id: string, value: unknown, isOwn: boolean }} Person */
+
+/** How much a node may say about itself, in characters of JSON. */
+const MAX_PRESENCE = 16384
+
+export class Presence {
+  /** The nodes that say something about themselves, by id, and the same as a list. @type {Map<string, Person>} */
+  #people = new Map()
+  /** @type {Person[]} */
+  #everybody = []
+  /** What the next event tells. @type {{ joined: Person[], changed: Person[], left: Person[] }} */
+  #news = { joined: [], changed: [], left: [] }
+
+  /**
+   * What the application gets. `say` sends a value to the other nodes, as JSON.
+   * @param {(json: string) => void} say
+   */
+  handle(say) {
+    return {
+      set: (/** @type {unknown} */ value) => {
+        const json = value === undefined || value === null ? '' : toJson(value, 'the presence')
+        if (json.length > MAX_PRESENCE) {
+          throw fail('TOO_LARGE', 'the presence is too large: put large things into the state')
+        }
+        say(json)
+      },
+      all: () => this.#everybody,
+    }
+  }
+
+  /**
+   * A node says this about itself, as JSON; nothing any more if that is empty. Returns what is new, unless there is `more`.
+   * @param {string} id
+   * @param {boolean} isOwn
+   * @param {string} json
+   * @param {boolean} more
+   */
+  hear(id, isOwn, json, more) {
+    const key = isOwn ? '' : id
+    const before = this.#people.get(key)
+    let person = before
+    if (json) {
+      person = { id, value: null, isOwn }
+      try {
+        person.value = JSON.parse(json)
+      } catch {
+        // In an open room anybody may send anything.
+      }
+      this.#people.set(key, person)
+    } else this.#people.delete(key)
+    if (person) this.#news[!json ? 'left' : before ? 'changed' : 'joined'].push(person)
+    if (more) return undefined
+    const news = this.#news
+    this.#news = { joined: [], changed: [], left: [] }
+    this.#everybody = [...this.#people.values()]
+    return news
+  }
+}

@@ -1,0 +1,67 @@
+// Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
+import { call } from '../common/errors.js'
+
+export class Tickets {
+  /** @type {Map<number, (error: Error | null, value?: unknown) => void>} */
+  #waiting = new Map()
+  /** The promises of what waits or was settled in this turn. @type {Map<number, Promise<unknown>>} */
+  #promises = new Map()
+  /** What was settled in this turn. @type {number[]} */
+  #settled = []
+  #next = 1
+
+  /**
+   * Makes a ticket and its promise; with a callback, `undefined` instead.
+   * @param {unknown} [callback]
+   * @returns {[number, Promise<unknown> | undefined]}
+   */
+  add(callback) {
+    const ticket = this.#next++
+    if (typeof callback === 'function') {
+      const tell = /** @type {(...args: unknown[]) => void} */ (callback)
+      this.#waiting.set(ticket, (error, value) => {
+        if (error) call(tell, error)
+        else if (value === undefined) call(tell, null)
+        else call(tell, null, value)
+      })
+      return [ticket, undefined]
+    }
+    const promise = new Promise((resolve, reject) => {
+      this.#waiting.set(ticket, (error, value) => (error ? reject(error) : resolve(value)))
+    })
+    this.#promises.set(ticket, promise)
+    return [ticket, promise]
+  }
+
+  /** Whether something waits with this ticket. */
+  waits(/** @type {number | undefined} */ ticket) {
+    return ticket !== undefined && this.#waiting.has(ticket)
+  }
+
+  /** The promise of a ticket; `undefined` if it has a callback. */
+  promise(/** @type {number} */ ticket) {
+    return this.#promises.get(ticket)
+  }
+
+  /**
+   * @param {number} ticket
+   * @param {Error | null} error
+   * @param {unknown} [value]
+   */
+  settle(ticket, error, value) {
+    const settle = this.#waiting.get(ticket)
+    this.#waiting.delete(ticket)
+    // What was committed is told in the same turn, perhaps after this.
+    if (this.#settled.push(ticket) === 1) queueMicrotask(() => this.#forget())
+    settle?.(error, value)
+  }
+
+  #forget() {
+    for (const ticket of this.#settled.splice(0)) this.#promises.delete(ticket)
+  }
+
+  /** Nothing else will come: all that wait fail. */
+  failAll(/** @type {Error} */ error) {
+    for (const ticket of [...this.#waiting.keys()]) this.settle(ticket, error)
+  }
+}

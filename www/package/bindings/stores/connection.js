@@ -1,0 +1,195 @@
+// Keeps the shared slices of an app's own store equal to the provisional state of a node.
+//
+// The store reduces its own actions as always, and then sends them. It is only updated when the node's state turns out to
+// differ: after a remote action, a rejection or a reload.
+import { call, fail } from '../../common/errors.js'
+import { IMPORT, nodeOptions } from './slices.js'
+import { decode, encode, pick, reuse } from './values.js'
+
+/** @import { Action, Model, Slices } from './slices.js' */
+
+/** How long a remote action that is not committed yet waits for its commit, which names its author, in ms. */
+const COMMIT_DELAY = 50
+/** How long a disconnected node may take to finish its pending actions, in ms. */
+const CLOSE_DELAY = 10_000
+
+/**
+ * @typedef {object} Host
+ * @property {() => Slices} read The store's state.
+ * @property {(commits: unknown[]) => void} changed The store should take over `current()`.
+ * @property {(action: Action, error: any) => void} rejected The same, because this action was rejected.
+ */
+
+/**
+ * The connection of a store to one cluster or room.
+ * @param {Model} model
+ * @param {Host} host
+ * @param {boolean} isFirst Whether the store may show preloaded slices, which stay until the cluster's state arrives.
+ */
+const createConnection = (model, host, isFirst) => {
+  const twins = new WeakMap()
+  /** Sends what was dispatched while there was no node, or while an import was loading. @type {(() => void)[]} */
+  const queued = []
+  /** @type {Set<Promise<unknown>>} */
+  const pending = new Set()
+  /** @type {unknown[]} */
+  let commits = []
+  /** @type {any} */
+  let node
+  /** @type {any} */
+  let timer
+  /** @type {Promise<void> | undefined} */
+  let closed
+  let imports = 0
+  let hasState = false
+  let isOffline = false
+  let isScheduled = false
+  let isWaiting = isFirst
+
+  const shown = () => pick(host.read(), model.keys)
+  /** What the store should show. */
+  const current = (slices = shown()) => reuse(slices, pick(node && !closed ? node.getProvisionalState() : model.initial, model.keys), twins, commits.length > 0)
+  const update = () => {
+    clearTimeout(timer)
+    timer = isScheduled = false
+    // The node lacks the queued actions, so they would disappear for a moment.
+    if (closed || queued.length > 0) return
+    const slices = shown()
+    isWaiting &&= reuse(slices, model.initial) !== slices
+    if (!isWaiting && (commits.length > 0 || current(slices) !== slices)) call(host.changed, commits)
+    commits = []
+  }
+  /** The node has the cluster's state. All commits of one turn make one update. */
+  const schedule = () => {
+    if (!isScheduled) queueMicrotask(update)
+    isScheduled = hasState = true
+    isWaiting = false
+  }
+  /** @type {Host['rejected']} */
+  const reject = (action, error) => {
+    isWaiting = false
+    if (error.code !== 'REJECTED') console.warn(`conflux: ${action.type} failed:`, error)
+    call(host.rejected, action, error)
+  }
+  /** @type {(action: Action) => Promise<any>} */
+  const perform = ({ meta, ...rest }) => {
+    const encoded = encode(rest)
+    const kept = meta === undefined ? meta : encode(meta, true)
+    const isImport = rest.type === IMPORT
+    return new Promise((resolve, reject) => {
+      const start = () => resolve(node.perform('dispatch', [kept === undefined ? encoded : { ...encoded, meta: kept }], { optimistic: !isImport }))
+      // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
+      const refuse = () => setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
+      if (closed) refuse()
+      else queued[isImport ? 'unshift' : 'push'](() => (node ? start() : refuse()))
+      drain()
+    })
+  }
+  const drain = () => {
+    if (closed || (node && imports === 0)) for (const start of queued.splice(0)) start()
+  }
+  /** @param {Action} action */
+  const send = (action) => {
+    const wasRunning = !closed && (!isOffline || /forming|member/.test(node.status().phase))
+    /** @type {Promise<unknown>} */
+    const sent = perform(action).catch((error) => {
+      // What is stored is sent by the next page, and a server only renders.
+      const isStored = isOffline && wasRunning && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)
+      if (!isStored && (hasState || error.code !== 'UNSUPPORTED')) reject(action, error)
+    }).then(() => pending.delete(sent))
+    pending.add(sent)
+  }
+
+  return {
+    model,
+    send,
+    update,
+    current: () => (isWaiting ? shown() : current()),
+    hasState: () => hasState,
+    isClosed: () => closed,
+    node: () => node,
+    /** @param {Function} conflux @param {Record<string, any>} options */
+    open(conflux, options) {
+      node = conflux(nodeOptions(model, options))
+      isOffline = options.offline
+      // At once, so that the store has the state when the app's `await node.ready` continues.
+      node.ready.then(() => {
+        hasState = true
+        isWaiting = false
+        update()
+      }, () => {})
+      node.subscribe(schedule)
+      node.on('provisional', () => (timer ||= setTimeout(update, COMMIT_DELAY)))
+      node.on('commit', (/** @type {any} */ { isOwn, action, performer }) => isOwn || (action && commits.push({ action: decode(action), performer })))
+      node.on('refused', (/** @type {any} */ { args, error }) => reject(decode(args[0]), error))
+      drain()
+    },
+    /** Actions wait meanwhile, because a slice that has changed cannot be imported. @param {Slices | Promise<Slices> | undefined} loading */
+    async import(loading) {
+      imports += 1
+      try {
+        const state = await loading
+        const given = model.keys.filter((key) => state?.[key] !== undefined)
+        return given.length > 0 ? perform({ type: IMPORT, payload: pick(state, given) }).then(({ payload }) => Object.keys(payload)) : []
+      } finally {
+        imports -= 1
+        drain()
+      }
+    },
+    close() {
+      isWaiting = false
+      clearTimeout(timer)
+      closed ??= new Promise((resolve) => {
+        const limit = setTimeout(resolve, CLOSE_DELAY)
+        Promise.all(pending).then(() => resolve(clearTimeout(limit)))
+      }).then(() => node?.close())
+      drain()
+      return closed
+    },
+  }
+}
+
+/**
+ * Links a store to a cluster or room, and to others later.
+ * @param {Function} conflux
+ * @param {Record<string, any>} options
+ * @param {(options: Record<string, any>) => [Model, Record<string, any>]} split Returns the model and the node's options.
+ * @param {Host} host
+ */
+export const createLink = (conflux, { autoConnect = true, ...options }, split, host) => {
+  if (typeof conflux !== 'function') throw fail('INVALID_OPTIONS', 'Invalid options: `conflux` is required')
+  const link = {
+    connection: createConnection(split(options)[0], host, true),
+    /** What the app gets on its store. Enhancers copy these properties, so `node` cannot be a getter. */
+    controls: {
+      node: undefined,
+      /** @param {Record<string, any>} [changes] */
+      connect(changes = {}) {
+        const old = link.connection
+        // A room has no `cluster`.
+        const merged = { ...options, ...(changes.channel?.room && { cluster: undefined }), ...changes }
+        const [model, rest] = split(merged)
+        const isHotReload = `${model.keys}` === `${old.model.keys}` && Object.keys(changes).every((name) => name === 'shared')
+        const next = old.isClosed() || (old.node() && !isHotReload) ? createConnection(model, host, false) : old
+        Object.assign(next.model, model)
+        // Wrong options throw here, and the old connection stays.
+        if (!next.node()) next.open(conflux, rest)
+        options = merged
+        this.node = next.node()
+        if (next !== old) {
+          link.controls.disconnect()
+          link.connection = next
+        }
+        return this.node
+      },
+      disconnect() {
+        const closed = link.connection.close()
+        host.changed([])
+        return closed
+      },
+      importState: (/** @type {Slices | undefined} */ state) => link.connection.import(state),
+    },
+  }
+  if (autoConnect) link.controls.connect()
+  return link
+}

@@ -1,0 +1,74 @@
+// The options of a node whose state is the shared slices of a store.
+import { fail } from '../../common/errors.js'
+import { decode, pick } from './values.js'
+
+/**
+ * The key under which the state has its bookkeeping:
+ * - `keys`: the slices that this version of the app shares.
+ * - `unused`: those that no action has changed yet. Only these can be imported.
+ * - `missed`: old actions that a migration could not reduce, because their slice is no longer shared. They wait for its return.
+ */
+const META = '@@conflux'
+export const IMPORT = '@@conflux/import'
+
+/**
+ * @typedef {Record<string, any>} Slices
+ * @typedef {{ type: string, [key: string]: any }} Action
+ * @typedef {object} Model
+ * @property {string[]} keys
+ * @property {Slices} initial
+ * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have changed.
+ * @property {(action: Action) => unknown} accepts Whether an action is shared.
+ */
+
+/** @param {Model} model @param {Record<string, any>} options */
+export const nodeOptions = (model, { validate, allowImport, migrate, ...options }) => {
+  const { initial } = model
+  const keys = [...model.keys].sort()
+  /** @type {(state: Slices, encoded: Action) => Slices} */
+  const apply = (state, encoded) => {
+    const action = decode(encoded)
+    const { unused = [], missed = [] } = state[META] ?? {}
+    const [slice] = action.type.split('/')
+    const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
+    const isMissed = Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !model.accepts(action)
+    const isUnused = (/** @type {string} */ key) => !(key in changes) || changes[key] === state[key]
+    return { ...state, ...changes, [META]: { keys, unused: unused.filter(isUnused), missed: isMissed ? [...missed, encoded] : missed } }
+  }
+  /** @type {(slices: Slices, meta?: Slices) => Slices} */
+  const complete = (slices, { missed = [] } = {}) =>
+    missed.reduce(apply, { ...initial, ...slices, [META]: { keys, unused: keys.filter((key) => !(key in slices)), missed: [] } })
+  for (const name of ['serialize', 'deserialize']) {
+    const convert = options[name]
+    options[name] &&= (/** @type {Slices} */ { [META]: meta, ...slices }) => ({ ...convert(slices), [META]: meta })
+  }
+  return {
+    ...options,
+    methods: {
+      ...options.methods,
+      /** @this {any} @param {Action} encoded */
+      dispatch(encoded) {
+        const action = decode(encoded)
+        const { [META]: meta, ...slices } = this.getProvisionalState()
+        const isImport = action.type === IMPORT
+        // A page decides what it sends, so the judge checks again.
+        if (!(isImport ? allowImport : model.accepts(action))) return fail('REJECTED', isImport ? 'set `allowImport`' : `${action.type} is not shared`)
+        const verdict = this.optimistic || validate?.(action, slices, this.performer)
+        // The node reports an Error and a Promise itself.
+        if (verdict instanceof Error || verdict?.then) return verdict
+        if (verdict === false || typeof verdict === 'string') return fail('REJECTED', verdict || `${action.type} was rejected`)
+        if (!isImport) return encoded
+        return { type: IMPORT, payload: pick(encoded.payload, meta.unused.filter((/** @type {string} */ key) => key in encoded.payload)) }
+      },
+    },
+    reduce: (/** @type {Slices} */ state, /** @type {Action | null} */ action) => (action ? apply(state, action) : complete({})),
+    migrate: (/** @type {Slices} */ { [META]: meta, ...slices }, /** @type {number} */ from) => complete(migrate?.(slices, from) ?? slices, meta),
+    [Symbol.for('conflux.hooks')]: {
+      // With other reducers this node would replay the log to another state, and could make that the cluster's.
+      load(/** @type {Slices} */ state) {
+        const stored = state[META]?.keys ?? []
+        if (`${stored}` !== `${keys}`) throw new Error(`the shared keys changed from [${stored}] to [${keys}]: raise \`version\``)
+      },
+    },
+  }
+}

@@ -1,0 +1,81 @@
+// The locks of a cluster's nodes (Web Locks): who has a node's lock may run the node.
+
+/** @import { Answers } from '../types/asks.js' */
+
+export class Locks {
+  #cluster
+  #answer
+  /** How to give back the locks that this page has, by node. @type {Map<string, () => void>} */
+  #held = new Map()
+  /** The requests that wait, by node. @type {Map<string, AbortController>} */
+  #waiting = new Map()
+  /** Grows each time that the page lets go of everything: what is granted for an earlier one is given back. */
+  #generation = 0
+
+  /**
+   * @param {string} cluster
+   * @param {(what: keyof Answers, generation: number, node: string, value?: unknown) => void} answer
+   */
+  constructor(cluster, answer) {
+    this.#cluster = cluster
+    this.#answer = answer
+  }
+
+  /**
+   * Asks for the lock of a node: `try` if it is free, `await` when it is, `steal` in any case.
+   * @param {'try' | 'await' | 'steal'} how
+   * @param {number} generation
+   * @param {string} node
+   */
+  ask(how, generation, node) {
+    this.#generation = generation
+    if (how === 'steal' && this.#held.has(node)) return
+    this.#waiting.get(node)?.abort()
+    const controller = new AbortController()
+    /** @type {LockOptions} */
+    const options = {}
+    // Only a request that waits can be aborted. Stealing a lock, or trying it once, is decided at once.
+    if (how === 'try') options.ifAvailable = true
+    else if (how === 'steal') options.steal = true
+    else {
+      options.signal = controller.signal
+      this.#waiting.set(node, controller)
+    }
+    /** @type {(() => void) | undefined} */
+    let mine
+    const granted = (/** @type {Lock | null} */ lock) => {
+      if (this.#waiting.get(node) === controller) this.#waiting.delete(node)
+      if (generation !== this.#generation || controller.signal.aborted) return undefined
+      this.#answer('lock', generation, node, lock !== null)
+      if (lock === null) return undefined
+      return new Promise((/** @type {(value?: undefined) => void} */ release) => {
+        mine = release
+        this.#held.set(node, release)
+      })
+    }
+    navigator.locks.request(`${this.#cluster}:${node}`, options, granted).catch((error) => {
+      if (mine !== undefined && this.#held.get(node) === mine) {
+        // Another tab has stolen the lock.
+        this.#held.delete(node)
+        this.#answer('lost', generation, node)
+      } else if (error?.name !== 'AbortError' && generation === this.#generation) {
+        this.#answer('failed', generation, node, `${error?.name}: the browser gives no locks to this page`)
+      }
+    })
+  }
+
+  /** Lets go of a node's lock, or stops waiting for it. */
+  release(/** @type {string} */ node) {
+    this.#waiting.get(node)?.abort()
+    this.#waiting.delete(node)
+    const release = this.#held.get(node)
+    this.#held.delete(node)
+    release?.()
+  }
+
+  /** Lets go of everything. */
+  releaseAll(/** @type {number} */ generation) {
+    this.#generation = generation
+    for (const node of [...this.#waiting.keys(), ...this.#held.keys()]) this.release(node)
+  }
+}

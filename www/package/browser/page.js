@@ -1,0 +1,130 @@
+// A page's events, timers that go on while it is hidden, and ports to other pages. This file lies where its workers do,
+// because bundlers find them by their place.
+
+/** @import { Core } from '../types/asks.js' */
+
+/** @type {Worker | null | undefined} */
+let worker
+let nextPage = 0
+/** @type {Map<number, () => void>} */
+const timers = new Map()
+
+/**
+ * Sets a timer in a worker, because browsers delay the timers of a hidden page. If there is no worker, the core still
+ * has the page's own timer, which may be late.
+ * @param {number} id
+ * @param {number} ms
+ */
+const wake = (id, ms) => {
+  if (worker === undefined) {
+    try {
+      worker = new Worker(new URL('./timer.js', import.meta.url), { type: 'module' })
+      worker.onmessage = ({ data }) => timers.get(data)?.()
+      worker.onerror = () => {
+        worker = null
+      }
+    } catch {
+      worker = null
+    }
+  }
+  worker?.postMessage({ id, ms })
+}
+
+/**
+ * Reports the page's events (hidden, frozen, left, resumed) to a core, and sets timers for it. With `suspends`, the
+ * core releases its locks and storage before the page may be frozen.
+ * @param {Core} core
+ * @param {boolean} suspends
+ */
+export const watchPage = (core, suspends) => {
+  if (typeof document === 'undefined') return { wake() {}, end() {} }
+  const id = ++nextPage
+  timers.set(id, () => core.turn(true))
+  /** @type {[EventTarget, string, (event: any) => void][]} */
+  const listeners = [[document, 'visibilitychange', () => core.visible(!document.hidden)]]
+  if (suspends) {
+    const suspend = () => core.suspend()
+    // After `pagehide` a visible page is told that it is hidden, and applications save their work in both events. Only then
+    // everything is released.
+    const leave = () => (document.hidden ? suspend() : addEventListener('visibilitychange', suspend, { once: true }))
+    const comeBack = (/** @type {PageTransitionEvent} */ event) => {
+      removeEventListener('visibilitychange', suspend)
+      if (event.persisted) core.resume()
+    }
+    listeners.push(
+      [document, 'freeze', suspend],
+      [document, 'resume', () => core.resume()],
+      [globalThis, 'pagehide', leave],
+      [globalThis, 'pageshow', comeBack],
+    )
+  }
+  for (const [target, name, listener] of listeners) target.addEventListener(name, listener)
+  return {
+    wake: (/** @type {number} */ ms) => wake(id, ms),
+    end() {
+      for (const [target, name, listener] of listeners) target.removeEventListener(name, listener)
+      timers.delete(id)
+      worker?.postMessage({ id, ms: -1 })
+    },
+  }
+}
+
+/**
+ * Calls back when somebody returns to the page, or the network comes or goes. Returns a function that ends this.
+ * @param {() => void} callback
+ */
+export const onReturn = (callback) => {
+  if (typeof document === 'undefined') return () => {}
+  const show = () => document.hidden || callback()
+  document.addEventListener('visibilitychange', show)
+  addEventListener('online', callback)
+  addEventListener('offline', callback)
+  return () => {
+    document.removeEventListener('visibilitychange', show)
+    removeEventListener('online', callback)
+    removeEventListener('offline', callback)
+  }
+}
+
+/** What shows that somebody uses the page. */
+const USE = ['pointerdown', 'keydown']
+
+const askToKeep = () => {
+  for (const event of USE) removeEventListener(event, askToKeep)
+  navigator.storage?.persist?.().catch(() => {})
+}
+
+/**
+ * Asks the browser to keep what is stored when it is short of space. It is asked when somebody uses the page: Chrome keeps the
+ * data of sites that are used, and Firefox asks the user, who should know by then what the page is for. However many nodes the
+ * page makes until then, it has one listener.
+ */
+export const keepData = () => {
+  for (const event of USE) addEventListener(event, askToKeep)
+}
+
+/**
+ * Asks for a MessagePort to each other page that does the same for this room, those that come later included. `meet` is
+ * called with each port. Returns a function that ends this, as the end of the page does. Without a SharedWorker nothing
+ * happens.
+ * @param {string} room
+ * @param {(port: MessagePort) => void} meet
+ */
+export const introduce = (room, meet) => {
+  try {
+    const { port } = new SharedWorker(new URL('./ports.js', import.meta.url), { type: 'module', name: 'conflux' })
+    port.onmessage = ({ ports }) => meet(ports[0])
+    port.postMessage(room)
+    const leave = () => {
+      removeEventListener('pagehide', leave)
+      port.onmessage = null
+      port.postMessage(0)
+      port.close()
+    }
+    // The worker is not told when a page has gone. In the back/forward cache, a message from it would end the page.
+    addEventListener('pagehide', leave)
+    return leave
+  } catch {
+    return () => {}
+  }
+}

@@ -1,0 +1,39 @@
+// The platform `browser`, for `createConflux`: what nodes need of a browser.
+import { introduce, onReturn, watchPage } from './page.js'
+import { RoomCopy } from '../storage/copy.js'
+import { Tabs } from './tabs.js'
+
+/** @import { Core, Report } from '../types/asks.js' */
+
+/** Returns what an elastic cluster needs and this environment lacks; `undefined` if nothing is missing. */
+const missing = () => {
+  try {
+    if (typeof indexedDB === 'undefined') return 'IndexedDB, which is not there'
+  } catch {
+    // Some browsers throw already when a page looks for what they do not let it use.
+    return 'IndexedDB, which the browser does not let this page use'
+  }
+  if (typeof document === 'undefined') return 'a page, and this is none'
+  if (!navigator.locks) return 'Web Locks, which only secure pages have (https: or localhost)'
+  // Such a frame has an origin of its own, and refuses storage and locks only when they are used.
+  if (globalThis.origin === 'null' && location.protocol !== 'file:') {
+    return 'storage, which a sandboxed frame only has with `allow-same-origin`'
+  }
+  return undefined
+}
+
+export const browser = {
+  missing,
+  // A server may get the files for browsers, if its bundler takes them for a page's.
+  isServer: () => typeof document === 'undefined' && typeof indexedDB === 'undefined',
+  introduce,
+  watchPage,
+  onReturn,
+  hidden: () => typeof document !== 'undefined' && document.hidden,
+  tabs: (/** @type {ConstructorParameters<typeof Tabs>[0]} */ options, /** @type {Core} */ core, /** @type {Report} */ report) =>
+    new Tabs(options, core, report),
+  /** Performs that outlive the page. Few programs need that, so it is loaded by those. */
+  offline: (/** @type {ConstructorParameters<typeof import('../storage/offline.js').Offline>[0]} */ options, /** @type {any} */ taken) =>
+    import('../storage/offline.js').then(({ Offline }) => new Offline(options, taken)),
+  copy: (/** @type {ConstructorParameters<typeof RoomCopy>} */ ...how) => new RoomCopy(...how),
+}

@@ -1,0 +1,399 @@
+// What the nodes of an elastic cluster need of a browser: storage and locks. The core decides what to do; this file does
+// it, in order, and reports the result to the core.
+//
+// The generation grows each time that the page releases everything: results of an earlier generation are ignored.
+import { fail } from '../common/errors.js'
+import { OVER, describe, done, within } from '../storage/database.js'
+import { Locks } from './locks.js'
+import { NodeStore } from '../storage/nodes.js'
+import { explain } from '../storage/owner.js'
+import { keepData } from './page.js'
+import { Registry } from '../storage/registry.js'
+
+/** @import { Answers, Asks, Core, Report } from '../types/asks.js' */
+/** @import { App } from '../storage/owner.js' */
+
+/** The clusters of which this page has had a node: they are its own, also after a hot reload with another state. */
+const known = new Set()
+
+/** What a user can do about storage that fails, by the name of its error. @type {Record<string, string>} */
+const ADVICE = {
+  QuotaExceededError: 'make room for this site',
+  SecurityError: 'let this site store data, in the settings of the browser',
+  TimeoutError: 'close other tabs of this site, one of which may stand still, or restart the browser',
+}
+
+/** How long a page that has its node waits before it looks for what earlier ones have left, in ms. */
+const TIDY_AFTER = 5_000
+
+export class Tabs {
+  #cluster
+  #name
+  #durability
+  #app
+  #core
+  #report
+  #registry
+  #locks
+  /** @type {Map<string, NodeStore>} */
+  #nodes = new Map()
+  #generation = 0
+  #closed = false
+  #isBlocked = false
+  /** Tells other tabs that the state has another shape here. @type {BroadcastChannel | undefined} */
+  #others
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #tidying
+
+  /** @type {() => void} */
+  #destroyed = () => {}
+  /** @type {(error: Error) => void} */
+  #notDestroyed = () => {}
+
+  /** Resolves when everything that the cluster had stored is deleted. */
+  destroyed = new Promise((/** @type {(value?: undefined) => void} */ resolve, reject) => {
+    this.#destroyed = resolve
+    this.#notDestroyed = reject
+  })
+
+  /**
+   * @param {{ cluster: string, durability?: IDBTransactionDurability, app?: App }} options
+   * @param {Core} core
+   * @param {Report} report
+   */
+  constructor({ cluster, durability = 'strict', app }, core, report) {
+    this.#cluster = cluster
+    this.#name = `conflux:${cluster}`
+    this.#durability = durability
+    this.#app = app
+    this.#core = core
+    this.#report = report
+    this.#registry = new Registry(this.#name, this.#blocked)
+    this.#locks = new Locks(this.#name, (...answer) => this.#answer(...answer))
+    keepData()
+    // Nobody may be there who wants to know.
+    this.destroyed.catch(() => {})
+  }
+
+  #blocked = () => {
+    if (this.#isBlocked || this.#closed) return
+    this.#isBlocked = true
+    const message = 'storage has not answered for three seconds: perhaps a tab that stands still holds it; the page waits'
+    this.#report('STORAGE_BLOCKED', `${message} on, and goes on once that tab is resumed or closed`)
+  }
+
+  /** Called when the page's node has ended: releases everything, and reports nothing to the core any more. */
+  close() {
+    this.#closed = true
+    this.#release(this.#generation)
+  }
+
+  /**
+   * @param {keyof Answers} what
+   * @param {number} generation
+   * @param {string} node
+   * @param {unknown} [value]
+   */
+  #answer(what, generation, node, value) {
+    if (!this.#closed) this.#core.answer(what, generation, node, value)
+  }
+
+  /** @param {string} node */
+  #node(node) {
+    let store = this.#nodes.get(node)
+    if (!store) {
+      const made = new NodeStore(`${this.#name}:${node}`, this.#durability, this.#blocked)
+      made.database.onLost = () => this.#check(node, made)
+      this.#nodes.set(node, made)
+      store = made
+    }
+    return store
+  }
+
+  /** What was known of a node is not true any more. */
+  #forget(/** @type {string} */ node) {
+    this.#nodes.get(node)?.database.end()
+    this.#nodes.delete(node)
+  }
+
+  /** Lets go of everything, because the page may be frozen or closed next, or storage does not work. */
+  #release(/** @type {number} */ generation) {
+    clearTimeout(this.#tidying)
+    this.#others?.close()
+    this.#others = undefined
+    this.#registry.close()
+    for (const node of [...this.#nodes.keys()]) this.#forget(node)
+    this.#locks.releaseAll(generation)
+  }
+
+  /**
+   * Does what the core asks of storage and locks; the core's `answer` gets the result.
+   * @template {keyof Asks} What
+   * @param {What} what
+   * @param {number} generation
+   * @param {string} node
+   * @param {any} [value] of the type `Asks[What]`
+   */
+  ask(what, generation, node, value) {
+    this.#generation = generation
+    switch (what) {
+      case 'try':
+      case 'await':
+      case 'steal':
+        return this.#locks.ask(what, generation, node)
+      case 'unlock':
+        // A write that has failed must not be followed by others. Whoever has the lock next reads anew.
+        this.#forget(node)
+        return this.#locks.release(node)
+      case 'unlockAll':
+        return this.#release(generation)
+      default:
+        return void this.#store(what, node, value).then(
+          ([answer, result]) => this.#answer(answer, generation, node, result),
+          (error) => this.#fail(generation, node, error),
+        )
+    }
+  }
+
+  /** @param {number} generation @param {string} node @param {any} error */
+  #fail(generation, node, error) {
+    if (error === OVER) return
+    const advice = ADVICE[error?.name]
+    // With a VersionError the database has a higher number: another release has written it.
+    this.#answer(error?.name === 'VersionError' ? 'unreadable' : 'failed', generation, node, describe(error) + (advice ? `; ${advice}` : ''))
+  }
+
+  /**
+   * Does one storage operation. Resolves with the name of the answer and its value, for the core.
+   * @param {keyof Asks} what
+   * @param {string} node
+   * @param {any} value
+   * @returns {Promise<[keyof Answers, unknown]>}
+   */
+  async #store(what, node, value) {
+    switch (what) {
+      case 'read':
+        return this.#join(node)
+      case 'found': {
+        const isOver = this.#isOver()
+        const founded = await this.#registry.found(value, node)
+        if (founded?.incarnation === value) {
+          if (this.#app) await this.#registry.claim(this.#app, true)
+          this.#joined(isOver)
+        }
+        return ['registry', founded]
+      }
+      case 'register': {
+        const there = await this.#registry.add(value, node)
+        if (there === value) return ['registered', undefined]
+        // The cluster for which the node was made is over, and perhaps another one was founded. Nobody will look for the
+        // node's database.
+        this.#node(node).database.remove()
+        this.#forget(node)
+        return [there === undefined ? 'storageLost' : 'lost', undefined]
+      }
+      case 'create':
+        await this.#node(node).create(value)
+        return ['created', undefined]
+      case 'load': {
+        const store = this.#node(node)
+        const record = await store.load()
+        if (record !== undefined) return ['loaded', record]
+        // To look for the record has made an empty database.
+        store.database.remove()
+        // If the registry is missing, too, then all of the cluster's storage was deleted, not only this node's.
+        return (await this.#registry.read(false)) === undefined ? ['storageLost', undefined] : ['loaded', undefined]
+      }
+      case 'delete': {
+        const store = this.#node(node)
+        const isDone = await store.erase(true)
+        if (isDone) store.database.remove()
+        this.#forget(node)
+        if (isDone) await this.#registry.remove(node)
+        return ['deleted', undefined]
+      }
+      case 'deleteAll':
+        await this.#deleteAll(value).then(this.#destroyed, (error) => {
+          // The core has stopped and does not report this any more.
+          this.#notDestroyed(fail('STORAGE_FAILED', `storage does not let the cluster be deleted (${describe(error)}). What is left of it is deleted when a page opens the cluster next`))
+          throw error
+        })
+        return ['deleted', undefined]
+      default:
+        throw new TypeError(`storage does not know \`${what}\``)
+    }
+  }
+
+  /**
+   * Reads which cluster is there, for a page that wants to join it: is it this application's?
+   * @param {string} node
+   * @returns {Promise<[keyof Answers, unknown]>}
+   */
+  async #join(node) {
+    const cluster = await this.#registry.read(Boolean(node))
+    // It has joined already, and looks whether the cluster is still there.
+    if (!this.#app || !cluster || this.#others) return ['registry', cluster]
+    const isOver = this.#isOver()
+    const { relation, theirs } = await this.#registry.claim(this.#app, known.has(this.#name))
+    if (relation === 'foreign' && theirs) return ['foreign', explain(this.#cluster, this.#app, theirs)]
+    const others = this.#joined(isOver)
+    if (relation === 'doubtful') {
+      console.warn(`conflux: the cluster \`${this.#cluster}\` was opened by an application without any of this one's methods: is it the same?`)
+    }
+    if (relation === 'changed') {
+      others?.postMessage(0)
+      this.#tellOfChange()
+    }
+    return ['registry', cluster]
+  }
+
+  /** Makes a function that says whether the page has let go of everything since, and must not open anything. */
+  #isOver() {
+    const generation = this.#generation
+    return () => this.#closed || generation !== this.#generation
+  }
+
+  /** This page takes part in the cluster from now on. */
+  #joined(/** @type {() => boolean} */ isOver) {
+    known.add(this.#name)
+    if (isOver()) return undefined
+    // The core may have asked a second time before storage had answered the first.
+    if (!this.#others) {
+      this.#others = new BroadcastChannel(`${this.#name}:app`)
+      this.#others.onmessage = () => this.#tellOfChange()
+      this.#tidying = setTimeout(() => this.#tidy(isOver).catch(() => {}), TIDY_AFTER)
+    }
+    return this.#others
+  }
+
+  #tellOfChange() {
+    const message = 'another tab runs this application with another shape of the state and the same `version`'
+    this.#report('VERSION_FORGOTTEN', `${message}: raise \`version\` whenever the state changes its shape, and give \`migrate\`; then reload all tabs`)
+  }
+
+  /** Ends the cluster and deletes what it has stored. What a page that stands still holds is empty by then. */
+  async #deleteAll(/** @type {string | undefined} */ incarnation) {
+    const nodes = await this.#registry.end(incarnation)
+    nodes.forEach((node) => this.#forget(node))
+    // With connections of their own, because the core lets go of all others at once.
+    const deleted = await Promise.allSettled(nodes.map(async (node) => {
+      const store = new NodeStore(`${this.#name}:${node}`, this.#durability, this.#blocked)
+      await store.erase()
+      store.database.remove()
+      return node
+    }))
+    // The registry's database stays, empty. To delete it would be a later task of this page: if the page stood still
+    // in between, it would delete the registry of the next cluster, and a second one could be founded beside it.
+    if (nodes.length > 0) await this.#registry.left(deleted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])))
+    this.#registry.close()
+    for (const one of deleted) if (one.status === 'rejected') throw one.reason
+  }
+
+  /**
+   * Deletes what pages have left that died while they made or deleted a node, or ended a cluster. Only under the node's
+   * lock, and only if the database is that of a node: the cluster `a:5` has its registry where node 5 of `a` would be.
+   * @param {() => boolean} isOver
+   */
+  async #tidy(isOver) {
+    const left = await this.#registry.left()
+    const cluster = await this.#registry.read(false)
+    const begin = `${this.#name}:`
+    const all = (await indexedDB.databases?.()) ?? []
+    const found = all.flatMap(({ name }) => (name?.startsWith(begin) ? [name.slice(begin.length)] : []))
+    const unused = new Set([...left, ...found.filter((node) => /^[0-9a-z]{8}$/.test(node))])
+    for (const node of cluster?.nodes ?? []) unused.delete(node)
+    for (const node of unused) {
+      if (isOver()) return
+      await navigator.locks.request(begin + node, { ifAvailable: true }, async (lock) => {
+        const now = lock && (await this.#registry.read(false))
+        // It may have been registered since.
+        if (!now || now.nodes.includes(node)) return
+        if (left.includes(node) || (await isNode(begin + node))) {
+          await within(done(indexedDB.deleteDatabase(begin + node)), () => {})
+        }
+        if (left.includes(node)) await this.#registry.left([node])
+      })
+    }
+  }
+
+  /**
+   * Writes a batch, together with all others that arrived while the previous transaction ran.
+   * @param {number} generation
+   * @param {string} node
+   * @param {number} epoch
+   * @param {number} seq
+   * @param {Uint8Array} [hard]
+   * @param {Uint8Array} [snapshot]
+   * @param {Uint8Array} [entries]
+   */
+  write(generation, node, epoch, seq, hard, snapshot, entries) {
+    const store = this.#node(node)
+    store.queue.push({ generation, epoch, seq, hard, snapshot, entries })
+    if (!store.busy) this.#drain(node, store)
+  }
+
+  /** @param {string} node @param {NodeStore} store */
+  async #drain(node, store) {
+    store.busy = true
+    while (store.queue.length > 0) {
+      const batches = store.queue.splice(0)
+      const { generation, epoch, seq } = /** @type {typeof batches[0]} */ (batches.at(-1))
+      try {
+        const outcome = await store.write(epoch, batches)
+        if (outcome === 'written') {
+          this.#answer('persisted', generation, node, seq)
+        } else {
+          // What waits is of the same owner or an earlier one.
+          store.queue.length = 0
+          await this.#gone(node, store, generation, outcome === 'missing')
+        }
+      } catch (error) {
+        // Batches that wait build on this one: without it the log would have a gap. So nothing more is written.
+        this.#fail(generation, node, error)
+        return
+      }
+    }
+    store.busy = false
+  }
+
+  /**
+   * Looks whether a node's storage is still there. Without this, a node that has no majority would never find out that
+   * it was deleted: it has nothing to write.
+   * @param {string} node
+   * @param {NodeStore} store
+   */
+  async #check(node, store) {
+    const generation = this.#generation
+    try {
+      if ((await store.record()) === undefined) await this.#gone(node, store, generation, true)
+    } catch {
+      // Storage does not answer now. The next write reports that, if it lasts.
+    }
+  }
+
+  /**
+   * Reports that a node is not this page's any more: another page has it, or its record `isMissing`.
+   * @param {string} node
+   * @param {NodeStore} store
+   * @param {number} generation
+   * @param {boolean} isMissing
+   */
+  async #gone(node, store, generation, isMissing) {
+    // To look for the record has made an empty database.
+    if (isMissing) store.database.remove()
+    // If the registry is missing, too, then all of the cluster's storage was deleted, not only this node's.
+    const isThere = !isMissing || (await this.#registry.read(false)) !== undefined
+    this.#answer(isThere ? 'lost' : 'storageLost', generation, node)
+  }
+}
+
+/** Whether this database is there and has what a node's has. */
+const isNode = async (/** @type {string} */ name) => {
+  const request = indexedDB.open(name)
+  // It is not there, and must not be made.
+  request.onupgradeneeded = () => request.transaction?.abort()
+  const db = await within(done(request), () => {}).catch(() => undefined)
+  const stores = [...(db?.objectStoreNames ?? [])]
+  db?.close()
+  return ['log', 'meta'].every((store) => stores.includes(store)) && stores.length === 2
+}

@@ -1,0 +1,45 @@
+// Connects nodes through a socket.io server, whose side is socket.io.cjs.
+import { bytes, outage, place, requirePeer } from '../common/channel.js'
+
+/** @import { Channel, Platform, Report } from '../common/channel.js' */
+
+/**
+ * @param {{ host: string, io?: (...args: any[]) => any }} options
+ * @param {Platform} platform
+ * @param {Report} report
+ * @returns {Channel}
+ */
+export const socketIo = ({ host, io }, platform, report) => {
+  const connect = io ?? /** @type {any} */ (globalThis).io ?? requirePeer(platform, 'socket.io', 'socket.io-client', platform.require ? '' : ', and pass its `io` as `channel.io`').io
+  const down = outage(report, 'SOCKET_IO', `the socket.io server at ${place(host)}`)
+  /** @type {any} */
+  let socket
+  const emit = (/** @type {string | null} */ to, /** @type {Uint8Array} */ frame) => {
+    // socket.io would queue the frame until it is connected, and frames that cannot be sent now would be useless later.
+    if (socket?.connected) socket.emit('conflux:frame', to, frame)
+  }
+  return {
+    get connected() {
+      return socket?.connected ?? false
+    },
+    connect(id, receive, changed, room) {
+      // The mark separates nodes from the clients of the application's own socket.io server: see sharedserver.cjs.
+      const address = `${host}${host.includes('?') ? '&' : '?'}conflux=1`
+      socket = connect(address, { forceNew: true, reconnectionDelay: 50, reconnectionDelayMax: 1000, transports: ['websocket'] })
+      socket.on('connect', () => {
+        socket.emit('conflux:join', room, id)
+        down.ends()
+        changed()
+      })
+      socket.on('disconnect', changed)
+      socket.on('connect_error', (/** @type {any} */ error) => {
+        down.begins(error.description?.message ?? error)
+        changed()
+      })
+      socket.on('conflux:frame', (/** @type {unknown} */ frame) => receive(bytes(frame)))
+    },
+    disconnect: () => socket?.disconnect(),
+    send: (to, frame) => emit(to, frame),
+    broadcast: (frame) => emit(null, frame),
+  }
+}

@@ -1,0 +1,163 @@
+// Connects Node.js processes through a Redis server.
+import { bytes, outage, place, requirePeer } from '../common/channel.js'
+import { fail } from '../common/errors.js'
+import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
+
+/** @import { Channel, Platform, Report } from '../common/channel.js' */
+
+/** The longest pause before the server is asked again, in ms. */
+const LONGEST_PAUSE = 60_000
+/** How often the server is asked for a sign of life, and how long it has for it, in ms. A dead line looks open for many minutes. */
+const HEARTBEAT = 5_000
+
+const refused = (/** @type {string} */ where, /** @type {unknown} */ why) =>
+  `${where} refuses what this node needs (${why}): its user must be allowed to publish and subscribe to channels that begin with \`conflux:\`; until then this node hears nothing, and it is tried again and again`
+
+const notSeparated = (/** @type {string} */ where, /** @type {unknown} */ why) =>
+  `${where} does not say whether nodes of an earlier release use this database (${why}), so this node also talks to nodes with the same \`channelName\` on other databases: allow its user PUBSUB NUMSUB and CLIENT LIST`
+
+/**
+ * @param {{ connectionString?: string }} options
+ * @param {Platform} platform
+ * @param {Report} report
+ * @returns {Channel}
+ */
+export const redis = ({ connectionString: url }, platform, report) => {
+  const { createClient } = requirePeer(platform, 'redis', 'redis')
+  const where = `the Redis server at ${place(url ?? 'redis://localhost:6379')}`
+  const [down, undecided] = [outage(report, 'REDIS', where), outage(report, 'REDIS', where)]
+  // No offline queue: frames that cannot be sent now would be useless later.
+  const client = () => {
+    let made
+    try {
+      made = createClient({
+        url,
+        disableOfflineQueue: true,
+        socket: { reconnectStrategy: (/** @type {number} */ tries) => Math.min(20 * 2 ** tries, 1000) },
+      })
+    } catch {
+      // The error of the package names the address with its password.
+      throw fail('INVALID_OPTIONS', '`channel.connectionString` must be the address of a Redis server, such as redis://localhost:6379')
+    }
+    if (typeof made.connect === 'function') return made
+    // Versions before 4 connect by themselves. The npm package conflux 1.1.8 brings version 2 along.
+    made.on('error', () => {})
+    made.end(false)
+    throw fail('MISSING_PEER', 'the channel `redis` needs the npm package redis 5 or newer, and an older one is installed: npm install redis@latest')
+  }
+  const [publisher, subscriber] = [client(), client()]
+  /** The server has confirmed that frames for this node arrive. After a lost connection the client subscribes again. */
+  let isSubscribed = false
+  let closed = false
+  let attempt = 0
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let retry
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  let heart
+  const database = publisher.options?.database ?? 0
+  /** The prefixes under which this node publishes. @type {Set<string>} */
+  const prefixes = new Set()
+  // The publisher is the client that asks for legacy nodes.
+  const canSubscribe = () => subscriber.isReady && (database === 0 || publisher.isReady)
+  const isConnected = () => publisher.isReady && subscriber.isReady && isSubscribed
+  /** @param {unknown} error */
+  const refuses = (error) => {
+    if (!closed) down.begins(error, refused)
+  }
+  /**
+   * @param {string} to
+   * @param {Uint8Array} frame
+   */
+  const publish = (to, frame) => {
+    // A connection that is lost meanwhile is reported by its own event.
+    if (publisher.isReady) publisher.publish(to, Buffer.from(frame)).catch((/** @type {unknown} */ error) => publisher.isReady && refuses(error))
+  }
+  /** @param {string} room */
+  const needsLegacyNames = (room) =>
+    hasLegacyNodes(publisher, room, database).catch((error) => {
+      // Any other error may be temporary, and must not join the clusters of two databases.
+      if (!/^NOPERM|^ERR .*(unknown|unsupported|not (allowed|available|supported))/i.test(error.message)) throw error
+      undecided.begins(error, notSeparated)
+      return true
+    })
+  return {
+    get connected() {
+      return isConnected()
+    },
+    connect(id, receive, changed, room) {
+      const [own, legacy] = [prefixOf(room, database), prefixOf(room, 0)]
+      prefixes.add(own)
+      const hear = (/** @type {Buffer} */ frame) => receive(bytes(frame))
+      const update = () => {
+        if (isConnected()) down.ends()
+        changed()
+      }
+      const followLegacyNodes = async () => {
+        if (await needsLegacyNames(room)) {
+          await subscriber.subscribe(subscriptionsOf(legacy, id), hear, true)
+          prefixes.add(legacy)
+        } else if (prefixes.delete(legacy)) {
+          await subscriber.unsubscribe(subscriptionsOf(legacy, id), hear, true)
+        }
+      }
+      // Everyone's frames arrive on one Redis channel, those for this node on another.
+      const subscribe = async () => {
+        clearTimeout(retry)
+        if (isSubscribed || closed || !canSubscribe()) return
+        try {
+          // First, so that new nodes do not form a cluster of their own beside the legacy nodes.
+          if (database !== 0) await followLegacyNodes()
+          await subscriber.subscribe(subscriptionsOf(own, id), hear, true)
+          isSubscribed = true
+          attempt = 0
+          update()
+        } catch (error) {
+          // With a lost connection it is tried again as soon as there is another one.
+          if (!canSubscribe() || closed) return
+          refuses(error)
+          retry = setTimeout(subscribe, Math.min(1000 * 2 ** attempt++, LONGEST_PAUSE))
+        }
+      }
+      /** Drops a connection that has fallen silent, and opens another one. @param {any} one */
+      const renew = (one) => {
+        down.begins('the connection was silent')
+        if (one === subscriber) isSubscribed = false
+        one.destroy()
+        one.connect().catch(() => {})
+        changed()
+      }
+      heart = setInterval(() => {
+        // After a failure, the next heartbeat asks again.
+        if (database !== 0 && isConnected()) followLegacyNodes().catch(() => {})
+        for (const one of [publisher, subscriber]) {
+          if (!one.isReady) continue
+          const late = setTimeout(() => closed || renew(one), HEARTBEAT)
+          // If it fails, the connection is lost, which its own event reports.
+          one.ping().catch(() => {}).finally(() => clearTimeout(late))
+        }
+      }, HEARTBEAT)
+      for (const one of [publisher, subscriber]) {
+        one.on('error', (/** @type {unknown} */ error) => {
+          if (!closed) down.begins(error)
+          changed()
+        })
+        one.on('ready', () => {
+          update()
+          subscribe()
+        })
+        one.connect().catch(() => {})
+      }
+    },
+    disconnect() {
+      closed = true
+      clearTimeout(retry)
+      clearInterval(heart)
+      for (const one of [publisher, subscriber]) {
+        // A client that was never connected throws. Version 4 has another name for it.
+        Promise.resolve().then(() => (one.destroy ? one.destroy() : one.disconnect())).catch(() => {})
+      }
+    },
+    send: (to, frame) => prefixes.forEach((prefix) => publish(`${prefix}:${to}`, frame)),
+    broadcast: (frame) => prefixes.forEach((prefix) => publish(prefix, frame)),
+  }
+}

@@ -1,0 +1,59 @@
+// The tokens with which a guest enters its room. The user gives one, or a function that asks a server for it. Such a function
+// is never given up: a login server that is down for a while must not cost anybody their work.
+import { describe } from '../common/options.js'
+
+/** After so long without an answer the function is asked again, in ms. */
+const LONGEST_ANSWER = 60_000
+
+export class Tokens {
+  #own
+  /** The token of this connection or the next one. @type {string | undefined} */
+  #last
+  /** The relay has refused the last token, so it must not see it again. */
+  #isRefused = false
+  /** Ends the wait for an answer. @type {ReturnType<typeof setTimeout> | undefined} */
+  #late
+
+  /** @param {string | (() => unknown) | undefined} own */
+  constructor(own) {
+    this.#own = own
+  }
+
+  /** Whether there may be another token than the last one. */
+  get canChange() {
+    return typeof this.#own === 'function'
+  }
+
+  /**
+   * Asks for a token. Rejects if what comes is none.
+   * @returns {Promise<string | undefined>}
+   */
+  async next() {
+    const late = new Promise((_, reject) => {
+      this.#late = setTimeout(() => reject(new Error('it has not answered for a minute')), LONGEST_ANSWER)
+    })
+    try {
+      const answer = await Promise.race([/** @type {() => unknown} */ (this.#own)(), late])
+      // A relay that checks no tokens needs none.
+      const token = answer === '' || answer === null ? undefined : answer
+      // A page of the login server, say, or a line break at the end.
+      if (token !== undefined && (typeof token !== 'string' || !/^[!-~]+$/.test(token))) throw new Error(`it gave ${describe(token)}`)
+      if (this.#isRefused && token === this.#last) throw new Error(token ? 'it gave the token again that was refused' : 'it gave nothing')
+      this.#last = token
+      this.#isRefused = false
+      return token
+    } finally {
+      this.end()
+    }
+  }
+
+  /** Nobody waits for an answer any more: a process may end. */
+  end() {
+    clearTimeout(this.#late)
+  }
+
+  /** The relay does not take the last token, or not any more. */
+  refused() {
+    this.#isRefused = true
+  }
+}

@@ -1,0 +1,356 @@
+// Connects nodes through a relay. The core decides when to connect and when a line counts as lost; this file has the socket,
+// the timer and the words for the user. What the relay says in text is described in relay/src/socket.rs.
+import { bytes, drawSecret, place, unreachable } from '../common/channel.js'
+import { fail } from '../common/errors.js'
+import { joined } from '../storage/records.js'
+import { Tokens } from './tokens.js'
+
+/** @import { Channel, Platform, Receive, Relation, Report } from '../common/channel.js' */
+
+/** The relay's close code for a connection that gave way to another client with the same id. */
+const REPLACED = 4409
+/** The relay's close codes for a guest of a room that it does not let in, or not any more. @type {Record<number, string>} */
+const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
+/** The close code for a token that has expired. */
+const EXPIRED = 4419
+/** The close code for a message that the relay cannot read. */
+const UNREADABLE = 4400
+/** An outage is over once a connection has worked for this long, in ms. The relay also greets nodes that it then turns away. */
+const STABLE = 5_000
+/** Close codes that say nothing: whoever closed went away or gave no reason, or the line broke. */
+const SILENT = [1000, 1001, 1005, 1006]
+/** With more than this many unsent bytes a socket is too slow: further frames are dropped instead of queued. */
+const MAX_BUFFERED = 8 << 20
+/** A larger message goes in pieces of this size, in bytes: a proxy may take no larger ones. */
+const PIECE = 64 << 10
+/** How long a server has to say why it lets nobody in, in ms. */
+const LONGEST_ANSWER = 5_000
+
+/**
+ * Puts a frame into the relay's envelope: one byte for the length of the receiver's id (0 for everyone), the id, and
+ * the frame.
+ * @param {string} to
+ * @param {Uint8Array} frame
+ */
+const seal = (to, frame) => {
+  const id = new TextEncoder().encode(to)
+  const envelope = new Uint8Array(1 + id.length + frame.length)
+  envelope[0] = id.length
+  envelope.set(id, 1)
+  envelope.set(frame, 1 + id.length)
+  return envelope
+}
+
+/**
+ * Asks a server why it opens no WebSocket, which pages cannot see. A relay answers a plain request with the reason.
+ * @param {string} address
+ */
+const askWhy = async (address) => {
+  const url = address.replace(/^ws/, 'http')
+  const ask = (/** @type {RequestMode} */ mode) =>
+    fetch(url, { mode, credentials: 'omit', cache: 'no-store', signal: AbortSignal.timeout(LONGEST_ANSWER) })
+  try {
+    const answer = await ask('cors')
+    const text = await answer.text()
+    const [, why] = /^conflux-relay: (.*)/.exec(text) ?? []
+    if (why) return answer.ok ? `the relay is there, but no WebSocket reaches it: does a proxy before it pass them on?` : why
+    return `something answers there with status ${answer.status}: is it the relay, or a proxy or a login page before it?`
+  } catch {
+    // Other servers do not let a page read their answer.
+    const isThere = await ask('no-cors').then(() => true, () => false)
+    return isThere ? 'something answers there, but says nothing to this page: is it the relay? is the path right?' : 'nothing answers there, or the page may not ask (Content-Security-Policy)'
+  }
+}
+
+/**
+ * Connects nodes through a relay, across browsers and machines. Reconnects by itself.
+ *
+ * In a room (`isRoom`) the relay itself is the other end. It says who a guest is, so the guest begins with its secret and
+ * its token. Frames must not be lost there while the connection lasts.
+ *
+ * @param {{ url: string, token?: string | (() => string | Promise<string>), WebSocket?: any }} options
+ * @param {Platform} platform
+ * @param {Report} report
+ * @param {boolean} isRoom
+ * @param {Relation} core
+ * @returns {Channel}
+ */
+export const websocket = ({ url, token, WebSocket: own }, platform, report, isRoom, core) => {
+  const WebSocket = own ?? globalThis.WebSocket
+  // By this number the relay tells a new connection of this client from another client with the same id.
+  const client = Math.floor(Math.random() * 1e15)
+  const secret = isRoom && (core.secret?.() ?? drawSecret())
+  const tokens = new Tokens(token)
+  /** @type {any} */
+  let line
+  let [node, address] = ['', '']
+  /** @type {any} */
+  let socket
+  /** The token for the next connection. */
+  let pass = typeof token === 'string' ? token : undefined
+  /** Tells the relay that this client was connected before. */
+  let back = ''
+  /** The relay understands notices. */
+  let understands = false
+  /** A message that arrives in pieces, and how many are still to come. */
+  let [pieces, left] = [/** @type {Uint8Array[]} */ ([]), 0]
+  let isClosed = false
+  /** Why there is no connection. @type {string | undefined} */
+  let reason = 'it has not been connected yet'
+  /** What has been reported during this outage. @type {Set<string>} */
+  const reported = new Set()
+  /** Since when the current connection has worked. */
+  let worksSince = Infinity
+  /** @type {Receive} */
+  let receive = () => {}
+  let changed = () => {}
+  let [timer, due, buffered] = [/** @type {ReturnType<typeof setTimeout> | undefined} */ (undefined), Infinity, 0]
+  let stopWatching = () => {}
+
+  const isOpen = () => socket?.readyState === 1
+
+  /**
+   * Tells the core what has happened, does what it wants, and sets the timer.
+   * @param {'start' | 'got_token' | 'opened' | 'heard' | 'said' | 'woke' | 'ended' | 'tick'} event
+   * @param {any[]} details
+   */
+  const tell = (event, ...details) => {
+    if (isClosed) return
+    for (const action of line[event](performance.now(), ...details) ?? []) act[action]()
+    const deadline = line.deadline()
+    // A timer that fires too early does no harm, and most messages only put the deadline off.
+    if (deadline === undefined || deadline >= due) return
+    clearTimeout(timer)
+    due = deadline
+    timer = setTimeout(() => {
+      due = Infinity
+      // What is still being sent shows that the line works: the relay's answer may wait behind it.
+      if (socket?.bufferedAmount < buffered) tell('heard', false)
+      buffered = socket?.bufferedAmount ?? 0
+      tell('tick')
+    }, Math.max(0, deadline - performance.now()))
+  }
+
+  /** @param {string} code @param {string} message @param {string} problem what makes two reports the same */
+  const reportOnce = (code, message, problem = message) => {
+    reason = message
+    if (reported.has(problem)) return
+    reported.add(problem)
+    report(code, message)
+  }
+
+  /** @type {Record<string, () => void>} */
+  const act = {
+    getToken() {
+      tokens.next().then(
+        (next) => {
+          pass = next
+          tell('got_token', true)
+        },
+        (error) => {
+          if (isClosed) return
+          withoutToken('UNAUTHORIZED', `\`channel.token\` has no token for this node: ${error?.message ?? error}`)
+          tell('got_token', false)
+        },
+      )
+    },
+    connect() {
+      try {
+        open()
+      } catch (error) {
+        // On the first attempt the address is invalid, so throw. Later the failure counts as a relay that is down.
+        if (!socket && !tokens.canChange) {
+          isClosed = true
+          throw error
+        }
+        tell('ended', 'lost')
+      }
+    },
+    drop() {
+      forget()
+      socket.close()
+      lose('the connection was silent')
+    },
+    ask() {
+      if (understands) socket.send('{}')
+      // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes it for granted.
+      else if (!isRoom) socket.send(seal(node, new Uint8Array(1)))
+      else core.ask().catch(() => tell('heard', false))
+    },
+    async explain() {
+      const why = 'fetch' in globalThis ? await askWhy(address) : 'is it running?'
+      if (reason !== undefined && !isClosed) reportOnce('RELAY', unreachable(`the relay at ${place(url)}`, `${reason}; ${why}`))
+    },
+  }
+
+  /** @param {string} code @param {string} message */
+  const withoutToken = (code, message) => {
+    const until = '; `channel.token` is asked again and again, and until then performs wait'
+    reportOnce(code, message + until, 'token')
+    reason = message
+  }
+
+  /** What the present socket still says does not count. */
+  const forget = () => {
+    socket.onopen = socket.onclose = socket.onmessage = null
+    // An error that nobody hears would end a Node.js process.
+    socket.onerror = () => {}
+  }
+
+  /** @param {string} why */
+  const lose = (why) => {
+    if (performance.now() - worksSince >= STABLE) reported.clear()
+    worksSince = Infinity
+    reason = why
+    left = 0
+    changed()
+  }
+
+  const open = () => {
+    const mine = new WebSocket(address + back)
+    socket = mine
+    understands = false
+    mine.binaryType = 'arraybuffer'
+    const enter = (/** @type {string} */ secret) => {
+      // Storage may have taken so long that this connection is over.
+      if (mine !== socket || mine.readyState !== 1) return
+      mine.send(JSON.stringify({ secret, ...(pass && { token: pass }), notices: true }))
+      tell('opened')
+      changed()
+    }
+    mine.onopen = () => {
+      if (typeof secret === 'string') return enter(secret)
+      if (secret) return secret.then(enter)
+      back = '&back=1'
+      tell('opened')
+      return changed()
+    }
+    mine.onmessage = (/** @type {{ data: any }} */ { data }) => {
+      if (isClosed) return
+      reason = undefined
+      reported.delete('token')
+      const notice = typeof data === 'string' && parse(data)
+      // The relay sends notices even while the room does not work.
+      if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
+      if (notice) return heed(notice)
+      tell('heard', false)
+      const frame = bytes(data)
+      if (left > 0) {
+        pieces.push(frame)
+        if (--left === 0) receive(joined(pieces))
+        // One byte is what this node has sent to itself.
+      } else if (frame.length !== 1) receive(frame)
+    }
+    /** What went wrong. Node.js says it, browsers do not. */
+    let error = ''
+    mine.onclose = (/** @type {CloseEvent} */ { code, reason: why }) => closed(code, why || error)
+    // A `close` event follows, except where Node.js 20 cannot connect: its own WebSocket then says no more.
+    mine.onerror = (/** @type {any} */ event) => {
+      error = event?.message ?? ''
+      if (mine.readyState !== 0) return
+      forget()
+      closed(1006, error)
+    }
+  }
+
+  /** The relay says something in text. @param {{ max?: number, pieces?: number }} notice */
+  const heed = ({ max, pieces: count }) => {
+    tell('heard', true)
+    understands = true
+    if (max && isRoom) core.limit(max)
+    if (count) [pieces, left] = [[], count]
+  }
+
+  /** The relay, or somebody before it, has closed the connection. @param {number} code @param {string} why */
+  const closed = (code, why) => {
+    if (isClosed) return
+    const how = code === 1006 ? 'there was no connection, or it broke' : `the connection was closed with code ${code}`
+    lose(why ? `${how}: ${why}` : how)
+    if (code === REPLACED) {
+      tell('ended', 'final')
+      // This is the end of the channel: to connect again would throw the other node off.
+      const message = `another node with the id \`${node}\` has connected to the relay, so this one has stopped: give every node an id of its own; to go on here instead, reload the page or start the process anew`
+      return report('DUPLICATE_ID', message, true)
+    }
+    const refusal = REFUSALS[code]
+    if (refusal) {
+      const message = `the relay does not let this node into the room: ${why}`
+      if (!tokens.canChange) {
+        tell('ended', 'final')
+        return report(refusal, message, true)
+      }
+      tokens.refused()
+      if (code !== EXPIRED) withoutToken(refusal, message)
+      return tell('ended', code === EXPIRED ? 'expired' : 'refused')
+    }
+    // Relays of earlier releases name their limit only now. What was refused must not be sent again.
+    const max = code === 1009 && isRoom && Number(/^a message may have (\d+) bytes/.exec(why)?.[1])
+    if (max) core.limit(max)
+    const message = `the relay closed the connection: ${why || 'it gave no reason'} (${code})`
+    // The node still reconnects: the relay may be rolled back, and then the pending performs go through.
+    if (code === UNREADABLE && why.includes('version of Conflux') && !reported.has(message)) core.outdated()
+    if (!SILENT.includes(code)) reportOnce('RELAY', message)
+    tell('ended', 'lost')
+  }
+
+  /** @param {Uint8Array} message */
+  const post = (message) => {
+    if (understands && message.length > PIECE) {
+      socket.send(JSON.stringify({ pieces: Math.ceil(message.length / PIECE) }))
+      for (let at = 0; at < message.length; at += PIECE) socket.send(message.subarray(at, at + PIECE))
+    } else socket.send(message)
+    tell('said')
+  }
+
+  /** @param {string} to @param {Uint8Array} frame */
+  const send = (to, frame) => {
+    if (!isOpen()) return
+    if (isRoom) post(frame)
+    // A user's own class may lack `bufferedAmount`.
+    else if (!(socket.bufferedAmount >= MAX_BUFFERED)) post(seal(to, frame))
+  }
+
+  const check = () => {
+    // Node.js 20 has no global WebSocket, so the user may pass a class.
+    if (typeof WebSocket === 'function') return
+    const message = 'the channel `websocket` needs WebSocket, which is not there: pass one, such as that of the npm package ws, as `channel.WebSocket`'
+    throw fail('UNSUPPORTED', message)
+  }
+
+  return {
+    check,
+    get connected() {
+      return isOpen()
+    },
+    get reason() {
+      return reason
+    },
+    connect(id, onFrame, onChange, room) {
+      check()
+      ;[node, receive, changed] = [id, onFrame, onChange]
+      const who = isRoom ? '' : `&id=${encodeURIComponent(id)}&client=${client}&notices=1`
+      address = `${url}${url.includes('?') ? '&' : '?'}room=${encodeURIComponent(room)}${who}`
+      line = core.connection(isRoom && tokens.canChange)
+      tell('start')
+      stopWatching = platform.onReturn?.(() => tell('woke')) ?? stopWatching
+    },
+    disconnect() {
+      isClosed = true
+      clearTimeout(timer)
+      stopWatching()
+      tokens.end()
+      socket?.close()
+    },
+    send,
+    broadcast: (frame) => send('', frame),
+  }
+}
+
+/** What a text says; `undefined` if it is no JSON. @param {string} text */
+const parse = (text) => {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

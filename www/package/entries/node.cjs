@@ -1,0 +1,39 @@
+// The entry for `require` in Node.js.
+'use strict'
+const { Files } = require('../storage/files.cjs')
+const { opened } = require('../common/idle.cjs')
+const { redis } = require('./redis.cjs')
+const { createConflux } = require('./shell.cjs')
+
+// Test runners that imitate a page leave some of these out.
+const { TextDecoder, TextEncoder } = require('node:util')
+const { setImmediate } = require('node:timers')
+const { BroadcastChannel, MessageChannel } = require('node:worker_threads')
+const missing = { BroadcastChannel, MessageChannel, TextDecoder, TextEncoder, setImmediate }
+for (const [name, value] of Object.entries(missing)) globalThis[name] ??= value
+
+/**
+ * Loads the core when the first node is made, not on import: a server that only renders pages imports the package and
+ * makes no node, and its bundler may have moved the WebAssembly file.
+ */
+const load = () => {
+  try {
+    return require('./conflux.cjs').CoreNode
+  } catch (error) {
+    const hint = 'if a bundler has moved the package, let it leave conflux-wasm where it is (in Next.js: `serverExternalPackages`; in SvelteKit: list it under `dependencies`)'
+    const message = `the WebAssembly module cannot be loaded: ${error.message}; ${hint}`
+    throw Object.assign(new Error(message, { cause: error }), { code: 'CANNOT_LOAD' })
+  }
+}
+
+const conflux = createConflux(load, {
+  require,
+  channels: { redis },
+  missing: () => 'a browser, and this is none',
+  isServer: () => true,
+  opened,
+  files: (options, report) => new Files(options, report),
+})
+module.exports = conflux
+module.exports.conflux = conflux
+module.exports.default = conflux

@@ -1,0 +1,62 @@
+// Records in a database of the browser: a storage with the functions of `CustomStorage` (index.d.ts).
+import { Database, done } from './database.js'
+
+/** @import { CustomStorage } from '../types/index.js' */
+
+/** @implements {CustomStorage} */
+export class IndexedDbRecords {
+  /** @type {'custom'} */
+  name = 'custom'
+  #database
+  /** The key of the last record that was written here. The first one replaces all others. */
+  #last = 0
+
+  /**
+   * @param {string} name
+   * @param {IDBTransactionDurability} durability
+   * @param {() => void} [onDeleted] Called when another page deletes the database.
+   */
+  constructor(name, durability, onDeleted) {
+    this.#database = new Database(name, ['records'], durability, () => {})
+    this.#database.onLost = (deletes) => {
+      if (deletes && !this.#database.isOver) onDeleted?.()
+    }
+  }
+
+  async read() {
+    const records = await this.#database.run('readonly', ([store], /** @type {(value: any[]) => void} */ result) => {
+      const request = store.getAll()
+      request.onsuccess = () => result(request.result)
+    })
+    return records.length ? new Uint8Array(await new Blob(records).arrayBuffer()) : undefined
+  }
+
+  /** @param {Uint8Array} bytes */
+  append(bytes) {
+    return this.#write(bytes, () => {})
+  }
+
+  /** @param {Uint8Array} bytes */
+  replace(bytes) {
+    return this.#write(bytes, (store) => store.clear())
+  }
+
+  /** @param {Uint8Array} bytes @param {(store: IDBObjectStore) => void} prepare */
+  #write(bytes, prepare) {
+    return this.#database.run('readwrite', ([store]) => {
+      prepare(store)
+      store.put(bytes, ++this.#last)
+      // At once: the page may be on its way out, and what it has not committed then is lost.
+      store.transaction.commit()
+    })
+  }
+
+  close() {
+    this.#database.end()
+  }
+
+  /** Deletes the database. */
+  async remove() {
+    await done(this.#database.remove())
+  }
+}

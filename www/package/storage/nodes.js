@@ -1,0 +1,224 @@
+// A node's database: its record (incarnation and epoch), term and vote, snapshot and log.
+//
+// The `epoch` grows each time that a tab takes the node over: writes of an earlier owner fail.
+import { Database, isTransient, mayTryAgain } from './database.js'
+
+/** @import { StoredNode } from '../types/asks.js' */
+/** @typedef {{ generation: number, epoch: number, seq: number, hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch */
+
+/** The key by which owners with an earlier release are fenced off: those add and delete it with each write. */
+const fence = (/** @type {number} */ epoch) => `fence:${epoch}`
+
+/**
+ * Changes the first byte of a node's term and vote, which is the number of the format. Earlier releases kept the log in
+ * another way, and must not run this node: they refuse a number that they do not know.
+ * @param {Uint8Array} hard
+ */
+const mark = (hard) => {
+  if (hard[0] === 0xc3) hard[0]++
+  return hard
+}
+
+/**
+ * Calls `read` with the highest key of a node's log, or 0.
+ * @param {IDBObjectStore} log
+ * @param {(key: number) => void} read
+ */
+const lastKey = (log, read) => {
+  const request = log.openKeyCursor(null, 'prev')
+  request.onsuccess = () => read(Number(request.result?.key ?? 0))
+}
+
+export class NodeStore {
+  /** The batches that wait for the transaction that runs. @type {Batch[]} */
+  queue = []
+  busy = false
+  /** The key in the log for the next write. */
+  #next = 1
+  /** The keys in the log by which the next owners have fenced off the earlier ones (see `write`). @type {number[]} */
+  #fences = []
+  /** The epoch that this page has given the node. @type {number | undefined} */
+  #epoch
+  /** Whether the record was seen on the current connection. While that is open, the database cannot be deleted. */
+  #seen = false
+
+  /**
+   * @param {string} name
+   * @param {IDBTransactionDurability} durability
+   * @param {() => void} blocked
+   */
+  constructor(name, durability, blocked) {
+    this.database = new Database(name, ['meta', 'log'], durability, blocked)
+    this.database.onConnect = () => {
+      this.#seen = false
+    }
+  }
+
+  /**
+   * Writes a new node.
+   * @param {[string, Uint8Array | undefined, Uint8Array | undefined]} value
+   */
+  async create([incarnation, hard, entries]) {
+    await this.database.run('readwrite', ([meta, log]) => {
+      meta.put({ incarnation, epoch: 1 }, 'record')
+      if (hard) meta.put(mark(hard), 'hard')
+      if (entries) log.put(entries, 1)
+    })
+    this.#next = 2
+    this.#epoch = 1
+  }
+
+  /**
+   * Takes the node over, and reads it.
+   * @returns {Promise<StoredNode | undefined>}
+   */
+  load() {
+    return this.database.run('readwrite', ([meta, log], result) => {
+      const request = meta.get('record')
+      request.onsuccess = () => {
+        const record = request.result
+        if (record === undefined) return
+        const loaded = { ...record, epoch: record.epoch + 1 }
+        this.#epoch = loaded.epoch
+        meta.put(loaded, 'record')
+        meta.put(true, fence(record.epoch))
+        result(loaded)
+        // `put` has copied the record, so the fields that are added from here on are not stored.
+        const hard = meta.get('hard')
+        hard.onsuccess = () => {
+          loaded.hard = hard.result
+          if (loaded.hard) meta.put(mark(loaded.hard), 'hard')
+        }
+        const snapshot = meta.get('snapshot')
+        snapshot.onsuccess = () => {
+          loaded.snapshot = snapshot.result
+        }
+        this.#fenceOff(log, (values) => {
+          loaded.log = values
+        })
+      }
+    })
+  }
+
+  /**
+   * Clears the database and fences off all its owners, so that a tab that still writes to it notices. With `ifOwn`, only
+   * if no other page has taken the node over since this one has: this one may have stood still. Returns whether it has.
+   */
+  erase(ifOwn = false) {
+    return this.database.run('readwrite', ([meta, log], /** @type {(isDone: boolean) => void} */ result) => {
+      const request = meta.get('record')
+      request.onsuccess = () => {
+        const isOthers = ifOwn && request.result && request.result.epoch !== this.#epoch
+        result(!isOthers)
+        if (!request.result || isOthers) return
+        meta.clear()
+        for (let epoch = 1; epoch <= request.result.epoch; epoch++) meta.put(true, fence(epoch))
+        this.#fenceOff(log, () => this.#clear(log))
+      }
+    })
+  }
+
+  /**
+   * The node's record; `undefined` if there is none.
+   * @returns {Promise<{ incarnation: string, epoch: number } | undefined>}
+   */
+  record() {
+    return this.database.run('readonly', ([meta, log], result) => {
+      const request = meta.get('record')
+      request.onsuccess = () => result(request.result)
+      // A write whose connection was lost may have been complete.
+      lastKey(log, (key) => {
+        this.#next = key + 1
+      })
+    })
+  }
+
+  /**
+   * Writes batches in one transaction, all of whose requests are made at once. The transaction then completes even if
+   * the page is frozen in the middle of it, and does not block the tab that takes the node over.
+   *
+   * For the same reason the epoch is not read and compared. Each write adds the next key to the log, and the tab that
+   * takes a node over has added that key before (`#fenceOff`). Then `add` fails with a ConstraintError, and the whole
+   * transaction with it. One request is enough for a usual write, because each takes a quarter of a millisecond.
+   *
+   * A write that storage does not answer is not repeated: it may still land. To load the node anew fences it off.
+   * @param {number} epoch
+   * @param {Batch[]} batches
+   * @returns {Promise<'written' | 'taken' | 'missing'>}
+   */
+  async write(epoch, batches) {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.#writeOnce(epoch, batches)
+      } catch (/** @type {any} */ error) {
+        if (error?.name === 'ConstraintError') return 'taken'
+        if (!mayTryAgain(attempt) || !isTransient(error)) throw error
+        // On a new connection the database may be another one: check the record again.
+        this.#seen = false
+        await this.database.again(attempt)
+      }
+    }
+  }
+
+  /**
+   * @param {number} epoch
+   * @param {Batch[]} batches
+   */
+  async #writeOnce(epoch, batches) {
+    if (!this.#seen) {
+      const record = await this.record()
+      if (record?.epoch !== epoch) return record ? 'taken' : 'missing'
+      this.#seen = true
+    }
+    let next = this.#next
+    const write = (/** @type {IDBObjectStore[]} */ [meta, log]) => {
+      // The connection has changed since the record was seen, so this may be another database.
+      if (!this.#seen) return meta.transaction.abort()
+      if (batches[0].snapshot || !batches[0].entries) {
+        log.add(0, next)
+        log.delete(next)
+      }
+      for (const { hard, snapshot, entries } of batches) {
+        if (hard) meta.put(mark(hard), 'hard')
+        if (snapshot) {
+          // Without bytes there is none any more.
+          if (snapshot.length > 0) meta.put(snapshot, 'snapshot')
+          else meta.delete('snapshot')
+          this.#clear(log)
+        }
+        // The last key stays also behind a snapshot without entries, so that the next owner finds the next one.
+        if (entries || snapshot) log.add(entries ?? 0, next++)
+      }
+      return meta.transaction.commit?.()
+    }
+    await this.database.run('readwrite', write, 1)
+    this.#next = next
+    return 'written'
+  }
+
+  /** Deletes the log, except for the keys that fence off earlier owners. */
+  #clear(/** @type {IDBObjectStore} */ log) {
+    log.clear()
+    for (const key of this.#fences) log.put(key, key)
+  }
+
+  /**
+   * Adds the key to the log that its owner so far would add next, for good. Before that it calls `read` with all values
+   * of the log: bytes, and keys that fence somebody off.
+   * @param {IDBObjectStore} log
+   * @param {(values: any[]) => void} read
+   */
+  #fenceOff(log, read) {
+    const request = log.getAll()
+    request.onsuccess = () => {
+      this.#fences = request.result.filter((value) => value > 0)
+      read(request.result)
+    }
+    lastKey(log, (last) => {
+      const key = last + 1
+      log.put(key, key)
+      this.#fences.push(key)
+      this.#next = key + 1
+    })
+  }
+}

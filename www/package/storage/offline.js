@@ -1,0 +1,148 @@
+// A node whose performs outlive its page: connects the core with the log of what waits (queue.js), and finishes what other
+// pages have left.
+import { drawSecret } from '../common/channel.js'
+import { report } from '../common/errors.js'
+import { Queues } from './queue.js'
+
+/** @import { Core } from '../types/asks.js' */
+/** @import { Queue } from './queue.js' */
+/** @typedef {{ name: string, args: unknown[], version: number }} Left A perform of an earlier page. */
+/**
+ * What a node does for its queue.
+ * @typedef {{
+ *   core: Core,
+ *   add: (left: Left) => number,
+ *   fail: (code: string, message: string) => void,
+ *   finish: (queue: Queue) => Promise<boolean>,
+ * }} Host `add` returns a ticket for a perform; `finish` runs a guest that does what another page has left, and returns
+ *   whether it is done.
+ */
+
+/** How often a page looks whether another one has left something, in ms. */
+const INTERVAL = 30_000
+
+export class Offline {
+  #queues
+  /** @type {Queue | undefined} */
+  #queue
+  /** @type {Host | undefined} */
+  #host
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #timer
+  /** Set when storage fails: ends when what was stored is deleted. @type {Promise<void> | undefined} */
+  #gone
+  #isClosed = false
+  #isFinishing = false
+  /** The secret with which this node enters its room. @type {Promise<string>} */
+  secret
+  /** @type {(host: Host) => void} */
+  #begin = () => {}
+
+  /**
+   * @param {ConstructorParameters<typeof Queues>[0]} options
+   * @param {Queue} [taken] What this node is to finish; otherwise it takes a queue, or begins one.
+   */
+  constructor(options, taken) {
+    this.#queues = new Queues(options)
+    const host = new Promise((/** @type {(host: Host) => void} */ resolve) => {
+      this.#begin = resolve
+    })
+    this.secret = this.#open(host, taken)
+  }
+
+  /** The core is there. */
+  begin(/** @type {Host} */ host) {
+    this.#host = host
+    this.#begin(host)
+  }
+
+  /** @param {Promise<Host>} ready @param {Queue} [taken] */
+  async #open(ready, taken) {
+    /** @type {Queue | undefined} */
+    let queue = taken
+    try {
+      queue ??= await this.#queues.open()
+    } catch (error) {
+      report(error)
+    }
+    const { core, add } = await ready
+    const bytes = queue?.bytes ?? new Uint8Array()
+    if (this.#isClosed) queue?.release()
+    else {
+      this.#queue = queue
+      core.goOn(bytes, Float64Array.from(this.#left(core, bytes), add))
+      if (!taken) this.#timer = setInterval(() => this.#finishOthers(), INTERVAL)
+      if (!taken) this.#finishOthers()
+    }
+    return queue?.secret ?? drawSecret()
+  }
+
+  /** @param {Core} core @param {Uint8Array} bytes @returns {Left[]} */
+  #left(core, bytes) {
+    const parts = core.left(bytes)
+    return Array.from({ length: parts.length / 3 }, (_, i) => {
+      const [name, args, version] = parts.slice(3 * i, 3 * i + 3)
+      return { name, args: JSON.parse(args), version }
+    })
+  }
+
+  /** Finishes what pages have left that are gone, one after the other. */
+  async #finishOthers() {
+    if (this.#isFinishing || !this.#host) return
+    this.#isFinishing = true
+    const { core, finish } = this.#host
+    try {
+      for (let queue = await this.#queues.take(); queue; queue = await this.#queues.take()) {
+        if (this.#isClosed) return queue.release()
+        if (this.#left(core, queue.bytes).length > 0 && !(await finish(queue))) {
+          // Only another page can go on.
+          clearInterval(this.#timer)
+          return queue.release()
+        }
+        await queue.remove()
+      }
+    } catch (error) {
+      if (!this.#isClosed) report(error)
+    } finally {
+      this.#isFinishing = false
+    }
+    return undefined
+  }
+
+  /**
+   * Writes a record of the core's.
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
+  async write(number, begins, bytes) {
+    try {
+      await this.#queue?.write(number, begins, bytes)
+    } catch (error) {
+      if (this.#isClosed) return
+      const queue = this.#queue
+      this.#queue = undefined
+      if (queue) {
+        // Or the next page would take what is sent now for something that was never sent.
+        this.#gone = queue.remove().catch(() => {})
+        const why = /** @type {any} */ (error)?.message ?? error
+        this.#host?.fail('STORAGE_FAILED', `what waits here cannot be stored (${why}), and is lost if this page is closed before it has arrived`)
+      }
+    }
+    await this.#gone
+    this.#host?.core.kept(number)
+  }
+
+  /** The node has closed. What still waits is for another page. */
+  close() {
+    this.#isClosed = true
+    clearInterval(this.#timer)
+    this.#queue?.release()
+    this.#queues.close()
+  }
+
+  /** Deletes what waits, of all pages. */
+  async remove() {
+    await this.#queues.remove()
+  }
+}

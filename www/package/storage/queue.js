@@ -1,0 +1,123 @@
+// Performs that outlive their page. Each page of a room has a log of what waits, under a secret by which the relay knows it.
+// When the page is gone, another one takes the log, and goes on as the same guest. What is in the log is the core's.
+import { drawSecret } from '../common/channel.js'
+import { Database } from './database.js'
+
+/** The log of one page, which belongs to whoever has its lock. */
+export class Queue {
+  #database
+  #release
+
+  /**
+   * @param {Database} database
+   * @param {string} secret
+   * @param {Uint8Array} bytes What an earlier page has left.
+   * @param {() => void} release
+   */
+  constructor(database, secret, bytes, release) {
+    this.#database = database
+    this.secret = secret
+    this.bytes = bytes
+    this.#release = release
+  }
+
+  get #all() {
+    return IDBKeyRange.bound([this.secret], [this.secret, []])
+  }
+
+  /**
+   * Appends a record. With `begins` it replaces all others.
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
+  write(number, begins, bytes) {
+    return this.#database.run('readwrite', ([store]) => {
+      if (begins) store.delete(this.#all)
+      store.put(bytes, [this.secret, number])
+      // At once: the page may be on its way out, and what it has not committed then is lost.
+      store.transaction.commit()
+    })
+  }
+
+  /** Lets go of the log: another page may take it. */
+  release() {
+    this.#release()
+  }
+
+  /** Deletes the log: nothing waits any more. */
+  async remove() {
+    await this.#database.run('readwrite', ([store]) => {
+      store.delete(this.#all)
+    })
+    this.release()
+  }
+}
+
+/** The logs of all pages of a room in this browser, of one user. */
+export class Queues {
+  #name
+  #database
+
+  /** @param {{ channel: { url: string, room: string }, offline: boolean | string }} options */
+  constructor({ channel: { url, room }, offline }) {
+    this.#name = `conflux:queue:${url}:${room}:${offline}`
+    // A record must be on the disk before what it says is sent, or a power failure would make a perform run twice.
+    this.#database = new Database(this.#name, ['records'], 'strict', () => {})
+  }
+
+  /**
+   * Asks for the lock of a log. Returns how to give it back, or `undefined` if its page lives.
+   * @param {string} secret
+   * @returns {Promise<(() => void) | undefined>}
+   */
+  #lock(secret) {
+    return new Promise((resolve, reject) => {
+      const hold = (/** @type {Lock | null} */ lock) => {
+        if (!lock) return resolve(undefined)
+        return new Promise((/** @type {(value?: undefined) => void} */ release) => resolve(release))
+      }
+      navigator.locks.request(`${this.#name}:${secret}`, { ifAvailable: true }, hold).catch(reject)
+    })
+  }
+
+  /** Takes the log of a page that is gone, if there is one: that of the page before in this tab first. */
+  async take() {
+    const keys = await this.#database.run('readonly', ([store], /** @type {(keys: any[]) => void} */ result) => {
+      const request = store.getAllKeys()
+      request.onsuccess = () => result(request.result)
+    })
+    const secrets = keys.map(([secret]) => secret)
+    const own = secrets.filter((secret) => secret === globalThis.sessionStorage?.[this.#name])
+    for (const secret of new Set([...own, ...secrets])) {
+      const release = await this.#lock(secret)
+      if (!release) continue
+      const records = await this.#database.run('readonly', ([store], /** @type {(value: any[]) => void} */ result) => {
+        const request = store.getAll(IDBKeyRange.bound([secret], [secret, []]))
+        request.onsuccess = () => result(request.result)
+      })
+      return new Queue(this.#database, secret, new Uint8Array(await new Blob(records).arrayBuffer()), release)
+    }
+    return undefined
+  }
+
+  /** Takes such a log, or begins a new one. */
+  async open() {
+    const taken = await this.take()
+    const secret = taken?.secret ?? drawSecret()
+    // A worker has no such storage.
+    if (globalThis.sessionStorage) sessionStorage[this.#name] = secret
+    return taken ?? new Queue(this.#database, secret, new Uint8Array(), (await this.#lock(secret)) ?? (() => {}))
+  }
+
+  close() {
+    this.#database.end()
+  }
+
+  /** Deletes all of them. */
+  async remove() {
+    await this.#database.run('readwrite', ([store]) => {
+      store.clear()
+    })
+  }
+}

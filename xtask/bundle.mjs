@@ -1,0 +1,47 @@
+// Bundles the flattened ES modules, so that a page without a bundler needs few requests.
+// Deployed servers list the package's files by name, so the output must not introduce chunks with new names.
+import { rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { build } from 'esbuild'
+
+/** These get all shared code from conflux.js, so that its module state exists once. */
+const ENTRIES = ['browser.js', 'inline.js', 'slim.js', 'offline.js']
+/** What conflux.js exports for them, by source file. */
+const SHARED = {
+  './conflux.js': 'default, initSync, CoreNode',
+  './shell.js': 'createConflux',
+  './platform.js': 'browser',
+  './errors.js': 'fail, report',
+  './channel.js': 'drawSecret',
+  './database.js': 'Database',
+}
+/** These must not load the core, so each has its own copy of the stateless helpers. */
+const STANDALONE = ['redux.js', 'zustand.js', 'undo.js', 'effects.js']
+/** Published only as part of redis.cjs. */
+const NODE_ONLY = ['redis.js', 'redisnames.js']
+
+/** @type {import('esbuild').Plugin} */
+const useShared = {
+  name: 'shared',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^\./ }, (file) => (file.path in SHARED ? { path: './conflux.js', external: true } : undefined)),
+}
+
+/**
+ * Replaces the modules in a folder with bundles and source maps.
+ * @param {string} folder An absolute path.
+ */
+export const bundle = async (folder) => {
+  const common = /** @type {const} */ ({
+    absWorkingDir: folder, bundle: true, format: 'esm', sourcemap: true, metafile: true, write: false, allowOverwrite: true,
+  })
+  const contents = Object.entries(SHARED).map(([file, names]) => `export { ${names} } from '${file}'`).join('\n')
+  const results = await Promise.all([
+    build({ ...common, stdin: { contents, resolveDir: folder }, outfile: 'conflux.js', external: ['./offline.js'], minifyWhitespace: true }),
+    build({ ...common, entryPoints: ENTRIES, outdir: '.', external: ['./conflux_bg.inline.js'], plugins: [useShared] }),
+    build({ ...common, entryPoints: STANDALONE, outdir: '.' }),
+  ])
+  const inputs = results.flatMap(({ metafile }) => Object.keys(metafile.inputs)).filter((name) => name !== '<stdin>')
+  for (const name of new Set([...inputs, ...NODE_ONLY])) rmSync(path.join(folder, name))
+  for (const file of results.flatMap(({ outputFiles }) => outputFiles)) writeFileSync(file.path, file.contents)
+}
