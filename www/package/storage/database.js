@@ -143,6 +143,22 @@ export class Database {
     }
   }
 
+  /** Runs one read request on the first store. @param {(store: IDBObjectStore) => IDBRequest} query @returns {Promise<any[]>} */
+  read(query) {
+    return this.run('readonly', ([store], result) => {
+      const request = query(store)
+      request.onsuccess = () => result(request.result)
+    })
+  }
+
+  /** Writes to the first store, and commits immediately because the page may be unloading. */
+  write(/** @type {(store: IDBObjectStore) => void} */ change) {
+    return this.run('readwrite', ([store]) => {
+      change(store)
+      store.transaction.commit()
+    })
+  }
+
   /**
    * Prepares another attempt: closes the connection and pauses, 40 ms after the first attempt, then 160 and so on.
    * @param {number} attempt

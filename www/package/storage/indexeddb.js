@@ -24,10 +24,7 @@ export class IndexedDbRecords {
   }
 
   async read() {
-    const records = await this.#database.run('readonly', ([store], /** @type {(value: any[]) => void} */ result) => {
-      const request = store.getAll()
-      request.onsuccess = () => result(request.result)
-    })
+    const records = await this.#database.read((store) => store.getAll())
     return records.length ? new Uint8Array(await new Blob(records).arrayBuffer()) : undefined
   }
 
@@ -43,11 +40,9 @@ export class IndexedDbRecords {
 
   /** @param {Uint8Array} bytes @param {(store: IDBObjectStore) => void} prepare */
   #write(bytes, prepare) {
-    return this.#database.run('readwrite', ([store]) => {
+    return this.#database.write((store) => {
       prepare(store)
       store.put(bytes, ++this.#last)
-      // At once: the page may be on its way out, and what it has not committed then is lost.
-      store.transaction.commit()
     })
   }
 

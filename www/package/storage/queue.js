@@ -32,11 +32,9 @@ export class Queue {
    * @param {Uint8Array} bytes
    */
   write(number, begins, bytes) {
-    return this.#database.run('readwrite', ([store]) => {
+    return this.#database.write((store) => {
       if (begins) store.delete(this.#all)
       store.put(bytes, [this.secret, number])
-      // At once: the page may be on its way out, and what it has not committed then is lost.
-      store.transaction.commit()
     })
   }
 
@@ -47,9 +45,7 @@ export class Queue {
 
   /** Deletes the log: nothing waits any more. */
   async remove() {
-    await this.#database.run('readwrite', ([store]) => {
-      store.delete(this.#all)
-    })
+    await this.#database.run('readwrite', ([store]) => store.delete(this.#all))
     this.release()
   }
 }
@@ -83,19 +79,13 @@ export class Queues {
 
   /** Takes the log of a page that is gone, if there is one: that of the page before in this tab first. */
   async take() {
-    const keys = await this.#database.run('readonly', ([store], /** @type {(keys: any[]) => void} */ result) => {
-      const request = store.getAllKeys()
-      request.onsuccess = () => result(request.result)
-    })
+    const keys = await this.#database.read((store) => store.getAllKeys())
     const secrets = keys.map(([secret]) => secret)
     const own = secrets.filter((secret) => secret === globalThis.sessionStorage?.[this.#name])
     for (const secret of new Set([...own, ...secrets])) {
       const release = await this.#lock(secret)
       if (!release) continue
-      const records = await this.#database.run('readonly', ([store], /** @type {(value: any[]) => void} */ result) => {
-        const request = store.getAll(IDBKeyRange.bound([secret], [secret, []]))
-        request.onsuccess = () => result(request.result)
-      })
+      const records = await this.#database.read((store) => store.getAll(IDBKeyRange.bound([secret], [secret, []])))
       return new Queue(this.#database, secret, new Uint8Array(await new Blob(records).arrayBuffer()), release)
     }
     return undefined
@@ -116,8 +106,6 @@ export class Queues {
 
   /** Deletes all of them. */
   async remove() {
-    await this.#database.run('readwrite', ([store]) => {
-      store.clear()
-    })
+    await this.#database.run('readwrite', ([store]) => store.clear())
   }
 }
