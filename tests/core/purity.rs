@@ -406,7 +406,7 @@ fn no_two_scripts_of_the_package_import_each_other() {
             edges.insert(name(&path), scripts.map(name).collect::<BTreeSet<_>>());
         }
     }
-    assert!(edges[&vec!["shell.js".to_string()]].len() > 5, "the imports are found");
+    assert!(edges[&vec!["startup.js".to_string()]].len() > 5, "the imports are found");
     assert_eq!(circle(&edges), [""; 0]);
 }
 

@@ -43,7 +43,10 @@ const FILES = {
   'machine.js': ['shell-alone', 'api', 'few', 'files', 'all'],
   'presence.js': ['shell-alone', 'presence'],
   'tickets.js': ['shell-alone', 'api', 'few'],
-  'shell.js': ['shell-alone', 'storage-faults', 'api', 'crash', 'few', 'cluster', 'bindings', 'files', 'parity', 'all'],
+  ...Object.fromEntries(
+    ['shell', 'context', 'events', 'guard', 'hooks', 'shutdown', 'startup', 'transport']
+      .map((name) => [`${name}.js`, ['shell-alone', 'storage-faults', 'api', 'crash', 'few', 'cluster', 'bindings', 'files', 'parity', 'all']]),
+  ),
   'websocket.js': ['websocket-alone', 'channels', 'rooms'],
   'tokens.js': ['websocket-alone', 'rooms'],
   ...Object.fromEntries(['channel', 'redis', 'io'].map((name) => [`${name}.js`, ['channels-alone', 'channels']])),

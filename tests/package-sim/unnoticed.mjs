@@ -19,8 +19,8 @@ export const UNNOTICED = [
     why: 'What stays in the map is the number of a timer that was cleared or has fired, and to clear it again does nothing.',
   },
   {
-    file: 'shell.js', what: 'without: this.#kept = core', line: 'this.#kept = core',
-    why: 'In V8 a function that the constructor has made keeps the core alive as well. The language does not promise that.',
+    file: 'startup.js', what: 'without: context.rawCore = core', line: 'context.rawCore = core',
+    why: 'In V8 a function that `startCore` has made keeps the core alive as well. The language does not promise that.',
   },
   {
     file: 'channels.js', what: 'without: room.delete(node)', line: 'room.delete(node)',

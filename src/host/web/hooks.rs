@@ -1,4 +1,4 @@
-//! The functions of the package's shell (`www/package/api/shell.js`) that the core calls.
+//! The functions of the package's shell (`www/package/api/hooks.js`) that the core calls.
 
 use wasm_bindgen::prelude::*;
 

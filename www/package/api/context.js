@@ -1,0 +1,66 @@
+// A node's internal state, shared by the files in this folder and hidden from applications.
+import { Delay } from '../channels/delay.js'
+import { Presence } from './presence.js'
+import { Tickets } from './tickets.js'
+
+/** @typedef {(...args: any[]) => any} Callback */
+
+export const EVENTS = ['leader', 'members', 'status', 'error', 'divergence', 'outdated', 'commit', 'presence', 'provisional', 'refused']
+
+export class Context {
+  /** The public node. @type {any} */
+  node
+  /** The guarded core, or a stub once the node has stopped. @type {any} */
+  core
+  /** Held until freed, because garbage collection would call into a core that may have crashed. @type {any} */
+  rawCore
+  /** Shared by the nodes of a WebAssembly instance: how to stop each, and the cause of a crash. @type {any} */
+  instance
+  /** @type {any} */ machine
+  /** This and the next two cache the core's values, to stay readable after a crash. @type {unknown} */
+  state
+  /** @type {unknown} */ provisional
+  /** @type {any} */ status
+  /** An elastic node's state and status during server-side rendering. @type {unknown} */
+  rendered
+  /** @type {unknown} */ emittedProvisional
+  /** @type {any} */ channel
+  /** @type {{ free(): void } | undefined} */ connection
+  /** @type {unknown} */ connectError
+  /** @type {any} */ tabs
+  /** @type {any} */ files
+  /** @type {any} */ page
+  /** @type {Promise<any> | undefined} */ offline
+  /** Whether an earlier page's performs completed, or remain for the next page. @type {Promise<boolean> | undefined} */
+  finished
+  /** The guest that completes another page's performs. @type {{ close(): unknown } | undefined} */
+  finisher
+  /** Resolves when the node that this one replaces has closed. @type {Promise<void> | undefined} */
+  predecessor
+  /** @type {Promise<void> | undefined} */ closing
+  /** Resolves `closing`. @type {Callback | undefined} */
+  closed
+  /** Set after a crash. @type {Error & { code: string } | undefined} */
+  error
+  destroying = false
+  isEmitting = false
+  emitted = { leaderId: null, members: [], status: '' }
+  subscribers = new Set()
+  listeners = Object.fromEntries(EVENTS.map((event) => [event, new Set()]))
+  tickets = new Tickets()
+  delay = new Delay()
+  people = new Presence()
+
+  /**
+   * @param {() => any} load
+   * @param {any} platform
+   * @param {Map<string, Context>} handles This page's nodes of elastic clusters, by cluster name.
+   * @param {(options: unknown, taken?: unknown) => Context} spawn Starts another node.
+   */
+  constructor(load, platform, handles, spawn) {
+    this.load = load
+    this.platform = platform
+    this.handles = handles
+    this.spawn = spawn
+  }
+}

@@ -1,0 +1,74 @@
+// Calls subscribers and event listeners.
+import { call, fail } from '../common/errors.js'
+
+/** @import { Context } from './context.js' */
+
+/** Fields that change too often to trigger a `status` event. */
+const BUSY = ['commitIndex', 'lastApplied', 'lastIndex', 'snapshotIndex', 'pending', 'matchIndex', 'framesSent', 'framesReceived']
+
+/** @type {(context: Context, event: string, value: unknown) => void} */
+export const emit = (context, event, value) => {
+  for (const { callback } of [...context.listeners[event]]) call(callback, value)
+}
+
+/**
+ * Calls each subscriber, unless an earlier one has removed it.
+ * @type {(context: Context) => void}
+ */
+export const notifySubscribers = (context) => {
+  // So that both are the newest ones if the core crashes.
+  context.provisional = context.node.getState()
+  for (const subscriber of [...context.subscribers]) {
+    if (context.subscribers.has(subscriber)) call(subscriber.callback)
+  }
+}
+
+/** @type {(context: Context, refusal: { name: string, args: unknown, version: number, error: Error }) => void} */
+export const emitRefused = (context, refusal) => {
+  if (context.listeners.refused.size > 0) emit(context, 'refused', refusal)
+  else console.warn(`conflux: what an earlier page has performed was refused: ${refusal.name}(${JSON.stringify(refusal.args)}): ${refusal.error.message}`)
+}
+
+/**
+ * Emits the provisional state if it has changed.
+ * @type {(context: Context) => void}
+ */
+export const emitProvisional = (context) => {
+  // A listener that performs is told after this turn. A method sees another state than the user.
+  if (context.listeners.provisional.size === 0 || context.isEmitting || context.node.performId) return
+  const state = context.node.getProvisionalState()
+  if (state === context.emittedProvisional) return
+  context.emittedProvisional = state
+  context.isEmitting = true
+  emit(context, 'provisional', state)
+  context.isEmitting = false
+}
+
+/**
+ * Emits `leader`, `members` and `status` if they have changed.
+ * @type {(context: Context) => void}
+ */
+export const emitStatus = (context) => {
+  const { leaderId, members } = context.node.status()
+  const last = context.emitted
+  context.emitted = { leaderId, members, status: JSON.stringify(context.node.status(), (key, value) => (BUSY.includes(key) ? undefined : value)) }
+  if (leaderId !== last.leaderId) emit(context, 'leader', leaderId)
+  if (String(members) !== String(last.members)) emit(context, 'members', members)
+  if (context.emitted.status !== last.status) emit(context, 'status', context.node.status())
+}
+
+/** @type {(context: Context, kind: string, code: string, message?: any) => void} */
+export const notice = (context, kind, code, message) => {
+  if (kind === 'error') {
+    if (code === 'DESTROYED' && context.destroying) return
+    if (context.error && code !== context.error.code) return
+    const error = context.error ?? fail(code, message)
+    if (context.listeners.error.size > 0) emit(context, 'error', error)
+    else console.warn(`conflux: ${message} (${code})`)
+  } else if (kind === 'outdated') {
+    emit(context, 'outdated', Number(code))
+  } else if (kind === 'state') {
+    notifySubscribers(context)
+  }
+  emitStatus(context)
+}

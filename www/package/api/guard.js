@@ -1,0 +1,30 @@
+// Keeps calls out of a WebAssembly instance that has crashed.
+import { fail } from '../common/errors.js'
+
+/** @import { Callback, Context } from './context.js' */
+
+/** The error of a node whose core has crashed; `cause` is what was thrown. */
+export const crashed = (/** @type {any} */ cause) => {
+  const message = `the core has crashed (${cause?.message ?? cause}), and all nodes here with it: reload the page, or start the process anew; what is stored is kept, and other nodes go on`
+  return Object.assign(fail('CRASHED', message), { cause })
+}
+
+/**
+ * Wraps a call into the core. An exception (a trap or stack overflow) may have corrupted its memory, so all nodes of the
+ * instance stop and `instead` runs from then on. If the stack is too full to stop them, the next guarded call does it.
+ * @type {(context: Context, enter: Callback, instead?: Callback) => Callback}
+ */
+export const guard = (context, enter, instead) => {
+  return (...args) => {
+    const instance = context.instance
+    if (!instance.cause) {
+      try {
+        return enter(...args)
+      } catch (/** @type {any} */ error) {
+        instance.cause = error ?? 'unknown'
+      }
+    }
+    for (const end of instance.ends.values()) end()
+    return instead?.(...args)
+  }
+}

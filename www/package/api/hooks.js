@@ -1,0 +1,91 @@
+// Callbacks from the core (src/host/web/hooks.rs).
+import { fail } from '../common/errors.js'
+import { emit, emitProvisional, notice, notifySubscribers } from './events.js'
+import { retire } from './shutdown.js'
+
+/** @import { Callback, Context } from './context.js' */
+
+/** @type {MessageChannel} */
+let channel
+/** @type {Callback[]} */
+const waiting = []
+
+/** Calls a function once whatever else waits in the event loop had its turn. A timer would be slow in a hidden page. */
+const afterOthers = (/** @type {Callback} */ callback) => {
+  if (typeof setImmediate === 'function') return setImmediate(callback)
+  if (!channel) {
+    channel = new MessageChannel()
+    channel.port1.onmessage = () => waiting.shift()?.()
+  }
+  waiting.push(callback)
+  return channel.port2.postMessage(0)
+}
+
+/**
+ * The core holds no borrow while it calls a hook, so hooks may call the node again.
+ * @type {(context: Context) => Record<string, Callback>}
+ */
+export const createHooks = (context) => {
+  const machine = context.machine
+  return {
+    judge: (name, args) => machine.judge(context.node, name, args),
+    reduce: (state, action) => machine.reduce(state, JSON.parse(action)),
+    check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
+    save: (state) => machine.save(state),
+    load: (json, old) => machine.load(json, old),
+    migrate: (state, from) => machine.migrate(state, from),
+    diverged: (index, action, code, message) => {
+      /** @type {Record<string, unknown>} */
+      const divergence = { index, code, message }
+      if (action !== undefined) divergence.action = JSON.parse(action)
+      emit(context, 'divergence', divergence)
+    },
+    committed: () => notifySubscribers(context),
+    presence: (/** @type {Parameters<Context['people']['hear']>} */ ...what) => {
+      const news = context.people.hear(...what)
+      if (news) emit(context, 'presence', news)
+    },
+    entry: (index, term, node, name, action, ticket) => {
+      const performer = node === undefined ? null : { id: node, ...(name && { name }) }
+      /** @type {Record<string, unknown>} */
+      const entry = { index, term, nodeId: node ?? null, performer, isOwn: ticket !== undefined }
+      if (ticket !== undefined) entry.perform = context.tickets.promise(ticket)
+      if (action !== undefined) entry.action = JSON.parse(action)
+      emit(context, 'commit', entry)
+    },
+    action: (ticket, action) => {
+      let value
+      try {
+        value = JSON.parse(action)
+      } catch (/** @type {any} */ error) {
+        return context.tickets.settle(ticket, fail('NOT_JSON', `the action is not JSON: ${error.message}`))
+      }
+      context.tickets.settle(ticket, null, value)
+    },
+    nothing: (ticket) => context.tickets.settle(ticket, null),
+    failed: (ticket, code, message) => {
+      const error = fail(code, message)
+      // The core and other nodes know only its text. Here it also says where in the user's code it was thrown.
+      if (machine.thrown?.message === message) error.cause = machine.thrown
+      context.tickets.settle(ticket, error)
+    },
+    notice: (kind, code, message) => {
+      if (kind === 'closed') retire(context)
+      notice(context, kind, code, message)
+    },
+    ask: (...what) => context.tabs.ask(...what),
+    write: (...batch) => context.tabs.write(...batch),
+    record: (...record) => context.files.write(...record),
+    keep: (...record) => context.offline?.then((offline) => offline.write(...record)),
+    wake: (ms) => context.page?.wake(ms),
+    turn: (due, late) => {
+      const turn = () => {
+        context.core?.turn?.(due)
+        emitProvisional(context)
+      }
+      if (context.predecessor) context.predecessor.then(turn)
+      else if (late) afterOthers(turn)
+      else queueMicrotask(turn)
+    },
+  }
+}

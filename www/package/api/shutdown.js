@@ -1,0 +1,89 @@
+// Stops a node after `close()` or a crash.
+import { fail, report } from '../common/errors.js'
+import { notice } from './events.js'
+import { crashed } from './guard.js'
+
+/** @import { Callback, Context } from './context.js' */
+
+/** Disconnects a channel, if this is one, and makes the object's functions do nothing from now on. */
+export const mute = (/** @type {any} */ object) => {
+  try {
+    object.disconnect?.()
+  } catch {
+    // It was never connected.
+  }
+  for (const name in object) if (typeof object[name] === 'function') object[name] = () => {}
+}
+
+/**
+ * Replaces a stopped node's core with a stub. The last state stays readable.
+ * @type {(context: Context, error: Error, status: Callback, close: Callback) => void}
+ */
+export const replaceCore = (context, error, status, close) => {
+  const refuse = (/** @type {number} */ ticket) => queueMicrotask(() => context.tickets.settle(ticket, error))
+  context.core = {
+    state: () => context.state,
+    provisional: () => context.provisional,
+    status,
+    perform: refuse,
+    read: refuse,
+    destroy: refuse,
+    close,
+  }
+}
+
+/**
+ * Stops a node whose core has crashed: releases its resources so that others take over, and emits the error.
+ * @type {(context: Context, hooks: object, channel: object) => void}
+ */
+export const crash = (context, hooks, channel) => {
+  if (context.error) return
+  // The stack may be too full for all that follows; later it is not.
+  queueMicrotask(() => crash(context, hooks, channel))
+  const error = crashed(context.instance.cause)
+  // If user code entered the core, then what called that code is still running, and must not do any more harm.
+  mute(hooks)
+  mute(channel)
+  context.page?.end()
+  context.tabs?.close()
+  const released = Promise.resolve(context.files?.close()).catch(report)
+  const status = () => {
+    const phase = context.closing ? 'closed' : 'refused'
+    return { ...context.status, phase, role: 'follower', leaderId: null, connected: false }
+  }
+  replaceCore(context, error, status, () => released.then(() => context.closed?.()))
+  queueMicrotask(() => {
+    notice(context, 'error', error.code, error.message)
+    context.tickets.failAll(error)
+    context.core.close()
+  })
+  context.error = error
+}
+
+/**
+ * Finishes closing: keeps the last state readable, frees the core's memory and releases storage.
+ * @type {(context: Context) => void}
+ */
+export const retire = (context) => {
+  const core = context.core
+  context.page?.end()
+  context.tabs?.close()
+  context.node.getState()
+  context.node.getProvisionalState()
+  const status = context.node.status()
+  context.instance.ends.delete(context.node)
+  for (const [cluster, other] of context.handles) if (other === context) context.handles.delete(cluster)
+  replaceCore(context, fail('CLOSED', 'the node is closed'), () => status, () => {})
+  // Not at once: the core is calling this function and is still in use.
+  queueMicrotask(() => {
+    core.free()
+    context.connection?.free()
+    context.rawCore = undefined
+  })
+  // Resolve only when the folder is released: the caller may then open the same folder again.
+  const closed = context.files?.close().catch(report)
+  context.finisher?.close()
+  context.offline?.then((offline) => offline.close())
+  if (closed) closed.then(() => context.closed?.())
+  else context.closed?.()
+}

@@ -1,0 +1,189 @@
+// Starts a node: options, channel, core and storage for each kind of cluster.
+import { fail } from '../common/errors.js'
+import { checkFunction, describe, invalid, plain } from '../common/options.js'
+import { appOf } from '../storage/owner.js'
+import { Records } from '../storage/records.js'
+import { emitRefused, notice } from './events.js'
+import { crashed, guard } from './guard.js'
+import { createHooks } from './hooks.js'
+import { Machine } from './machine.js'
+import { crash, mute, replaceCore } from './shutdown.js'
+import { connect, createTransport } from './transport.js'
+
+/** @import { Callback, Context } from './context.js' */
+/** @import { Report } from '../common/channel.js' */
+
+/** Errors after which stored performs remain pending for the next page. */
+const WAITS_ON = ['CLOSED', 'CRASHED', 'OUTDATED']
+
+/** The status during server-side rendering. */
+const NOWHERE = {
+  id: '', phase: 'forming', role: 'follower', term: 0, leaderId: null, commitIndex: 0, lastApplied: 0, lastIndex: 0, snapshotIndex: 0,
+  members: [], learners: [], adopted: [], hidden: [], running: [], clusterSize: 0, present: 0, pending: 0, connected: false, reason: null, paused: false,
+  isolated: false, matchIndex: {}, counters: { framesSent: 0, framesReceived: 0, badFrames: 0, foreignFrames: 0, invalidMessages: 0 },
+}
+
+/**
+ * Validates the options and starts the node. `taken` is an earlier page's offline queue, which this node must finish.
+ * @type {(context: Context, options: any, taken?: unknown) => void}
+ */
+export const start = (context, options, taken) => {
+  if (options === null || typeof options !== 'object') {
+    throw invalid(`conflux() wants an object of options, which is required, and got ${describe(options)}`)
+  }
+  // First, because it warns of names that do not exist: what is required may have one of those.
+  const checked = plain(options)
+  context.machine = new Machine(options)
+  const { state: initial, json } = context.machine.first
+  const { channel } = options
+  if (checked.kind === 'room' && (checked.offline ?? false) !== false) {
+    const lacks = context.platform.offline ? context.platform.missing() : 'a browser'
+    if (lacks) throw fail('UNSUPPORTED', `\`offline\` needs ${lacks}: leave it out`)
+    context.offline = context.platform.offline(checked, taken)
+  }
+  const transport = createTransport(context, channel, checked.kind === 'room', ['file', 'custom'].includes(checked.storage?.name))
+  const elastic = checked.kind === 'elastic'
+  const isRoom = checked.kind === 'room'
+  // Without a copy in storage a guest begins with what the relay sends.
+  if (isRoom && (checked.storage ?? null) === null && !context.platform.missing()) checked.storage = 'indexeddb'
+  const isCopied = isRoom && checked.storage === 'indexeddb'
+  const missing = (elastic || isCopied) && context.platform.missing()
+  // A server that renders pages imports the module that makes the node. There it shows the first state, which is also
+  // what a page must show when it takes over what the server has rendered.
+  if (elastic) context.rendered = { state: initial, status: NOWHERE }
+  if (elastic && missing && context.platform.isServer?.()) return startOnServer(context, initial)
+  if (missing) {
+    if (isCopied) throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: leave \`storage\` out`)
+    const message = 'without `clusterSize` the nodes of a cluster outlive their tabs, which needs'
+    throw fail('UNSUPPORTED', `${message} ${missing}: give a \`clusterSize\``)
+  }
+  const openStorage = storageOpener(context, checked, options.storage)
+  startCore(context, checked, transport)
+  if (elastic) {
+    const app = appOf(context.machine.names, checked.version ?? 1, JSON.parse(json))
+    context.tabs = context.platform.tabs({ ...checked, app }, context.core, reporter(context))
+  }
+  if (openStorage) context.files = new Records(openStorage(), context.core, () => connect(context))
+  if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected)
+  if (context.offline) resumeOffline(context, options)
+  context.page = context.platform.watchPage?.(context.core, elastic)
+  context.machine.hooks.start?.(context.node)
+}
+
+/** @type {(context: Context, initial: unknown) => void} */
+const startOnServer = (context, initial) => {
+  ;[context.state, context.provisional, context.status] = [initial, initial, NOWHERE]
+  const only = fail('UNSUPPORTED', 'this node is on a server, where it only shows the first state: the cluster is in the browser')
+  replaceCore(context, only, () => NOWHERE, () => context.closed?.())
+  context.core.read = () => {}
+}
+
+/**
+ * Creates the guarded core. In an elastic cluster, it replaces this page's previous node.
+ * @type {(context: Context, checked: any, transport: object) => void}
+ */
+const startCore = (context, checked, transport) => {
+  const initial = context.machine.first.state
+  const elastic = checked.kind === 'elastic'
+  const hidden = context.platform.hidden?.() ?? false
+  const CoreNode = context.load()
+  // At the class, because this file may have been loaded twice, and the class is there once for each instance.
+  context.instance = CoreNode.instance ??= { ends: new Map() }
+  const hooks = createHooks(context)
+  const predecessor = elastic ? context.handles.get(checked.cluster) : undefined
+  /** @type {Callback} */
+  let begin
+  if (predecessor) context.predecessor = new Promise((resolve) => (begin = resolve))
+  let refusal
+  const core = guard(context,
+    () => {
+      try {
+        return new CoreNode(checked, transport, hooks, initial, hidden)
+      } catch (/** @type {any} */ error) {
+        // Wrong options have a code, and what a channel throws was thrown on purpose, too.
+        if (error instanceof Error && /** @type {any} */ (error).code === undefined && error !== context.connectError) throw error
+        refusal = [error]
+      }
+    },
+    () => {
+      refusal = [crashed(context.instance.cause)]
+      mute(transport)
+    },
+  )()
+  if (refusal) throw refusal[0]
+  if (predecessor) {
+    if (!predecessor.closing) {
+      console.info(`conflux: this page has a node of \`${checked.cluster}\` already, and the new one takes its place`)
+    }
+    predecessor.node.close().then(() => {
+      context.predecessor = undefined
+      begin()
+    })
+  }
+  if (elastic) context.handles.set(checked.cluster, context)
+  context.rawCore = core
+  const guarded = Object.create(null)
+  context.core = new Proxy(core, {
+    // Storage may still have an answer for a node that has closed.
+    get: (_, name) => (guarded[name] ??= guard(context, (...args) => context.rawCore?.[name](...args), (...args) => context.core[name]?.(...args))),
+  })
+  ;[context.state, context.provisional, context.status] = [initial, initial, core.status()]
+  context.instance.ends.set(context.node, () => crash(context, hooks, transport))
+}
+
+/**
+ * Returns a function that opens the node's record storage, if any. `own` is the user's original option.
+ * @type {(context: Context, checked: any, own: any) => Callback | undefined}
+ */
+const storageOpener = (context, checked, own) => {
+  // The core reports any other name.
+  if (checked.storage?.name === 'custom') {
+    for (const name of ['read', 'append', 'replace']) checkFunction(`storage.${name}`, own[name])
+    return () => own
+  }
+  if (checked.storage?.name !== 'file') return undefined
+  if (!context.platform.files) {
+    throw fail('UNSUPPORTED', 'the storage `file` is for Node.js, and this is a browser: leave `storage` out')
+  }
+  return () => context.platform.files(checked, reporter(context))
+}
+
+/**
+ * Resumes an earlier page's pending performs. Their promises are gone, so rejections become `refused` events.
+ * @type {(context: Context, options: object) => void}
+ */
+const resumeOffline = (context, options) => {
+  let waits = 0
+  let isDone = true
+  /** @type {Callback} */
+  let finish
+  context.finished = new Promise((resolve) => (finish = resolve))
+  const add = (/** @type {any} */ { name, args, version }) => {
+    waits += 1
+    const [ticket] = context.tickets.add((/** @type {any} */ error) => {
+      if (WAITS_ON.includes(error?.code)) isDone = false
+      else if (error) emitRefused(context, { name, args, version, error })
+      waits -= 1
+      if (waits === 0) finish(isDone)
+    })
+    return ticket
+  }
+  const host = {
+    core: context.core,
+    add,
+    fail: reporter(context),
+    // Another guest, who is the one that has left it.
+    finish: async (/** @type {unknown} */ queue) => {
+      const other = context.spawn({ ...options, storage: 'memory' }, queue)
+      context.finisher = other.node
+      other.node.on('refused', (/** @type {any} */ refusal) => emitRefused(context, refusal))
+      const isDone = await other.finished
+      await other.node.close()
+      return isDone
+    },
+  }
+  context.offline?.then((offline) => offline.begin(host)).catch((error) => notice(context, 'error', 'CANNOT_LOAD', `a part of the package cannot be loaded: ${error.message}`))
+}
+
+/** @type {(context: Context) => Report} */
+const reporter = (context) => (code, message) => notice(context, 'error', code, message)

@@ -1,0 +1,91 @@
+// Connects a node to its channel.
+import { CHANNELS } from '../channels/channels.js'
+import { deferred } from '../common/channel.js'
+import { fail } from '../common/errors.js'
+import { checkFunction, invalid } from '../common/options.js'
+import { notice } from './events.js'
+import { guard } from './guard.js'
+import { mute } from './shutdown.js'
+
+/** @import { Context } from './context.js' */
+/** @import { Relation, Report } from '../common/channel.js' */
+
+/**
+ * Creates the core's connection state machine, which stops if the core crashes.
+ * @type {(context: Context, hasTokens: boolean) => unknown}
+ */
+const createConnection = (context, hasTokens) => {
+  const connection = context.load().connection(hasTokens)
+  context.connection = connection
+  return new Proxy(connection, { get: (_, name) => guard(context, (...args) => connection[name](...args)) })
+}
+
+/**
+ * Creates the channel that carries the node's frames.
+ * @type {(context: Context, options: any, isRoom: boolean, waitsForStorage: boolean) => any}
+ */
+export const createTransport = (context, options, isRoom, waitsForStorage) => {
+  // The core reports a missing or unknown name.
+  const channels = { ...CHANNELS, ...context.platform.channels }
+  if (options?.name === 'redis' && !channels.redis) {
+    throw fail('UNSUPPORTED', 'the channel `redis` is for Node.js, and this is a browser: take `websocket`')
+  }
+  if (typeof options?.name !== 'string' || !Object.hasOwn(channels, options.name)) return undefined
+  /** @type {(options: any, platform: any, report: Report, isRoom: boolean, relation: Relation) => any} */
+  const make = channels[options.name]
+  if (options.name === 'custom') {
+    for (const name of ['connect', 'disconnect', 'send', 'broadcast']) {
+      const value = options[name]
+      if (value === undefined || value === null) throw invalid(`\`channel.${name}\` is required`)
+      checkFunction(`channel.${name}`, value)
+    }
+  }
+  const made = make(options, context.platform, (code, message, ends) => {
+    if (!ends) notice(context, 'error', code, message)
+    // A page often makes its next node without waiting until this one has closed.
+    else if (!context.closing) context.core.broken?.(code, message)
+  }, isRoom, {
+    connection: (hasTokens) => createConnection(context, hasTokens),
+    ask: () => context.node.read(),
+    limit: (max) => context.core.limit?.(max),
+    outdated: () => notice(context, 'outdated', 'Infinity'),
+    secret: () => context.offline?.then((offline) => offline.secret),
+  })
+  const channel = context.channel = waitsForStorage ? deferred(made) : made
+  for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
+  for (const name of ['send', 'broadcast']) {
+    const pass = channel[name].bind(channel)
+    channel[name] = (/** @type {unknown[]} */ ...frame) => context.delay.pass(() => pass(...frame))
+  }
+  const { connect, disconnect } = channel
+  // Twice is possible: when the node is refused, and when it closes or crashes.
+  channel.disconnect = () => {
+    channel.disconnect = disconnect
+    mute(channel)
+  }
+  channel.connect = (/** @type {string} */ id, /** @type {string} */ room) => {
+    try {
+      // While it connects there is no core yet, and once the node has ended what arrives is ignored.
+      connect(id, (/** @type {Uint8Array} */ frame) => context.delay.pass(() => context.core?.receive?.(frame)), () => {
+        context.delay.drop()
+        context.core?.changed?.()
+      }, room)
+    } catch (/** @type {any} */ error) {
+      context.connectError = error
+      throw error
+    }
+  }
+  return channel
+}
+
+/**
+ * Connects once storage is open. Connecting earlier could displace the process that still owns the storage.
+ * @type {(context: Context) => void}
+ */
+export const connect = (context) => {
+  try {
+    context.channel.open()
+  } catch (/** @type {any} */ error) {
+    context.core.broken?.('CHANNEL_FAILED', `the channel cannot connect: ${error?.message ?? error}`)
+  }
+}
