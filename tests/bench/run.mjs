@@ -31,7 +31,7 @@ const CONTESTS = {
   size: [20, 20],
 }
 
-const PAGE = new URL('../../docs/PERFORMANCE.md', import.meta.url)
+const PAGE = new URL('../../docs/performance.md', import.meta.url)
 const OUT = process.env.CONFLUX_BENCH ?? path.resolve('target/bench')
 
 const flag = { type: 'boolean', default: false }
@@ -85,7 +85,7 @@ const write = async (text) => {
   const page = await readFile(PAGE, 'utf8')
   const [begin, end] = ['<!-- begin of the table -->', '<!-- end of the table -->']
   const [before, rest] = page.split(begin)
-  if (!rest?.includes(end)) throw new Error(`docs/PERFORMANCE.md has no \`${begin}\` with \`${end}\` behind it`)
+  if (!rest?.includes(end)) throw new Error(`docs/performance.md has no \`${begin}\` with \`${end}\` behind it`)
   await writeFile(PAGE, `${before}${begin}\n${text}\n${end}${rest.split(end)[1]}`)
 }
 
