@@ -28,7 +28,7 @@ const MODULES: [&str; 10] = [
     "src/node",
     "src/formation",
     "src/elastic",
-    "src/host/core.rs",
+    "src/host/core",
     "src/host/fixed.rs",
     "src/host/elastic.rs",
     "src/host/transport.rs",

@@ -6,50 +6,29 @@
 //! else is here: the queue of work, the nodes, their frames, the phases, closing, and what the user
 //! learns.
 //!
+//! This file has the work queue. `nodes` starts, feeds and stops nodes, and closes the host. `status`
+//! has what the user can read.
+//!
 //! While user code runs, all other work waits in the queue. The result of the code comes first.
+
+mod nodes;
+mod status;
 
 use std::collections::VecDeque;
 
 use super::cluster::{Action, Admission, Cluster, Event};
 use super::elastic::ElasticCluster;
-use super::faults::describe;
 use super::fixed::FixedCluster;
-use super::room::{GUEST, RoomCluster};
-use super::transport::{Address, Message, Transport};
-use super::types::{Effect, Input, Kind, Notice, Output, Phase, Role, Settings, Status};
+use super::room::RoomCluster;
+use super::transport::{Message, Transport};
+use super::types::{Effect, Input, Kind, Notice, Output, Phase, Settings};
 use crate::client::{Client, Perform};
-use crate::elastic::{self, Elastic, View};
-use crate::formation::Set;
-use crate::mistakes::{Mistake, made};
-use crate::node::{self, Node, Packet};
-use crate::order::Order;
+use crate::elastic::{self, View};
+use crate::node::{self, Node};
 use crate::presence::{self, EVERYONE, Person, Presence};
-use crate::raft::{self, Blob, Index, Keeps, Members, NodeId, Raft, RoleName, Saved, Time};
-use crate::room::ToRelay;
+use crate::raft::{self, Blob, Index, NodeId, Raft, Time};
 use crate::sorted::SortedMap;
-use crate::store::{CARETAKER, Call, Failure, Fault, Performer, Return, User};
 use crate::wire::Header;
-
-/// After how many ms a node campaigns for the first time when this host runs a majority of the
-/// voters. It need not wait for an election timeout, because no node elsewhere can be elected
-/// without the votes of nodes here.
-const FIRST_ELECTION: Time = 5;
-
-/// How long a follower that waits for nothing may go without hearing of a commit, in ms: no user
-/// sees the difference, and the next action mostly brings it along.
-const COMMIT_DELAY: Time = 1;
-
-/// A commit waits for one other tab. To serve the rest at once would soon take longer than anything else,
-/// because each message wakes a process of the browser. So their turn comes later, after so many ms for each
-/// tab: with three tabs that is one frame.
-const SHARE_DELAY: Time = 8;
-
-/// How long a closing host tries at most to hand leadership over, in ms.
-const LONGEST_CLOSE: Time = 500;
-
-/// How long a closing host stays at most to hand its seat over ([`Cluster::must_stay`]), in ms. It is
-/// half the time that Docker gives a process to exit.
-const LONGEST_STAY: Time = 5_000;
 
 /// The step at which a closing host is.
 #[derive(Clone, Copy, Debug)]
@@ -177,126 +156,6 @@ impl<S: Clone + PartialEq> Host<S> {
         }
     }
 
-    /// The settings.
-    pub fn settings(&self) -> &Settings {
-        &self.settings
-    }
-
-    /// The id of the host's own node; empty while there is none.
-    pub fn id(&self) -> String {
-        self.cluster.id()
-    }
-
-    /// The id of who performed something, and the user's name, if a relay knows one.
-    pub fn performer(&self, by: &Performer) -> (String, Option<String>) {
-        self.cluster.performer(by)
-    }
-
-    /// The node that runs for the user here, if there is one.
-    pub fn own(&self) -> Option<&Node<S>> {
-        self.node(self.own?)
-    }
-
-    /// What the user waits for.
-    pub fn client(&self) -> &Client {
-        &self.client
-    }
-
-    /// A node that runs here.
-    pub fn node(&self, id: NodeId) -> Option<&Node<S>> {
-        self.nodes.get(&id).map(|hosted| &hosted.node)
-    }
-
-    /// The epoch under which a node that runs here writes.
-    pub fn epoch(&self, id: NodeId) -> Option<u64> {
-        self.nodes.get(&id).map(|hosted| hosted.epoch)
-    }
-
-    /// The set of members of a fixed cluster, once it has formed.
-    pub fn set(&self) -> Option<&Set> {
-        self.cluster.set()
-    }
-
-    /// Which host runs which node, in an elastic cluster.
-    pub fn elastic(&self) -> Option<&Elastic> {
-        self.cluster.elastic()
-    }
-
-    /// The committed state.
-    pub fn committed(&self) -> &S {
-        self.shown().map_or(&self.seen.1, |node| node.store().committed())
-    }
-
-    /// The provisional state.
-    pub fn provisional(&self) -> &S {
-        self.shown().map_or(&self.seen.1, |node| node.store().provisional())
-    }
-
-    /// The node whose state the user sees: the own node. `None` when that is behind what the user
-    /// has seen already, unless it calls the user's code: a reducer sees the state that it gets.
-    fn shown(&self) -> Option<&Node<S>> {
-        self.own().filter(|own| self.running_code || own.store().applied() >= self.seen.0)
-    }
-
-    fn phase(&self) -> Phase {
-        let (Phase::Member, Some(own)) = (self.phase, self.own()) else { return self.phase };
-        let store = own.store();
-        // What a guest has is old news as soon as nobody tells it what is new.
-        let is_mine = store.release() == Some(self.settings.store.version);
-        match is_mine && self.client.is_current() && !self.is_cut_off() {
-            _ if store.is_outdated() => Phase::Outdated,
-            true => Phase::Member,
-            false => Phase::Forming,
-        }
-    }
-
-    /// The host's node is a guest that its relay has not let in, or not since the connection was lost.
-    pub fn is_cut_off(&self) -> bool {
-        let order = self.own().and_then(Node::order);
-        order.map_or(self.cluster.vouches_for_senders(), Order::is_cut_off)
-    }
-
-    /// The status of the host and of its own node.
-    pub fn status(&self) -> Status {
-        let own = self.own();
-        let (raft, order) = (own.and_then(Node::raft), own.and_then(Node::order));
-        let name = |id| self.cluster.name(id, raft);
-        let members = |learners: bool| -> Vec<String> {
-            let all = raft.map(Raft::members).into_iter().flat_map(Members::iter);
-            let chosen = all.filter(|(_, member)| !learners || !member.voter);
-            chosen.filter_map(|(id, _)| name(id)).collect()
-        };
-        let learners = members(true);
-        let matched = raft.and_then(Raft::matched).unwrap_or_default();
-        let mut status = Status {
-            phase: self.phase(),
-            role: match raft.map(Raft::role) {
-                _ if order.is_some_and(Order::is_leader) => Role::Leader,
-                Some(RoleName::Candidate | RoleName::PreCandidate) => Role::Candidate,
-                _ if learners.contains(&self.id()) => Role::Learner,
-                _ => Role::Follower,
-            },
-            term: order.map_or(0, Order::term),
-            leader: order.and_then(Order::leader).and_then(name),
-            commit: order.map_or(0, Order::commit_index),
-            applied: own.map_or(0, |own| own.store().applied()),
-            last: order.map_or(0, |order| order.log().last().index),
-            snapshot: order.map_or(0, |order| order.log().base().index),
-            members: members(false),
-            learners,
-            adopted: Vec::new(),
-            hidden: Vec::new(),
-            running: Vec::new(),
-            matched: matched.into_iter().filter_map(|(id, at)| Some((name(id)?, at))).collect(),
-            size: 0,
-            present: self.cluster.present(),
-            waiting: self.waiting(),
-            counters: self.transport.counters,
-        };
-        self.cluster.complete(&mut status, raft);
-        status
-    }
-
     /// The user performs something. [`Input::Asked`] is due then.
     pub fn perform(&mut self, now: Time, perform: Perform) {
         self.client.perform(now, perform);
@@ -311,19 +170,6 @@ impl<S: Clone + PartialEq> Host<S> {
     /// [`Client::go_on`]. [`Input::Asked`] is due then.
     pub fn go_on(&mut self, bytes: &[u8], tickets: impl IntoIterator<Item = u64>) {
         self.client.go_on(bytes, tickets);
-    }
-
-    /// The performs that [`crate::client::Preview`] runs on the provisional state.
-    pub fn unjudged(&self) -> impl Iterator<Item = (u64, &Perform)> {
-        let session = self.client.session_ref();
-        self.client.unjudged(self.shown().map_or(0, |own| own.store().first_unjudged(session)))
-    }
-
-    /// The user here, as methods see it.
-    pub fn user(&self) -> User {
-        let Some(order) = self.own().and_then(Node::order) else { return User::default() };
-        let id = order.id();
-        User { node: Performer { id, name: order.name(id) }, claims: order.claims(id) }
     }
 
     /// What the application says about the own node, in JSON; empty for nothing. The next
@@ -614,210 +460,6 @@ impl<S: Clone + PartialEq> Host<S> {
         }
     }
 
-    fn run(
-        &mut self,
-        now: Time,
-        config: raft::Config,
-        (epoch, own): (u64, bool),
-        saved: Saved,
-        out: &mut Output<S>,
-    ) {
-        let id = config.id;
-        let node = self.new_node(own, out);
-        if own && saved.hard.term == 0 && config.members.get(id).is_some() {
-            self.client.found_cluster();
-        }
-        let here = |voter: &NodeId| *voter == id || self.nodes.contains_key(voter);
-        let majority = saved.members().is_some_and(|members| {
-            let voters = members.iter().filter(|(_, member)| member.voter);
-            voters.filter(|(voter, _)| here(voter)).count() >= members.quorum()
-        });
-        // All tabs of a browser write to one disk.
-        let (keeps, share_delay) = match self.settings.kind {
-            Kind::Elastic { keeps, .. } => (keeps, SHARE_DELAY),
-            Kind::Fixed { .. } | Kind::Room { .. } => (Keeps::Everything, 0),
-        };
-        let config = raft::Config {
-            keeps,
-            first_election: config.first_election.or(majority.then_some(FIRST_ELECTION)),
-            election_timeout: self.settings.election_timeout,
-            heartbeat_interval: self.settings.heartbeat_interval,
-            quiesce_interval: self.settings.quiesce_interval,
-            idle_interval: self.settings.election_timeout.0 / 2,
-            commit_delay: COMMIT_DELAY,
-            share_delay,
-            ..config
-        };
-        self.nodes.insert(id, HostedNode { node, epoch });
-        if own {
-            self.begin_own(now, id, out);
-        }
-        self.feed(now, id, node::Input::Start { config, saved }, out);
-    }
-
-    /// Shows the first state again: the next user of this browser must not see what was there.
-    fn forget(&mut self, out: &mut Output<S>) {
-        if let Some(own) = self.own {
-            self.stop(own, out);
-        }
-        self.seen = (0, self.initial.clone());
-        out.notices.push(Notice::State);
-    }
-
-    /// Runs the own node as a guest of a room.
-    fn join(&mut self, now: Time, saved: Saved, out: &mut Output<S>) {
-        let node = self.new_node(true, out);
-        self.nodes.insert(GUEST, HostedNode { node, epoch: 0 });
-        self.begin_own(now, GUEST, out);
-        self.feed(now, GUEST, node::Input::Visible(self.visible), out);
-        self.feed(now, GUEST, node::Input::Join { id: GUEST, saved }, out);
-    }
-
-    /// A node that has not started, perhaps to be the host's own.
-    fn new_node(&mut self, own: bool, out: &mut Output<S>) -> Node<S> {
-        self.seed = self.seed.wrapping_add(1);
-        let Settings { mut store, durability, .. } = self.settings;
-        if !own && !made(Mistake::AdoptedReduces) {
-            store.version = CARETAKER; // The own node reduces, and nothing is reduced twice.
-        }
-        if own {
-            self.enter_incarnation(out);
-        }
-        Node::new(store, self.initial.clone(), durability, self.seed)
-    }
-
-    fn begin_own(&mut self, now: Time, id: NodeId, out: &mut Output<S>) {
-        self.own = Some(id);
-        self.show_up(now);
-        if self.phase == Phase::Forming {
-            self.phase = Phase::Member;
-        }
-        out.notices.push(Notice::Members);
-    }
-
-    /// The own node is about to run. If the cluster was founded anew since the last own node, what
-    /// the user saw and asked for belongs to a cluster that is over.
-    fn enter_incarnation(&mut self, out: &mut Output<S>) {
-        let incarnation = self.cluster.incarnation();
-        let before = std::mem::replace(&mut self.incarnation, incarnation);
-        let revived = made(Mistake::ClientRevived) || made(Mistake::SessionWithoutNonce);
-        if before != 0 && before != incarnation && !revived {
-            self.seen = (0, self.initial.clone());
-            out.notices.push(Notice::State);
-            self.client.forget_session(self.cluster.is_restored());
-        }
-    }
-
-    /// Stops a node.
-    fn stop(&mut self, id: NodeId, out: &mut Output<S>) {
-        let is_own = self.own == Some(id);
-        if is_own {
-            self.leave();
-        }
-        let Some(HostedNode { node, .. }) = self.nodes.remove(&id) else { return };
-        if !is_own {
-            return;
-        }
-        self.own = None;
-        self.client.leave_node();
-        if node.store().applied() >= self.seen.0 {
-            self.seen = (node.store().applied(), node.store().committed().clone());
-        }
-        if self.phase == Phase::Member {
-            self.phase = Phase::Forming;
-            out.notices.push(Notice::Members);
-        }
-    }
-
-    fn close(&mut self, now: Time, out: &mut Output<S>) {
-        match self.phase {
-            Phase::Closed => return out.notices.push(Notice::Closed),
-            Phase::Closing => return,
-            Phase::Forming | Phase::Member | Phase::Outdated | Phase::Refused => {}
-        }
-        self.phase = Phase::Closing;
-        self.leave();
-        let failure = Failure::new(
-            "CLOSED",
-            "the node was closed before this was settled; it may still take effect",
-        );
-        self.client.end(&failure, Failure::new("CLOSED", "the node is closed"));
-        self.do_first([Work::Cluster(Event::Close)]);
-        if self.cluster.must_stay(&Nodes(&self.nodes, 0)) {
-            self.handover = Some((Handover::Seat, now + LONGEST_STAY));
-            self.queue.push_back(Work::Cluster(Event::Changed));
-        } else {
-            self.close_node(now);
-        }
-    }
-
-    fn close_node(&mut self, now: Time) {
-        let by = now + self.settings.election_timeout.0.min(LONGEST_CLOSE);
-        self.handover = Some((Handover::Leadership, by));
-        self.do_first(self.own.map(|own| Work::Node(own, node::Input::Close)));
-    }
-
-    /// Closes the host when leadership is handed over, or when that has taken too long.
-    fn finish_closing(&mut self, now: Time, out: &mut Output<S>) {
-        let Some((Handover::Leadership, close_by)) = self.handover else { return };
-        let raft = self.own().and_then(Node::raft);
-        let handing_over = raft.is_some_and(|raft| raft.is_leader() && !raft.takes_proposals());
-        if now >= close_by || !handing_over || self.cluster.is_last() {
-            self.phase = Phase::Closed;
-            self.handover = None;
-            out.notices.push(Notice::Closed);
-        }
-    }
-
-    /// Gives the own node one input, if there is such a node.
-    fn feed_own(&mut self, now: Time, input: node::Input<S>, out: &mut Output<S>) {
-        if let Some(own) = self.own {
-            self.feed(now, own, input, out);
-        }
-    }
-
-    /// Gives a node one input and does what the node asks for. Inputs for a node that is not here
-    /// any more are dropped.
-    fn feed(&mut self, now: Time, id: NodeId, input: node::Input<S>, out: &mut Output<S>) {
-        let mut next = Some(input);
-        while let Some(input) = next.take() {
-            let Some(hosted) = self.nodes.get_mut(&id) else { return };
-            let client = (self.own == Some(id)).then_some(&mut self.client);
-            let output = hosted.node.handle(now, input, client);
-            // A refused node neither writes nor sends. No other node relies on it.
-            if self.phase != Phase::Refused {
-                let (epoch, generation) = (hosted.epoch, self.generation);
-                let hard = hosted.node.raft().map(Raft::hard_state).unwrap_or_default();
-                for persist in output.persist {
-                    if let Some(raft) = hosted.node.raft() {
-                        self.cluster.before_write(raft);
-                    }
-                    out.effects.extend(self.cluster.write(id, epoch, generation, persist, hard));
-                }
-                output.requests.iter().for_each(|request| self.request(request));
-                self.send(id, output.send);
-            }
-            self.report(id, output.events, out);
-            let Some(call) = output.call else { continue };
-            match call {
-                // Subscribers are never called twice for an entry.
-                Call::Committed(new) if new.at.index <= self.seen.0 => {
-                    next = Some(node::Input::Returned(Return::Done));
-                }
-                call => {
-                    debug_assert_eq!(Some(id), self.own, "user code runs for the own node only");
-                    self.calling = true;
-                    out.call = Some(call);
-                }
-            }
-        }
-    }
-
-    /// Sends something to the relay of a room.
-    fn request(&mut self, request: &ToRelay) {
-        self.transport.send(Address { id: None, to: 0, from: 0, set: 0 }, request);
-    }
-
     /// The own node can send from now on what it says about itself, if it has an id: a guest gets
     /// that when the relay welcomes it.
     fn show_up(&mut self, now: Time) {
@@ -838,51 +480,5 @@ impl<S: Clone + PartialEq> Host<S> {
     fn say(&mut self, to: NodeId, message: presence::Message) {
         let address = self.cluster.address(self.own.unwrap_or(0), to, None);
         self.transport.send(address, &Message::Presence(message));
-    }
-
-    fn send(&mut self, from: NodeId, packets: Vec<(NodeId, Packet)>) {
-        for (to, packet) in packets {
-            if self.nodes.contains_key(&to) {
-                self.queue.push_back(Work::Node(to, node::Input::Receive { from, packet }));
-            } else {
-                let address = self.cluster.address(from, to, self.own().and_then(Node::raft));
-                self.transport.send(address, &Message::Node(packet));
-            }
-        }
-    }
-
-    fn report(&mut self, id: NodeId, events: Vec<node::Event>, out: &mut Output<S>) {
-        for event in events {
-            match event {
-                node::Event::Leader { .. } | node::Event::Members => {
-                    self.queue.push_back(Work::Cluster(Event::Changed));
-                    if self.own == Some(id) {
-                        let is_leader = matches!(event, node::Event::Leader { .. });
-                        out.notices.push(if is_leader { Notice::Leader } else { Notice::Members });
-                    }
-                }
-                node::Event::Invalid { from, error } => {
-                    let who = self.cluster.label(from);
-                    self.transport.invalid(&who, &error.to_string(), &mut out.notices);
-                }
-                node::Event::Fault(fault) => self.report_fault(id, fault, out),
-            }
-        }
-    }
-}
-
-impl<S: Clone + PartialEq> Host<S> {
-    fn report_fault(&self, id: NodeId, fault: Fault, out: &mut Output<S>) {
-        match &fault {
-            // A release concerns the host, and so does the state that the user sees.
-            Fault::Outdated { .. } if self.own != Some(id) => return,
-            Fault::Outdated { release } => return out.notices.push(Notice::Outdated(*release)),
-            Fault::Diverged { index, action, failure } if self.own == Some(id) => {
-                let (index, action, failure) = (*index, action.clone(), failure.clone());
-                out.notices.push(Notice::Diverged { index, action, failure });
-            }
-            _ => {}
-        }
-        out.notices.push(Notice::Error(describe(fault)));
     }
 }

@@ -1,0 +1,291 @@
+//! The lifecycle of a host's nodes: starting them, routing their output, stopping them, and the
+//! handover when the host closes.
+
+use super::{Handover, Host, HostedNode, Nodes, Work};
+use crate::host::cluster::Event;
+use crate::host::faults::describe;
+use crate::host::room::GUEST;
+use crate::host::transport::{Address, Message};
+use crate::host::types::{Kind, Notice, Output, Phase, Settings};
+use crate::mistakes::{Mistake, made};
+use crate::node::{self, Node, Packet};
+use crate::raft::{self, Keeps, NodeId, Raft, Saved, Time};
+use crate::room::ToRelay;
+use crate::store::{CARETAKER, Call, Failure, Fault, Return};
+
+/// After how many ms a node campaigns for the first time when this host runs a majority of the
+/// voters. It need not wait for an election timeout, because no node elsewhere can be elected
+/// without the votes of nodes here.
+const FIRST_ELECTION: Time = 5;
+
+/// How long a follower that waits for nothing may go without hearing of a commit, in ms: no user
+/// sees the difference, and the next action mostly brings it along.
+const COMMIT_DELAY: Time = 1;
+
+/// A commit waits for one other tab. To serve the rest at once would soon take longer than anything else,
+/// because each message wakes a process of the browser. So their turn comes later, after so many ms for each
+/// tab: with three tabs that is one frame.
+const SHARE_DELAY: Time = 8;
+
+/// How long a closing host tries at most to hand leadership over, in ms.
+const LONGEST_CLOSE: Time = 500;
+
+/// How long a closing host stays at most to hand its seat over ([`Cluster::must_stay`]), in ms. It is
+/// half the time that Docker gives a process to exit.
+const LONGEST_STAY: Time = 5_000;
+
+impl<S: Clone + PartialEq> Host<S> {
+    pub(super) fn run(
+        &mut self,
+        now: Time,
+        config: raft::Config,
+        (epoch, own): (u64, bool),
+        saved: Saved,
+        out: &mut Output<S>,
+    ) {
+        let id = config.id;
+        let node = self.new_node(own, out);
+        if own && saved.hard.term == 0 && config.members.get(id).is_some() {
+            self.client.found_cluster();
+        }
+        let here = |voter: &NodeId| *voter == id || self.nodes.contains_key(voter);
+        let majority = saved.members().is_some_and(|members| {
+            let voters = members.iter().filter(|(_, member)| member.voter);
+            voters.filter(|(voter, _)| here(voter)).count() >= members.quorum()
+        });
+        // All tabs of a browser write to one disk.
+        let (keeps, share_delay) = match self.settings.kind {
+            Kind::Elastic { keeps, .. } => (keeps, SHARE_DELAY),
+            Kind::Fixed { .. } | Kind::Room { .. } => (Keeps::Everything, 0),
+        };
+        let config = raft::Config {
+            keeps,
+            first_election: config.first_election.or(majority.then_some(FIRST_ELECTION)),
+            election_timeout: self.settings.election_timeout,
+            heartbeat_interval: self.settings.heartbeat_interval,
+            quiesce_interval: self.settings.quiesce_interval,
+            idle_interval: self.settings.election_timeout.0 / 2,
+            commit_delay: COMMIT_DELAY,
+            share_delay,
+            ..config
+        };
+        self.nodes.insert(id, HostedNode { node, epoch });
+        if own {
+            self.begin_own(now, id, out);
+        }
+        self.feed(now, id, node::Input::Start { config, saved }, out);
+    }
+
+    /// Shows the first state again: the next user of this browser must not see what was there.
+    pub(super) fn forget(&mut self, out: &mut Output<S>) {
+        if let Some(own) = self.own {
+            self.stop(own, out);
+        }
+        self.seen = (0, self.initial.clone());
+        out.notices.push(Notice::State);
+    }
+
+    /// Runs the own node as a guest of a room.
+    pub(super) fn join(&mut self, now: Time, saved: Saved, out: &mut Output<S>) {
+        let node = self.new_node(true, out);
+        self.nodes.insert(GUEST, HostedNode { node, epoch: 0 });
+        self.begin_own(now, GUEST, out);
+        self.feed(now, GUEST, node::Input::Visible(self.visible), out);
+        self.feed(now, GUEST, node::Input::Join { id: GUEST, saved }, out);
+    }
+
+    /// A node that has not started, perhaps to be the host's own.
+    fn new_node(&mut self, own: bool, out: &mut Output<S>) -> Node<S> {
+        self.seed = self.seed.wrapping_add(1);
+        let Settings { mut store, durability, .. } = self.settings;
+        if !own && !made(Mistake::AdoptedReduces) {
+            store.version = CARETAKER; // The own node reduces, and nothing is reduced twice.
+        }
+        if own {
+            self.enter_incarnation(out);
+        }
+        Node::new(store, self.initial.clone(), durability, self.seed)
+    }
+
+    fn begin_own(&mut self, now: Time, id: NodeId, out: &mut Output<S>) {
+        self.own = Some(id);
+        self.show_up(now);
+        if self.phase == Phase::Forming {
+            self.phase = Phase::Member;
+        }
+        out.notices.push(Notice::Members);
+    }
+
+    /// The own node is about to run. If the cluster was founded anew since the last own node, what
+    /// the user saw and asked for belongs to a cluster that is over.
+    fn enter_incarnation(&mut self, out: &mut Output<S>) {
+        let incarnation = self.cluster.incarnation();
+        let before = std::mem::replace(&mut self.incarnation, incarnation);
+        let revived = made(Mistake::ClientRevived) || made(Mistake::SessionWithoutNonce);
+        if before != 0 && before != incarnation && !revived {
+            self.seen = (0, self.initial.clone());
+            out.notices.push(Notice::State);
+            self.client.forget_session(self.cluster.is_restored());
+        }
+    }
+
+    /// Stops a node.
+    pub(super) fn stop(&mut self, id: NodeId, out: &mut Output<S>) {
+        let is_own = self.own == Some(id);
+        if is_own {
+            self.leave();
+        }
+        let Some(HostedNode { node, .. }) = self.nodes.remove(&id) else { return };
+        if !is_own {
+            return;
+        }
+        self.own = None;
+        self.client.leave_node();
+        if node.store().applied() >= self.seen.0 {
+            self.seen = (node.store().applied(), node.store().committed().clone());
+        }
+        if self.phase == Phase::Member {
+            self.phase = Phase::Forming;
+            out.notices.push(Notice::Members);
+        }
+    }
+
+    pub(super) fn close(&mut self, now: Time, out: &mut Output<S>) {
+        match self.phase {
+            Phase::Closed => return out.notices.push(Notice::Closed),
+            Phase::Closing => return,
+            Phase::Forming | Phase::Member | Phase::Outdated | Phase::Refused => {}
+        }
+        self.phase = Phase::Closing;
+        self.leave();
+        let failure = Failure::new(
+            "CLOSED",
+            "the node was closed before this was settled; it may still take effect",
+        );
+        self.client.end(&failure, Failure::new("CLOSED", "the node is closed"));
+        self.do_first([Work::Cluster(Event::Close)]);
+        if self.cluster.must_stay(&Nodes(&self.nodes, 0)) {
+            self.handover = Some((Handover::Seat, now + LONGEST_STAY));
+            self.queue.push_back(Work::Cluster(Event::Changed));
+        } else {
+            self.close_node(now);
+        }
+    }
+
+    pub(super) fn close_node(&mut self, now: Time) {
+        let by = now + self.settings.election_timeout.0.min(LONGEST_CLOSE);
+        self.handover = Some((Handover::Leadership, by));
+        self.do_first(self.own.map(|own| Work::Node(own, node::Input::Close)));
+    }
+
+    /// Closes the host when leadership is handed over, or when that has taken too long.
+    pub(super) fn finish_closing(&mut self, now: Time, out: &mut Output<S>) {
+        let Some((Handover::Leadership, close_by)) = self.handover else { return };
+        let raft = self.own().and_then(Node::raft);
+        let handing_over = raft.is_some_and(|raft| raft.is_leader() && !raft.takes_proposals());
+        if now >= close_by || !handing_over || self.cluster.is_last() {
+            self.phase = Phase::Closed;
+            self.handover = None;
+            out.notices.push(Notice::Closed);
+        }
+    }
+
+    /// Gives the own node one input, if there is such a node.
+    pub(super) fn feed_own(&mut self, now: Time, input: node::Input<S>, out: &mut Output<S>) {
+        if let Some(own) = self.own {
+            self.feed(now, own, input, out);
+        }
+    }
+
+    /// Gives a node one input and does what the node asks for. Inputs for a node that is not here
+    /// any more are dropped.
+    pub(super) fn feed(
+        &mut self,
+        now: Time,
+        id: NodeId,
+        input: node::Input<S>,
+        out: &mut Output<S>,
+    ) {
+        let mut next = Some(input);
+        while let Some(input) = next.take() {
+            let Some(hosted) = self.nodes.get_mut(&id) else { return };
+            let client = (self.own == Some(id)).then_some(&mut self.client);
+            let output = hosted.node.handle(now, input, client);
+            // A refused node neither writes nor sends. No other node relies on it.
+            if self.phase != Phase::Refused {
+                let (epoch, generation) = (hosted.epoch, self.generation);
+                let hard = hosted.node.raft().map(Raft::hard_state).unwrap_or_default();
+                for persist in output.persist {
+                    if let Some(raft) = hosted.node.raft() {
+                        self.cluster.before_write(raft);
+                    }
+                    out.effects.extend(self.cluster.write(id, epoch, generation, persist, hard));
+                }
+                output.requests.iter().for_each(|request| self.request(request));
+                self.send(id, output.send);
+            }
+            self.report(id, output.events, out);
+            let Some(call) = output.call else { continue };
+            match call {
+                // Subscribers are never called twice for an entry.
+                Call::Committed(new) if new.at.index <= self.seen.0 => {
+                    next = Some(node::Input::Returned(Return::Done));
+                }
+                call => {
+                    debug_assert_eq!(Some(id), self.own, "user code runs for the own node only");
+                    self.calling = true;
+                    out.call = Some(call);
+                }
+            }
+        }
+    }
+
+    /// Sends something to the relay of a room.
+    fn request(&mut self, request: &ToRelay) {
+        self.transport.send(Address { id: None, to: 0, from: 0, set: 0 }, request);
+    }
+
+    fn send(&mut self, from: NodeId, packets: Vec<(NodeId, Packet)>) {
+        for (to, packet) in packets {
+            if self.nodes.contains_key(&to) {
+                self.queue.push_back(Work::Node(to, node::Input::Receive { from, packet }));
+            } else {
+                let address = self.cluster.address(from, to, self.own().and_then(Node::raft));
+                self.transport.send(address, &Message::Node(packet));
+            }
+        }
+    }
+
+    fn report(&mut self, id: NodeId, events: Vec<node::Event>, out: &mut Output<S>) {
+        for event in events {
+            match event {
+                node::Event::Leader { .. } | node::Event::Members => {
+                    self.queue.push_back(Work::Cluster(Event::Changed));
+                    if self.own == Some(id) {
+                        let is_leader = matches!(event, node::Event::Leader { .. });
+                        out.notices.push(if is_leader { Notice::Leader } else { Notice::Members });
+                    }
+                }
+                node::Event::Invalid { from, error } => {
+                    let who = self.cluster.label(from);
+                    self.transport.invalid(&who, &error.to_string(), &mut out.notices);
+                }
+                node::Event::Fault(fault) => self.report_fault(id, fault, out),
+            }
+        }
+    }
+
+    fn report_fault(&self, id: NodeId, fault: Fault, out: &mut Output<S>) {
+        match &fault {
+            // A release concerns the host, and so does the state that the user sees.
+            Fault::Outdated { .. } if self.own != Some(id) => return,
+            Fault::Outdated { release } => return out.notices.push(Notice::Outdated(*release)),
+            Fault::Diverged { index, action, failure } if self.own == Some(id) => {
+                let (index, action, failure) = (*index, action.clone(), failure.clone());
+                out.notices.push(Notice::Diverged { index, action, failure });
+            }
+            _ => {}
+        }
+        out.notices.push(Notice::Error(describe(fault)));
+    }
+}
