@@ -27,7 +27,7 @@ pub(crate) fn check(package: &Path) -> Result<()> {
     step("the API reference");
     let written = reference_into(&tools::target().join("reference"))?;
     let same = written == pages(&tools::root().join(REFERENCE))?;
-    ensure!(same, "{REFERENCE} is not what the types say: run `cargo xtask reference`");
+    ensure!(same, "{REFERENCE} is out of date: run `cargo xtask reference`");
     Ok(())
 }
 

@@ -2,13 +2,12 @@ import type { Methods, Node } from './index.js'
 
 /** The panel: a custom element, `<conflux-devtools>`. */
 export interface ConfluxDevtools extends HTMLElement {
-  /** The node that it shows. */
+  /** The node to inspect. */
   node: Node<any, any> | undefined
 }
 
 /**
- * Makes a panel that shows a node, for the page that you develop: who takes part, every action with the state before and
- * after it, and what waits. With its buttons you see what your users see on a slow line, or without one:
- * `document.body.append(devtools(node))`. Only for browsers.
+ * Creates a debugging panel: `document.body.append(devtools(node))`. It shows the members, pending performs, and each
+ * action with the state before and after it, and can simulate a slow or lost connection. Browsers only.
  */
 export declare function devtools<State, M extends Methods>(node: Node<State, M>): ConfluxDevtools

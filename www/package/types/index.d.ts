@@ -1,4 +1,4 @@
-/** A value that JSON can carry. */
+/** A JSON-serializable value. */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json | undefined }
 
 /** The type of the action that a method returns: its return type without `null`, `undefined` and errors. */
@@ -8,32 +8,31 @@ type Returned<R> = Exclude<R, Error | null | undefined | void>
 type Method = { method(...args: unknown[]): unknown }['method']
 
 /**
- * The methods of a node: action creators that run on the leader, with `this` bound to the leader's node.
+ * Action creators that run on the leader, with `this` bound to the leader's node.
  *
- * In TypeScript, the state of `this` is `any` if the reducer is written in the options, because TypeScript reads it
- * later. A method can declare the type: `append(this: Node<string[]>, word: string)`.
+ * If the reducer is written inline, TypeScript types the state of `this` as `any`, because it infers the reducer later.
+ * A method can declare the type: `append(this: Node<string[]>, word: string)`.
  */
 export type Methods = { [name: string]: Method }
 
 /**
- * An error that a call throws, that a perform or a read rejects with, or that an `error` event reports. `code` is
- * stable; `message` is for people and may change. The page docs/errors.md of Conflux has all codes. It says what to do
- * about each, and whether a perform that rejects with it may have happened: it may with `TIMEOUT`, `CLOSED` and
- * `OUTCOME_UNKNOWN`, and with the code of an `error` event that came while it was pending.
+ * The type of all thrown errors, rejections and `error` events. `code` is stable; `message` may change. docs/errors.md
+ * lists every code and its fix. A rejected perform may still have taken effect if the code is `TIMEOUT`, `CLOSED`,
+ * `OUTCOME_UNKNOWN`, or that of an `error` event emitted while it was pending.
  */
 export interface ConfluxError extends Error {
-  /** One of the codes of that page, or the `code` of an error that a method or the reducer threw. */
+  /** A Conflux error code, or the `code` of an error thrown by a method or the reducer. */
   code: string
 }
 
-/** Between nodes of one JavaScript process. */
+/** Connects nodes in one JavaScript process. */
 export interface MemoryChannel {
   name: 'memory'
   /** The channel's name: nodes reach each other if they use the same name. Default `default`. */
   channel?: string
 }
 
-/** Between tabs and workers of one browser and origin. */
+/** Connects the tabs and workers of one browser and origin. */
 export interface BroadcastChannelOptions {
   name: 'broadcast'
   /**
@@ -43,7 +42,7 @@ export interface BroadcastChannelOptions {
   channel?: string
 }
 
-/** Through a `conflux-relay`, across browsers and machines. */
+/** Connects browsers and machines through a `conflux-relay`. */
 export interface WebsocketChannel {
   name: 'websocket'
   /** The relay's address, such as `ws://localhost:8080/ws`. */
@@ -51,15 +50,15 @@ export interface WebsocketChannel {
   /** The room, 1 to 255 bytes: nodes in the same room reach each other. */
   room: string
   /**
-   * In a room without `clusterSize`: what proves to the relay who this user is, a JWT. A function is asked for a new one
-   * before the node connects, and again, with growing pauses, until the relay takes one. Needed if the relay has an `--auth-key`.
+   * Rooms only: a JWT that identifies the user. Required if the relay has an `--auth-key`. A function is called before
+   * the node connects, and retried with backoff until the relay accepts a token.
    */
   token?: string | (() => string | Promise<string>)
   /** A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20, which has no global WebSocket. */
   WebSocket?: new (url: string) => object
 }
 
-/** Through a Redis server, in Node.js. Needs the npm package `redis`. */
+/** Connects Node.js processes through a Redis server. Requires the npm package `redis`. */
 export interface RedisChannel {
   name: 'redis'
   /** The channel's name on the server: nodes reach each other if they use the same name. Default `conflux`. */
@@ -69,8 +68,8 @@ export interface RedisChannel {
 }
 
 /**
- * Through a socket.io server set up with `enhanceServerForSocketIOChannel` of `conflux-wasm/socket.io`. Needs the
- * npm package `socket.io-client`.
+ * Connects nodes through a socket.io server set up with `enhanceServerForSocketIOChannel` from
+ * `conflux-wasm/socket.io`. Requires the npm package `socket.io-client`.
  */
 export interface SocketIoChannel {
   name: 'socket.io'
@@ -83,9 +82,9 @@ export interface SocketIoChannel {
 }
 
 /**
- * A channel of your own. It carries frames: messages between nodes, as bytes, each at most 1 MiB. The channel may lose,
- * repeat, delay and reorder frames. `disconnect`, `send` and `broadcast` may be asynchronous. If one of them throws or
- * rejects, the frame counts as lost, and an `error` event with the code `CHANNEL_FAILED` reports the failure.
+ * A custom transport for frames, which are binary messages of at most 1 MiB. It may drop, duplicate, delay and reorder
+ * them. `disconnect`, `send` and `broadcast` may be asynchronous. If one throws or rejects, the frame counts as lost
+ * and the node emits `error` with the code `CHANNEL_FAILED`.
  */
 export interface CustomChannel {
   name: 'custom'
@@ -94,7 +93,9 @@ export interface CustomChannel {
    * `receive` with every frame that is sent to the node `id` or to all nodes.
    */
   connect(id: string, receive: (frame: Uint8Array) => void, changed: () => void): void
-  /** Whether frames can travel now: what `status().connected` shows. Call `changed` after a change. Default `true`. */
+  /**
+   * Whether the channel is connected, as shown by `status().connected`. Call `changed` when it changes. Default `true`.
+   */
   readonly connected?: boolean
   /** Called once, when the node closes or the cluster has refused it. */
   disconnect(): void
@@ -105,16 +106,17 @@ export interface CustomChannel {
 }
 
 /**
- * A storage of your own for a node of a fixed cluster: a database, or what a device has. It keeps one row of bytes, and is used by one node at a time. Its functions may be asynchronous; none is called before the
- * last one has ended. If one of them throws or rejects, the node stops with the code `STORAGE_FAILED`.
+ * Custom storage for a node of a fixed cluster, such as a database. It holds one byte sequence and serves one node at a
+ * time. Its functions may be asynchronous, and calls never overlap. If one throws or rejects, the node stops with
+ * `STORAGE_FAILED`.
  */
 export interface CustomStorage {
   name: 'custom'
-  /** Called first. Returns all bytes: what `replace` was given last, and behind it what `append` was given since; nothing if there are none. */
+  /** Called first. Returns the bytes of the last `replace` followed by every later `append`, or nothing if empty. */
   read(): Uint8Array | undefined | null | Promise<Uint8Array | undefined | null>
-  /** Adds bytes at the end. When it returns or resolves, they must be safe: the node then acknowledges performs. */
+  /** Appends bytes. They must be durable when it returns or resolves, because the node then acknowledges performs. */
   append(bytes: Uint8Array): unknown
-  /** Replaces all bytes by these. After a crash either the old ones or the new ones must be there, whole. */
+  /** Replaces all bytes atomically: a crash must leave either the old or the new content. */
   replace(bytes: Uint8Array): unknown
   /** Called last, when the node has closed. */
   close?(): unknown
@@ -123,17 +125,15 @@ export interface CustomStorage {
 /** The options of a node. */
 export interface Options<State, M extends Methods> {
   /**
-   * This node's id, 1 to 255 bytes, different for every node. Required in a fixed cluster: a node that starts again
-   * under the same id is the same member, even if it has lost its state. Not allowed in an elastic cluster and in a
-   * room, where Conflux chooses the ids.
+   * This node's unique id, 1 to 255 bytes. Required in a fixed cluster, where a node that restarts with the same id is
+   * the same member even if it has lost its state. Not allowed in elastic clusters and rooms, which generate ids.
    */
   id?: string
   /**
-   * How many voters the cluster has, 1 to 63; from 2 on, further nodes follow as learners until a seat is free.
-   * A cluster with a `clusterSize` or `members` is *fixed*. A cluster with
-   * neither, on the channel `broadcast`, is *elastic*: it has one node for each open tab, and a node outlives its tab.
-   * With neither, on the channel `websocket`, the node is a guest of a *room*: any number of devices come and go, and
-   * the relay keeps the state.
+   * The number of voters, 1 to 63. With 2 or more, extra nodes follow as learners until a seat is free. Setting
+   * `clusterSize` or `members` makes the cluster *fixed*. With neither, the `broadcast` channel gives an *elastic*
+   * cluster, which has one node per open tab (a node outlives its tab), and the `websocket` channel gives a *room*,
+   * where devices join and leave as guests and the relay stores the state.
    */
   clusterSize?: number
   /** The ids of all nodes (1 to 63), this node's included. Replaces `clusterSize` if you know the ids beforehand. */
@@ -153,48 +153,47 @@ export interface Options<State, M extends Methods> {
     | SocketIoChannel
     | CustomChannel
   /**
-   * The action creators. They run on the leader, synchronously, one after the other. A method returns an action that
-   * JSON can carry, nothing (`null` or `undefined`: nothing is appended), or an Error (the perform rejects).
+   * The action creators. They run on the leader, synchronously and one at a time. A method returns a JSON-serializable
+   * action, `null` or `undefined` for no action, or an Error to reject the perform.
    *
-   * In TypeScript, write `methods` above `reduce`, so that the reducer knows the types of the actions, and declare the
-   * types of the parameters, so that `perform` checks its arguments.
+   * In TypeScript, put `methods` above `reduce` so that the action types are inferred, and annotate the parameters so
+   * that `perform` checks its arguments.
    */
   methods: M & ThisType<Judging<State, M>>
   /**
-   * The reducer. It must be pure: the same state and action give the same new state on every node. It is called once
-   * with the state `undefined` and the action `null`, for the first state.
+   * The reducer. It must be pure, so that every node computes the same state. It is called once with the state
+   * `undefined` and the action `null` to get the initial state.
    *
-   * In TypeScript, declare the type of the state: `(state: string[] = [], action) => ...`. Otherwise the parameter has
-   * the type of its default value, and the type of `[]` is a list that is always empty (`never[]`).
+   * In TypeScript, annotate the state: `(state: string[] = [], action) => ...`. Otherwise its type is inferred from the
+   * default value, which for `[]` is `never[]`.
    */
   reduce: (state: State | undefined, action: Action<M> | null) => State
   /**
-   * Converts the state into something that JSON can carry. Needed for a state such as a Map or a Date, because nodes
-   * send each other the state as JSON. Must be deterministic: equal states give the same JSON. Requires `deserialize`.
+   * Converts the state to a JSON-serializable value. Needed if it contains a Map or a Date, for example, because nodes
+   * exchange the state as JSON. Equal states must give the same JSON. Requires `deserialize`.
    */
   serialize?(state: State): Json
   /** Converts what `serialize` returned back into the state. Requires `serialize`. */
   deserialize?(saved: Json): State
   /**
-   * How long a node waits for a message of the leader before it becomes a candidate, in ms. For every attempt, the node
-   * draws a random time from this range (Raft paper, section 5.2). `min` must be greater than `heartbeatInterval`.
-   * Default `{ min: 300, max: 500 }`, or 6 and 10 times `heartbeatInterval` if that is more.
+   * How long a node waits for the leader before it starts an election, in ms. Each attempt picks a random time in this
+   * range (Raft paper, section 5.2). `min` must exceed `heartbeatInterval`. Default `{ min: 300, max: 500 }`, or 6 and
+   * 10 times `heartbeatInterval` if that is more.
    */
   electionTimeout?: { min: number; max: number }
   /**
-   * How often a leader sends a heartbeat, in ms. Default 50. While nothing happens it sends fewer: in an elastic cluster one every 10 s, in
-   * others one in half of the shortest election timeout.
+   * The time between the leader's heartbeats, in ms. Default 50. When idle, the interval grows to 10 s in an elastic
+   * cluster, and otherwise to half the minimum election timeout.
    */
   heartbeatInterval?: number
-  /** How large the arguments of a perform and an action may be, in bytes of JSON. Default 1 MiB, at most 256 MiB. */
+  /** The size limit for an action and for a perform's arguments, in bytes of JSON. Default 1 MiB, at most 256 MiB. */
   maxActionBytes?: number
   /**
-   * Where a node keeps its term, vote and log. An elastic cluster always uses `indexeddb`. A fixed cluster uses
-   * `memory` by default. In Node.js it can use a folder; every node needs a folder of its own. Anywhere it can use a
-   * storage of yours.
+   * Where the node stores its term, vote and log. An elastic cluster always uses `indexeddb`. A fixed cluster defaults
+   * to `memory`, and can use custom storage or, in Node.js, one folder per node.
    *
-   * In a room: where this device keeps a copy of the state, which it shows until it is connected. In pages on https the
-   * default is `indexeddb`, and `memory` keeps no copy. In Node.js the default is `memory`, and a folder keeps one.
+   * In a room: where the device caches the state that it shows until it connects. The default is `indexeddb` on HTTPS
+   * pages, and `memory` (no cache) in Node.js, where a folder enables the cache.
    */
   storage?: 'memory' | 'indexeddb' | { name: 'file'; path: string } | CustomStorage
   /**
@@ -203,39 +202,38 @@ export interface Options<State, M extends Methods> {
    */
   durability?: 'strict' | 'relaxed'
   /**
-   * In a fixed cluster without `members`: how long a member must be silent, in ms, before a node with a new id may take
-   * its place. If the member calls `close()`, its place is free at once. In both cases a majority of the members must be
-   * left to take the new node in. Default 10,000, at least 1,000.
+   * Fixed clusters without `members`: how long a member must be unreachable before a node with a new id may replace it,
+   * in ms. `close()` frees the seat immediately. Either way, a majority must remain to admit the new node. Default
+   * 10,000, at least 1,000.
    */
   replaceAfter?: number
   /**
-   * In an elastic cluster: how many nodes may vote, 1 to 15. These write the log to the disk. All others are learners, which follow in
-   * memory and take the place of a voter when one is missing. Default 3: all copies are on one disk, so more make nothing safer.
+   * Elastic clusters: the maximum number of voters, 1 to 15. Voters write the log to disk. Other nodes are in-memory
+   * learners that replace missing voters. Default 3; more adds no safety, because all copies share one disk.
    */
   maxVoters?: number
   /**
-   * Whether performs show at once. `getProvisionalState()` then has what a perform will probably lead to as soon as
-   * `perform()` returns. For that its method runs here, too, on the newest state, and again whenever that changes (see
-   * `optimistic` of a node). If it is judged otherwise in the end, its effect disappears, and the perform rejects as
-   * usual. Default `false`. A perform can differ.
+   * Enables optimistic updates: `getProvisionalState()` includes the predicted result as soon as `perform()` returns.
+   * The method also runs locally, and reruns whenever the state changes (see `Node.optimistic`). If the leader or judge
+   * rejects the perform, the update is rolled back. Default `false`; each perform can override it.
    */
   optimistic?: boolean
   /**
-   * In a room, in a browser: whether performs outlive the page. What waits for a connection is stored, and is sent when this
-   * user opens a page of the room next, in order and once. `true`, or the name of the user if several use this browser:
-   * nobody else sends it. What is refused then is told by the event `refused`. Default `false`.
+   * Rooms in browsers: stores pending performs and sends them, in order and once, when the user next opens the room.
+   * Pass `true`, or a user name on shared browsers so that only that user sends them. The `refused` event reports those
+   * that are then rejected. Default `false`.
    */
   offline?: boolean | string
   /**
-   * The version of the application: of its methods, reducer and state. Default 1. Raise it whenever a release changes
-   * what they do. Tabs of several versions can be open at once: the newest takes over, and the others get the event
-   * `outdated`. There is no way back to an older version. In a room, only a node that may judge takes over.
+   * Your app's version. Default 1. Increase it when a release changes the methods, the reducer or the state's shape. If
+   * several versions run at once, the newest takes over and the others emit `outdated`. Downgrades are not possible. In
+   * a room, only a node that may judge takes over.
    */
   version?: number
   /**
-   * Converts a state of an older version into a state of this `version`. Needed as soon as an older version has a
-   * state. Called on one node only; all others load the result. `state` is what this version's `deserialize` makes of
-   * the stored state. Must be synchronous, and return a state that JSON (or `serialize`) can carry.
+   * Converts an older version's state to this `version`. Required once such a state exists. It runs on one node, and
+   * the others load the result. `state` has passed through this version's `deserialize`. Must be synchronous and return
+   * a serializable state.
    */
   migrate?(state: any, fromVersion: number): State
 }
@@ -243,14 +241,14 @@ export interface Options<State, M extends Methods> {
 /** The union of the actions that the methods may return. */
 export type Action<M extends Methods> = Returned<ReturnType<M[keyof M]>>
 
-/** What `status()` returns: the same object until something changes. Do not change it. */
+/** The result of `status()`. The reference is stable until a field changes. Do not mutate it. */
 export interface Status {
   /** This node's id. Empty in an elastic cluster until this tab's node is found or created. */
   id: string
   /**
-   * `forming`: the node is not yet a member, or does not have the cluster's newest state yet (see `ready`). `member`:
-   * the node takes part. `outdated`: the cluster runs a newer version of the application. `refused`: the node has
-   * stopped, and an `error` event said why. `closing` and `closed`: `close()` was called.
+   * `forming`: not yet a member, or still catching up (see `ready`). `member`: running normally. `outdated`: the
+   * cluster runs a newer app version. `refused`: stopped, with the reason in an `error` event. `closing` and `closed`:
+   * `close()` was called.
    */
   phase: 'forming' | 'member' | 'outdated' | 'refused' | 'closing' | 'closed'
   /**
@@ -287,22 +285,19 @@ export interface Status {
    * many it formed with. In an elastic cluster: how many open tabs are known.
    */
   present: number
-  /** How many performs and reads of this node are not settled yet, `ready` aside. */
+  /** The number of this node's pending performs and reads, excluding `ready`. */
   pending: number
-  /**
-   * Whether messages arrive now. A connection that has fallen silent counts until it is noticed, which takes 15 seconds at
-   * most.
-   */
+  /** Whether the channel is connected. Detecting a dead connection takes up to 15 seconds. */
   connected: boolean
-  /** Why messages do not arrive, if the channel knows. In words, for the developer. */
+  /** Why the channel is disconnected, if known, as a message for developers. */
   reason: string | null
   /** Set by `simulate`. */
   paused: boolean
   /** Set by `simulate`. */
   isolated: boolean
-  /** On the leader: for each other member, up to which index its log equals the leader's. Empty on other nodes. */
+  /** On the leader: the highest log index replicated to each other member. Empty on other nodes. */
   matchIndex: { [id: string]: number }
-  /** Counted since the node was made. */
+  /** Totals since the node was created. */
   counters: {
     framesSent: number
     framesReceived: number
@@ -310,94 +305,91 @@ export interface Status {
     badFrames: number
     /** Frames of other clusters. */
     foreignFrames: number
-    /** Impossible messages of members. */
+    /** Messages from members that violate the protocol. */
     invalidMessages: number
   }
 }
 
-/** Who performs a method. */
+/** The caller of a method. */
 export interface Performer {
   /** The id of the node: the `nodeId` of the `commit` event. */
   id: string
   /** In a room: the name in the user's token, if it has one. */
   name?: string
-  /** In a room: what else the user's token says. Only methods see the claims; they are not in the log. */
+  /** In a room: the token's other claims. Only methods see them; they are not stored in the log. */
   claims?: { [claim: string]: Json }
 }
 
-/** What a `commit` event reports: one committed action, or many at once. */
+/** The payload of a `commit` event: one committed action, or a batch. */
 export interface Commit<A> {
-  /** The index of the action in the log. If there are many actions: the index of the last one. */
+  /** The log index of the action, or of the last action in a batch. */
   index: number
   /** The term of the entry at `index`. */
   term: number
   /**
-   * The id of the node on which the action was performed; in an elastic cluster, of the node that opened the session.
-   * `null` for many actions.
+   * The id of the node that performed the action; in an elastic cluster, of the node that opened the session. `null`
+   * for a batch.
    */
   nodeId: string | null
-  /** The same with the user's name, if one is known. */
+  /** That node's id, with the user's name if known. */
   performer: Performer | null
-  /** Whether it was performed in this page or process, through this node. */
+  /** Whether this node performed the action. */
   isOwn: boolean
-  /** The promise that `perform()` has returned for it, if `isOwn`. Absent if `perform()` got a callback. */
+  /** The promise that `perform()` returned, if `isOwn`. Absent if `perform()` was given a callback. */
   perform?: Promise<unknown> | undefined
-  /**
-   * The action. Absent if the event stands for many actions: those from before this node was `ready`, or those that a
-   * snapshot covers.
-   */
+  /** The action. Absent for a batch: the actions from before `ready`, or those covered by a snapshot. */
   action?: A
 }
 
-/** What one node says about itself. The object is the same one until the node says something else. */
+/** One node's presence. The reference is stable until its value changes. */
 export interface Present<Value = any> {
   /** The id of the node: its `status().id`. In a room, no other guest can take it. */
   readonly id: string
-  /** What the node said last. */
+  /** The node's latest value. */
   readonly value: Value
-  /** Whether it is this node itself. */
+  /** Whether this is the local node. */
   readonly isOwn: boolean
 }
 
-/** What a `presence` event reports: everything that has changed since the last one. */
+/** The payload of a `presence` event: the changes since the previous event. */
 export interface PresenceChange<Value = any> {
-  /** Who had no value before. */
+  /** Nodes that had no value before. */
   joined: Present<Value>[]
-  /** Who has another value than before. */
+  /** Nodes whose value changed. */
   changed: Present<Value>[]
-  /** Who is gone, with the last value. */
+  /** Nodes that left, with their last value. */
   left: Present<Value>[]
 }
 
 /**
- * What the nodes say about themselves and nobody keeps: a name, a cursor, "is typing". It takes no part in the order of
- * the actions, and the state does not contain it. As long as no node uses it, it costs nothing.
+ * Ephemeral per-node data, such as a name, a cursor or a typing indicator. It is not stored, not part of the state, and
+ * not ordered with actions. It has no overhead until a node uses it.
  */
 export interface Presence {
   /**
-   * Tells the other nodes `value`, which replaces the last one. `null` withdraws it. The value is gone when the node
-   * closes or its tab dies; if only its connection is lost, the others forget it within 30 s, and in a room at once.
+   * Publishes this node's value; `null` clears it. The value is removed when the node closes or its tab dies. After a
+   * lost connection it expires within 30 s, or immediately in a room.
    *
-   * Call this as often as you like: at most 30 values a second are sent, and always the newest. Throws `NOT_JSON` if
-   * JSON cannot carry the value, and `TOO_LARGE` if it has more than 16,384 characters in JSON.
+   * Updates are throttled to 30 per second, and the latest wins. Throws `NOT_JSON` if the value is not
+   * JSON-serializable, and `TOO_LARGE` if its JSON exceeds 16,384 characters.
    */
   set(value: unknown): void
-  /** Everybody who has a value, this node too; the same list until something changes. Do not change it. */
+  /** All nodes with a value, including this one. The array is stable until presence changes. Do not mutate it. */
   all<Value = any>(): readonly Present<Value>[]
 }
 
-/** What a `refused` event reports: a perform of an earlier page, which the option `offline` has kept. */
+/** The payload of a `refused` event: a rejected `offline` perform from an earlier page load. */
 export interface Refusal {
   /** The method. */
   name: string
   args: Json[]
-  /** The version of the application that has performed it. */
+  /** The app version that made the perform. */
   version: number
   /** Why it was refused. With the code `OUTCOME_UNKNOWN` it may have taken effect. */
   error: ConfluxError
 }
 
-/** What a `divergence` event reports. */
+/** The payload of a `divergence` event. */
 export interface Divergence<A> {
   /** The index of the log entry at fault, or of the check that found the difference. */
   index: number
@@ -405,15 +397,15 @@ export interface Divergence<A> {
   action?: A
   /** The code of the error, for example `REDUCER_FAILED`. */
   code: string
-  /** What is wrong. */
+  /** A description of the error. */
   message: string
 }
 
-/** How a perform differs from others. */
+/** Options for a single perform. */
 export interface PerformOptions {
-  /** After how many ms the perform rejects with `TIMEOUT`. There is no timeout by default. */
+  /** The time until the perform rejects with `TIMEOUT`, in ms. No timeout by default. */
   timeout?: number
-  /** Whether the perform shows at once. Default: what the node's option `optimistic` says. */
+  /** Overrides the node's `optimistic` option. */
   optimistic?: boolean
 }
 
@@ -426,16 +418,15 @@ type None<F> = [] extends Args<F> ? [] : [never, never, never, never]
 /** A node of the cluster. Every function may be called from within callbacks, methods and the reducer. */
 export interface Node<State, M extends Methods = Methods> {
   /**
-   * Runs a method on the leader. Resolves once the action is committed and applied on this node: with the action, or
-   * with `undefined` if the method returned none. The performs of one node take effect in the order of the calls, each
-   * at most once, however often the leader changes.
+   * Runs a method on the leader. Resolves with the action once it is committed and applied on this node, or with
+   * `undefined` if the method returned none. A node's performs take effect in call order and at most once, even across
+   * leader changes.
    *
-   * `args` is a list that JSON can carry; an argument that is `undefined` arrives as `null`. `timeout` is in ms, and
-   * there is none by default: a perform then waits for as long as the cluster has no majority. When the timeout
-   * passes, the perform rejects with `TIMEOUT`, and whether it takes effect is unknown. In place of a timeout there can
-   * be `PerformOptions`.
+   * `args` is a JSON-serializable array; `undefined` arrives as `null`. The last parameter is a timeout in ms or
+   * `PerformOptions`. Without a timeout, the perform waits as long as the cluster lacks a majority. After a `TIMEOUT`
+   * rejection, it may or may not take effect.
    *
-   * Never throws: all errors reject, with a `code` (see `ConfluxError`).
+   * Never throws: every failure rejects with a `ConfluxError`.
    */
   perform<K extends keyof M & string>(
     name: K,
@@ -479,8 +470,8 @@ export interface Node<State, M extends Methods = Methods> {
   /** The committed state; the same reference until it changes. Still readable after `close()`. */
   getState(): State
   /**
-   * The committed state plus every uncommitted action in this node's log, plus the optimistic performs of this node that
-   * nobody has judged yet; the same reference until it changes.
+   * The committed state plus the uncommitted actions in this node's log and its pending optimistic performs. The
+   * reference is stable until the state changes.
    */
   getProvisionalState(): State
   /**
@@ -492,29 +483,26 @@ export interface Node<State, M extends Methods = Methods> {
   /** The same with a callback, which is called exactly once. */
   read(callback: (error: ConfluxError | null) => void): void
   /**
-   * Resolves when this node has the cluster's newest state for the first time, for example after the page was loaded
-   * again. Until then, `getState()` may return the first state or an old state, and subscribers are not called. Rejects
-   * like `read()`.
+   * Resolves when this node first catches up with the cluster, for example after a reload. Until then, `getState()` may
+   * return the initial or a stale state, and subscribers are not called. Rejects like `read()`.
    */
   readonly ready: Promise<void>
   /**
-   * While a method runs, who performs it. Otherwise `null`. In a room whose relay checks tokens, nobody can pass for
-   * another user.
+   * Inside a method: its caller. Otherwise `null`. If a room's relay checks tokens, users cannot impersonate each
+   * other.
    */
   readonly performer: Performer | null
   /**
-   * While a method runs, the id of the perform: the same each time that the method runs for it, and no other perform has
-   * it. Use it for what a method adds, such as `{ id: this.performId, text }`. Otherwise `null`. (Only a perform that has
-   * waited for a connection for ten minutes begins anew, with another id.)
+   * Inside a method: the perform's unique id, which is stable across reruns. Otherwise `null`. Use it to identify new
+   * items: `{ id: this.performId, text }`. Only a perform that has waited ten minutes for a connection gets a new id.
    */
   readonly performId: string | null
   /**
-   * While a method runs: whether it runs in advance, to show at once what an optimistic perform will probably lead to.
-   * Such a run counts for nothing, there may be many of them, and what the method performs itself in one is ignored. So
-   * a method must do nothing but read and return. Otherwise `false`.
+   * `true` while a method runs locally to predict an optimistic perform. Such runs are not committed, may repeat, and
+   * ignore nested performs, so methods must have no side effects.
    */
   readonly optimistic: boolean
-  /** What this node and the others say about themselves. */
+  /** Ephemeral per-node data, such as cursors. */
   readonly presence: Presence
   /** This node's view of itself and of the cluster. */
   status(): Status
@@ -526,12 +514,9 @@ export interface Node<State, M extends Methods = Methods> {
   on(event: 'leader', callback: (leaderId: string | null) => void): () => void
   /** Calls `callback` with the ids of the members whenever they change. */
   on(event: 'members', callback: (members: string[]) => void): () => void
-  /**
-   * Calls `callback` with the status when it has changed, but not for changes of the log's indexes, `pending` and the
-   * numbers of frames alone.
-   */
+  /** Calls `callback` when the status changes, ignoring log indexes, `pending` and frame counters. */
   on(event: 'status', callback: (status: Status) => void): () => void
-  /** Calls `callback` with an error that belongs to no call. Without such a callback it is written to the console. */
+  /** Calls `callback` with errors that are not tied to a call. Without a listener, they are logged to the console. */
   on(event: 'error', callback: (error: ConfluxError) => void): () => void
   /** Calls `callback` when this node's state may differ from the states of the other nodes. */
   on(event: 'divergence', callback: (divergence: Divergence<Action<M>>) => void): () => void
@@ -546,33 +531,32 @@ export interface Node<State, M extends Methods = Methods> {
    */
   on(event: 'commit', callback: (commit: Commit<Action<M>>) => void): () => void
   /**
-   * Calls `callback` with the provisional state when it has changed: for an optimistic perform before `perform()`
-   * returns.
+   * Calls `callback` when the provisional state changes. For an optimistic perform, that is before `perform()` returns.
    */
   on(event: 'provisional', callback: (state: State) => void): () => void
   /**
-   * Calls `callback` when what the nodes say about themselves has changed: at once for this node, and at most 60 times a
-   * second for the others, however many they are.
+   * Calls `callback` when presence changes: immediately for this node, and at most 60 times per second for all others
+   * combined.
    */
   on<Value = any>(event: 'presence', callback: (change: PresenceChange<Value>) => void): () => void
   /**
-   * Calls `callback` with what an earlier page has performed without a connection and is refused now. Needs the option
-   * `offline`. Without such a callback it is written to the console.
+   * Calls `callback` when an `offline` perform from an earlier page load is rejected. Without a listener, the rejection
+   * is logged to the console.
    */
   on(event: 'refused', callback: (refusal: Refusal) => void): () => void
   /**
-   * For demos and tests: `paused` stops the node as if its tab were frozen, `isolated` cuts the node off from the others,
-   * and `latency` is how many ms each message takes longer, there and back. What you leave out stays as it is.
+   * Injects faults for demos and tests. `paused` freezes the node, `isolated` disconnects it, and `latency` adds to the
+   * round-trip time, in ms. Omitted fields keep their value.
    */
   simulate(faults: { paused?: boolean; isolated?: boolean; latency?: number }): void
   /**
-   * In an elastic cluster: ends the cluster in all tabs and deletes everything that it has stored in this browser, for
-   * example when the user logs out. The other tabs get an `error` event with the code `DESTROYED` and show the first
-   * state, also those that stand still and come back later. Resolves when everything is deleted and this node is closed.
-   * Rejects with `STORAGE_FAILED` if something cannot be deleted now: it is deleted when a page opens the cluster next.
+   * In an elastic cluster: shuts the cluster down in all tabs and deletes its data from this browser, for example on
+   * logout. Other tabs, including frozen ones when they resume, emit `error` with `DESTROYED` and reset to the initial
+   * state. Resolves once the data is deleted and this node is closed. If it rejects with `STORAGE_FAILED`, the next
+   * page to open the cluster finishes the deletion.
    *
-   * In a room: closes this node and deletes this browser's copy of the room. Other tabs of the room end with `DESTROYED`.
-   * The relay and other devices keep theirs. Throws `UNSUPPORTED` if the node stores nothing in a browser.
+   * In a room: closes this node and deletes this browser's copy. The room's other tabs stop with `DESTROYED`; the relay
+   * and other devices keep their data. Throws `UNSUPPORTED` if the node uses no browser storage.
    */
   destroy(): Promise<void>
   /**
@@ -623,12 +607,10 @@ interface InferredOptions<State, M extends Methods, Declared, This> extends Opti
 }
 
 /**
- * Makes a node. The call is synchronous: it returns the node before the node has joined its cluster.
+ * Creates a node and returns it synchronously, before it has joined its cluster.
  *
- * Throws `INVALID_OPTIONS` if an option is missing or wrong, with a message that names the option; `UNSUPPORTED`,
- * `MISSING_PEER` or `CANNOT_LOAD` if something that the node needs is missing; `NOT_JSON` or `REDUCER_FAILED` if the
- * first state is not valid.
- *
+ * Throws `INVALID_OPTIONS`, naming the option, if one is missing or invalid; `UNSUPPORTED`, `MISSING_PEER` or
+ * `CANNOT_LOAD` if a dependency is unavailable; `NOT_JSON` or `REDUCER_FAILED` if the initial state is invalid.
  * @param options see {@link Options}. TypeScript infers all type parameters from them.
  */
 export declare function conflux<State, M extends Methods = {}, Declared = State, This = Declared>(

@@ -2,36 +2,31 @@ import type { Methods, Node, Present, Status } from './index.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /**
- * A React hook for a node that belongs to a component: `useNode(() => conflux({ … }), [room])`. `make` is called when the
- * component is there, also in StrictMode, and the node is closed when the component goes or one of
- * `keys` changes. Returns `undefined` until then and on a server; the other hooks take that.
+ * Ties a node to a component's lifetime: `useNode(() => conflux({ … }), [room])`. Calls `make` on mount, and closes the
+ * node on unmount or when `keys` change. Works in StrictMode. Returns `undefined` before mount and on the server, which
+ * the other hooks accept.
  */
 export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: readonly unknown[]): N | undefined
 
 /**
- * A React hook that returns the status of a node and renders the component again when the status changes, but not for
- * changes of the log's indexes, `pending` and the numbers of frames alone. Returns `undefined` as long as there is no node.
+ * Returns the node's status, or `undefined` without a node. Re-renders when it changes, ignoring log indexes, `pending`
+ * and frame counters.
  */
 export declare function useStatus<State, M extends Methods>(node: Node<State, M>): Status
 export declare function useStatus<State, M extends Methods>(node: Node<State, M> | null | undefined): Status | undefined
 
 /**
- * A React hook that returns what the nodes say about themselves: `node.presence.all()`. It renders the component again
- * when that changes. Who has not changed is the same object as before, so a component in `memo` renders for the others
- * only. The list is empty as long as there is no node.
+ * Returns `node.presence.all()`, or an empty array without a node, and re-renders when it changes. Unchanged entries
+ * keep their identity, so `memo` components skip them.
  */
 export declare function usePresence<Value = any>(node: Node<any, any> | null | undefined): readonly Present<Value>[]
 
-/**
- * A React hook that returns the committed state of a node and renders the component again when the state changes.
- * Returns `undefined` as long as there is no node (`null` or `undefined`).
- */
+/** Returns the committed state, or `undefined` without a node, and re-renders when it changes. */
 export declare function useConflux<State, M extends Methods>(node: Node<State, M>): State
 export declare function useConflux<State, M extends Methods>(node: Node<State, M> | null | undefined): State | undefined
 /**
- * Returns what `selector` selects from the committed state. The component renders again only when the selection
- * changes, as `isEqual` decides. The default is `Object.is`, so a selector that builds a new object at each call
- * needs an `isEqual` of its own.
+ * Selects from the committed state, and re-renders only when the selection changes. `isEqual` defaults to `Object.is`,
+ * so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: Node<State, M>,
@@ -45,8 +40,8 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Selected | undefined
 
 /**
- * The same with the provisional state, which has the node's optimistic performs as soon as `perform()` returns: for what
- * the user changes directly, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
+ * it for direct input, such as the `value` of a text field.
  */
 export declare function useProvisional<State, M extends Methods>(node: Node<State, M>): State
 export declare function useProvisional<State, M extends Methods>(node: Node<State, M> | null | undefined): State | undefined
@@ -61,6 +56,6 @@ export declare function useProvisional<State, M extends Methods, Selected>(
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Selected | undefined
 
-/** Whether there is something to undo or to redo, for the buttons: `undo.status()`. */
+/** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: Undo<any>): UndoStatus
 export declare function useUndo(undo: Undo<any> | null | undefined): UndoStatus | undefined

@@ -34,7 +34,7 @@ export interface EnhancerAction<Type extends string, Payload> {
 /** Dispatched when the shared slices change from outside. `commits` is empty if a whole state has arrived. */
 export declare const sharedChanged: EnhancerAction<'@@conflux/changed', { commits: { action: SharedAction; performer: Performer }[] }>
 
-/** Dispatched when an action of this page has failed. It also rolls the shared slices back. */
+/** Dispatched when an action from this page fails. It also rolls the shared slices back. */
 export declare const actionRejected: EnhancerAction<'@@conflux/rejected', { action: SharedAction; error: { code: string; message: string } }>
 
 /** A Redux action: a plain object with a `type`. */
@@ -48,8 +48,8 @@ export type Reducer<State, A extends ReduxAction> = (state: State | undefined, a
 type Dispatch<A> = { dispatch: (action: A) => A }
 
 /**
- * Makes the options of a node from a Redux reducer: `conflux(reduxOptions(reducer, {...}))`. The reducer is called
- * with `{ type: '@@conflux/INIT' }` for the first state. Throws `INVALID_OPTIONS` if `reducer` is not a function.
+ * Creates node options from a Redux reducer: `conflux(reduxOptions(reducer, {...}))`. The reducer receives
+ * `{ type: '@@conflux/INIT' }` for the initial state. Throws `INVALID_OPTIONS` if `reducer` is not a function.
  */
 export declare function reduxOptions<State, A extends ReduxAction>(
   reducer: Reducer<State, A>,
@@ -59,7 +59,7 @@ export declare function reduxOptions<State, A extends ReduxAction>(
   },
 ): Options<State, Dispatch<A>>
 
-/** A store with Redux's own interface, for react-redux, middleware and other tools of Redux. */
+/** A Redux-compatible store, for react-redux, middleware and other Redux tools. */
 export interface ConfluxStore<State, A extends ReduxAction> {
   /** The node. */
   readonly node: Node<State, Dispatch<A>>
@@ -71,9 +71,8 @@ export interface ConfluxStore<State, A extends ReduxAction> {
    */
   subscribe(listener: () => void): () => void
   /**
-   * Returns the action at once. The state changes later, when the action is committed and applied on this node. If it
-   * is not committed, `onError` is called. Throws `INVALID_ARGUMENT` if the action is not a plain object with a `type`
-   * that is a string.
+   * Returns the action immediately. The state changes once the action is committed and applied on this node; on
+   * failure, `onError` is called. Throws `INVALID_ARGUMENT` unless the action is a plain object with a string `type`.
    */
   dispatch<B extends A>(action: B): B
   /**
@@ -94,16 +93,15 @@ export interface StoreOptions<A extends ReduxAction> {
   /** Called with each dispatched action that fails, and the error. The default writes the error to the console. */
   onError?: (error: ConfluxError, action: A) => void
   /**
-   * Whether the Redux DevTools extension shows every committed action with its index, term and node. In the extension
-   * the user can look at past states; only this store shows them, and the cluster is not affected. `name` is the
-   * instance's name in the extension, by default `Conflux`. Default `true`, which does nothing without the extension.
+   * Shows each committed action, with its index, term and node, in the Redux DevTools extension if installed. Time
+   * travel affects only this store, not the cluster. `name` is the instance name, `Conflux` by default. Default `true`.
    */
   devTools?: boolean | { name?: string }
   /** Shows the provisional state, so that `dispatch` changes the state before it returns. Default `false`. */
   provisional?: boolean
 }
 
-/** Makes a store for a node that was made with `reduxOptions`. */
+/** Creates a store for a node configured with `reduxOptions`. */
 export declare function createStore<State, A extends ReduxAction>(
   node: Node<State, Dispatch<A>>,
   options?: StoreOptions<A>,

@@ -5,25 +5,25 @@ import type { Undo, UndoStatus } from './undo.js'
 type MaybeAccessor<T> = T | Accessor<T>
 
 /**
- * A Solid primitive for a node that belongs to a component: `const node = useNode(() => conflux({ … }), () => props.room)`.
- * `make` is called when the component is in a page, and the node is closed when the component goes or what `keys` returns
- * changes. Until then and on a server there is none; the other primitives take that.
+ * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make`
+ * on mount, and closes the node on unmount or when the result of `keys` changes. The value is `undefined` before mount
+ * and on the server, which the other primitives accept.
  */
 export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown): Accessor<N | undefined>
 
-/** The status of a node. It changes when the status does, but not for the log's indexes, `pending` and the numbers of frames alone. */
+/** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
 export declare function useStatus<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<Status>
 export declare function useStatus<State, M extends Methods>(node: MaybeAccessor<Node<State, M> | null | undefined>): Accessor<Status | undefined>
 
-/** What the nodes say about themselves: `node.presence.all()`. Who has not changed is the same object as before. */
+/** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(node: MaybeAccessor<Node<any, any> | null | undefined>): Accessor<readonly Present<Value>[]>
 
-/** The committed state of a node; `undefined` as long as there is no node. */
+/** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<State>
 export declare function useConflux<State, M extends Methods>(node: MaybeAccessor<Node<State, M> | null | undefined>): Accessor<State | undefined>
 /**
- * What `selector` selects from the committed state. It changes only when the selection does, as `isEqual` decides. The
- * default is `Object.is`, so a selector that builds a new object at each call needs an `isEqual` of its own.
+ * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults to `Object.is`, so
+ * pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: MaybeAccessor<Node<State, M>>,
@@ -37,8 +37,8 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Accessor<Selected | undefined>
 
 /**
- * The same with the provisional state, which has the node's optimistic performs as soon as `perform()` returns: for what
- * the user changes directly, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
+ * it for direct input, such as the `value` of a text field.
  */
 export declare function useProvisional<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<State>
 export declare function useProvisional<State, M extends Methods>(node: MaybeAccessor<Node<State, M> | null | undefined>): Accessor<State | undefined>
@@ -53,6 +53,6 @@ export declare function useProvisional<State, M extends Methods, Selected>(
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Accessor<Selected | undefined>
 
-/** Whether there is something to undo or to redo, for the buttons: `undo.status()`. */
+/** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeAccessor<Undo<any>>): Accessor<UndoStatus>
 export declare function useUndo(undo: MaybeAccessor<Undo<any> | null | undefined>): Accessor<UndoStatus | undefined>

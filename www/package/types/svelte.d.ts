@@ -3,31 +3,31 @@ import type { Undo, UndoStatus } from './undo.js'
 
 type MaybeGetter<T> = T | (() => T)
 
-/** Something reactive: read `current` in the markup, in `$derived` or in `$effect`. */
+/** A reactive value: read `current` in markup, `$derived` or `$effect`. */
 export interface Current<T> {
   readonly current: T
 }
 
 /**
- * A node that belongs to a Svelte component: `const node = useNode(() => conflux({ … }))`. `make` is called when the component
- * is in a page, and the node is closed when the component goes. Until then and on a server `current` is `undefined`; give
- * the other functions `() => node.current`.
+ * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }))`. Calls `make` on mount and closes
+ * the node on unmount. `current` is `undefined` before mount and on the server. Pass `() => node.current` to the other
+ * functions.
  */
 export declare function useNode<N extends { close(): unknown }>(make: () => N): Current<N | undefined>
 
-/** The status of a node. It changes when the status does, but not for the log's indexes, `pending` and the numbers of frames alone. */
+/** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
 export declare function useStatus<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<Status>
 export declare function useStatus<State, M extends Methods>(node: MaybeGetter<Node<State, M> | null | undefined>): Current<Status | undefined>
 
-/** What the nodes say about themselves: `node.presence.all()`. Who has not changed is the same object as before. */
+/** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(node: MaybeGetter<Node<any, any> | null | undefined>): Current<readonly Present<Value>[]>
 
-/** The committed state of a node; `undefined` as long as there is no node. */
+/** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<State>
 export declare function useConflux<State, M extends Methods>(node: MaybeGetter<Node<State, M> | null | undefined>): Current<State | undefined>
 /**
- * What `selector` selects from the committed state. It changes only when the selection does, as `isEqual` decides. The
- * default is `Object.is`, so a selector that builds a new object at each call needs an `isEqual` of its own.
+ * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults to `Object.is`, so
+ * pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: MaybeGetter<Node<State, M>>,
@@ -41,8 +41,8 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Current<Selected | undefined>
 
 /**
- * The same with the provisional state, which has the node's optimistic performs as soon as `perform()` returns: for what
- * the user changes directly, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
+ * it for direct input, such as the `value` of a text field.
  */
 export declare function useProvisional<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<State>
 export declare function useProvisional<State, M extends Methods>(node: MaybeGetter<Node<State, M> | null | undefined>): Current<State | undefined>
@@ -57,6 +57,6 @@ export declare function useProvisional<State, M extends Methods, Selected>(
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Current<Selected | undefined>
 
-/** Whether there is something to undo or to redo, for the buttons: `undo.status()`. */
+/** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeGetter<Undo<any>>): Current<UndoStatus>
 export declare function useUndo(undo: MaybeGetter<Undo<any> | null | undefined>): Current<UndoStatus | undefined>

@@ -11,11 +11,11 @@ export type Inverse<M extends Methods> = { [K in keyof M & string]: [name: K, ar
 
 export interface UndoOptions<State, M extends Methods> {
   /**
-   * Says which perform undoes an action; nothing if it cannot be undone. `before` is the committed state in front of the
-   * action, such as the place from which something was moved. Called when the action is committed.
+   * Returns the perform that undoes an action, or nothing if it cannot be undone. Called when the action commits.
+   * `before` is the committed state before the action.
    */
   invert(action: Action<M>, before: State): Inverse<M> | null | undefined
-  /** How many steps are kept. Default 100. */
+  /** The maximum number of undo steps. Default 100. */
   limit?: number
 }
 
@@ -24,35 +24,32 @@ export interface UndoStatus {
   readonly canRedo: boolean
 }
 
-/** What the user here has done, step by step. It is gone when the page is loaded again. */
+/** The local user's undo history. It does not survive a reload. */
 export interface Undo<M extends Methods> {
   /**
-   * `node.perform`, for whatever can be undone. What rejects with `TIMEOUT` cannot, even if it takes effect later.
+   * Like `node.perform`, but records an undo step. A perform that times out is not recorded, even if it commits later.
    */
   perform<K extends keyof M & string>(name: K, ...rest: Rest<M[K]>): Promise<Action<M> | undefined>
-  /**
-   * What is performed from now on is one step, such as all moves of a drag, until the function that this returns is
-   * called.
-   */
+  /** Groups performs into one step, such as all moves of a drag, until you call the returned function. */
   group(): () => void
   /**
-   * Undoes the last step: performs the inverse of everything in it, the last first. How to undo something is known when it
-   * was committed, so a step that is still pending is waited for. Rejects if a method refuses, for example because somebody
-   * else has deleted what was moved; the step is gone then.
+   * Undoes the last step by performing its inverses in reverse order. Waits for a pending step, because inverses are
+   * computed on commit. If a method rejects, for example because another user deleted the item, this rejects and the
+   * step is discarded.
    */
   undo(): Promise<void>
-  /** Does again what was undone last. Nothing is left of it once something else had an effect. */
+  /** Redoes the last undone step. A new perform that takes effect clears the redo history. */
   redo(): Promise<void>
-  /** Whether there is something to undo or to redo: the same object until that changes. */
+  /** Whether undo and redo are available. The reference is stable until that changes. */
   status(): UndoStatus
   /** Calls `callback` when `status()` has changed. Returns a function that removes it. */
   subscribe(callback: () => void): () => void
-  /** Lets go of the node, which stays open. */
+  /** Detaches from the node without closing it. */
   close(): void
 }
 
 /**
- * Keeps what is performed through it, so that the user can undo it while others go on. Throws `INVALID_OPTIONS` if `invert`
- * is not a function.
+ * Creates an undo history for one user's performs, which works while others keep editing. Throws `INVALID_OPTIONS` if
+ * `invert` is not a function.
  */
 export declare function createUndo<State, M extends Methods>(node: Node<State, M>, options: UndoOptions<State, M>): Undo<M>

@@ -3,25 +3,25 @@ import type { Methods, Node, Present, Status } from './index.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /**
- * A Vue composable for a node that belongs to a component: `const node = useNode(() => conflux({ … }), () => props.room)`.
- * `make` is called when the component is in a page, and the node is closed when the component goes or what `keys` returns
- * changes. Until then and on a server the ref is empty; the other composables take that.
+ * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make`
+ * on mount, and closes the node on unmount or when the result of `keys` changes. The ref is empty before mount and on
+ * the server, which the other composables accept.
  */
 export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown): Readonly<ShallowRef<N | undefined>>
 
-/** The status of a node. It changes when the status does, but not for the log's indexes, `pending` and the numbers of frames alone. */
+/** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
 export declare function useStatus<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M>>): Readonly<ShallowRef<Status>>
 export declare function useStatus<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M> | null | undefined>): Readonly<ShallowRef<Status | undefined>>
 
-/** What the nodes say about themselves: `node.presence.all()`. Who has not changed is the same object as before. */
+/** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(node: MaybeRefOrGetter<Node<any, any> | null | undefined>): Readonly<ShallowRef<readonly Present<Value>[]>>
 
-/** The committed state of a node; `undefined` as long as there is no node. */
+/** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M>>): Readonly<ShallowRef<State>>
 export declare function useConflux<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M> | null | undefined>): Readonly<ShallowRef<State | undefined>>
 /**
- * What `selector` selects from the committed state. It changes only when the selection does, as `isEqual` decides. The
- * default is `Object.is`, so a selector that builds a new object at each call needs an `isEqual` of its own.
+ * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults to `Object.is`, so
+ * pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: MaybeRefOrGetter<Node<State, M>>,
@@ -35,8 +35,8 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Readonly<ShallowRef<Selected | undefined>>
 
 /**
- * The same with the provisional state, which has the node's optimistic performs as soon as `perform()` returns: for what
- * the user changes directly, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
+ * it for direct input, such as the `value` of a text field.
  */
 export declare function useProvisional<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M>>): Readonly<ShallowRef<State>>
 export declare function useProvisional<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M> | null | undefined>): Readonly<ShallowRef<State | undefined>>
@@ -51,6 +51,6 @@ export declare function useProvisional<State, M extends Methods, Selected>(
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected | undefined>>
 
-/** Whether there is something to undo or to redo, for the buttons: `undo.status()`. */
+/** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeRefOrGetter<Undo<any>>): Readonly<ShallowRef<UndoStatus>>
 export declare function useUndo(undo: MaybeRefOrGetter<Undo<any> | null | undefined>): Readonly<ShallowRef<UndoStatus | undefined>>
