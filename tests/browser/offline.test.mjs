@@ -200,8 +200,8 @@ describe('performs that outlive their page', () => {
     await context.close()
   })
 
-  it('does so with the code of docs/instant.md', async () => {
-    const { code } = (await snippets('docs/instant.md')).find(({ code }) => code.startsWith('// offline.js'))
+  it('does so with the code of docs/offline.md', async () => {
+    const { code } = (await snippets('docs/offline.md')).find(({ code }) => code.startsWith('// offline.js'))
     const content = `${code.replace("'conflux-wasm'", "'/conflux-wasm/browser.js'").replace('wss://relay.example', `ws://${new URL(site.origin).host}`)}
       globalThis.node = node`
     const open = async (context) => {

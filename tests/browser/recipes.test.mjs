@@ -1,4 +1,4 @@
-// Runs the code of docs/recipes.md as it is written. tests/packaging/packaging.test.mjs runs the code about hot
+// Runs the code of the how-to pages as it is written. tests/packaging/packaging.test.mjs runs the code about hot
 // reload.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -9,11 +9,11 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
 import * as esbuild from 'esbuild'
-import { packageDir, snippets, startRelay } from '../node/support.mjs'
+import { docSnippets, packageDir, snippets, startRelay } from '../node/support.mjs'
 import { launch, openPage, startSite } from './support.mjs'
 
-const all = await snippets('docs/recipes.md')
-const [page] = await snippets('docs/recipes.md', 'html')
+const all = await docSnippets(['loading', 'hot-reload', 'fixed-clusters', 'tab-ids', 'presence', 'releases', 'rooms'])
+const [page] = await snippets('docs/loading.md', 'html')
 
 /** The code under this name, with one change for each pair of texts. */
 const recipe = (name, ...changes) => {
@@ -24,23 +24,25 @@ const recipe = (name, ...changes) => {
   }
   return code
 }
-const store = recipe('# Recipes')
+const store = recipe('Create the node')
 
-it('docs/recipes.md has only code that is run by tests', () => {
+it('the how-to pages have only code that is run by tests', () => {
   assert.deepEqual(all.map(({ name }) => name), [
-    '# Recipes',
-    'Show a loading screen',
-    'Show a loading screen, 2',
-    'Keep the state through hot reload',
-    'Keep the state through hot reload, 2',
-    'Choose ids for a fixed cluster',
-    'Choose ids for a fixed cluster, 2',
-    'Tell the tabs of one person apart',
-    'Show who is there, with live cursors',
-    'Show who is there, with live cursors, 2',
-    'Change the shape of the state',
-    'Connect people on different devices',
-    'Connect people on different devices, 2',
+    'Create the node',
+    'Wait for the state',
+    'React',
+    'Elastic clusters',
+    'Rooms and fixed clusters',
+    'Node ids',
+    'Node ids, 2',
+    '# Identifying tabs',
+    'Live cursors',
+    'Live cursors, 2',
+    'Releasing a new version',
+    'Rolling back', // tests/node/restarts.test.mjs
+    'Joining a room',
+    'Showing connection status',
+    'Showing connection status, 2', // tests/node/guide.test.mjs
   ])
 })
 
@@ -107,7 +109,7 @@ describe('recipes for pages', () => {
   }
 
   it('the loading screen stays until the state is there, so that a reload never shows an empty list', () =>
-    keepsTheList({ 'index.html': page.code, 'store.js': store, 'main.js': recipe('Show a loading screen') }))
+    keepsTheList({ 'index.html': page.code, 'store.js': store, 'main.js': recipe('Wait for the state') }))
 
   /** Bundles a recipe for React that exports a component, and renders the component. */
   const bundle = async (name, component) => {
@@ -127,10 +129,10 @@ describe('recipes for pages', () => {
     return { 'index.html': '<div></div><script type="module" src="main.js"></script>', 'store.js': store, 'main.js': text }
   }
 
-  it('so it does in React', async () => keepsTheList(await bundle('Show a loading screen, 2', 'App')))
+  it('so it does in React', async () => keepsTheList(await bundle('React', 'App')))
 
   it('each tab shows the cursors of the others, also in React', async () => {
-    const name = 'Show who is there, with live cursors'
+    const name = 'Live cursors'
     const script = '<script type="module" src="main.js"></script>'
     const plain = await open({ 'index.html': script, 'store.js': store, 'main.js': recipe(name) })
     const react = await open(await bundle(`${name}, 2`, 'Cursors'))
@@ -152,7 +154,7 @@ describe('recipes for pages', () => {
   })
 
   it('a tab has an id of its own, which survives a reload and which a tab opened by it does not get', async () => {
-    const code = `${recipe('Tell the tabs of one person apart')}\nglobalThis.node = node`
+    const code = `${recipe('# Identifying tabs')}\nglobalThis.node = node`
     await serve(context, { 'index.html': '<script type="module" src="main.js"></script>', 'main.js': code })
     const said = async (tab, count) => {
       await tab.waitForFunction((count) => globalThis.node?.getState().length === count, count)
@@ -173,7 +175,7 @@ describe('recipes for pages', () => {
   it('the state gets its new shape, and tabs with an older release ask for a reload', async () => {
     const release = (code) => open({ 'index.html': '<script type="module" src="store.js"></script>', 'store.js': code })
     await add(await release(store), 'milk')
-    const name = 'Change the shape of the state'
+    const name = 'Releasing a new version'
     const next = await release(recipe(name))
     const state = (tab) => tab.evaluate(async () => {
       const { node } = await import('./store.js')
@@ -188,8 +190,8 @@ describe('recipes for pages', () => {
   })
 
   it('a page says when it has no connection, and asks before it is closed with something that waits', async () => {
-    const name = 'Connect people on different devices'
-    const text = await readFile('docs/recipes.md', 'utf8')
+    const name = 'Joining a room'
+    const text = await readFile('docs/rooms.md', 'utf8')
     const [[warning], [, ask]] = [/<p hidden>.*?<\/p>/, /`(onbeforeunload = .*)`/].map((pattern) => pattern.exec(text))
     // The page does not come from the relay, so to the browser it is a page of the internet.
     await context.grantPermissions(['local-network-access'])
@@ -202,7 +204,7 @@ describe('recipes for pages', () => {
     const tab = await open({
       'index.html': `${warning}<script type="module" src="main.js"></script>`,
       'store.js': recipe(name, ['wss://example.org', site.origin.replace('http', 'ws')]),
-      'main.js': `${recipe(`${name}, 2`)}\n${ask}`,
+      'main.js': `${recipe('Showing connection status')}\n${ask}`,
     })
     await add(tab, 'milk')
     assert.ok(await tab.isHidden('p'))
@@ -275,7 +277,7 @@ describe('recipes for servers', () => {
     for (const ids of [['a', 'b', 'c'], ['a', 'b']]) {
       const members = [`['a', 'b', 'c']`, JSON.stringify(ids)]
       const apart = [['data/', `${ids.length}/`], ['board', ids.length]]
-      const code = recipe('Choose ids for a fixed cluster', address(), members, ...apart)
+      const code = recipe('Node ids', address(), members, ...apart)
       await writeFile(path.join(folder, 'named.mjs'), code + use)
       const nodes = ids.map((id) => start('named.mjs', id))
       for (const node of nodes) assert.equal(await node.line(), '')
@@ -294,7 +296,7 @@ describe('recipes for servers', () => {
   })
 
   it('a process with a random id takes the place of one that was killed', async () => {
-    const code = recipe('Choose ids for a fixed cluster, 2', address(), ['10_000', '1_000'], ['board', 'random'])
+    const code = recipe('Node ids, 2', address(), ['10_000', '1_000'], ['board', 'random'])
     await writeFile(path.join(folder, 'random.mjs'), code + use)
     const nodes = [1, 2, 3].map(() => start('random.mjs'))
     for (const node of nodes) assert.equal(await node.line(), '')

@@ -9,7 +9,7 @@ import { closeAll, cluster, imported as conflux, methods, reduce } from './suppo
 
 /** For each table of the page and each code in it: `file: a part of the name of a test`, or why there is no test. */
 const PROVOKED = {
-  'A call throws': {
+  'Thrown errors': {
     INVALID_OPTIONS: 'tests/node/api.test.mjs: throws for a missing option',
     INVALID_ARGUMENT: 'tests/node/shell-alone.test.mjs: are asked for by name, with a function',
     UNSUPPORTED: 'tests/node/shell-alone.test.mjs: decide who stores the node',
@@ -21,7 +21,7 @@ const PROVOKED = {
     CRASHED: 'tests/node/crash.test.mjs: no other can be made there',
     STORAGE_FAILED: 'tests/node/tabs-alone.test.mjs: if storage does not let the cluster be deleted',
   },
-  'A perform or a read rejects': {
+  'Rejected performs and reads': {
     TIMEOUT: 'tests/node/api.test.mjs: a timeout rejects with TIMEOUT',
     OUTCOME_UNKNOWN: 'tests/core/sessions.rs: a_perform_over_which_three_leaders_fall_silent_is_given_up',
     CLOSED: 'tests/node/api.test.mjs: rejects pending performs',
@@ -42,7 +42,7 @@ const PROVOKED = {
     REDUCER_FAILED: 'tests/node/api.test.mjs: rejects when the reducer throws',
     INVALID_ARGUMENT: 'tests/node/api.test.mjs: rejects arguments of the wrong type',
   },
-  'The node has stopped': {
+  'Fatal errors': {
     CLUSTER_ROLLED_BACK: 'tests/node/deployments.test.mjs: report CLUSTER_ROLLED_BACK and keep it',
     NOT_A_MEMBER: 'tests/node/errors.test.mjs: NOT_A_MEMBER',
     DUPLICATE_ID: 'tests/node/channels.test.mjs: does not let a node that was away throw off',
@@ -60,7 +60,7 @@ const PROVOKED = {
     STORAGE_MISMATCH: 'tests/node/files.test.mjs: if it belongs to another node',
     CRASHED: 'tests/node/crash.test.mjs: ends all nodes of its instance',
   },
-  'The node goes on': {
+  'Non-fatal errors': {
     CLUSTER_FULL: 'tests/core/deployments.rs: a_node_beyond_the_limit_of_learners_reports_it_and_waits',
     STORAGE_ROLLED_BACK: 'tests/node/deployments.test.mjs: reports STORAGE_ROLLED_BACK and rejoins empty',
     AMNESIA: 'tests/node/cluster.test.mjs: reports AMNESIA',
@@ -87,7 +87,7 @@ const PROVOKED = {
     MIGRATION_FAILED: 'tests/node/errors.test.mjs: MIGRATION_FAILED and OUTDATED',
     OUTDATED: 'only a later version of Conflux can write such a log',
   },
-  'A `divergence` event': {
+  'Divergence events': {
     REDUCER_FAILED: 'tests/browser/releases.test.mjs: find out which of them computes another state',
     DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
     BAD_ENTRY: 'tests/core/node.rs: a_reducer_that_fails_on_a_committed_action',
@@ -107,7 +107,7 @@ const NO_CODES = [
 
 const page = await readFile('docs/errors.md', 'utf8')
 /** The page's tables: for each heading, the codes in the first column. */
-const tables = page.split(/^## /m).slice(1).map((section) => {
+const tables = page.split(/^## /m).filter((section) => section.includes('\n| ')).map((section) => {
   const cells = [...section.matchAll(/^\| (`[^|]*) \|/gm)].map(([, cell]) => cell)
   return [section.split('\n')[0], cells.flatMap((cell) => cell.match(/\w+/g))]
 })

@@ -1,4 +1,4 @@
-// Runs every snippet of docs/guide.md as it is written.
+// Runs the docs' examples that need no browser, as they are written.
 import assert from 'node:assert/strict'
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import os from 'node:os'
@@ -8,10 +8,12 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { execFile, spawn } from 'node:child_process'
 import WebSocket from 'ws'
-import { imported as conflux, methods, packageDir, reduce, snippets, startRelay } from './support.mjs'
+import { docSnippets, imported as conflux, packageDir, reduce, snippets, startRelay } from './support.mjs'
 
-const all = await snippets('docs/guide.md')
-const snippet = (name) => all.find((one) => one.name === name).code
+const all = await docSnippets(['concepts', 'choosing-a-cluster', 'channels', 'authentication', 'testing', 'frameworks', 'server-rendering', 'bundlers'])
+// recipes.test.mjs and redux-page.test.mjs run the other examples of these pages.
+const others = await docSnippets(['rooms', 'redux'])
+const snippet = (name) => [...all, ...others].find((one) => one.name === name).code
 
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-guide-'))
 await cp(packageDir, path.join(folder, 'node_modules/conflux-wasm'), { recursive: true })
@@ -28,7 +30,6 @@ const run = async (name, code) => {
 const alone = (more) => conflux({ id: 'guide', clusterSize: 1, channel: { name: 'memory', channel: 'guide' }, methods: {}, reduce: (state = null) => state, ...more })
 const options = (code) => new Function(`return { ${code.trim().replace(/,$/, '')} }`)()
 
-const TOKENS = 'Tokens, and a server that nobody can cheat'
 const app = 'export const methods = { add: (x) => x }\nexport const reduce = (s = [], a) => (a === null ? s : [...s, a])\n'
 await writeFile(path.join(folder, 'app.js'), app)
 await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
@@ -36,12 +37,13 @@ await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
 describe('the guide', () => {
   it('has only snippets that are run here', () => {
     assert.deepEqual(all.map(({ name }) => name), [
-      'Writing a reducer', 'Writing a reducer, 2', 'Rooms', 'Rooms, 2', `${TOKENS}`, `${TOKENS}, 2`, `${TOKENS}, 3`, 'Testing your app', 'Testing your app, 2', 'React', 'React, 2', 'Redux', 'In your build',
+      'Reducers', 'Serialization', 'Sign tokens', 'Run the judge', 'Connect the page', 'Methods and reducers', 'Multiple nodes',
+      'React', 'React, 2', 'Loading the module yourself',
     ])
   })
 
   it('shows how to put times and ids into actions', async () => {
-    const node = alone({ ...options(snippet('Writing a reducer')), reduce: (state = [], action) => (action ? [...state, action] : state) })
+    const node = alone({ ...options(snippet('Reducers')), reduce: (state = [], action) => (action ? [...state, action] : state) })
     await node.perform('add', ['milk'])
     const [{ type, text, at, id }] = node.getState()
     assert.ok(type === 'ADD' && text === 'milk' && Math.abs(at - Date.now()) < 10_000 && id.length === 16)
@@ -49,7 +51,7 @@ describe('the guide', () => {
   })
 
   it('shows how snapshots carry a Map', async () => {
-    const { serialize, deserialize } = options(snippet('Writing a reducer, 2'))
+    const { serialize, deserialize } = options(snippet('Serialization'))
     const reduce = (state = new Map()) => state
     assert.throws(() => alone({ reduce }), { code: 'NOT_JSON' })
     await alone({ reduce, serialize, deserialize }).close()
@@ -60,12 +62,12 @@ describe('the guide', () => {
   it('shows how to enter a room, which needs none of its guests to keep its state', async () => {
     const relay = await startRelay({ args: ['--memory'] })
     const url = `ws://${relay.address}/ws`
-    const code = snippet('Rooms').replace("'wss://example.org/ws'", 'url, WebSocket')
-    const enter = new Function('conflux', 'url', 'WebSocket', 'methods', 'reduce', `${code}; return node`)
-    const join = () => enter(conflux, url, WebSocket, methods, reduce)
+    const code = snippet('Joining a room').replace(/^import .*|^export /gm, '').replace("'wss://example.org/ws'", 'url, WebSocket')
+    const enter = new Function('conflux', 'url', 'WebSocket', `${code}; return node`)
+    const join = () => enter(conflux, url, WebSocket)
     for (const word of ['one', 'two', 'three']) {
       const node = join()
-      await node.perform('append', [word])
+      await node.perform('add', [word])
       await node.close()
     }
     const last = join()
@@ -76,7 +78,7 @@ describe('the guide', () => {
   })
 
   it('shows a judge whom pages cannot cheat', async () => {
-    const [{ code: commands }] = (await snippets('docs/guide.md', 'sh')).filter(({ name }) => name === TOKENS)
+    const [{ code: commands }] = await snippets('docs/authentication.md', 'sh')
     const [make, start] = commands.trim().split('\n')
     await promisify(execFile)('sh', ['-c', make], { cwd: folder })
     const [, options] = /^conflux-relay (.*)$/.exec(start)
@@ -84,15 +86,15 @@ describe('the guide', () => {
     const relay = await startRelay({ args: [...options.replace('relay.key', file).split(' '), '--memory'] })
     const url = `ws://${relay.address}/ws`
 
-    await writeFile(path.join(folder, 'tokens.mjs'), snippet(TOKENS))
-    assert.equal(snippet(TOKENS), await readFile('www/examples/game/tokens.mjs', 'utf8'))
+    await writeFile(path.join(folder, 'tokens.mjs'), snippet('Sign tokens'))
+    assert.equal(snippet('Sign tokens'), await readFile('www/examples/game/tokens.mjs', 'utf8'))
     const { sign } = await import(pathToFileURL(path.join(folder, 'tokens.mjs')).href)
     const key = (await readFile(file, 'utf8')).trim()
-    const code = snippet(`${TOKENS}, 2`).replace('ws://127.0.0.1:8080/ws', url)
+    const code = snippet('Run the judge').replace('ws://127.0.0.1:8080/ws', url)
     await writeFile(path.join(folder, 'judge.mjs'), code)
     const startJudge = () => spawn(process.execPath, ['--experimental-websocket', '--no-warnings', 'judge.mjs'], { cwd: folder })
 
-    const page = snippet(`${TOKENS}, 3`).replace("'wss://example.org/ws'", 'url, WebSocket')
+    const page = snippet('Connect the page').replace("'wss://example.org/ws'", 'url, WebSocket')
     const enter = (user, methods = {}, more = {}) => {
       const fetch = async () => new Response(sign(key, { room: 'board', sub: user, role: 'write', user, ...more }))
       const code = page.replace('methods: {}', 'methods')
@@ -121,8 +123,8 @@ describe('the guide', () => {
   })
 
   it('shows how to test an app and watch a node', async () => {
-    const test = snippet('Testing your app')
-    const watch = snippet('Testing your app, 2')
+    const test = snippet('Methods and reducers')
+    const watch = snippet('Multiple nodes')
     const [before, rest] = test.split("await node.perform('add'")
     const out = await run('test.js', `${before}${watch}await node.perform('add'${rest}`)
     assert.match(out, /^test leads\n\d+ 1 test milk$/)
@@ -144,7 +146,7 @@ describe('the guide', () => {
 
   it('shows that there is no connection', async () => {
     const esbuild = await import('esbuild')
-    const { code } = await esbuild.transform(snippet('Rooms, 2'), { loader: 'jsx', jsx: 'automatic' })
+    const { code } = await esbuild.transform(snippet('Showing connection status, 2'), { loader: 'jsx', jsx: 'automatic' })
     const out = await run('offline.js', `
       import { createElement } from 'react'
       import { renderToString } from 'react-dom/server'
@@ -154,7 +156,7 @@ describe('the guide', () => {
       ${code}
       console.log(renderToString(createElement(Connection)), node.status().reason)
       process.exit()`)
-    assert.equal(out, '<p>Offline: what you change is sent later</p> it has not been connected yet')
+    assert.equal(out, '<p>Offline: changes will be sent later</p> it has not been connected yet')
   })
 
   it('shows a React component that has a node of its own, of which a server renders nothing yet', async () => {
@@ -172,7 +174,7 @@ describe('the guide', () => {
     const out = await run('redux.js', `
       const notify = () => {}
       const reducer = (state = 0, action) => (action.type === 'add' ? state + 1 : state)
-      ${snippet('Redux').replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
+      ${snippet('Replicating a whole reducer').replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
       await store.perform({ type: 'add' })
       console.log(store.getState())
       await node.close()`)
@@ -183,7 +185,7 @@ describe('the guide', () => {
     const out = await run('slim.js', `
       import { readFile } from 'node:fs/promises'
       const fetch = () => readFile('node_modules/conflux-wasm/conflux_bg.wasm').then((bytes) => new Response(bytes, { headers: { 'content-type': 'application/wasm' } }))
-      ${snippet('In your build')}
+      ${snippet('Loading the module yourself')}
       const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods: { add: (n) => n }, reduce: (s = 0, a) => s + (a ?? 0) })
       await node.perform('add', [7])
       console.log(node.getState())

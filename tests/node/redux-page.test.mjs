@@ -9,7 +9,8 @@ import { gzipped } from '../../xtask/size.mjs'
 import { settle } from './stores.mjs'
 import { packageDir, snippets } from './support.mjs'
 
-const [enhancer, judge, importing, whole, ...more] = await snippets('docs/redux.md')
+// guide.test.mjs runs the fourth example.
+const [enhancer, judge, importing, , whole, ...more] = await snippets('docs/redux.md')
 const APP = `
   import { combineSlices, createSlice } from '@reduxjs/toolkit'
   export const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (cart) => void cart.push(1) } })

@@ -42,6 +42,9 @@ export const snippets = async (page, languages = 'jsx?') => {
   })
 }
 
+/** The code blocks of several pages in docs/, which are given without their extension. */
+export const docSnippets = async (pages, languages) => (await Promise.all(pages.map((page) => snippets(`docs/${page}.md`, languages)))).flat()
+
 let channels = 0
 
 /** The methods of the original's README, and some more. */

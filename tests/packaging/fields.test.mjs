@@ -6,14 +6,14 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { launch } from '../browser/support.mjs'
-import { snippets } from '../node/support.mjs'
+import { docSnippets } from '../node/support.mjs'
 
 const folder = path.join(process.env.CONFLUX_PACKAGING, 'fields')
 const require = createRequire(path.join(folder, 'package.json'))
 const tool = (name) => import(pathToFileURL(require.resolve(name)).href)
 
-const all = (await snippets('docs/instant.md', 'jsx?|vue|svelte')).map(({ code }) => code)
-const [store, react, vue, svelte, solid, plain, undo, , letter] = all
+const all = (await docSnippets(['instant', 'undo', 'collaborative-text'], 'jsx?|vue|svelte')).map(({ code }) => code)
+const [store, react, vue, svelte, solid, plain, undo, letter] = all
 
 const mount = {
   react: `import { createElement } from 'react'
@@ -33,7 +33,7 @@ const mount = {
   undo: `import { undo } from './undo.js'
     globalThis.undo = undo`,
   letter: `import * as Y from 'yjs'
-    import { letter } from './field.js'
+    import { doc as letter } from './field.js'
     Object.assign(globalThis, { letter, Y })`,
 }
 const files = {

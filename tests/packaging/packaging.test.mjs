@@ -140,17 +140,17 @@ describe('webpack', () => {
   })
 })
 
-describe('hot reload, as docs/recipes.md shows it', () => {
+describe('hot reload, as docs/hot-reload.md shows it', () => {
   const files = async () => {
-    const recipes = await snippets('docs/recipes.md')
+    const recipes = [...await snippets('docs/loading.md'), ...await snippets('docs/hot-reload.md')]
     const recipe = (name) => recipes.find((one) => one.name === name).code
-    const [{ code: html }] = await snippets('docs/recipes.md', 'html')
-    const [, dispose] = /`(import\.meta\.hot\?\.dispose\(.*?)`/.exec(await readFile('docs/recipes.md', 'utf8'))
+    const [{ code: html }] = await snippets('docs/loading.md', 'html')
+    const [, dispose] = /`(import\.meta\.hot\?\.dispose\(.*?)`/.exec(await readFile('docs/hot-reload.md', 'utf8'))
     return {
       page: `<!doctype html>${html}`,
-      store: recipe('# Recipes'),
-      fixed: `import conflux from 'conflux-wasm'\n${recipe('Keep the state through hot reload, 2')}`,
-      main: recipe('Show a loading screen') + recipe('Keep the state through hot reload') + 'globalThis.node = node',
+      store: recipe('Create the node'),
+      fixed: `import conflux from 'conflux-wasm'\n${recipe('Rooms and fixed clusters')}`,
+      main: recipe('Wait for the state') + recipe('Elastic clusters') + 'globalThis.node = node',
       dispose,
     }
   }

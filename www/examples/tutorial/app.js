@@ -5,7 +5,7 @@ const node = conflux({
   cluster: 'shopping',
   channel: { name: 'broadcast' },
 
-  // The methods. They run on the leader, one after the other.
+  // Methods run on the leader, one at a time.
   methods: {
     add(thing) {
       if (this.getProvisionalState().includes(thing)) return new Error(`${thing} is on the list`)
@@ -16,7 +16,7 @@ const node = conflux({
     },
   },
 
-  // The reducer. It must be pure, so that every node computes the same state.
+  // The reducer must be pure, so that every node computes the same state.
   reduce(state = [], action) {
     switch (action?.type) {
       case 'ADD':
