@@ -545,8 +545,8 @@ export interface Node<State, M extends Methods = Methods> {
    */
   on(event: 'refused', callback: (refusal: Refusal) => void): () => void
   /**
-   * Injects faults for demos and tests. `paused` freezes the node, `isolated` disconnects it, and `latency` adds to the
-   * round-trip time, in ms. Omitted fields keep their value.
+   * Injects faults for demos and tests. `paused` freezes the node, `isolated` disconnects it, and `latency` delays
+   * every sent and received message, in ms. Omitted fields keep their value.
    */
   simulate(faults: { paused?: boolean; isolated?: boolean; latency?: number }): void
   /**
