@@ -3,9 +3,8 @@ import { launch, openPage } from '../browser/support.mjs'
 import { startRelay } from '../node/support.mjs'
 
 export const compares =
-  'the board of the demo, in a room: two tabs of one Chromium (1280 × 800) and the relay on the same machine, without a disk. From a stroke until ' +
-  'the frame that shows it is painted, with 200 ms to the relay and back; and the time between two frames while 5,000 strokes ' +
-  'are there and the other tab draws.'
+  'The demo’s whiteboard in two Chromium tabs (1280 × 800), with a local in-memory relay. Measures stroke latency ' +
+  'with a 200 ms round trip, and the frame interval with 5,000 strokes on screen while the other tab draws.'
 
 /** Draws so many short curves at random places, and waits until all are committed. */
 const fill = async (count) => {
@@ -65,8 +64,8 @@ export default async ({ results, rounds, quick }) => {
     await one.bringToFront()
     await latency(100)
     const [painted, committed] = await one.evaluate(strokes, quick ? 10 : 30)
-    results.add('a stroke, 200 ms to the relay', 'until it is painted', 'ms', painted)
-    results.add('a stroke, 200 ms to the relay', 'until it is committed', 'ms', committed)
+    results.add('a stroke, 200 ms to the relay', 'until painted', 'ms', painted)
+    results.add('a stroke, 200 ms to the relay', 'until committed', 'ms', committed)
     await latency(0)
 
     await one.evaluate(fill, 5_000)
@@ -81,7 +80,7 @@ export default async ({ results, rounds, quick }) => {
       }
     }
     const drawing = draw()
-    results.add('5,000 strokes, another tab draws', 'from frame to frame', 'ms', await one.evaluate(frames, quick ? 100 : 300))
+    results.add('5,000 strokes, another tab draws', 'frame interval', 'ms', await one.evaluate(frames, quick ? 100 : 300))
     isDrawing = false
     await drawing
     await context.close()

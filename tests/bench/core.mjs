@@ -3,10 +3,9 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 
 export const compares =
-  'the native core against the crate raft 0.7 (raft-rs) with its own MemStorage: three nodes in one process without network ' +
-  'and disk, entries of 128 bytes, one or a hundred in each append, until all have applied them; per second of processor ' +
-  'time. Allocations are those of all three nodes, as are instructions, which valgrind counts if it is installed: both ' +
-  'are the same on a busy machine. `tests/bench/core` drives both alike.'
+  'The native core against raft-rs 0.7 with its MemStorage, both driven by `tests/bench/core`. Three nodes in one ' +
+  'process apply 128-byte entries, without network or disk. Rates are per second of CPU time. Allocations and ' +
+  'instructions (counted by valgrind, if installed) cover all three nodes and do not depend on machine load.'
 
 const run = promisify(execFile)
 const PROGRAM = process.env.CONFLUX_BENCH_CORE
@@ -38,7 +37,7 @@ export default async ({ results, rounds, quick }) => {
         if (round) continue
         results.add(`${what}, memory`, who, 'allocations per entry', allocations, REFERENCE)
         if (!hasValgrind || quick) continue
-        results.add(`${what}, work`, who, 'instructions per entry', await instructions(name, batch), REFERENCE)
+        results.add(`${what}, CPU`, who, 'instructions per entry', await instructions(name, batch), REFERENCE)
       }
     }
   }

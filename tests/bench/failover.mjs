@@ -3,8 +3,8 @@ import { crash } from '../browser/support.mjs'
 import { openSite, openTab, openTabs, roles, settled } from './site.mjs'
 
 export const compares =
-  'three tabs of one Chromium, with IndexedDB. The leader’s tab is killed while another tab performs, one perform after the ' +
-  'other: the longest time without a commit behind the kill.'
+  'The longest gap between commits after the leader’s tab is killed. Three Chromium tabs use IndexedDB, and one ' +
+  'follower performs sequentially.'
 
 const options = { cluster: 'killed', channel: { name: 'broadcast', channel: 'killed' } }
 

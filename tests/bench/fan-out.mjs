@@ -4,10 +4,8 @@ import { closeAll, imported as conflux } from '../node/support.mjs'
 import { count, countingChannel } from './counting.mjs'
 
 export const compares =
-  'fixed clusters of 3 to 63 nodes, which is the most that the package allows, on the memory channel of one Node.js ' +
-  'process, so that one core does the work of all: a perform on the leader until it is committed there and until every ' +
-  'node shows it, and performs with 100 in flight, against 3 nodes. Frames and bytes are those delivered for one perform ' +
-  'at a time, on a channel that counts; heartbeats count as well.'
+  'Performs on the leader of a fixed cluster of 3 to 63 nodes (the maximum). All nodes share one Node.js thread and ' +
+  'the memory channel. Frames and bytes are deliveries per sequential perform, including heartbeats.'
 
 const REFERENCE = '3 nodes'
 
@@ -72,7 +70,7 @@ const times = async (add, size) => {
   const samples = []
   for (let i = 0; i < 200; i++) samples.push(await perform(cluster))
   add('until committed', 'ms', samples.map(([committed]) => committed))
-  add('until every node shows it', 'ms', samples.map(([, everywhere]) => everywhere))
+  add('until applied on every node', 'ms', samples.map(([, everywhere]) => everywhere))
   // The first one is the warm-up.
   const rates = []
   for (let i = 0; i < 4; i++) rates.push(await rate(cluster, 1_000, 100))

@@ -2,8 +2,7 @@
 import { openSite, openTabs, settled } from './site.mjs'
 
 export const compares =
-  'three tabs of one Chromium that do nothing: messages a second that all of them together send, by BroadcastChannel or ' +
-  'MessagePort, with memory and with IndexedDB.'
+  'Total BroadcastChannel and MessagePort messages per second from three idle Chromium tabs.'
 
 export default async ({ results, rounds, quick }) => {
   const site = await openSite()

@@ -2,9 +2,10 @@
 import { openSite, openTab, openTabs, settled } from './site.mjs'
 
 export const compares =
-  'from `conflux(…)` in a new tab until it shows the state, which one other tab has, with IndexedDB. By size of the state, some ' +
-  'seconds after the last action, and right behind 200 actions whose reducer copies the state: against sending the state as text ' +
-  'to the same tab and `JSON.parse`. By number of actions, with a number as the state: against 1,000 actions; also what the first tab’s core takes of memory, and the browser of the disk.'
+  'Time from `conflux(…)` in a new tab until it has the state of one other tab, with IndexedDB. Each size is ' +
+  'measured after a few idle seconds, and right after 200 actions that copy the state. The baseline sends the state ' +
+  'as text and parses it. The small state is one number; its rows show how history affects join time, the first ' +
+  'tab’s core memory and disk usage.'
 
 const optionsOf = (name) => ({ cluster: name, channel: { name: 'broadcast', channel: name } })
 
@@ -34,7 +35,7 @@ const bySize = async ({ results, quick }, round, site) => {
     const name = `size-${round}-${bytes}`
     await tabs.pages[0].evaluate((options) => tab.start(options), optionsOf(name))
     await tabs.pages[0].evaluate(`tab.fill(${bytes}, ${actions})`)
-    for (const when of ['', `, right behind ${actions} actions`]) {
+    for (const when of ['', `, right after ${actions} actions`]) {
       const what = `state of ${text}${when}`
       if (when) await tabs.pages[0].evaluate(`tab.change(${actions})`)
       else await rested(tabs.pages[0])
@@ -67,7 +68,7 @@ const byHistory = async ({ results, quick }, round, site) => {
     for (let i = 0; i < 5; i++) times.push(await join(site, tabs, name, goal))
     add('join', 'ms', times)
     const { memory, stored } = await first.evaluate('tab.space()')
-    add('memory of the core', 'KB', memory / 1000)
+    add('core memory', 'KB', memory / 1000)
     add('stored', 'KB', stored / 1000)
   }
   await tabs.close()

@@ -2,9 +2,8 @@
 import { imported } from '../node/support.mjs'
 
 export const compares =
-  'one node in a Node.js process, whose state is a list or a map of items: a perform until its promise resolves, of which a ' +
-  'reducer takes most, because it copies the list or the map to change one item, as many do. Whoever checks a map must list ' +
-  'its keys, so there is a row for what V8 takes for that.'
+  'Perform latency on a single Node.js node with a large list or map as its state. The reducer copies the collection ' +
+  'to change one item, which takes most of the time. Validating a map also requires `Object.keys`.'
 
 const item = (id) => ({ id, text: `text of ${id}`, done: false, at: id })
 

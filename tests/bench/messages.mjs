@@ -3,8 +3,8 @@ import { closeAll, imported as conflux, leaderOf } from '../node/support.mjs'
 import { count, countingChannel } from './counting.mjs'
 
 export const compares =
-  'three nodes in Node.js on a channel that counts: frames sent, frames delivered (one that is sent to all is delivered to ' +
-  'two) and bytes delivered, per perform. Heartbeats count as well, where they fall into the time.'
+  'Frames sent, frames delivered and bytes delivered per perform, for three Node.js nodes. A broadcast counts as two ' +
+  'deliveries. Heartbeats are included.'
 
 export default async ({ results, rounds, quick }) => {
   for (const _ of rounds(quick ? 2 : 5)) {

@@ -7,11 +7,10 @@ import { isMainThread, parentPort, Worker } from 'node:worker_threads'
 import { imported } from '../node/support.mjs'
 
 export const compares =
-  'from `perform` until a subscriber of the same node sees the action in the committed state, in Node.js, against the npm ' +
-  'package conflux 1.1.8 with the same options. That package delivers a message with `setTimeout(0)` and sends entries ' +
-  'with its heartbeats, every 50 ms or earlier. With 20,000 in flight it is stopped after a minute; ' +
-  'its row then says “at most”, and shows the rate as if it had just ended. The first burst is that of a process that has ' +
-  'just started, whose code is not optimised yet.'
+  'Time from `perform` until a subscriber on the same node sees the committed action, in Node.js. The baseline is ' +
+  'the npm package conflux 1.1.8 with the same options. It delivers messages with `setTimeout(0)` and sends entries ' +
+  'with its heartbeats, at least every 50 ms. With 20,000 in flight it is stopped after a minute, so its rate is an ' +
+  'upper bound. The first burst runs in a new process, before V8 has optimized the code.'
 
 const OWN = 'conflux-wasm'
 const OLD = 'conflux 1.1.8'

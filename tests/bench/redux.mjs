@@ -2,8 +2,9 @@
 import { openSite, openTabs } from './site.mjs'
 
 export const compares =
-  'a production build of one Redux Toolkit app in three tabs of Chromium: plain, with redux-state-sync, and with the enhancer ' +
-  '(IndexedDB). The shared action updates one of 10,000 entities. For the last rows the tabs append 1,000 items to one list at the same time.'
+  'A production build of one Redux Toolkit app in three Chromium tabs: plain, with redux-state-sync, and with the ' +
+  'enhancer (IndexedDB). The shared action updates one of 10,000 entities; the enhancer reduces it twice, in the ' +
+  'store and in the node. For the last rows, the tabs concurrently append 1,000 items to one list.'
 
 const PLAIN = 'Redux Toolkit'
 const WAYS = [[PLAIN, 'plain'], ['redux-state-sync', 'sync'], ['conflux-wasm', 'conflux']]
@@ -19,7 +20,7 @@ export default async ({ results, rounds, quick }) => {
       const times = await call(pages[0], 'shared', quick ? 10 : 30)
       results.add('a local dispatch', who, 'µs', await call(pages[0], 'local'), PLAIN)
       results.add('a shared dispatch, 10,000 entities', who, 'ms', times.map(({ returned }) => returned), PLAIN)
-      if (way === 'conflux') results.add('the same until it is committed', who, 'ms', times.map(({ committed }) => committed))
+      if (way === 'conflux') results.add('a shared dispatch, until committed', who, 'ms', times.map(({ committed }) => committed))
       if (way !== 'plain') {
         const states = await Promise.all(pages.map((page, tab) => call(page, 'race', tab)))
         results.add('different states in 3 tabs after 1,000 actions', who, 'states', new Set(states).size)

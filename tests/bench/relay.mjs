@@ -6,9 +6,10 @@ import { WebSocket } from 'ws'
 import { closeAll, imported as conflux, leaderOf, startRelay } from '../node/support.mjs'
 
 export const compares =
-  'three nodes in one Node.js process, each with a WebSocket of its own to the relay on the same machine: a perform until it is ' +
-  'committed and applied, against 100 bytes that go through the relay to another client and back. The room has two guests, one of which judges. Each action waits ' +
-  'for the relay’s disk, so the round trip and one `fdatasync` of 4 KB are measured beside it.'
+  'Time until a perform is committed and applied, through a local relay. The cluster has three nodes and the room ' +
+  'has two guests, one of them the judge; all run in one Node.js process with a WebSocket each. The baseline sends ' +
+  '100 bytes through the relay to another client and back. Room actions wait for the relay’s disk, so a 4 KB ' +
+  '`fdatasync` is measured too.'
 
 const RAW = 'raw round trip'
 
@@ -86,7 +87,7 @@ export default async ({ results, rounds, quick }) => {
     for (const [who, once] of inTurn) results.add('1 in flight', who, 'ms', await latencies(once, count, warmUp), RAW)
     for (const [who, once] of inTurn.filter(([who]) => who !== 'fdatasync')) {
       const rates = [await rate(once, burst), await rate(once, burst), await rate(once, burst)]
-      results.add(`${burst.toLocaleString('en')} at once`, who, 'per s', rates.slice(1), RAW)
+      results.add(`${burst.toLocaleString('en')} in flight`, who, 'per s', rates.slice(1), RAW)
     }
   }
   raw.close()

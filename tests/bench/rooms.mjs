@@ -9,9 +9,9 @@ import { WebSocket } from 'ws'
 import { imported as conflux, startRelay } from '../node/support.mjs'
 
 export const compares =
-  'one room after 1,000 and after 100,000 actions that count to a number and are then forgotten: what the relay has on its disk, its ' +
-  'memory, and the time until a new guest has the state; the memory of a relay with 1,000 rooms in which one guest waits each; and how long 1,000 guests of a room need to come back to a relay that starts again. The judge’s processor time is that of its whole process for an action, at ' +
-  '20 actions a second, with so many guests who listen.'
+  'Relay disk usage, memory and join time for a room that holds a counter; memory for 1,000 rooms with one idle ' +
+  'guest each; and the time for 1,000 guests to reconnect after a relay restart. The judge’s CPU time covers its ' +
+  'whole process, at 20 actions per second.'
 
 /** The memory of a process, in MB. */
 const memory = async (pid) => Number(/VmRSS:\s+(\d+)/.exec(await readFile(`/proc/${pid}/status`, 'utf8'))[1]) / 1024
@@ -100,11 +100,11 @@ export default async ({ results, rounds, quick }) => {
     await rm(folder, { recursive: true })
     for (const guests of [10, 1_000]) {
       const cost = await judgeCost(guests, quick ? 20 : 100)
-      results.add(`${guests.toLocaleString('en')} guests`, 'judge, an action', 'ms', cost)
+      results.add(`${guests.toLocaleString('en')} guests`, 'judge CPU per action', 'ms', cost)
     }
     const { seconds, cost } = await restart(quick ? 100 : 1_000)
-    results.add('the relay starts again', 'until all guests are back', 's', seconds)
-    results.add('the relay starts again', 'its processor time', 's', cost)
+    results.add('relay restart', 'all guests reconnected', 's', seconds)
+    results.add('relay restart', 'relay CPU time', 's', cost)
     const idle = await startRelay({ args: ['--memory'] })
     results.add('no room', 'memory', 'MB', await memory(idle.pid))
     const guests = []

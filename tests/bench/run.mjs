@@ -1,12 +1,13 @@
 // Runs the contests, one after the other, prints their table and writes it to results.json. `cargo xtask bench` builds
 // what this needs and starts it: run.mjs [--quick] [--write] [NAME...]. With --names it only prints the names.
-import { fork } from 'node:child_process'
+import { fork, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { describeRun, writeReport } from './report.mjs'
 import { print } from './table.mjs'
 
 /**
@@ -31,7 +32,6 @@ const CONTESTS = {
   size: [20, 20],
 }
 
-const PAGE = new URL('../../docs/performance.md', import.meta.url)
 const OUT = process.env.CONFLUX_BENCH ?? path.resolve('target/bench')
 
 const flag = { type: 'boolean', default: false }
@@ -80,22 +80,14 @@ const machine = () => {
   return `${os.cpus().length} cores (${cpu.model.trim()}), ${memory} GB, ${os.type()}, Node.js ${process.versions.node}`
 }
 
-/** Puts the text between the two markers of the page. */
-const write = async (text) => {
-  const page = await readFile(PAGE, 'utf8')
-  const [begin, end] = ['<!-- begin of the table -->', '<!-- end of the table -->']
-  const [before, rest] = page.split(begin)
-  if (!rest?.includes(end)) throw new Error(`docs/performance.md has no \`${begin}\` with \`${end}\` behind it`)
-  await writeFile(PAGE, `${before}${begin}\n${text}\n${end}${rest.split(end)[1]}`)
-}
+const git = spawnSync('git', ['describe', '--always', '--dirty', '--exclude=*'], { encoding: 'utf8' })
+const commit = git.stdout?.trim() || 'unknown'
 
 const contests = []
 for (const name of positionals.length ? positionals : Object.keys(CONTESTS)) contests.push(await run(name))
-const about = { date: new Date().toISOString().slice(0, 10), machine: machine(), seconds: elapsed(), quick: options.quick }
-const minutes = `${Math.ceil(about.seconds / 60)} min`
-const table = `${about.date}, ${about.machine}, ${minutes}${options.quick ? ', quick' : ''}.\n\n${print(contests)}`
-console.log(`\n${table}`)
+const about = { commit, date: new Date().toISOString().slice(0, 10), machine: machine(), seconds: elapsed(), quick: options.quick }
+console.log(`\n${describeRun(about)}\n\n${print(contests)}`)
 await mkdir(OUT, { recursive: true })
 await writeFile(path.join(OUT, 'results.json'), `${JSON.stringify({ ...about, contests }, null, 2)}\n`)
-if (options.write) await write(table)
+if (options.write) await writeReport({ ...about, contests })
 process.exitCode = contests.some(({ failed }) => failed) ? 1 : 0

@@ -5,8 +5,8 @@ import { downloads, gzipped } from '../../xtask/size.mjs'
 import { packageDir } from '../node/support.mjs'
 
 export const compares =
-  'JavaScript and WebAssembly that a browser downloads, bundled and minified by esbuild, gzip -9. conflux 1.1.8 without the ' +
-  'stand-ins for Node.js’s own modules that it needs besides, and without Redis.'
+  'The JavaScript and WebAssembly that a browser downloads, bundled and minified by esbuild, with gzip -9. conflux ' +
+  '1.1.8 excludes Redis and the Node.js polyfills that it needs.'
 
 const OWN = 'conflux-wasm'
 

@@ -70,21 +70,24 @@ export const number = (value) => {
 /** A ratio; a small one as a fraction, like 1/250. */
 const fraction = (ratio) => (ratio < 0.1 && ratio > 0 ? `1/${number(1 / ratio)}` : number(ratio))
 
-const HEAD = ['contest', 'what', 'who', 'p50', 'p99', 'unit', 'ratio', 'spread']
-const NUMBERS = ['p50', 'p99', 'ratio', 'spread']
+const NUMBERS = ['p50', 'p99', 'Ratio', 'Spread']
 
-/** One Markdown table of all contests, with columns of equal width, and a line for each contest. */
-export const print = (contests) => {
-  const lines = contests.flatMap(({ name, rows }) =>
-    rows.map(({ what, who, p50, p99, unit, ratio, spread }) => {
-      const between = spread === undefined ? '' : `± ${Math.round(spread * 100)} %`
-      return [name, what, who, number(p50), number(p99), unit, fraction(ratio), between]
-    }),
-  )
-  const widths = HEAD.map((head, i) => Math.max(...[head, ...lines.map((line) => line[i])].map((cell) => cell.length)))
-  const pad = (cell, i) => (NUMBERS.includes(HEAD[i]) ? cell.padStart(widths[i]) : cell.padEnd(widths[i]))
+/** A Markdown table, padded so that it also reads well in a terminal. */
+export const table = (head, lines) => {
+  const widths = head.map((title, i) => Math.max(title.length, ...lines.map((line) => line[i].length)))
+  const pad = (cell, i) => (NUMBERS.includes(head[i]) ? cell.padStart(widths[i]) : cell.padEnd(widths[i]))
   const row = (cells) => `| ${cells.map(pad).join(' | ')} |`
-  const rule = widths.map((width, i) => (NUMBERS.includes(HEAD[i]) ? `${'-'.repeat(width - 1)}:` : '-'.repeat(width)))
-  const about = contests.filter(({ compares }) => compares).map(({ name, compares }) => `- \`${name}\`: ${compares}`)
-  return [row(HEAD), row(rule), ...lines.map(row), '', ...about].join('\n')
+  const rule = widths.map((width, i) => (NUMBERS.includes(head[i]) ? `${'-'.repeat(width - 1)}:` : '-'.repeat(width)))
+  return [head, rule, ...lines].map(row).join('\n')
 }
+
+const HEAD = ['Scenario', 'Subject', 'p50', 'p99', 'Unit', 'Ratio', 'Spread']
+
+const cells = ({ what, who, p50, p99, unit, ratio, spread }) => {
+  const range = spread === undefined ? '' : `± ${Math.round(spread * 100)} %`
+  return [what, who, number(p50), number(p99), unit, fraction(ratio), range]
+}
+
+/** One Markdown section per contest, with its method and results. */
+export const print = (contests) =>
+  contests.map(({ name, compares = '', rows }) => `## ${name}\n\n${compares}\n\n${table(HEAD, rows.map(cells))}`).join('\n\n')

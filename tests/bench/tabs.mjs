@@ -3,11 +3,10 @@ import { openSite, openTabs, roles, settled } from './site.mjs'
 import { median } from './table.mjs'
 
 export const compares =
-  'tabs of one Chromium. With memory: a perform until it is committed and applied, against a raw BroadcastChannel round trip ' +
-  'between two of the tabs; beside it a raw MessagePort round trip, a dispatch to Redux in a SharedWorker until the new state ' +
-  'is back (the state dies with the worker), and a change in Yjs over BroadcastChannel until another tab’s answering change is ' +
-  'there (no order, no acknowledgement). With IndexedDB: clusters of tabs, which survive the browser, against one MessagePort ' +
-  'round trip and two raw puts (`durability: strict`).'
+  'Time until a perform is committed and applied, across Chromium tabs. In memory, the baseline is a ' +
+  'BroadcastChannel round trip. Redux in a SharedWorker is timed until the new state returns; its state is lost with ' +
+  'the worker. Yjs is timed until another tab’s reply arrives; it has no total order or acknowledgement. With ' +
+  'IndexedDB, the baseline is one MessagePort round trip plus two puts with `durability: strict`.'
 
 const RAW = 'raw BroadcastChannel'
 const PORT_AND_PUTS = 'raw MessagePort + 2 raw puts'
@@ -38,7 +37,7 @@ const memory = async ({ results, quick }, round, pages, name) => {
   for (const [who, way, page] of all) {
     const rates = []
     for (let i = 0; i < 3; i++) rates.push(await page.evaluate(`tab.rate('${way}', ${burst}, ${burst})`))
-    results.add(`${size} tabs, memory, ${burst.toLocaleString('en')} at once`, who, 'per s', rates.slice(1), RAW)
+    results.add(`${size} tabs, memory, ${burst.toLocaleString('en')} in flight`, who, 'per s', rates.slice(1), RAW)
   }
   await Promise.all(pages.map((page) => page.evaluate('tab.close()')))
 }

@@ -1,4 +1,4 @@
-// Programs that read rooms and perform in them by HTTP, as docs/relay.md says.
+// Programs that read rooms and perform in them by HTTP, as docs/http-api.md says.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'

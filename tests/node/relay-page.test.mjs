@@ -1,8 +1,8 @@
-// Runs the commands and the settings of docs/relay.md as they are written, and the files to which the page refers.
+// Runs the commands and the settings of docs/relay*.md as they are written, and the files to which the pages refer.
 import assert from 'node:assert/strict'
 import { execFile, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, readFile, readdir, rm, symlink, writeFile } from 'node:fs/promises'
 import net from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
@@ -12,8 +12,9 @@ import WebSocket from 'ws'
 import { imported as conflux, freePort, methods, reduce, snippets, startRelay, until } from './support.mjs'
 
 const run = promisify(execFile)
-const text = await readFile('docs/relay.md', 'utf8')
-const all = await snippets('docs/relay.md', 'sh|Caddyfile|nginx')
+const pages = (await readdir('docs')).filter((name) => /^relay.*\.md$/.test(name)).sort().map((name) => `docs/${name}`)
+const text = (await Promise.all(pages.map((page) => readFile(page, 'utf8')))).join('\n')
+const all = (await Promise.all(pages.map((page) => snippets(page, 'sh|Caddyfile|nginx')))).flat()
 const block = (name) => all.find((one) => one.name === name).code
 const program = path.resolve(process.env.CONFLUX_RELAY ?? 'target/debug/conflux-relay')
 
@@ -27,7 +28,7 @@ const needs = (name) => {
   }
 }
 
-describe('docs/relay.md', () => {
+describe('docs/relay*.md', () => {
   let folder
   before(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-relay-page-'))
@@ -43,17 +44,18 @@ describe('docs/relay.md', () => {
 
   it('has only code that is run here', () => {
     assert.deepEqual(all.map(({ name }) => name), [
-      // Only whoever builds the relay can run this one.
-      'Install it',
       // tests/relay/nginx.test.mjs runs the two for nginx.
-      'Start it', 'TLS', 'TLS, 2', 'TLS, 3', 'As a service', 'As a service, 2', 'Backups', 'Several relays',
+      'Commands', 'TLS', 'TLS, 2', 'TLS, 3', 'systemd', 'Docker', 'Multiple relays',
+      // Only whoever builds the relay can run this one.
+      'Installation',
+      'Usage',
     ])
-    assert.match(block('Install it'), /^cargo install --locked --path relay\n$/)
+    assert.match(block('Installation'), /^cargo install --locked --path relay\n$/)
   })
 
   it('names options that the relay has, and all codes with which it closes connections', async () => {
     const { stdout: help } = await run(program, ['--help'])
-    const ofOthers = ['table', 'no-buffer', 'relay', 'locked', 'path', 'git', 'mode', 'now', 'file', 'tag', 'detach', 'restart', 'publish', 'volume', 'name', 'help']
+    const ofOthers = ['bench', 'table', 'no-buffer', 'relay', 'locked', 'path', 'git', 'mode', 'now', 'file', 'tag', 'detach', 'restart', 'publish', 'volume', 'name', 'help']
     for (const [, name] of text.matchAll(/--([a-z][a-z-]+)/g)) {
       if (!ofOthers.includes(name)) assert.ok(help.includes(`--${name} `) || help.includes(`--${name}\n`), name)
     }
@@ -65,7 +67,7 @@ describe('docs/relay.md', () => {
   it('starts a relay that serves the pages, and lets the pages of the named origin connect', async () => {
     await mkdir(path.join(folder, 'dist'))
     await writeFile(path.join(folder, 'dist/index.html'), 'the app')
-    const [name, ...args] = block('Start it').trim().replace(' dist ', ` ${path.join(folder, 'dist')} `).split(' ')
+    const [name, ...args] = block('Usage').trim().replace(' dist ', ` ${path.join(folder, 'dist')} `).split(' ')
     assert.equal(name, 'conflux-relay')
     const relay = await startRelay({ args: [...args, '--memory'] })
     assert.equal(await (await fetch(`http://${relay.address}/`)).text(), 'the app')
@@ -133,7 +135,7 @@ describe('docs/relay.md', () => {
   })
 
   it('has a unit that systemd accepts', needs('systemd-analyze'), async () => {
-    const [, installed] = /(\S+\.service) /.exec(block('As a service'))
+    const [, installed] = /(\S+\.service) /.exec(block('systemd'))
     const unit = (await readFile(installed, 'utf8')).replace('/usr/local/bin/conflux-relay', program)
     const file = path.join(folder, 'conflux-relay.service')
     // The second one has the lines for tokens, as the comments say.
@@ -164,7 +166,7 @@ describe('docs/relay.md', () => {
     const image = await readFile('relay/Dockerfile', 'utf8')
     const [name, ...entry] = JSON.parse(/^ENTRYPOINT (.*)/m.exec(image)[1])
     assert.equal(name, 'conflux-relay')
-    const [, more] = /\n {2}conflux-relay (.*)/.exec(block('As a service, 2'))
+    const [, more] = /\n {2}conflux-relay (.*)/.exec(block('Docker'))
     const args = [...entry, ...more.split(' ')].map((arg) => ({ '0.0.0.0': '127.0.0.1', '/data': path.join(folder, 'data') })[arg] ?? arg)
     const relay = await startRelay({ args })
     await relay.stop()
@@ -172,7 +174,7 @@ describe('docs/relay.md', () => {
 
   it('brings a room back while the relay runs: guests are told, and go on with the restored state', async () => {
     const relay = await startRelay({ args: ['--data', path.join(folder, 'conflux-data')] })
-    const [backup, list, save, remove, restore] = block('Backups').trim().split('\n')
+    const [backup, list, save, remove, restore] = block('Commands').trim().split('\n')
     const env = { ...process.env, PATH: `${path.join(folder, 'bin')}:${process.env.PATH}` }
     const sh = async (command) => (await run('sh', ['-c', command], { cwd: folder, env })).stdout
     const node = join(`ws://${relay.address}/ws`)
@@ -215,7 +217,7 @@ describe('docs/relay.md', () => {
 
   it('names the variables that say where relays share their rooms', async () => {
     const { stdout: help } = await run(program, ['--help'])
-    const names = [...block('Several relays').matchAll(/^export (\w+)=/gm)].map(([, name]) => name)
+    const names = [...block('Multiple relays').matchAll(/^export (\w+)=/gm)].map(([, name]) => name)
     assert.deepEqual(names, ['CONFLUX_DATABASE', 'CONFLUX_BUS'])
     for (const name of names) assert.ok(help.includes(`[env: ${name}]`), name)
   })

@@ -124,7 +124,7 @@ fn parser() -> OptionParser<Command> {
     let coverage = command("coverage", coverage, pure(()).map(|()| Command::Coverage));
     let bench = command("bench", "Measure Conflux beside its references and competitors", {
         let quick = long("quick").help("Fewer and shorter rounds: does a change help?").switch();
-        let write = long("write").help("Also put the table into docs/performance.md").switch();
+        let write = long("write").help("Also regenerate the results and chart in docs/").switch();
         let package = long("package").help("Measure this package instead of building one");
         let package = package.argument("FOLDER").optional();
         let contests = positional("NAME").help("The contests to run; by default all").many();
