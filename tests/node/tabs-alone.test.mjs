@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url'
 import vm from 'node:vm'
 import * as esbuild from 'esbuild'
 import { bundle } from '../package-sim/bundle.mjs'
+import { Connection } from '../package-sim/indexeddb.mjs'
 import { Page } from '../package-sim/page.mjs'
 import { World } from '../package-sim/world.mjs'
 import { modulesDir } from '../modules.mjs'
@@ -82,6 +83,39 @@ const founded = async (options) => {
   assert.deepEqual(await one.ask('found', 1, 'a', 7), [['registry', 1, 'a', { incarnation: 7, nodes: ['a'] }]])
   return one
 }
+
+describe('a page that freezes without an event', () => {
+  /** Freezes the page at the end of the task that starts its `nth` transaction from now. */
+  const freezeAt = (t, page, nth) => {
+    const { transaction } = Connection.prototype
+    t.mock.method(Connection.prototype, 'transaction', function (...args) {
+      if (--nth === 0) page.afterTask(() => page.freeze('all'))
+      return transaction.apply(this, args)
+    })
+  }
+  const app = { methods: ['add'], version: 1, kind: 'a number', parts: {} }
+  const moments = [
+    ['reading the registry', 1, (one) => one.ask('read', 1, 'b')],
+    ['comparing its application', 2, (one) => one.ask('read', 1, 'b')],
+    ['registering a listed node', 1, (one) => one.ask('register', 1, 'a', 7)],
+    ['creating a node', 1, (one) => one.ask('create', 1, 'b', [7, 'hard', ['e']])],
+    ['checking its record', 1, (one) => one.write(1, 'a', 1, 1, 'hard-2')],
+    ['writing', 2, (one) => one.write(1, 'a', 1, 1, 'hard-2')],
+  ]
+  for (const [what, nth, begin] of moments) {
+    it(`blocks no other page while ${what}`, async (t) => {
+      await founded({ app })
+      const [frozen, other] = [open({ app }), open({ app })]
+      freezeAt(t, frozen.page, nth)
+      assert.deepEqual((await begin(frozen)) ?? [], [])
+      await settle()
+      assert.notEqual(frozen.page.frozen, 'no')
+      assert.deepEqual(frozen.heard(), [])
+      assert.deepEqual(await other.ask('register', 1, 'c', 7), [['registered', 1, 'c', undefined]])
+      for (const node of ['a', 'b']) assert.equal((await other.ask('load', 1, node))[0]?.[0], 'loaded')
+    })
+  }
+})
 
 describe('the registry', () => {
   it('has one cluster, which only the first of two pages founds', async () => {

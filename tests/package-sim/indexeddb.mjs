@@ -85,9 +85,8 @@ class ObjectStore {
     return this.#ask({ kind: 'getAll' })
   }
 
-  openKeyCursor(range, direction) {
-    if (range !== null || direction !== 'prev') throw error('NotSupportedError', 'only the last key can be asked for')
-    return this.#ask({ kind: 'lastKey' })
+  getAllKeys() {
+    return this.#ask({ kind: 'getAllKeys' })
   }
 
   put(value, key) {

@@ -22,7 +22,7 @@ export const NAMED = [
     name: 'no-fence-left-at-adoption',
     why: 'the former owner finds nothing that stops it',
     file: 'nodes.js',
-    from: '      log.put(key, key)\n      this.#fences.push(key)\n',
+    from: '    log.put(key, key)\n    this.#fences.push(key)\n',
     to: '',
   },
   {
@@ -93,15 +93,8 @@ export const NAMED = [
     seed: 2,
     why: 'two pages that open at once found two clusters',
     file: 'registry.js',
-    from: `      if (now !== undefined) return result(now)
-      const request = store.get('empty')
-      request.onsuccess = () => {
-        const mark = request.result
-        if (mark === undefined || mark !== this.#empty) return
-`,
-    to: `      const request = store.get('empty')
-      request.onsuccess = () => {
-`,
+    from: '!stored.cluster && stored.empty !== undefined && stored.empty === this.#empty',
+    to: 'true',
   },
   {
     name: 'look-counts-as-read',
@@ -179,7 +172,7 @@ export const NAMED = [
     seed: 7,
     why: 'a node writes into a database that was made again in the meantime',
     file: 'nodes.js',
-    from: '      if (!this.#seen) return meta.transaction.abort()\n',
+    from: "      if (!this.#seen) throw new DOMException('', 'AbortError')\n",
     to: '',
   },
   {

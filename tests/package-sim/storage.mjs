@@ -291,14 +291,14 @@ export class Storage {
       else store.set(key, value)
     }
     const keys = () => [...store.keys()].sort(compareKeys)
-    back.changed ||= !['get', 'getAll', 'lastKey'].includes(kind) && (name !== 'meta' || !String(key).startsWith('fence'))
+    back.changed ||= !['get', 'getAll', 'getAllKeys'].includes(kind) && (name !== 'meta' || !String(key).startsWith('fence'))
     switch (kind) {
       case 'get':
         return [null, store.get(key)]
       case 'getAll':
         return [null, keys().map((key) => store.get(key))]
-      case 'lastKey':
-        return [null, store.size === 0 ? null : { key: keys().at(-1) }]
+      case 'getAllKeys':
+        return [null, keys()]
       case 'add':
         if (store.has(key)) return [error('ConstraintError', 'the key exists')]
         set(key, value)

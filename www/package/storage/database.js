@@ -112,28 +112,30 @@ export class Database {
   }
 
   /**
-   * Runs one transaction, and again after a temporary error. `body` gets the stores and a function that sets the
-   * result. It must make all its requests at once or in event handlers of this transaction, or the transaction ends
-   * before they are made.
-   * @template [T=void]
+   * Runs one transaction, and retries it after a temporary error. Resolves with the results of the requests that `body` returns.
+   *
+   * An uncommitted transaction waits for its page, so a frozen page would block all others, even by reading. It is therefore
+   * committed as soon as `body` returns. Only `update` delays that: it gets the results, may write, and returns the final result.
    * @param {IDBTransactionMode} mode
-   * @param {(stores: IDBObjectStore[], result: (value: T) => void) => void} body
-   * @param {number} tries
-   * @returns {Promise<T>}
+   * @param {(stores: IDBObjectStore[]) => IDBRequest | IDBRequest[] | void} body
+   * @param {{ update?: (results: any[], stores: IDBObjectStore[]) => unknown, tries?: number }} options
+   * @returns {Promise<any>}
    */
-  async run(mode, body, tries = TRIES) {
+  async run(mode, body, { update, tries = TRIES } = {}) {
     for (let attempt = 1; ; attempt++) {
       try {
         const db = await this.#open()
         const ended = new Promise((resolve, reject) => {
           const transaction = db.transaction(this.#stores, mode, { durability: this.#durability })
-          /** @type {any} */
-          let result
-          transaction.oncomplete = () => resolve(result)
+          const stores = this.#stores.map((store) => transaction.objectStore(store))
+          const requests = [body(stores) ?? []].flat()
           transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'))
-          body(this.#stores.map((store) => transaction.objectStore(store)), (value) => {
-            result = value
-          })
+          const commit = (/** @type {unknown} */ result) => {
+            transaction.oncomplete = () => resolve(result)
+            transaction.commit?.()
+          }
+          if (update) requests[requests.length - 1].onsuccess = () => commit(update(requests.map(({ result }) => result), stores))
+          else commit(Promise.all(requests.map(done)).catch(reject))
         })
         return await within(ended, this.#blocked)
       } catch (error) {
@@ -145,18 +147,12 @@ export class Database {
 
   /** Runs one read request on the first store. @param {(store: IDBObjectStore) => IDBRequest} query @returns {Promise<any[]>} */
   read(query) {
-    return this.run('readonly', ([store], result) => {
-      const request = query(store)
-      request.onsuccess = () => result(request.result)
-    })
+    return this.run('readonly', ([store]) => query(store)).then(([result]) => result)
   }
 
-  /** Writes to the first store, and commits immediately because the page may be unloading. */
+  /** Writes to the first store. */
   write(/** @type {(store: IDBObjectStore) => void} */ change) {
-    return this.run('readwrite', ([store]) => {
-      change(store)
-      store.transaction.commit()
-    })
+    return this.run('readwrite', ([store]) => change(store))
   }
 
   /**

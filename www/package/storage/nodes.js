@@ -19,15 +19,11 @@ const mark = (hard) => {
   return hard
 }
 
-/**
- * Calls `read` with the highest key of a node's log, or 0.
- * @param {IDBObjectStore} log
- * @param {(key: number) => void} read
- */
-const lastKey = (log, read) => {
-  const request = log.openKeyCursor(null, 'prev')
-  request.onsuccess = () => read(Number(request.result?.key ?? 0))
-}
+/** What a page reads to take a node over or to erase it. */
+const readAll = (/** @type {IDBObjectStore[]} */ [meta, log]) =>
+  [meta.get('record'), log.getAllKeys(), log.getAll(), meta.get('hard'), meta.get('snapshot')]
+
+const nextKey = (/** @type {number[]} */ keys) => (keys.at(-1) ?? 0) + 1
 
 export class NodeStore {
   /** The batches that wait for the transaction that runs. @type {Batch[]} */
@@ -73,30 +69,17 @@ export class NodeStore {
    * @returns {Promise<StoredNode | undefined>}
    */
   load() {
-    return this.database.run('readwrite', ([meta, log], result) => {
-      const request = meta.get('record')
-      request.onsuccess = () => {
-        const record = request.result
-        if (record === undefined) return
+    return this.database.run('readwrite', readAll, {
+      update: ([record, keys, values, hard, snapshot], [meta, log]) => {
+        if (record === undefined) return undefined
         const loaded = { ...record, epoch: record.epoch + 1 }
         this.#epoch = loaded.epoch
         meta.put(loaded, 'record')
         meta.put(true, fence(record.epoch))
-        result(loaded)
-        // `put` has copied the record, so the fields that are added from here on are not stored.
-        const hard = meta.get('hard')
-        hard.onsuccess = () => {
-          loaded.hard = hard.result
-          if (loaded.hard) meta.put(mark(loaded.hard), 'hard')
-        }
-        const snapshot = meta.get('snapshot')
-        snapshot.onsuccess = () => {
-          loaded.snapshot = snapshot.result
-        }
-        this.#fenceOff(log, (values) => {
-          loaded.log = values
-        })
-      }
+        if (hard) meta.put(mark(hard), 'hard')
+        this.#fenceOff(log, keys, values)
+        return { ...loaded, hard, snapshot, log: values }
+      },
     })
   }
 
@@ -105,16 +88,16 @@ export class NodeStore {
    * if no other page has taken the node over since this one has: this one may have stood still. Returns whether it has.
    */
   erase(ifOwn = false) {
-    return this.database.run('readwrite', ([meta, log], /** @type {(isDone: boolean) => void} */ result) => {
-      const request = meta.get('record')
-      request.onsuccess = () => {
-        const isOthers = ifOwn && request.result && request.result.epoch !== this.#epoch
-        result(!isOthers)
-        if (!request.result || isOthers) return
+    return this.database.run('readwrite', readAll, {
+      update: ([record, keys, values], [meta, log]) => {
+        if (!record) return true
+        if (ifOwn && record.epoch !== this.#epoch) return false
         meta.clear()
-        for (let epoch = 1; epoch <= request.result.epoch; epoch++) meta.put(true, fence(epoch))
-        this.#fenceOff(log, () => this.#clear(log))
-      }
+        for (let epoch = 1; epoch <= record.epoch; epoch++) meta.put(true, fence(epoch))
+        this.#fenceOff(log, keys, values)
+        this.#clear(log)
+        return true
+      },
     })
   }
 
@@ -122,15 +105,11 @@ export class NodeStore {
    * The node's record; `undefined` if there is none.
    * @returns {Promise<{ incarnation: string, epoch: number } | undefined>}
    */
-  record() {
-    return this.database.run('readonly', ([meta, log], result) => {
-      const request = meta.get('record')
-      request.onsuccess = () => result(request.result)
-      // A write whose connection was lost may have been complete.
-      lastKey(log, (key) => {
-        this.#next = key + 1
-      })
-    })
+  async record() {
+    const [record, keys] = await this.database.run('readonly', ([meta, log]) => [meta.get('record'), log.getAllKeys()])
+    // A write whose connection was lost may have been complete.
+    this.#next = nextKey(keys)
+    return record
   }
 
   /**
@@ -173,7 +152,7 @@ export class NodeStore {
     let next = this.#next
     const write = (/** @type {IDBObjectStore[]} */ [meta, log]) => {
       // The connection has changed since the record was seen, so this may be another database.
-      if (!this.#seen) return meta.transaction.abort()
+      if (!this.#seen) throw new DOMException('', 'AbortError')
       if (batches[0].snapshot || !batches[0].entries) {
         log.add(0, next)
         log.delete(next)
@@ -189,9 +168,8 @@ export class NodeStore {
         // The last key stays also behind a snapshot without entries, so that the next owner finds the next one.
         if (entries || snapshot) log.add(entries ?? 0, next++)
       }
-      return meta.transaction.commit?.()
     }
-    await this.database.run('readwrite', write, 1)
+    await this.database.run('readwrite', write, { tries: 1 })
     this.#next = next
     return 'written'
   }
@@ -203,22 +181,16 @@ export class NodeStore {
   }
 
   /**
-   * Adds the key to the log that its owner so far would add next, for good. Before that it calls `read` with all values
-   * of the log: bytes, and keys that fence somebody off.
+   * Permanently adds the key that the log's previous owner would add next.
    * @param {IDBObjectStore} log
-   * @param {(values: any[]) => void} read
+   * @param {number[]} keys
+   * @param {any[]} values Bytes, and keys that fence off earlier owners.
    */
-  #fenceOff(log, read) {
-    const request = log.getAll()
-    request.onsuccess = () => {
-      this.#fences = request.result.filter((value) => value > 0)
-      read(request.result)
-    }
-    lastKey(log, (last) => {
-      const key = last + 1
-      log.put(key, key)
-      this.#fences.push(key)
-      this.#next = key + 1
-    })
+  #fenceOff(log, keys, values) {
+    const key = nextKey(keys)
+    this.#fences = values.filter((value) => value > 0)
+    log.put(key, key)
+    this.#fences.push(key)
+    this.#next = key + 1
   }
 }

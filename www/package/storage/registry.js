@@ -5,6 +5,9 @@ import { compare } from './owner.js'
 
 /** @import { App } from './owner.js' */
 /** @typedef {{ incarnation: string, nodes: string[] }} Cluster */
+/** @typedef {{ cluster?: Cluster, empty?: number, app?: App, left?: string[] }} Stored */
+
+const KEYS = /** @type {const} */ (['cluster', 'empty', 'app', 'left'])
 
 export class Registry {
   /** The mark of the empty registry that this page has read: a random number. @type {number | undefined} */
@@ -22,19 +25,33 @@ export class Registry {
   }
 
   /**
-   * One transaction, which begins with what the registry has.
-   * @template [T=void]
-   * @param {(now: Cluster | undefined, store: IDBObjectStore, result: (value: T) => void) => void} body
+   * Lets `edit` replace fields of the registry, and returns its result. Most calls change nothing and only read, which cannot
+   * block other pages. Otherwise `edit` runs again in a write transaction, because the registry may have changed in between.
+   * @template T
+   * @param {(stored: Stored) => T} edit
    * @returns {Promise<T>}
    */
-  #run(body) {
-    const done = this.#database.run('readwrite', ([store], /** @type {(value: T) => void} */ result) => {
-      const request = store.get('cluster')
-      request.onsuccess = () => body(request.result, store, result)
-    })
-    const leave = () => this.#isClosed && this.#database.close()
-    done.then(leave, leave)
-    return done
+  async #run(edit) {
+    const read = (/** @type {IDBObjectStore[]} */ [store]) => KEYS.map((key) => store.get(key))
+    const plan = (/** @type {any[]} */ values) => {
+      const stored = Object.fromEntries(KEYS.map((key, at) => [key, values[at]]))
+      const result = edit(stored)
+      return { result, changes: Object.entries(stored).filter(([, value], at) => JSON.stringify(value) !== JSON.stringify(values[at])) }
+    }
+    const update = (/** @type {any[]} */ values, /** @type {IDBObjectStore[]} */ [store]) => {
+      const { result, changes } = plan(values)
+      for (const [key, value] of changes) {
+        if (value === undefined) store.delete(key)
+        else store.put(value, key)
+      }
+      return result
+    }
+    try {
+      const { result, changes } = plan(await this.#database.run('readonly', read))
+      return changes.length > 0 ? await this.#database.run('readwrite', read, { update }) : result
+    } finally {
+      if (this.#isClosed) this.#database.close()
+    }
   }
 
   /**
@@ -44,15 +61,9 @@ export class Registry {
    */
   async read(founds) {
     // A mark tells this empty registry from one that is there after storage was deleted once more.
-    const [cluster, empty] = await this.#run((now, store, /** @type {(value: [Cluster?, number?]) => void} */ result) => {
-      if (now !== undefined) return result([now])
-      const request = store.get('empty')
-      request.onsuccess = () => {
-        const mark = request.result ?? Math.random()
-        store.put(mark, 'empty')
-        result([undefined, mark])
-      }
-      return undefined
+    const { cluster, empty } = await this.#run((stored) => {
+      if (!stored.cluster) stored.empty ??= Math.random()
+      return stored
     })
     // A cluster must not be founded on what was read to see whether a node is still there.
     if (founds) this.#empty = empty
@@ -66,15 +77,11 @@ export class Registry {
    * @param {boolean} isKnown
    */
   claim(app, isKnown) {
-    return this.#run((now, store, /** @type {(value: { relation: ReturnType<typeof compare>, theirs?: App }) => void} */ result) => {
-      const request = store.get('app')
-      request.onsuccess = () => {
-        const theirs = now && request.result
-        const relation = isKnown ? 'same' : compare(app, theirs)
-        const renews = ['same', 'changed'].includes(relation) && !(theirs?.version > app.version)
-        if (renews && JSON.stringify(theirs) !== JSON.stringify(app)) store.put(app, 'app')
-        result({ relation, theirs })
-      }
+    return this.#run((stored) => {
+      const theirs = stored.cluster && stored.app
+      const relation = isKnown ? 'same' : compare(app, theirs)
+      if (['same', 'changed'].includes(relation) && !(theirs && theirs.version > app.version)) stored.app = app
+      return { relation, theirs }
     })
   }
 
@@ -86,18 +93,12 @@ export class Registry {
    * @returns {Promise<Cluster | undefined>}
    */
   found(incarnation, node) {
-    return this.#run((now, store, /** @type {(value: Cluster) => void} */ result) => {
-      if (now !== undefined) return result(now)
-      const request = store.get('empty')
-      request.onsuccess = () => {
-        const mark = request.result
-        if (mark === undefined || mark !== this.#empty) return
-        const mine = { incarnation, nodes: [node] }
-        store.delete('empty')
-        store.put(mine, 'cluster')
-        result(mine)
+    return this.#run((stored) => {
+      if (!stored.cluster && stored.empty !== undefined && stored.empty === this.#empty) {
+        stored.empty = undefined
+        stored.cluster = { incarnation, nodes: [node] }
       }
-      return undefined
+      return stored.cluster
     })
   }
 
@@ -108,16 +109,17 @@ export class Registry {
    * @returns {Promise<string | undefined>}
    */
   add(incarnation, node) {
-    return this.#run((now, store, /** @type {(value?: string) => void} */ result) => {
-      if (now?.incarnation === incarnation) store.put({ ...now, nodes: [...new Set([...now.nodes, node])] }, 'cluster')
-      result(now?.incarnation)
+    return this.#run((stored) => {
+      const { cluster } = stored
+      if (cluster?.incarnation === incarnation) stored.cluster = { ...cluster, nodes: [...new Set([...cluster.nodes, node])] }
+      return cluster?.incarnation
     })
   }
 
   /** Takes a node off. */
   remove(/** @type {string} */ node) {
-    return this.#run((now, store) => {
-      if (now) store.put({ ...now, nodes: now.nodes.filter((other) => other !== node) }, 'cluster')
+    return this.#run((stored) => {
+      stored.cluster &&= { ...stored.cluster, nodes: stored.cluster.nodes.filter((other) => other !== node) }
     })
   }
 
@@ -128,17 +130,13 @@ export class Registry {
    * @returns {Promise<string[]>}
    */
   end(incarnation) {
-    return this.#run((now, store, /** @type {(value: string[]) => void} */ result) => {
+    return this.#run((stored) => {
       // This page may have stood still since its cluster ended, and another one may be there by now.
-      if (incarnation && now && now.incarnation !== incarnation) return result([])
-      const request = store.get('left')
-      request.onsuccess = () => {
-        const left = [...new Set([...(request.result ?? []), ...(now?.nodes ?? [])])]
-        store.clear()
-        if (left.length > 0) store.put(left, 'left')
-        result(left)
-      }
-      return undefined
+      if (incarnation && stored.cluster && stored.cluster.incarnation !== incarnation) return []
+      const left = [...new Set([...(stored.left ?? []), ...(stored.cluster?.nodes ?? [])])]
+      for (const key of KEYS) stored[key] = undefined
+      if (left.length > 0) stored.left = left
+      return left
     })
   }
 
@@ -148,17 +146,10 @@ export class Registry {
    * @returns {Promise<string[]>}
    */
   left(deleted = []) {
-    return this.#run((_, store, /** @type {(value: string[]) => void} */ result) => {
-      const request = store.get('left')
-      request.onsuccess = () => {
-        const before = request.result ?? []
-        const left = before.filter((/** @type {string} */ node) => !deleted.includes(node))
-        if (left.length < before.length) {
-          if (left.length > 0) store.put(left, 'left')
-          else store.delete('left')
-        }
-        result(left)
-      }
+    return this.#run((stored) => {
+      const left = (stored.left ?? []).filter((node) => !deleted.includes(node))
+      stored.left = left.length > 0 ? left : undefined
+      return left
     })
   }
 
