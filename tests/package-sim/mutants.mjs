@@ -44,7 +44,7 @@ const FILES = {
   'presence.js': ['shell-alone', 'presence'],
   'tickets.js': ['shell-alone', 'api', 'few'],
   ...Object.fromEntries(
-    ['shell', 'context', 'events', 'guard', 'hooks', 'shutdown', 'startup', 'transport']
+    ['shell', 'context', 'events', 'guard', 'hooks', 'schedule', 'shutdown', 'startup', 'transport']
       .map((name) => [`${name}.js`, ['shell-alone', 'storage-faults', 'api', 'crash', 'few', 'cluster', 'bindings', 'files', 'parity', 'all']]),
   ),
   'websocket.js': ['websocket-alone', 'channels', 'rooms'],

@@ -121,7 +121,7 @@ export const NAMED = [
     name: 'empty-databases-stay',
     why: 'looking for a deleted node makes its database again',
     file: 'tabs.js',
-    from: '    if (isMissing) store.database.remove()\n',
+    from: 'empty database.\n    store.database.remove()',
     to: '',
   },
   {

@@ -54,13 +54,14 @@ export const runEffects = (node, { outbox, run, done }) => {
     if (isDone) await insist(item, ended.signal, () => node.perform(done, [item.id]))
     if (running.get(item.id) === controller) running.delete(item.id)
   }
+  const abortAll = () => {
+    running.forEach((controller) => controller.abort())
+    running.clear()
+  }
   const look = () => {
     const { phase, role } = node.status()
     if (['closed', 'refused'].includes(phase)) ended.abort()
-    if (phase !== 'member' || !['leader', 'judge'].includes(role)) {
-      running.forEach((controller) => controller.abort())
-      return running.clear()
-    }
+    if (phase !== 'member' || !['leader', 'judge'].includes(role)) return abortAll()
     for (const item of outbox(node.getState())) if (!running.has(item.id)) carryOut(item)
     return undefined
   }
@@ -69,7 +70,6 @@ export const runEffects = (node, { outbox, run, done }) => {
   return () => {
     stops.forEach((stop) => stop())
     ended.abort()
-    running.forEach((controller) => controller.abort())
-    running.clear()
+    abortAll()
   }
 }

@@ -49,9 +49,10 @@ export const emitProvisional = (context) => {
  * @type {(context: Context) => void}
  */
 export const emitStatus = (context) => {
-  const { leaderId, members } = context.node.status()
+  const status = context.node.status()
+  const { leaderId, members } = status
   const last = context.emitted
-  context.emitted = { leaderId, members, status: JSON.stringify(context.node.status(), (key, value) => (BUSY.includes(key) ? undefined : value)) }
+  context.emitted = { leaderId, members, status: JSON.stringify(status, (key, value) => (BUSY.includes(key) ? undefined : value)) }
   if (leaderId !== last.leaderId) emit(context, 'leader', leaderId)
   if (String(members) !== String(last.members)) emit(context, 'members', members)
   if (context.emitted.status !== last.status) emit(context, 'status', context.node.status())

@@ -1,25 +1,13 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { fail } from '../common/errors.js'
+import { afterOthers } from '../common/schedule.js'
 import { emit, emitProvisional, notice, notifySubscribers } from './events.js'
 import { retire } from './shutdown.js'
 
 /** @import { Callback, Context } from './context.js' */
 
-/** @type {MessageChannel} */
-let channel
-/** @type {Callback[]} */
-const waiting = []
-
-/** Calls a function once whatever else waits in the event loop had its turn. A timer would be slow in a hidden page. */
-const afterOthers = (/** @type {Callback} */ callback) => {
-  if (typeof setImmediate === 'function') return setImmediate(callback)
-  if (!channel) {
-    channel = new MessageChannel()
-    channel.port1.onmessage = () => waiting.shift()?.()
-  }
-  waiting.push(callback)
-  return channel.port2.postMessage(0)
-}
+/** An event's `action` field, which snapshots lack. */
+const parsed = (/** @type {string | undefined} */ json) => json !== undefined && { action: JSON.parse(json) }
 
 /**
  * The core holds no borrow while it calls a hook, so hooks may call the node again.
@@ -34,12 +22,7 @@ export const createHooks = (context) => {
     save: (state) => machine.save(state),
     load: (json, old) => machine.load(json, old),
     migrate: (state, from) => machine.migrate(state, from),
-    diverged: (index, action, code, message) => {
-      /** @type {Record<string, unknown>} */
-      const divergence = { index, code, message }
-      if (action !== undefined) divergence.action = JSON.parse(action)
-      emit(context, 'divergence', divergence)
-    },
+    diverged: (index, action, code, message) => emit(context, 'divergence', { index, code, message, ...parsed(action) }),
     committed: () => notifySubscribers(context),
     presence: (/** @type {Parameters<Context['people']['hear']>} */ ...what) => {
       const news = context.people.hear(...what)
@@ -47,11 +30,9 @@ export const createHooks = (context) => {
     },
     entry: (index, term, node, name, action, ticket) => {
       const performer = node === undefined ? null : { id: node, ...(name && { name }) }
-      /** @type {Record<string, unknown>} */
-      const entry = { index, term, nodeId: node ?? null, performer, isOwn: ticket !== undefined }
-      if (ticket !== undefined) entry.perform = context.tickets.promise(ticket)
-      if (action !== undefined) entry.action = JSON.parse(action)
-      emit(context, 'commit', entry)
+      const isOwn = ticket !== undefined
+      const own = isOwn && { perform: context.tickets.promise(ticket) }
+      emit(context, 'commit', { index, term, nodeId: node ?? null, performer, isOwn, ...own, ...parsed(action) })
     },
     action: (ticket, action) => {
       let value

@@ -1,7 +1,7 @@
 // The user's methods and reducer, as the core calls them. To the core actions are JSON, and states are any values.
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
-import { checkFunction, describe, invalid } from '../common/options.js'
+import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 
 /**
  * Refuses a Promise where user code must be synchronous.
@@ -44,7 +44,7 @@ export class Machine {
   constructor(options) {
     const { methods, reduce, migrate } = options
     for (const [name, value] of Object.entries({ methods, reduce })) {
-      if (value === undefined || value === null) throw invalid(`\`${name}\` is required`)
+      if (isMissing(value)) throw invalid(`\`${name}\` is required`)
     }
     if (typeof methods !== 'object') throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
     checkFunction('reduce', reduce)
@@ -57,7 +57,7 @@ export class Machine {
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)
     this.#first = { state, json: this.save(state) }
-    if (migrate !== undefined && migrate !== null) checkFunction('migrate', migrate)
+    if (!isMissing(migrate)) checkFunction('migrate', migrate)
     this.#migrate = migrate
   }
 
@@ -90,7 +90,7 @@ export class Machine {
       this.thrown = error
       throw error
     }
-    if (action === null || action === undefined) return undefined
+    if (isMissing(action)) return undefined
     refusePromise(action, 'ASYNC_METHOD', `\`${name}\` returned a Promise: methods must be synchronous`)
     return this.toJson(action, `\`${name}\`: action`)
   }

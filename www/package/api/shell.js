@@ -1,12 +1,15 @@
 // The public API: `conflux({...})` and the methods of a node. The WebAssembly core makes all decisions.
 import { call, fail } from '../common/errors.js'
-import { describe } from '../common/options.js'
+import { describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
 import { emitProvisional, emitStatus } from './events.js'
 import { crashed } from './guard.js'
 import { start } from './startup.js'
 
 /** @import { Callback } from './context.js' */
+
+/** @type {(method: string, expected: string, value: unknown) => Error} */
+const badArgument = (method, expected, value) => fail('INVALID_ARGUMENT', `${method}() wants ${expected}, and got ${describe(value)}`)
 
 /**
  * Creates the `conflux` function.
@@ -48,20 +51,12 @@ class Conflux {
     const { timeout, optimistic } = how !== null && typeof how === 'object' ? how : { timeout: how }
     const [ticket, promise] = this.#context.tickets.add(callback)
     try {
-      if (typeof name !== 'string') {
-        throw fail('INVALID_ARGUMENT', `perform() wants a method's name, and got ${describe(name)}`)
-      }
-      if (args !== undefined && args !== null && !Array.isArray(args)) {
-        throw fail('INVALID_ARGUMENT', `perform() wants a list of arguments, and got ${describe(args)}`)
-      }
-      if (timeout !== undefined && timeout !== null && typeof timeout !== 'number') {
-        throw fail('INVALID_ARGUMENT', `perform() wants a timeout in ms, and got ${describe(timeout)}`)
-      }
+      if (typeof name !== 'string') throw badArgument('perform', "a method's name", name)
+      if (!isMissing(args) && !Array.isArray(args)) throw badArgument('perform', 'a list of arguments', args)
+      if (!isMissing(timeout) && typeof timeout !== 'number') throw badArgument('perform', 'a timeout in ms', timeout)
       const odd = Object.keys(Object(how)).find((name) => !['timeout', 'optimistic'].includes(name))
       if (odd) throw fail('INVALID_ARGUMENT', `perform() has the options timeout and optimistic, and got \`${odd}\``)
-      if (optimistic !== undefined && typeof optimistic !== 'boolean') {
-        throw fail('INVALID_ARGUMENT', `perform() wants \`optimistic\` to be true or false, and got ${describe(optimistic)}`)
-      }
+      if (optimistic !== undefined && typeof optimistic !== 'boolean') throw badArgument('perform', '`optimistic` to be true or false', optimistic)
       // The original package uses -1 for "no timeout".
       const limit = timeout >= 0 && timeout < Infinity ? timeout : undefined
       // JSON cannot carry `undefined` in a list.
@@ -86,9 +81,7 @@ class Conflux {
 
   /** @param {Callback} callback */
   subscribe(callback) {
-    if (typeof callback !== 'function') {
-      throw fail('INVALID_ARGUMENT', `subscribe() wants a function, and got ${describe(callback)}`)
-    }
+    if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
     const subscriber = { callback }
     if (!this.#context.closed) this.#context.subscribers.add(subscriber)
     return () => {
@@ -162,9 +155,7 @@ class Conflux {
       const message = `on() knows the events ${EVENTS.slice(0, -1).join(', ')} and ${EVENTS.at(-1)}`
       throw fail('INVALID_ARGUMENT', `${message}, and got ${describe(event)}`)
     }
-    if (typeof callback !== 'function') {
-      throw fail('INVALID_ARGUMENT', `on() wants a function, and got ${describe(callback)}`)
-    }
+    if (typeof callback !== 'function') throw badArgument('on', 'a function', callback)
     const listener = { callback }
     const listeners = this.#context.listeners[event]
     // The core passes committed actions to the shell only while there are listeners for them.

@@ -1,4 +1,4 @@
-// Stops a node after `close()` or a crash.
+// Stops a node. Closing, a crash and a refusal to run on a server all end in `stop`.
 import { fail, report } from '../common/errors.js'
 import { notice } from './events.js'
 import { crashed } from './guard.js'
@@ -16,10 +16,20 @@ export const mute = (/** @type {any} */ object) => {
 }
 
 /**
- * Replaces a stopped node's core with a stub. The last state stays readable.
- * @type {(context: Context, error: Error, status: Callback, close: Callback) => void}
+ * Releases a node's resources and replaces its core with a stub that fails with `error`. The last state stays readable.
+ * @type {(context: Context, error: Error, status: Callback) => void}
  */
-export const replaceCore = (context, error, status, close) => {
+export const stop = (context, error, status) => {
+  context.page?.end()
+  context.tabs?.close()
+  const released = context.files?.close().catch(report)
+  const close = () => {
+    // Not before `close()`, because `destroy()` on a crashed node still needs the offline queue.
+    context.finisher?.close()
+    context.offline?.then((offline) => offline.close())
+    // Resolve only when the folder is released: the caller may then open the same folder again.
+    context.closed?.(released)
+  }
   const refuse = (/** @type {number} */ ticket) => queueMicrotask(() => context.tickets.settle(ticket, error))
   context.core = {
     state: () => context.state,
@@ -44,18 +54,15 @@ export const crash = (context, hooks, channel) => {
   // If user code entered the core, then what called that code is still running, and must not do any more harm.
   mute(hooks)
   mute(channel)
-  context.page?.end()
-  context.tabs?.close()
-  const released = Promise.resolve(context.files?.close()).catch(report)
   const status = () => {
     const phase = context.closing ? 'closed' : 'refused'
     return { ...context.status, phase, role: 'follower', leaderId: null, connected: false }
   }
-  replaceCore(context, error, status, () => released.then(() => context.closed?.()))
+  stop(context, error, status)
   queueMicrotask(() => {
     notice(context, 'error', error.code, error.message)
     context.tickets.failAll(error)
-    context.core.close()
+    if (context.closing) context.core.close()
   })
   context.error = error
 }
@@ -66,24 +73,17 @@ export const crash = (context, hooks, channel) => {
  */
 export const retire = (context) => {
   const core = context.core
-  context.page?.end()
-  context.tabs?.close()
   context.node.getState()
   context.node.getProvisionalState()
   const status = context.node.status()
   context.instance.ends.delete(context.node)
   for (const [cluster, other] of context.handles) if (other === context) context.handles.delete(cluster)
-  replaceCore(context, fail('CLOSED', 'the node is closed'), () => status, () => {})
+  stop(context, fail('CLOSED', 'the node is closed'), () => status)
   // Not at once: the core is calling this function and is still in use.
   queueMicrotask(() => {
     core.free()
     context.connection?.free()
     context.rawCore = undefined
   })
-  // Resolve only when the folder is released: the caller may then open the same folder again.
-  const closed = context.files?.close().catch(report)
-  context.finisher?.close()
-  context.offline?.then((offline) => offline.close())
-  if (closed) closed.then(() => context.closed?.())
-  else context.closed?.()
+  context.core.close()
 }

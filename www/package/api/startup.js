@@ -7,7 +7,7 @@ import { emitRefused, notice } from './events.js'
 import { crashed, guard } from './guard.js'
 import { createHooks } from './hooks.js'
 import { Machine } from './machine.js'
-import { crash, mute, replaceCore } from './shutdown.js'
+import { crash, mute, stop } from './shutdown.js'
 import { connect, createTransport } from './transport.js'
 
 /** @import { Callback, Context } from './context.js' */
@@ -35,15 +35,15 @@ export const start = (context, options, taken) => {
   const checked = plain(options)
   context.machine = new Machine(options)
   const { state: initial, json } = context.machine.first
-  const { channel } = options
-  if (checked.kind === 'room' && (checked.offline ?? false) !== false) {
+  context.state = context.provisional = initial
+  const elastic = checked.kind === 'elastic'
+  const isRoom = checked.kind === 'room'
+  if (isRoom && (checked.offline ?? false) !== false) {
     const lacks = context.platform.offline ? context.platform.missing() : 'a browser'
     if (lacks) throw fail('UNSUPPORTED', `\`offline\` needs ${lacks}: leave it out`)
     context.offline = context.platform.offline(checked, taken)
   }
-  const transport = createTransport(context, channel, checked.kind === 'room', ['file', 'custom'].includes(checked.storage?.name))
-  const elastic = checked.kind === 'elastic'
-  const isRoom = checked.kind === 'room'
+  const transport = createTransport(context, options.channel, isRoom, ['file', 'custom'].includes(checked.storage?.name))
   // Without a copy in storage a guest begins with what the relay sends.
   if (isRoom && (checked.storage ?? null) === null && !context.platform.missing()) checked.storage = 'indexeddb'
   const isCopied = isRoom && checked.storage === 'indexeddb'
@@ -51,7 +51,7 @@ export const start = (context, options, taken) => {
   // A server that renders pages imports the module that makes the node. There it shows the first state, which is also
   // what a page must show when it takes over what the server has rendered.
   if (elastic) context.rendered = { state: initial, status: NOWHERE }
-  if (elastic && missing && context.platform.isServer?.()) return startOnServer(context, initial)
+  if (elastic && missing && context.platform.isServer?.()) return startOnServer(context)
   if (missing) {
     if (isCopied) throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: leave \`storage\` out`)
     const message = 'without `clusterSize` the nodes of a cluster outlive their tabs, which needs'
@@ -70,11 +70,11 @@ export const start = (context, options, taken) => {
   context.machine.hooks.start?.(context.node)
 }
 
-/** @type {(context: Context, initial: unknown) => void} */
-const startOnServer = (context, initial) => {
-  ;[context.state, context.provisional, context.status] = [initial, initial, NOWHERE]
+/** @type {(context: Context) => void} */
+const startOnServer = (context) => {
+  context.status = NOWHERE
   const only = fail('UNSUPPORTED', 'this node is on a server, where it only shows the first state: the cluster is in the browser')
-  replaceCore(context, only, () => NOWHERE, () => context.closed?.())
+  stop(context, only, () => NOWHERE)
   context.core.read = () => {}
 }
 
@@ -83,7 +83,6 @@ const startOnServer = (context, initial) => {
  * @type {(context: Context, checked: any, transport: object) => void}
  */
 const startCore = (context, checked, transport) => {
-  const initial = context.machine.first.state
   const elastic = checked.kind === 'elastic'
   const hidden = context.platform.hidden?.() ?? false
   const CoreNode = context.load()
@@ -98,7 +97,7 @@ const startCore = (context, checked, transport) => {
   const core = guard(context,
     () => {
       try {
-        return new CoreNode(checked, transport, hooks, initial, hidden)
+        return new CoreNode(checked, transport, hooks, context.state, hidden)
       } catch (/** @type {any} */ error) {
         // Wrong options have a code, and what a channel throws was thrown on purpose, too.
         if (error instanceof Error && /** @type {any} */ (error).code === undefined && error !== context.connectError) throw error
@@ -127,7 +126,7 @@ const startCore = (context, checked, transport) => {
     // Storage may still have an answer for a node that has closed.
     get: (_, name) => (guarded[name] ??= guard(context, (...args) => context.rawCore?.[name](...args), (...args) => context.core[name]?.(...args))),
   })
-  ;[context.state, context.provisional, context.status] = [initial, initial, core.status()]
+  context.status = core.status()
   context.instance.ends.set(context.node, () => crash(context, hooks, transport))
 }
 

@@ -2,7 +2,7 @@
 import { CHANNELS } from '../channels/channels.js'
 import { deferred } from '../common/channel.js'
 import { fail } from '../common/errors.js'
-import { checkFunction, invalid } from '../common/options.js'
+import { checkFunction, invalid, isMissing } from '../common/options.js'
 import { notice } from './events.js'
 import { guard } from './guard.js'
 import { mute } from './shutdown.js'
@@ -35,9 +35,8 @@ export const createTransport = (context, options, isRoom, waitsForStorage) => {
   const make = channels[options.name]
   if (options.name === 'custom') {
     for (const name of ['connect', 'disconnect', 'send', 'broadcast']) {
-      const value = options[name]
-      if (value === undefined || value === null) throw invalid(`\`channel.${name}\` is required`)
-      checkFunction(`channel.${name}`, value)
+      if (isMissing(options[name])) throw invalid(`\`channel.${name}\` is required`)
+      checkFunction(`channel.${name}`, options[name])
     }
   }
   const made = make(options, context.platform, (code, message, ends) => {

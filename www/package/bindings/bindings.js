@@ -2,6 +2,8 @@
 
 /** @import { Node } from '../types/index.js' */
 /** @typedef {Node<any, any>} AnyNode */
+/** @typedef {(state: any) => unknown} Selector */
+/** @typedef {(a: any, b: any) => boolean} Equality */
 /**
  * Something that a node has and a component shows: how to hear of changes, how to read it, and what a page shows first. If a
  * server has rendered the page, that must be the same, or the framework would find two different pages: on servers, nodes of
@@ -13,37 +15,27 @@
  * }} Source
  */
 
-/**
- * @param {'state' | 'status'} what
- * @param {Source['read']} read
- * @returns {Source['first']}
- */
-const rendered = (what, read) => (node) => {
-  const first = /** @type {any} */ (node)[Symbol.for('conflux.rendered')]
-  return first ? first[what] : read(node)
-}
+/** @type {(what: 'state' | 'status', watch: Source['watch'], read: Source['read']) => Source} */
+const rendered = (what, watch, read) => ({
+  watch,
+  read,
+  first(node) {
+    const first = /** @type {any} */ (node)[Symbol.for('conflux.rendered')]
+    return first ? first[what] : read(node)
+  },
+})
 
-const getState = (/** @type {AnyNode} */ node) => node.getState()
-const getProvisionalState = (/** @type {AnyNode} */ node) => node.getProvisionalState()
-const getStatus = (/** @type {AnyNode} */ node) => node.status()
+const committed = rendered('state', (node, callback) => node.subscribe(callback), (node) => node.getState())
+const provisional = rendered('state', (node, callback) => node.on('provisional', callback), (node) => node.getProvisionalState())
+const status = rendered('status', (node, callback) => node.on('status', callback), (node) => node.status())
+
 /** @type {readonly any[]} */
-export const nobody = []
-
+const nobody = []
 /** @type {Source} */
-export const committed = { watch: (node, callback) => node.subscribe(callback), read: getState, first: rendered('state', getState) }
-/** @type {Source} */
-export const provisional = {
-  watch: (node, callback) => node.on('provisional', callback),
-  read: getProvisionalState,
-  first: rendered('state', getProvisionalState),
-}
-/** @type {Source} */
-export const status = { watch: (node, callback) => node.on('status', callback), read: getStatus, first: rendered('status', getStatus) }
-/** @type {Source} */
-export const presence = { watch: (node, callback) => node.on('presence', callback), read: (node) => node.presence.all(), first: () => nobody }
+const presence = { watch: (node, callback) => node.on('presence', callback), read: (node) => node.presence.all(), first: () => nobody }
 
 /** Whether there is something to undo or to redo. @type {Source} */
-export const undoing = {
+const undoing = {
   watch: (undo, callback) => /** @type {any} */ (undo).subscribe(callback),
   read: (undo) => undo.status(),
   first: (undo) => undo.status(),
@@ -52,7 +44,7 @@ export const undoing = {
 /**
  * Makes a function that returns the value that it gets, or the one before if that is equal: so a component does not render for
  * nothing.
- * @param {(a: any, b: any) => boolean} [isEqual]
+ * @param {Equality} [isEqual]
  */
 export const steady = (isEqual = Object.is) => {
   /** @type {[unknown] | undefined} */
@@ -62,3 +54,21 @@ export const steady = (isEqual = Object.is) => {
     return last[0]
   }
 }
+
+/**
+ * A framework's reactive view of a source, or of what `selector` selects from it. It shows `without` while there is no node.
+ * @template N
+ * @typedef {(node: N, source: Source, selector?: Selector, isEqual?: Equality, without?: unknown) => unknown} UseSource
+ */
+
+/**
+ * The hooks that every framework exports.
+ * @type {<N>(useSource: UseSource<N>) => Record<string, (node: N, selector?: Selector, isEqual?: Equality) => unknown>}
+ */
+export const hooksFor = (useSource) => ({
+  useStatus: (node) => useSource(node, status),
+  usePresence: (node) => useSource(node, presence, undefined, undefined, nobody),
+  useUndo: (undo) => useSource(undo, undoing),
+  useConflux: (node, selector, isEqual) => useSource(node, committed, selector, isEqual),
+  useProvisional: (node, selector, isEqual) => useSource(node, provisional, selector, isEqual),
+})

@@ -1,7 +1,7 @@
 // React hooks for nodes. All components of one render see the same state, and a component renders again only when what it
 // selects from the state has changed.
 import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import { committed, nobody, presence, provisional, status, steady, undoing } from './bindings.js'
+import { hooksFor, steady } from './bindings.js'
 
 const nothing = () => () => {}
 
@@ -41,17 +41,4 @@ const useSource = (node, source, selector, isEqual, without) => {
   return useSyncExternalStore(subscribe, now, begin)
 }
 
-/** Returns the status of a node; `undefined` as long as there is no node. */
-export const useStatus = (node) => useSource(node, status)
-
-/** Returns what the nodes say about themselves; an empty list as long as there is no node. */
-export const usePresence = (node) => useSource(node, presence, undefined, undefined, nobody)
-
-/** Returns whether there is something to undo or to redo. */
-export const useUndo = (undo) => useSource(undo, undoing)
-
-/** Returns the committed state of a node, or what `selector` selects from it; `undefined` as long as there is no node. */
-export const useConflux = (node, selector, isEqual) => useSource(node, committed, selector, isEqual)
-
-/** The same with the provisional state, which has the node's optimistic performs at once: for what the user types into. */
-export const useProvisional = (node, selector, isEqual) => useSource(node, provisional, selector, isEqual)
+export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

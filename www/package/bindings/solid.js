@@ -1,21 +1,13 @@
 // Solid primitives for nodes. They take a node, or a function that returns one.
 import { createEffect, createMemo, createSignal, on, onCleanup, sharedConfig } from 'solid-js'
-import { committed, nobody, presence, provisional, status, steady, undoing } from './bindings.js'
+import { hooksFor, steady } from './bindings.js'
 
-/** @import { AnyNode, Source } from './bindings.js' */
+/** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
-/** @typedef {(state: any) => unknown} Selector */
-/** @typedef {(a: any, b: any) => boolean} Equality */
 
 const now = (/** @type {MaybeNode} */ node) => (typeof node === 'function' ? node() : node)
 
-/**
- * @param {MaybeNode} node
- * @param {Source} source
- * @param {Selector} [selector]
- * @param {Equality} [isEqual]
- * @param {unknown} [without] what to show as long as there is no node
- */
+/** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
   const begin = now(node)
   // While a page takes over what a server has rendered, it must begin with the same.
@@ -56,17 +48,4 @@ export const useNode = (make, keys = () => undefined) => {
   return node
 }
 
-/** @param {MaybeNode} node */
-export const useStatus = (node) => useSource(node, status)
-
-/** @param {MaybeNode} node */
-export const usePresence = (node) => useSource(node, presence, undefined, undefined, nobody)
-
-/** @param {any} undo */
-export const useUndo = (undo) => useSource(undo, undoing)
-
-/** @param {MaybeNode} node @param {Selector} [selector] @param {Equality} [isEqual] */
-export const useConflux = (node, selector, isEqual) => useSource(node, committed, selector, isEqual)
-
-/** @param {MaybeNode} node @param {Selector} [selector] @param {Equality} [isEqual] */
-export const useProvisional = (node, selector, isEqual) => useSource(node, provisional, selector, isEqual)
+export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

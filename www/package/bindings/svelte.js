@@ -1,20 +1,12 @@
 // Svelte bindings for nodes: objects whose `current` is reactive. They take a node, or a function that returns one.
 import { onMount } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
-import { committed, nobody, presence, provisional, status, steady, undoing } from './bindings.js'
+import { hooksFor, steady } from './bindings.js'
 
-/** @import { AnyNode, Source } from './bindings.js' */
+/** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
-/** @typedef {(state: any) => unknown} Selector */
-/** @typedef {(a: any, b: any) => boolean} Equality */
 
-/**
- * @param {MaybeNode} node
- * @param {Source} source
- * @param {Selector} [selector]
- * @param {Equality} [isEqual]
- * @param {unknown} [without] what to show as long as there is no node
- */
+/** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
   const keep = steady(isEqual)
   /** @type {AnyNode | undefined} */
@@ -62,17 +54,4 @@ export const useNode = (make) => {
   }
 }
 
-/** @param {MaybeNode} node */
-export const useStatus = (node) => useSource(node, status)
-
-/** @param {MaybeNode} node */
-export const usePresence = (node) => useSource(node, presence, undefined, undefined, nobody)
-
-/** @param {any} undo */
-export const useUndo = (undo) => useSource(undo, undoing)
-
-/** @param {MaybeNode} node @param {Selector} [selector] @param {Equality} [isEqual] */
-export const useConflux = (node, selector, isEqual) => useSource(node, committed, selector, isEqual)
-
-/** @param {MaybeNode} node @param {Selector} [selector] @param {Equality} [isEqual] */
-export const useProvisional = (node, selector, isEqual) => useSource(node, provisional, selector, isEqual)
+export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

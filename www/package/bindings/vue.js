@@ -1,12 +1,10 @@
 // Vue composables for nodes. They take a node, or a ref or a function that has one.
 import { computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, watch } from 'vue'
-import { committed, nobody, presence, provisional, status, steady, undoing } from './bindings.js'
+import { hooksFor, steady } from './bindings.js'
 
 /** @import { Ref, ShallowRef } from 'vue' */
-/** @import { AnyNode, Source } from './bindings.js' */
+/** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | Ref<AnyNode | null | undefined> | (() => AnyNode | null | undefined)} MaybeNode */
-/** @typedef {(state: any) => unknown} Selector */
-/** @typedef {(a: any, b: any) => boolean} Equality */
 
 /**
  * Watches something once the component is in a page, which on a server is never; outside of components, at once. What is used
@@ -19,13 +17,7 @@ const whenThere = (start) => {
   else start()
 }
 
-/**
- * @param {MaybeNode} node
- * @param {Source} source
- * @param {Selector} [selector]
- * @param {Equality} [isEqual]
- * @param {unknown} [without] what to show as long as there is no node
- */
+/** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
   const begin = toValue(node)
   /** What the source has; a list of one, because a state may be anything. @type {ShallowRef<[unknown] | undefined>} */
@@ -70,17 +62,4 @@ export const useNode = (make, keys = () => undefined) => {
   return node
 }
 
-/** @param {MaybeNode} node */
-export const useStatus = (node) => useSource(node, status)
-
-/** @param {MaybeNode} node */
-export const usePresence = (node) => useSource(node, presence, undefined, undefined, nobody)
-
-/** @param {any} undo */
-export const useUndo = (undo) => useSource(undo, undoing)
-
-/** @param {MaybeNode} node @param {Selector} [selector] @param {Equality} [isEqual] */
-export const useConflux = (node, selector, isEqual) => useSource(node, committed, selector, isEqual)
-
-/** @param {MaybeNode} node @param {Selector} [selector] @param {Equality} [isEqual] */
-export const useProvisional = (node, selector, isEqual) => useSource(node, provisional, selector, isEqual)
+export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

@@ -30,6 +30,14 @@ const wake = (id, ms) => {
   worker?.postMessage({ id, ms })
 }
 
+/** @typedef {[EventTarget, string, (event: any) => void][]} Listeners */
+
+/** Adds event listeners, and returns a function that removes them. */
+const listen = (/** @type {Listeners} */ listeners) => {
+  for (const [target, name, listener] of listeners) target.addEventListener(name, listener)
+  return () => listeners.forEach(([target, name, listener]) => target.removeEventListener(name, listener))
+}
+
 /**
  * Reports the page's events (hidden, frozen, left, resumed) to a core, and sets timers for it. With `suspends`, the
  * core releases its locks and storage before the page may be frozen.
@@ -40,7 +48,7 @@ export const watchPage = (core, suspends) => {
   if (typeof document === 'undefined') return { wake() {}, end() {} }
   const id = ++nextPage
   timers.set(id, () => core.turn(true))
-  /** @type {[EventTarget, string, (event: any) => void][]} */
+  /** @type {Listeners} */
   const listeners = [[document, 'visibilitychange', () => core.visible(!document.hidden)]]
   if (suspends) {
     const suspend = () => core.suspend()
@@ -58,11 +66,11 @@ export const watchPage = (core, suspends) => {
       [globalThis, 'pageshow', comeBack],
     )
   }
-  for (const [target, name, listener] of listeners) target.addEventListener(name, listener)
+  const unlisten = listen(listeners)
   return {
     wake: (/** @type {number} */ ms) => wake(id, ms),
     end() {
-      for (const [target, name, listener] of listeners) target.removeEventListener(name, listener)
+      unlisten()
       timers.delete(id)
       worker?.postMessage({ id, ms: -1 })
     },
@@ -76,14 +84,7 @@ export const watchPage = (core, suspends) => {
 export const onReturn = (callback) => {
   if (typeof document === 'undefined') return () => {}
   const show = () => document.hidden || callback()
-  document.addEventListener('visibilitychange', show)
-  addEventListener('online', callback)
-  addEventListener('offline', callback)
-  return () => {
-    document.removeEventListener('visibilitychange', show)
-    removeEventListener('online', callback)
-    removeEventListener('offline', callback)
-  }
+  return listen([[document, 'visibilitychange', show], [globalThis, 'online', callback], [globalThis, 'offline', callback]])
 }
 
 /** What shows that somebody uses the page. */

@@ -198,11 +198,7 @@ export class Tabs {
       case 'load': {
         const store = this.#node(node)
         const record = await store.load()
-        if (record !== undefined) return ['loaded', record]
-        // To look for the record has made an empty database.
-        store.database.remove()
-        // If the registry is missing, too, then all of the cluster's storage was deleted, not only this node's.
-        return (await this.#registry.read(false)) === undefined ? ['storageLost', undefined] : ['loaded', undefined]
+        return [record === undefined && (await this.#isAllLost(store)) ? 'storageLost' : 'loaded', record]
       }
       case 'delete': {
         const store = this.#node(node)
@@ -345,7 +341,7 @@ export class Tabs {
         } else {
           // What waits is of the same owner or an earlier one.
           store.queue.length = 0
-          await this.#gone(node, store, generation, outcome === 'missing')
+          this.#answer(outcome === 'missing' && (await this.#isAllLost(store)) ? 'storageLost' : 'lost', generation, node)
         }
       } catch (error) {
         // Batches that wait build on this one: without it the log would have a gap. So nothing more is written.
@@ -365,25 +361,17 @@ export class Tabs {
   async #check(node, store) {
     const generation = this.#generation
     try {
-      if ((await store.record()) === undefined) await this.#gone(node, store, generation, true)
+      if ((await store.record()) === undefined) this.#answer((await this.#isAllLost(store)) ? 'storageLost' : 'lost', generation, node)
     } catch {
       // Storage does not answer now. The next write reports that, if it lasts.
     }
   }
 
-  /**
-   * Reports that a node is not this page's any more: another page has it, or its record `isMissing`.
-   * @param {string} node
-   * @param {NodeStore} store
-   * @param {number} generation
-   * @param {boolean} isMissing
-   */
-  async #gone(node, store, generation, isMissing) {
-    // To look for the record has made an empty database.
-    if (isMissing) store.database.remove()
-    // If the registry is missing, too, then all of the cluster's storage was deleted, not only this node's.
-    const isThere = !isMissing || (await this.#registry.read(false)) !== undefined
-    this.#answer(isThere ? 'lost' : 'storageLost', generation, node)
+  /** Called when a node's record is missing. Returns whether all of the cluster's storage was deleted, not only this node's. */
+  async #isAllLost(/** @type {NodeStore} */ store) {
+    // Looking for the record has created an empty database.
+    store.database.remove()
+    return (await this.#registry.read(false)) === undefined
   }
 }
 

@@ -2,6 +2,7 @@
 // browser or process, and the user's own.
 import { bytes } from '../common/channel.js'
 import { fail } from '../common/errors.js'
+import { afterOthers } from '../common/schedule.js'
 import { socketIo } from './io.js'
 import { websocket } from './websocket.js'
 
@@ -13,21 +14,11 @@ import { websocket } from './websocket.js'
 const rooms = new Map()
 /** The frames to deliver in the next turn of the event loop. @type {[Member, Uint8Array][]} */
 let inFlight = []
-/** @type {(() => void) | undefined} */
-let schedule
 
 const deliver = () => {
   const now = inFlight
   inFlight = []
   for (const [node, frame] of now) node.receive?.(frame)
-}
-
-/** Returns a function that schedules `deliver` for the next turn. In a browser `setTimeout(0)` may take 4 ms. */
-const makeScheduler = () => {
-  if (typeof setImmediate === 'function') return () => setImmediate(deliver)
-  const { port1, port2 } = new MessageChannel()
-  port1.onmessage = deliver
-  return () => port2.postMessage(0)
 }
 
 /**
@@ -42,7 +33,7 @@ const memory = () => {
   const carry = (/** @type {Uint8Array} */ frame, /** @type {(other: Member) => boolean} */ isFor) => {
     for (const other of room) {
       if (other === node || !isFor(other)) continue
-      if (inFlight.push([other, frame]) === 1) (schedule ??= makeScheduler())()
+      if (inFlight.push([other, frame]) === 1) afterOthers(deliver)
     }
   }
   return {

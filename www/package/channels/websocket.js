@@ -1,8 +1,7 @@
 // Connects nodes through a relay. The core decides when to connect and when a line counts as lost; this file has the socket,
 // the timer and the words for the user. What the relay says in text is described in relay/src/socket.rs.
-import { bytes, drawSecret, place, unreachable } from '../common/channel.js'
+import { bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { fail } from '../common/errors.js'
-import { joined } from '../storage/records.js'
 import { Tokens } from './tokens.js'
 
 /** @import { Channel, Platform, Receive, Relation, Report } from '../common/channel.js' */
@@ -34,11 +33,7 @@ const LONGEST_ANSWER = 5_000
  */
 const seal = (to, frame) => {
   const id = new TextEncoder().encode(to)
-  const envelope = new Uint8Array(1 + id.length + frame.length)
-  envelope[0] = id.length
-  envelope.set(id, 1)
-  envelope.set(frame, 1 + id.length)
-  return envelope
+  return joined([Uint8Array.of(id.length), id, frame])
 }
 
 /**

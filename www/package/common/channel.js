@@ -141,5 +141,17 @@ export const bytes = (data) => {
   return new Uint8Array(Object.prototype.toString.call(data) === '[object ArrayBuffer]' ? data : 0)
 }
 
+/** @param {Uint8Array[]} parts */
+export const joined = (parts) => {
+  if (parts.length === 1) return parts[0]
+  const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
+  let at = 0
+  for (const part of parts) {
+    whole.set(part, at)
+    at += part.length
+  }
+  return whole
+}
+
 /** 128 random bits, by which the relay knows a guest again: who has them is taken for it. */
 export const drawSecret = () => Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-')

@@ -1,6 +1,6 @@
 // What JSON carries: checks for values, and how the state becomes JSON and comes back.
 import { fail } from './errors.js'
-import { describe, invalid } from './options.js'
+import { checkFunction, invalid, isMissing } from './options.js'
 
 /**
  * How many levels deeper one action may make a state. Whoever reduces it must have the stack for that, and no node can know
@@ -29,7 +29,7 @@ const classOf = (/** @type {object} */ value) => {
  * not have them.
  * @param {(path: string, key: string) => void} [dropped] Called for each `undefined` property that JSON will leave out.
  */
-export const checkJson = (value, root, seen, dropped) => {
+const checkJson = (value, root, seen, dropped) => {
   /** The lists and objects around the part that is checked. @type {unknown[]} */
   const above = []
   /** The way to the part that is checked: indexes of lists and names of properties. @type {(string | number)[]} */
@@ -242,7 +242,6 @@ const asJson = (state, seen, before) => {
  * @param {{ serialize?: any, deserialize?: any }} options
  */
 export const serializer = ({ serialize, deserialize }) => {
-  const isMissing = (/** @type {unknown} */ value) => value === undefined || value === null
   /** @type {WeakSet<object>} */
   const seen = new WeakSet()
   if (isMissing(serialize) && isMissing(deserialize)) {
@@ -273,7 +272,7 @@ export const serializer = ({ serialize, deserialize }) => {
   }
   for (const [name, value] of Object.entries({ serialize, deserialize })) {
     if (isMissing(value)) throw invalid(`\`${name}\` is required, since the other one is given`)
-    if (typeof value !== 'function') throw invalid(`\`${name}\` must be a function, and is ${describe(value)}`)
+    checkFunction(name, value)
   }
   let compared = false
   return {

@@ -1,12 +1,15 @@
 // The options of a node: copied for the core, which checks them, and refused here if they are nothing that can be copied.
 import { fail } from './errors.js'
 
+/** @type {(value: unknown) => boolean} */
+export const isMissing = (value) => value === undefined || value === null
+
 /**
  * Describes a value in words, for error messages.
  * @param {any} value
  */
 export const describe = (value) => {
-  if (value === null || value === undefined) return 'nothing'
+  if (isMissing(value)) return 'nothing'
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 40))
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'an object'
   return typeof value === 'function' || typeof value === 'symbol' ? `a ${typeof value}` : String(value)

@@ -121,28 +121,23 @@ export class Database {
    * @param {{ update?: (results: any[], stores: IDBObjectStore[]) => unknown, tries?: number }} options
    * @returns {Promise<any>}
    */
-  async run(mode, body, { update, tries = TRIES } = {}) {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        const db = await this.#open()
-        const ended = new Promise((resolve, reject) => {
-          const transaction = db.transaction(this.#stores, mode, { durability: this.#durability })
-          const stores = this.#stores.map((store) => transaction.objectStore(store))
-          const requests = [body(stores) ?? []].flat()
-          transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'))
-          const commit = (/** @type {unknown} */ result) => {
-            transaction.oncomplete = () => resolve(result)
-            transaction.commit?.()
-          }
-          if (update) requests[requests.length - 1].onsuccess = () => commit(update(requests.map(({ result }) => result), stores))
-          else commit(Promise.all(requests.map(done)).catch(reject))
-        })
-        return await within(ended, this.#blocked)
-      } catch (error) {
-        if (attempt >= tries || !isTransient(error)) throw error
-        await this.again(attempt)
-      }
-    }
+  run(mode, body, { update, tries } = {}) {
+    return this.retry(async () => {
+      const db = await this.#open()
+      const ended = new Promise((resolve, reject) => {
+        const transaction = db.transaction(this.#stores, mode, { durability: this.#durability })
+        const stores = this.#stores.map((store) => transaction.objectStore(store))
+        const requests = [body(stores) ?? []].flat()
+        transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'))
+        const commit = (/** @type {unknown} */ result) => {
+          transaction.oncomplete = () => resolve(result)
+          transaction.commit?.()
+        }
+        if (update) requests[requests.length - 1].onsuccess = () => commit(update(requests.map(({ result }) => result), stores))
+        else commit(Promise.all(requests.map(done)).catch(reject))
+      })
+      return within(ended, this.#blocked)
+    }, tries)
   }
 
   /** Runs one read request on the first store. @param {(store: IDBObjectStore) => IDBRequest} query @returns {Promise<any[]>} */
@@ -156,12 +151,20 @@ export class Database {
   }
 
   /**
-   * Prepares another attempt: closes the connection and pauses, 40 ms after the first attempt, then 160 and so on.
-   * @param {number} attempt
+   * Repeats `work` on a new connection after a temporary error. It pauses 40 ms after the first attempt, then 160 and so on.
+   * @template T
+   * @param {(isRetry: boolean) => Promise<T>} work
    */
-  again(attempt) {
-    this.close()
-    return new Promise((resolve) => setTimeout(resolve, 10 * 4 ** attempt))
+  async retry(work, tries = TRIES) {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await work(attempt > 1)
+      } catch (/** @type {any} */ error) {
+        if (attempt >= tries || !TRANSIENT.includes(error?.name)) throw error
+        this.close()
+        await new Promise((resolve) => setTimeout(resolve, 10 * 4 ** attempt))
+      }
+    }
   }
 
   close() {
@@ -181,9 +184,3 @@ export class Database {
     return indexedDB.deleteDatabase(this.#name)
   }
 }
-
-/** @param {any} error */
-export const isTransient = (error) => TRANSIENT.includes(error?.name)
-
-/** Whether another attempt is allowed after so many. */
-export const mayTryAgain = (/** @type {number} */ attempt) => attempt < TRIES

@@ -1,4 +1,5 @@
 // Records in a database of the browser: a storage with the functions of `CustomStorage` (index.d.ts).
+import { joined } from '../common/channel.js'
 import { Database, done } from './database.js'
 
 /** @import { CustomStorage } from '../types/index.js' */
@@ -25,23 +26,18 @@ export class IndexedDbRecords {
 
   async read() {
     const records = await this.#database.read((store) => store.getAll())
-    return records.length ? new Uint8Array(await new Blob(records).arrayBuffer()) : undefined
+    return records.length ? joined(records) : undefined
   }
 
   /** @param {Uint8Array} bytes */
   append(bytes) {
-    return this.#write(bytes, () => {})
+    return this.#database.write((store) => store.put(bytes, ++this.#last))
   }
 
   /** @param {Uint8Array} bytes */
   replace(bytes) {
-    return this.#write(bytes, (store) => store.clear())
-  }
-
-  /** @param {Uint8Array} bytes @param {(store: IDBObjectStore) => void} prepare */
-  #write(bytes, prepare) {
     return this.#database.write((store) => {
-      prepare(store)
+      store.clear()
       store.put(bytes, ++this.#last)
     })
   }

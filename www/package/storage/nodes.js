@@ -1,7 +1,7 @@
 // A node's database: its record (incarnation and epoch), term and vote, snapshot and log.
 //
 // The `epoch` grows each time that a tab takes the node over: writes of an earlier owner fail.
-import { Database, isTransient, mayTryAgain } from './database.js'
+import { Database } from './database.js'
 
 /** @import { StoredNode } from '../types/asks.js' */
 /** @typedef {{ generation: number, epoch: number, seq: number, hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch */
@@ -125,26 +125,20 @@ export class NodeStore {
    * @param {Batch[]} batches
    * @returns {Promise<'written' | 'taken' | 'missing'>}
    */
-  async write(epoch, batches) {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        return await this.#writeOnce(epoch, batches)
-      } catch (/** @type {any} */ error) {
-        if (error?.name === 'ConstraintError') return 'taken'
-        if (!mayTryAgain(attempt) || !isTransient(error)) throw error
-        // On a new connection the database may be another one: check the record again.
-        this.#seen = false
-        await this.database.again(attempt)
-      }
-    }
+  write(epoch, batches) {
+    return this.database.retry((isRetry) => this.#writeOnce(epoch, batches, isRetry)).catch((error) => {
+      if (error?.name === 'ConstraintError') return 'taken'
+      throw error
+    })
   }
 
   /**
    * @param {number} epoch
    * @param {Batch[]} batches
+   * @param {boolean} isRetry On a new connection the database may be another one, so the record is checked again.
    */
-  async #writeOnce(epoch, batches) {
-    if (!this.#seen) {
+  async #writeOnce(epoch, batches, isRetry) {
+    if (isRetry || !this.#seen) {
       const record = await this.record()
       if (record?.epoch !== epoch) return record ? 'taken' : 'missing'
       this.#seen = true

@@ -1,21 +1,10 @@
 // A node's records on a storage: in which order they are written, and what is told to the core. The storage itself is an
 // object with the functions of `CustomStorage` (index.d.ts): a folder (files.cjs), or one of the user's own.
+import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 
 /** @import { CustomStorage } from '../types/index.js' */
 /** @typedef {CustomStorage & { place?: string, stopWaiting?: () => void }} Storage `place`: where it is, for messages */
-
-/** @param {Uint8Array[]} parts */
-export const joined = (parts) => {
-  if (parts.length === 1) return parts[0]
-  const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0))
-  let at = 0
-  for (const part of parts) {
-    whole.set(part, at)
-    at += part.length
-  }
-  return whole
-}
 
 export class Records {
   #storage

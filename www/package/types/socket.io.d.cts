@@ -1,9 +1,10 @@
 import type { Server } from 'node:http'
 
 /**
- * Attaches a socket.io server to this HTTP server, through which nodes on the channel `socket.io` reach each other.
- * Needs the npm package `socket.io`, and throws `MISSING_PEER` without it.
+ * Attaches a socket.io server for the `socket.io` channel to an HTTP server. Throws `MISSING_PEER` without the npm
+ * package `socket.io`. It accepts the origins in `options.cors.origin`, and same-origin pages on an IP address or
+ * `localhost`.
  * @param options passed to socket.io's `Server`
- * @returns a function that disconnects all sockets and closes the HTTP server, too
+ * @returns a function that disconnects all sockets and closes the HTTP server
  */
 export declare function enhanceServerForSocketIOChannel(server: Server, options?: object): () => Promise<void>

@@ -44,18 +44,7 @@ export declare function useConflux<State, M extends Methods, Selected>(
  * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
  * it for direct input, such as the `value` of a text field.
  */
-export declare function useProvisional<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<State>
-export declare function useProvisional<State, M extends Methods>(node: MaybeGetter<Node<State, M> | null | undefined>): Current<State | undefined>
-export declare function useProvisional<State, M extends Methods, Selected>(
-  node: MaybeGetter<Node<State, M>>,
-  selector: (state: State) => Selected,
-  isEqual?: (a: Selected, b: Selected) => boolean,
-): Current<Selected>
-export declare function useProvisional<State, M extends Methods, Selected>(
-  node: MaybeGetter<Node<State, M> | null | undefined>,
-  selector: (state: State) => Selected,
-  isEqual?: (a: Selected, b: Selected) => boolean,
-): Current<Selected | undefined>
+export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeGetter<Undo<any>>): Current<UndoStatus>

@@ -38,18 +38,7 @@ export declare function useConflux<State, M extends Methods, Selected>(
  * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
  * it for direct input, such as the `value` of a text field.
  */
-export declare function useProvisional<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M>>): Readonly<ShallowRef<State>>
-export declare function useProvisional<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M> | null | undefined>): Readonly<ShallowRef<State | undefined>>
-export declare function useProvisional<State, M extends Methods, Selected>(
-  node: MaybeRefOrGetter<Node<State, M>>,
-  selector: (state: State) => Selected,
-  isEqual?: (a: Selected, b: Selected) => boolean,
-): Readonly<ShallowRef<Selected>>
-export declare function useProvisional<State, M extends Methods, Selected>(
-  node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
-  selector: (state: State) => Selected,
-  isEqual?: (a: Selected, b: Selected) => boolean,
-): Readonly<ShallowRef<Selected | undefined>>
+export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeRefOrGetter<Undo<any>>): Readonly<ShallowRef<UndoStatus>>
