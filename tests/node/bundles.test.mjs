@@ -1,6 +1,6 @@
-// Constraints on the published bundles: file names, number of requests and shared module state.
+// Constraints on the package's layout: published file names, number of requests, shared module state and import direction.
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
+import { readFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import { packageDir } from './support.mjs'
@@ -32,4 +32,33 @@ it('entries that create nodes share one copy of each module', () => {
   const sources = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap((name) => JSON.parse(read(`${name}.js.map`)).sources)
   assert.ok(sources.includes('channels.js'))
   assert.deepEqual(sources, [...new Set(sources)])
+})
+
+/** The folders that each source folder may import, besides itself, `common` and `types`. */
+const LAYERS = {
+  entries: ['api', 'browser', 'channels', 'storage'],
+  api: ['channels', 'storage'],
+  browser: ['storage'],
+  channels: [],
+  storage: [],
+  bindings: [],
+  addons: [],
+  common: [],
+}
+
+it('source folders import only lower layers', () => {
+  const sources = new URL('../../www/package/', import.meta.url)
+  const folderOf = (url) => url.href.slice(sources.href.length).split('/')[0]
+  const edges = new Set()
+  for (const name of readdirSync(sources, { recursive: true }).filter((name) => /\.c?js$/.test(name))) {
+    const file = new URL(name, sources)
+    const from = folderOf(file)
+    assert.ok(from in LAYERS, `${name} is in no layer`)
+    for (const [, target] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[^']+\.c?js)'/g)) {
+      const to = folderOf(new URL(target, file))
+      assert.ok([from, 'common', 'types', ...LAYERS[from]].includes(to), `${name} must not import ${target}`)
+      edges.add(`${from} > ${to}`)
+    }
+  }
+  assert.ok(edges.has('api > channels'), 'the imports are found')
 })

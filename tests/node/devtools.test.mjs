@@ -4,14 +4,15 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { Window } from 'happy-dom'
+import { modulesDir } from '../modules.mjs'
 import { closeAll, cluster, imported as conflux, leaderOf, packageDir, until } from './support.mjs'
 
 const window = new Window()
 for (const name of ['document', 'HTMLElement', 'customElements']) globalThis[name] = window[name]
 globalThis.requestAnimationFrame = setImmediate
-const module = (name) => import(pathToFileURL(path.join(packageDir, `${name}.js`)).href)
+const module = (name, folder = packageDir) => import(pathToFileURL(path.join(folder, `${name}.js`)).href)
 const { changes, devtools } = await module('devtools')
-const { Delay } = await module('delay')
+const { Delay } = await module('delay', modulesDir)
 
 it('changes() names what differs between two states', () => {
   const same = { deep: 1 }
