@@ -35,9 +35,11 @@ export const bundle = async (folder) => {
   const common = /** @type {const} */ ({
     absWorkingDir: folder, bundle: true, format: 'esm', sourcemap: true, metafile: true, write: false, allowOverwrite: true,
   })
+  // Names stay, for readable stack traces.
+  const compact = { minifyWhitespace: true, minifySyntax: true }
   const contents = Object.entries(SHARED).map(([file, names]) => `export { ${names} } from '${file}'`).join('\n')
   const results = await Promise.all([
-    build({ ...common, stdin: { contents, resolveDir: folder }, outfile: 'conflux.js', external: ['./offline.js'], minifyWhitespace: true }),
+    build({ ...common, stdin: { contents, resolveDir: folder }, outfile: 'conflux.js', external: ['./offline.js'], ...compact }),
     build({ ...common, entryPoints: ENTRIES, outdir: '.', external: ['./conflux_bg.inline.js'], plugins: [useShared] }),
     build({ ...common, entryPoints: STANDALONE, outdir: '.' }),
   ])

@@ -29,6 +29,7 @@ const CONTESTS = {
   redux: [90, 15],
   board: [45, 10],
   core: [40, 6],
+  'first-page': [25, 8],
   size: [20, 20],
 }
 
