@@ -318,6 +318,7 @@ describe('faults', () => {
     const nodes = cluster(conflux, 3, brisk)
     const [one, two, away] = nodes
     await one.perform('append', ['before'])
+    await away.read()
     away.simulate({ isolated: true })
     const seen = []
     away.on('commit', (commit) => seen.push(commit))
