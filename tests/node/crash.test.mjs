@@ -298,3 +298,16 @@ describe('a core that crashes', () => {
     await closeAll([node, other])
   })
 })
+
+it('closing a crashed node releases its offline queue', async (t) => {
+  const queue = { secret: 'secret', begin() {}, write() {}, close: t.mock.fn() }
+  const conflux = instance({ missing: () => undefined, offline: async () => queue })
+  const channel = { name: 'websocket', url: 'ws://127.0.0.1/ws', room: 'r', WebSocket: class { close() {} } }
+  const node = conflux({ channel, offline: true, storage: 'memory', methods, reduce })
+  const crashed = new Promise((resolve) => node.on('error', resolve))
+  trap()
+  assert.equal((await crashed).code, 'CRASHED')
+  assert.equal(queue.close.mock.callCount(), 0, 'destroy() still needs it')
+  await node.close()
+  assert.equal(queue.close.mock.callCount(), 1)
+})
