@@ -16,7 +16,7 @@ const SHARED = {
   './database.js': 'Database',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
-const STANDALONE = ['redux.js', 'zustand.js', 'undo.js', 'effects.js']
+const STANDALONE = ['bindings.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
 /** Published only as part of redis.cjs. */
 const NODE_ONLY = ['redis.js', 'redisnames.js']
 

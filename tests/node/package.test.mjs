@@ -66,7 +66,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'timer.js', 'ports.js',
-        ...['browser', 'conflux', 'effects', 'inline', 'offline', 'redux', 'slim', 'undo', 'zustand'].map((name) => `${name}.js.map`),
+        ...['bindings', 'browser', 'conflux', 'effects', 'inline', 'offline', 'redux', 'slim', 'undo', 'zustand'].map((name) => `${name}.js.map`),
       ].toSorted())
     })
 
@@ -96,16 +96,17 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         const require = createRequire(import.meta.url)
         // A stub of React is enough, because the hook is not called.
         mkdirSync('node_modules/react', { recursive: true })
-        writeFileSync('node_modules/react/index.js', 'exports.useCallback = exports.useEffect = exports.useState = exports.useMemo = exports.useSyncExternalStore = () => {}')
+        writeFileSync('node_modules/react/index.js', 'exports.useCallback = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
         const stubs = {
-          vue: 'computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, watch',
+          vue: 'computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, triggerRef, watch',
           'solid-js': 'createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
-          svelte: 'onMount',
+          svelte: 'onMount, untrack',
+          'svelte/store': 'toStore',
           'svelte/reactivity': 'createSubscriber',
         }
         for (const [name, exported] of Object.entries(stubs)) {
           mkdirSync('node_modules/' + name, { recursive: true })
-          writeFileSync('node_modules/' + name + '/package.json', '{"type":"module","exports":{".":"./index.js","./reactivity":"./reactivity/index.js"}}')
+          writeFileSync('node_modules/' + name + '/package.json', '{"type":"module","exports":{".":"./index.js","./store":"./store/index.js","./reactivity":"./reactivity/index.js"}}')
           writeFileSync('node_modules/' + name + '/index.js', 'export const ' + exported.replaceAll(',', ' = 0,') + ' = 0')
         }
         const names = {}

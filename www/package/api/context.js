@@ -17,6 +17,12 @@ export class Context {
   /** Shared by the nodes of a WebAssembly instance: how to stop each, and the cause of a crash. @type {any} */
   instance
   /** @type {any} */ machine
+  /** The validated options. @type {any} */
+  options
+  /** Resolves when this page's background nodes of the same room or cluster have closed. @type {Promise<unknown> | undefined} */
+  background
+  /** The last input event that caused an optimistic perform. @type {Event | undefined} */
+  input
   /** This and the next two cache the core's values, to stay readable after a crash. @type {unknown} */
   state
   /** @type {unknown} */ provisional

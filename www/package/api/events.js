@@ -45,6 +45,18 @@ export const emitProvisional = (context) => {
 }
 
 /**
+ * During an input event, makes `provisional` fire even if the state is unchanged, because the field may show rejected text.
+ * Only once per event, or a listener that performs would loop.
+ * @type {(context: Context) => void}
+ */
+export const resetField = (context) => {
+  const { event } = globalThis
+  if (event === context.input || !['input', 'change'].includes(event?.type ?? '')) return
+  context.input = event
+  context.emittedProvisional = undefined
+}
+
+/**
  * Emits `leader`, `members` and `status` if they have changed.
  * @type {(context: Context) => void}
  */

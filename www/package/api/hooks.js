@@ -31,8 +31,10 @@ export const createHooks = (context) => {
     entry: (index, term, node, name, action, ticket) => {
       const performer = node === undefined ? null : { id: node, ...(name && { name }) }
       const isOwn = ticket !== undefined
-      const own = isOwn && { perform: context.tickets.promise(ticket) }
-      emit(context, 'commit', { index, term, nodeId: node ?? null, performer, isOwn, ...own, ...parsed(action) })
+      const commit = { index, term, nodeId: node ?? null, performer, isOwn, ...parsed(action) }
+      // Not enumerable, because a promise cannot be cloned.
+      if (isOwn) Object.defineProperty(commit, 'perform', { value: context.tickets.promise(ticket), writable: true, configurable: true })
+      emit(context, 'commit', commit)
     },
     action: (ticket, action) => {
       let value

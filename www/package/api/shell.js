@@ -2,7 +2,7 @@
 import { call, fail } from '../common/errors.js'
 import { describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
-import { emitProvisional, emitStatus } from './events.js'
+import { emitProvisional, emitStatus, resetField } from './events.js'
 import { crashed } from './guard.js'
 import { start } from './startup.js'
 
@@ -63,6 +63,8 @@ class Conflux {
       const list = (args ?? []).map((/** @type {unknown} */ arg) => (arg === undefined ? null : arg))
       this.#context.machine.hooks.call?.(this, name, list)
       this.#context.core.perform(ticket, name, this.#context.machine.toJson(list, `\`${name}\`: arguments`), limit, optimistic)
+      this.#context.tickets.performs.set(ticket, { name, args: list })
+      if (optimistic ?? this.#context.options.optimistic) resetField(this.#context)
       emitProvisional(this.#context)
     } catch (/** @type {any} */ error) {
       // If the core has crashed, the stack may have been too full to say so.
@@ -77,6 +79,11 @@ class Conflux {
     const [ticket, promise] = this.#context.tickets.add(callback)
     this.#context.core.read(ticket)
     return promise
+  }
+
+  async settled() {
+    await this.#context.offline?.then((offline) => offline.resumed(), () => {})
+    await this.#context.tickets.idle()
   }
 
   /** @param {Callback} callback */
@@ -102,8 +109,9 @@ class Conflux {
     return true
   }
 
-  get [Symbol.for('conflux.rendered')]() {
-    return this.#context.rendered
+  /** For the package's own bindings. */
+  get [Symbol.for('conflux.context')]() {
+    return this.#context
   }
 
   get performer() {

@@ -1,5 +1,6 @@
 // Starts a node: options, channel, core and storage for each kind of cluster.
 import { fail } from '../common/errors.js'
+import { jobs } from '../common/finishing.js'
 import { checkFunction, describe, invalid, plain } from '../common/options.js'
 import { appOf } from '../storage/owner.js'
 import { Records } from '../storage/records.js'
@@ -32,7 +33,7 @@ export const start = (context, options, taken) => {
     throw invalid(`conflux() wants an object of options, which is required, and got ${describe(options)}`)
   }
   // First, because it warns of names that do not exist: what is required may have one of those.
-  const checked = plain(options)
+  const checked = context.options = plain(options)
   context.machine = new Machine(options)
   const { state: initial, json } = context.machine.first
   context.state = context.provisional = initial
@@ -43,7 +44,11 @@ export const start = (context, options, taken) => {
     if (lacks) throw fail('UNSUPPORTED', `\`offline\` needs ${lacks}: leave it out`)
     context.offline = context.platform.offline(checked, taken)
   }
-  const transport = createTransport(context, options.channel, isRoom, ['file', 'custom'].includes(checked.storage?.name))
+  const earlier = taken ? [] : [...jobs()].flatMap((job) => job.blocks(checked) || [])
+  if (earlier.length > 0) context.background = Promise.all(earlier)
+  // An elastic node waits for its predecessor instead.
+  const isDeferred = ['file', 'custom'].includes(checked.storage?.name) || (!elastic && earlier.length > 0)
+  const transport = createTransport(context, options.channel, isRoom, isDeferred)
   // Without a copy in storage a guest begins with what the relay sends.
   if (isRoom && (checked.storage ?? null) === null && !context.platform.missing()) checked.storage = 'indexeddb'
   const isCopied = isRoom && checked.storage === 'indexeddb'
@@ -63,12 +68,18 @@ export const start = (context, options, taken) => {
     const app = appOf(context.machine.names, checked.version ?? 1, JSON.parse(json))
     context.tabs = context.platform.tabs({ ...checked, app }, context.core, reporter(context))
   }
-  if (openStorage) context.files = new Records(openStorage(), context.core, () => connect(context))
+  afterBackground(context, () => {
+    if (openStorage && !context.closing) context.files = new Records(openStorage(), context.core, () => connect(context))
+    else if (isDeferred) connect(context)
+    if (context.offline) resumeOffline(context, options)
+  })
   if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected)
-  if (context.offline) resumeOffline(context, options)
   context.page = context.platform.watchPage?.(context.core, elastic)
   context.machine.hooks.start?.(context.node)
 }
+
+/** @type {(context: Context, step: Callback) => unknown} */
+const afterBackground = (context, step) => context.background?.then(step) ?? step()
 
 /** @type {(context: Context) => void} */
 const startOnServer = (context) => {
@@ -111,13 +122,13 @@ const startCore = (context, checked, transport) => {
   )()
   if (refusal) throw refusal[0]
   if (predecessor) {
-    if (!predecessor.closing) {
+    if (!predecessor.closing && !context.background) {
       console.info(`conflux: this page has a node of \`${checked.cluster}\` already, and the new one takes its place`)
     }
-    predecessor.node.close().then(() => {
+    afterBackground(context, () => predecessor.node.close().then(() => {
       context.predecessor = undefined
       begin()
-    })
+    }))
   }
   if (elastic) context.handles.set(checked.cluster, context)
   context.rawCore = core
@@ -165,6 +176,7 @@ const resumeOffline = (context, options) => {
       waits -= 1
       if (waits === 0) finish(isDone)
     })
+    context.tickets.performs.set(ticket, { name, args })
     return ticket
   }
   const host = {

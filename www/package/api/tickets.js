@@ -9,6 +9,10 @@ export class Tickets {
   /** What was settled in this turn. @type {number[]} */
   #settled = []
   #next = 1
+  /** @type {((value?: unknown) => void)[]} */
+  #onIdle = []
+  /** The method and arguments of each pending perform. @type {Map<number, object>} */
+  performs = new Map()
 
   /**
    * Makes a ticket and its promise; with a callback, `undefined` instead.
@@ -53,7 +57,14 @@ export class Tickets {
     this.#waiting.delete(ticket)
     // What was committed is told in the same turn, perhaps after this.
     if (this.#settled.push(ticket) === 1) queueMicrotask(() => this.#forget())
+    this.performs.delete(ticket)
     settle?.(error, value)
+    if (this.performs.size === 0) for (const resolve of this.#onIdle.splice(0)) resolve()
+  }
+
+  /** Waits until no perform is pending. */
+  idle() {
+    return this.performs.size > 0 && new Promise((resolve) => this.#onIdle.push(resolve))
   }
 
   #forget() {

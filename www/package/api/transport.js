@@ -22,9 +22,9 @@ const createConnection = (context, hasTokens) => {
 
 /**
  * Creates the channel that carries the node's frames.
- * @type {(context: Context, options: any, isRoom: boolean, waitsForStorage: boolean) => any}
+ * @type {(context: Context, options: any, isRoom: boolean, isDeferred: boolean) => any}
  */
-export const createTransport = (context, options, isRoom, waitsForStorage) => {
+export const createTransport = (context, options, isRoom, isDeferred) => {
   // The core reports a missing or unknown name.
   const channels = { ...CHANNELS, ...context.platform.channels }
   if (options?.name === 'redis' && !channels.redis) {
@@ -50,7 +50,7 @@ export const createTransport = (context, options, isRoom, waitsForStorage) => {
     outdated: () => notice(context, 'outdated', 'Infinity'),
     secret: () => context.offline?.then((offline) => offline.secret),
   })
-  const channel = context.channel = waitsForStorage ? deferred(made) : made
+  const channel = context.channel = isDeferred ? deferred(made) : made
   for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
   for (const name of ['send', 'broadcast']) {
     const pass = channel[name].bind(channel)

@@ -1,6 +1,9 @@
 // What the bindings for all frameworks share: what of a node they show, and how a selection stays the same value.
+import { contextOf } from '../common/finishing.js'
 
-/** @import { Node } from '../types/index.js' */
+export { acquire } from '../common/release.js'
+
+/** @import { Node, Status } from '../types/index.js' */
 /** @typedef {Node<any, any>} AnyNode */
 /** @typedef {(state: any) => unknown} Selector */
 /** @typedef {(a: any, b: any) => boolean} Equality */
@@ -8,8 +11,10 @@
  * Something that a node has and a component shows: how to hear of changes, how to read it, and what a page shows first. If a
  * server has rendered the page, that must be the same, or the framework would find two different pages: on servers, nodes of
  * elastic clusters have only a first state, and nobody is there.
+ *
+ * `watch` passes `true` if the state is unchanged but bound fields must be rewritten, because their input was rejected.
  * @typedef {{
- *   watch: (node: AnyNode, callback: () => void) => () => void,
+ *   watch: (node: AnyNode, callback: (isRepeat?: unknown) => void) => () => void,
  *   read: (node: AnyNode) => any,
  *   first: (node: AnyNode) => any,
  * }} Source
@@ -20,14 +25,45 @@ const rendered = (what, watch, read) => ({
   watch,
   read,
   first(node) {
-    const first = /** @type {any} */ (node)[Symbol.for('conflux.rendered')]
+    const first = contextOf(node)?.rendered
     return first ? first[what] : read(node)
   },
 })
 
 const committed = rendered('state', (node, callback) => node.subscribe(callback), (node) => node.getState())
-const provisional = rendered('state', (node, callback) => node.on('provisional', callback), (node) => node.getProvisionalState())
-const status = rendered('status', (node, callback) => node.on('status', callback), (node) => node.status())
+const provisional = rendered('state', (node, callback) => {
+  let last = node.getProvisionalState()
+  return node.on('provisional', (state) => {
+    const isRepeat = state === last
+    last = state
+    callback(isRepeat)
+  })
+}, (node) => node.getProvisionalState())
+
+/**
+ * Each node's status as of its last `status` event. Counters change without an event, and React abandons a transition for a
+ * blocking render when it sees that.
+ * @type {WeakMap<AnyNode, Status>}
+ */
+const statuses = new WeakMap()
+const lastStatus = (/** @type {AnyNode} */ node) => {
+  if (!statuses.has(node)) {
+    statuses.set(node, node.status())
+    node.on('status', (status) => statuses.set(node, status))
+  }
+  return /** @type {Status} */ (statuses.get(node))
+}
+const status = rendered('status', (node, callback) => {
+  lastStatus(node)
+  // During an outage, apps show how many performs are pending.
+  const count = () => {
+    if (lastStatus(node).connected) return
+    statuses.set(node, node.status())
+    callback()
+  }
+  const stops = [node.on('status', callback), node.on('provisional', count)]
+  return () => stops.forEach((stop) => stop())
+}, lastStatus)
 
 /** @type {readonly any[]} */
 const nobody = []
@@ -45,10 +81,9 @@ const undoing = {
  * Makes a function that returns the value that it gets, or the one before if that is equal: so a component does not render for
  * nothing.
  * @param {Equality} [isEqual]
+ * @param {[unknown]} [last] The value to compare with first.
  */
-export const steady = (isEqual = Object.is) => {
-  /** @type {[unknown] | undefined} */
-  let last
+export const steady = (isEqual = Object.is, last = undefined) => {
   return (/** @type {unknown} */ value) => {
     if (!last || !isEqual(last[0], value)) last = [value]
     return last[0]

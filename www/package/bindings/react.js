@@ -1,7 +1,7 @@
 // React hooks for nodes. All components of one render see the same state, and a component renders again only when what it
 // selects from the state has changed.
-import { useCallback, useEffect, useMemo, useState, useSyncExternalStore } from 'react'
-import { hooksFor, steady } from './bindings.js'
+import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { acquire, hooksFor, steady } from './bindings.js'
 
 const nothing = () => () => {}
 
@@ -9,25 +9,28 @@ const nothing = () => () => {}
  * Returns a node that `make` makes when the component is there, and closes it when the component goes or one of `keys`
  * changes. Until then, and on a server, returns `undefined`.
  */
-export const useNode = (make, keys = []) => {
-  const [node, setNode] = useState()
+export const useNode = (make, keys = [], options) => {
+  const key = useMemo(() => ({}), keys)
+  const [held, setHeld] = useState()
   // Not while React renders: it may do that twice, or for nothing, and nobody would close the node.
   useEffect(() => {
-    const made = make()
-    setNode(made)
+    const [node, release] = acquire(make, options)
+    setHeld({ key, node })
     return () => {
-      setNode(undefined)
-      made.close()
+      setHeld(undefined)
+      release()
     }
-  }, keys)
-  return node
+  }, [key])
+  return held?.key === key ? held.node : undefined
 }
 
 /** Returns what a source of a node has, or what `selector` selects from it; `without` as long as there is no node. */
 const useSource = (node, source, selector, isEqual, without) => {
   const subscribe = useCallback((callback) => (node ? source.watch(node, callback) : nothing()), [node])
+  // An inline selector is new on every render, so the last selection must outlive it.
+  const rendered = useRef()
   const [now, begin] = useMemo(() => [source.read, source.first].map((read) => {
-    const keep = steady(isEqual)
+    const keep = steady(isEqual, rendered.current?.node === node ? rendered.current?.selection : undefined)
     let last
     return () => {
       if (!node) return without
@@ -38,7 +41,11 @@ const useSource = (node, source, selector, isEqual, without) => {
       return last.value
     }
   }), [node, selector, isEqual])
-  return useSyncExternalStore(subscribe, now, begin)
+  const value = useSyncExternalStore(subscribe, now, begin)
+  useEffect(() => {
+    rendered.current = selector && { node, selection: [value] }
+  })
+  return value
 }
 
 export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

@@ -1,6 +1,6 @@
 // Solid primitives for nodes. They take a node, or a function that returns one.
 import { createEffect, createMemo, createSignal, on, onCleanup, sharedConfig } from 'solid-js'
-import { hooksFor, steady } from './bindings.js'
+import { acquire, hooksFor, steady } from './bindings.js'
 
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
@@ -9,43 +9,47 @@ const now = (/** @type {MaybeNode} */ node) => (typeof node === 'function' ? nod
 
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
-  const begin = now(node)
-  // While a page takes over what a server has rendered, it must begin with the same.
-  const read = sharedConfig.context ? source.first : source.read
-  /** What the source has; a list of one, because a state may be anything. */
-  const [has, setHas] = createSignal(begin ? [read(begin)] : undefined, { equals: (a, b) => a?.length === b?.length && a?.[0] === b?.[0] })
+  // While hydrating, the component must match the server's HTML.
+  let read = sharedConfig.context ? source.first : source.read
+  const [trackChanges, change] = createSignal(undefined, { equals: false })
+  const [trackRepeats, repeat] = createSignal(undefined, { equals: false })
+  const current = createMemo(() => now(node))
+  const state = createMemo(on([current, trackChanges], ([one]) => one && read(one)))
   // Effects do not run on a server.
-  createEffect(() => {
-    const one = now(node)
-    const show = () => setHas(one ? [source.read(one)] : undefined)
-    if (one) onCleanup(source.watch(one, show))
-    show()
-  })
+  createEffect(on(current, (one) => {
+    read = source.read
+    if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
+    change()
+  }))
   const keep = steady(isEqual)
-  return createMemo(() => {
-    const some = has()
-    if (!some) return without
-    return selector ? keep(selector(some[0])) : some[0]
+  const selected = createMemo(() => {
+    if (!current()) return without
+    return selector ? keep(selector(state())) : state()
   })
+  return () => {
+    trackRepeats()
+    return selected()
+  }
 }
 
 /**
- * A node that `make` makes when the component is there, and that closes when the component goes or what `keys` returns
- * changes.
+ * Creates a node on mount, and releases it on unmount or when the result of `keys` changes.
  * @param {() => AnyNode} make
  * @param {() => unknown} [keys]
+ * @param {import('../common/release.js').ReleaseOptions} [options]
  */
-export const useNode = (make, keys = () => undefined) => {
-  const [node, setNode] = createSignal(/** @type {AnyNode | undefined} */ (undefined))
-  createEffect(on(keys, () => {
-    const made = make()
-    setNode(() => made)
+export const useNode = (make, keys = () => undefined, options = {}) => {
+  const key = createMemo(on(keys, (value) => value))
+  const [held, setHeld] = createSignal(/** @type {{ key: unknown, node: AnyNode } | undefined} */ (undefined))
+  createEffect(on(key, (key) => {
+    const [node, release] = acquire(make, options)
+    setHeld({ key, node })
     onCleanup(() => {
-      setNode(undefined)
-      made.close()
+      setHeld(undefined)
+      release()
     })
   }))
-  return node
+  return createMemo(() => (Object.is(held()?.key, key()) ? held()?.node : undefined))
 }
 
 export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

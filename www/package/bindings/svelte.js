@@ -1,7 +1,8 @@
 // Svelte bindings for nodes: objects whose `current` is reactive. They take a node, or a function that returns one.
-import { onMount } from 'svelte'
+import { onMount, untrack } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
-import { hooksFor, steady } from './bindings.js'
+import { toStore } from 'svelte/store'
+import { acquire, hooksFor, steady } from './bindings.js'
 
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
@@ -18,7 +19,11 @@ const useSource = (node, source, selector, isEqual, without) => {
       if (!now) return without
       if (now !== watched) {
         watched = now
-        follow = createSubscriber((update) => source.watch(now, update))
+        follow = createSubscriber((update) => {
+          // Hydration keeps the server's `href` and `src` until the next update.
+          if (source.first(now) !== source.read(now)) queueMicrotask(update)
+          return source.watch(now, update)
+        })
       }
       follow()
       return selector ? keep(selector(source.read(now))) : source.read(now)
@@ -27,29 +32,47 @@ const useSource = (node, source, selector, isEqual, without) => {
 }
 
 /**
- * A node that `make` makes when the component is there, and that closes when the component goes.
- * @param {() => AnyNode} make
+ * Compares arrays and plain objects by content, because `keys` may return a new one on every call.
+ * @type {(a: any, b: any) => boolean}
  */
-export const useNode = (make) => {
-  /** @type {AnyNode | undefined} */
-  let node
-  let tell = () => {}
+const isSameKey = (a, b) => Object.is(a, b) || (
+  [a, b].every((key) => [Array, Object].includes(key?.constructor)) && Object.keys({ ...a, ...b }).every((name) => isSameKey(a[name], b[name]))
+)
+
+/**
+ * Creates a node on mount, and releases it on unmount or when the result of `keys` changes.
+ * @param {() => AnyNode} make
+ * @param {() => unknown} [keys]
+ * @param {import('../common/release.js').ReleaseOptions} [options]
+ */
+export const useNode = (make, keys = () => undefined, options = {}) => {
+  /** @type {{ key: unknown, node: AnyNode, release: () => unknown } | undefined} */
+  let held
+  let notify = () => {}
   const follow = createSubscriber((update) => {
-    tell = update
+    notify = update
   })
+  const drop = () => {
+    held?.release()
+    held = undefined
+  }
   onMount(() => {
-    const made = make()
-    node = made
-    tell()
+    const unsubscribe = toStore(keys).subscribe((key) => untrack(() => {
+      if (held && isSameKey(held.key, key)) return
+      drop()
+      const [node, release] = acquire(make, options)
+      held = { key, node, release }
+      notify()
+    }))
     return () => {
-      node = undefined
-      made.close()
+      unsubscribe()
+      drop()
     }
   })
   return {
     get current() {
       follow()
-      return node
+      return isSameKey(held?.key, keys()) ? held?.node : undefined
     },
   }
 }

@@ -1,6 +1,6 @@
 // Vue composables for nodes. They take a node, or a ref or a function that has one.
-import { computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, watch } from 'vue'
-import { hooksFor, steady } from './bindings.js'
+import { computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, triggerRef, watch } from 'vue'
+import { acquire, hooksFor, steady } from './bindings.js'
 
 /** @import { Ref, ShallowRef } from 'vue' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
@@ -19,47 +19,50 @@ const whenThere = (start) => {
 
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
-  const begin = toValue(node)
-  /** What the source has; a list of one, because a state may be anything. @type {ShallowRef<[unknown] | undefined>} */
-  const has = shallowRef(begin ? [source.read(begin)] : undefined)
-  whenThere(() => {
-    watch(() => toValue(node), (now, _, onCleanup) => {
-      const show = () => {
-        const next = now && source.read(now)
-        if (!now) has.value = undefined
-        else if (!has.value || has.value[0] !== next) has.value = [next]
-      }
-      if (now) onCleanup(source.watch(now, show))
-      show()
-    }, { immediate: true, flush: 'sync' })
+  // A component has an element during setup only if it is hydrating, and must then match the server's HTML.
+  let read = getCurrentInstance()?.vnode.el ? source.first : source.read
+  const changes = shallowRef()
+  const current = computed(() => toValue(node))
+  const state = computed(() => {
+    void changes.value
+    return current.value && read(current.value)
   })
   const keep = steady(isEqual)
-  return computed(() => {
-    if (!has.value) return without
-    return selector ? keep(selector(has.value[0])) : has.value[0]
+  const selected = computed(() => {
+    if (!current.value) return without
+    return selector ? keep(selector(state.value)) : state.value
   })
+  whenThere(() => {
+    read = source.read
+    watch(current, (now, _, onCleanup) => {
+      if (now) onCleanup(source.watch(now, (isRepeat) => triggerRef(isRepeat === true ? selected : changes)))
+      triggerRef(changes)
+    }, { immediate: true, flush: 'sync' })
+  })
+  return selected
 }
 
 /**
- * A node that `make` makes when the component is there, and that closes when the component goes or what `keys` returns
- * changes.
+ * Creates a node on mount, and releases it on unmount or when the result of `keys` changes.
  * @param {() => AnyNode} make
  * @param {() => unknown} [keys]
+ * @param {import('../common/release.js').ReleaseOptions} [options]
  */
-export const useNode = (make, keys = () => undefined) => {
-  /** @type {Ref<AnyNode | undefined>} */
-  const node = shallowRef()
+export const useNode = (make, keys = () => undefined, options = {}) => {
+  const key = computed(() => (Array.isArray(keys) ? keys.map(toValue) : toValue(keys)))
+  /** @type {ShallowRef<{ key: unknown, node: AnyNode } | undefined>} */
+  const held = shallowRef()
   whenThere(() => {
-    watch(keys, (_, __, onCleanup) => {
-      const made = make()
-      node.value = made
+    watch(key, (key, _, onCleanup) => {
+      const [node, release] = acquire(make, options)
+      held.value = { key, node }
       onCleanup(() => {
-        node.value = undefined
-        made.close()
+        held.value = undefined
+        release()
       })
     }, { immediate: true })
   })
-  return node
+  return computed(() => (Object.is(held.value?.key, key.value) ? held.value?.node : undefined))
 }
 
 export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)

@@ -31,6 +31,8 @@ export class Offline {
   #timer
   /** Set when storage fails: ends when what was stored is deleted. @type {Promise<void> | undefined} */
   #gone
+  /** @type {Promise<void> | undefined} */
+  #firstScan
   #isClosed = false
   #isFinishing = false
   /** The secret with which this node enters its room. @type {Promise<string>} */
@@ -131,6 +133,18 @@ export class Offline {
     }
     await this.#gone
     this.#host?.core.kept(number)
+  }
+
+  /** Resolves when this node has adopted or drained the queues that it found at startup. */
+  async resumed() {
+    await this.secret
+    await this.#firstScan
+  }
+
+  /** Resolves when the queue is open and the core has had a turn to write to it. Closing does not abort those writes. */
+  async stored() {
+    await this.secret
+    await new Promise((resolve) => setTimeout(resolve))
   }
 
   /** The node has closed. What still waits is for another page. */

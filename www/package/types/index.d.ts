@@ -335,7 +335,7 @@ export interface Commit<A> {
   performer: Performer | null
   /** Whether this node performed the action. */
   isOwn: boolean
-  /** The promise that `perform()` returned, if `isOwn`. Absent if `perform()` was given a callback. */
+  /** The promise that `perform()` returned, if `isOwn`. Absent if `perform()` was given a callback. Not enumerable, so the event can be cloned. */
   perform?: Promise<unknown> | undefined
   /** The action. Absent for a batch: the actions from before `ready`, or those covered by a snapshot. */
   action?: A
@@ -532,6 +532,7 @@ export interface Node<State, M extends Methods = Methods> {
   on(event: 'commit', callback: (commit: Commit<Action<M>>) => void): () => void
   /**
    * Calls `callback` when the provisional state changes. For an optimistic perform, that is before `perform()` returns.
+   * An optimistic perform in an `input` or `change` handler emits even if nothing changed, so a field can drop rejected text.
    */
   on(event: 'provisional', callback: (state: State) => void): () => void
   /**
@@ -559,6 +560,11 @@ export interface Node<State, M extends Methods = Methods> {
    * and other devices keep their data. Throws `UNSUPPORTED` if the node uses no browser storage.
    */
   destroy(): Promise<void>
+  /**
+   * Resolves when no perform is pending, including stored `offline` performs. Await it before `close()`. It never rejects
+   * and has no timeout; each perform reports its own outcome.
+   */
+  settled(): Promise<void>
   /**
    * Hands leadership over, stops this node and releases its storage. Pending performs and reads reject with `CLOSED`;
    * such a perform may still take effect. Never rejects. If you call `close` again, it returns the same promise.

@@ -5,8 +5,11 @@ import type { Undo, UndoStatus } from './undo.js'
  * Ties a node to a component's lifetime: `useNode(() => conflux({ … }), [room])`. Calls `make` on mount, and closes the
  * node on unmount or when `keys` change. Works in StrictMode. Returns `undefined` before mount and on the server, which
  * the other hooks accept.
+ *
+ * The old node first finishes its pending performs in the background, for up to `timeout` ms (default 30,000), and emits
+ * `refused` for those it gives up. It is never returned together with new keys.
  */
-export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: readonly unknown[]): N | undefined
+export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: readonly unknown[], options?: { timeout?: number }): N | undefined
 
 /**
  * Returns the node's status, or `undefined` without a node. Re-renders when it changes, ignoring log indexes, `pending`

@@ -8,8 +8,11 @@ type MaybeAccessor<T> = T | Accessor<T>
  * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make`
  * on mount, and closes the node on unmount or when the result of `keys` changes. The value is `undefined` before mount
  * and on the server, which the other primitives accept.
+ *
+ * The old node first finishes its pending performs in the background, for up to `timeout` ms (default 30,000), and emits
+ * `refused` for those it gives up. It is never returned together with new keys.
  */
-export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown): Accessor<N | undefined>
+export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown, options?: { timeout?: number }): Accessor<N | undefined>
 
 /** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
 export declare function useStatus<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<Status>

@@ -9,11 +9,14 @@ export interface Current<T> {
 }
 
 /**
- * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }))`. Calls `make` on mount and closes
- * the node on unmount. `current` is `undefined` before mount and on the server. Pass `() => node.current` to the other
- * functions.
+ * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => room)`. Calls `make` on mount,
+ * and closes the node on unmount or when the result of `keys` changes. `current` is `undefined` before mount and on the
+ * server. Pass `() => node.current` to the other functions.
+ *
+ * The old node first finishes its pending performs in the background, for up to `timeout` ms (default 30,000), and emits
+ * `refused` for those it gives up. It is never returned together with new keys.
  */
-export declare function useNode<N extends { close(): unknown }>(make: () => N): Current<N | undefined>
+export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown, options?: { timeout?: number }): Current<N | undefined>
 
 /** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
 export declare function useStatus<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<Status>

@@ -3,6 +3,7 @@
 // The store reduces its own actions as always, and then sends them. It is only updated when the node's state turns out to
 // differ: after a remote action, a rejection or a reload.
 import { call, fail } from '../../common/errors.js'
+import { finish, jobs } from '../../common/finishing.js'
 import { IMPORT, nodeOptions } from './slices.js'
 import { decode, encode, pick, reuse } from './values.js'
 
@@ -40,6 +41,8 @@ const createConnection = (model, host, isFirst) => {
   let timer
   /** @type {Promise<void> | undefined} */
   let closed
+  /** @type {number | undefined} */
+  let logouts
   let imports = 0
   let hasState = false
   let isOffline = false
@@ -112,6 +115,7 @@ const createConnection = (model, host, isFirst) => {
     open(conflux, options) {
       node = conflux(nodeOptions(model, options))
       isOffline = options.offline
+      logouts = jobs().logouts
       // At once, so that the store has the state when the app's `await node.ready` continues.
       node.ready.then(() => {
         hasState = true
@@ -139,10 +143,7 @@ const createConnection = (model, host, isFirst) => {
     close() {
       isWaiting = false
       clearTimeout(timer)
-      closed ??= new Promise((resolve) => {
-        const limit = setTimeout(resolve, CLOSE_DELAY)
-        Promise.all(pending).then(() => resolve(clearTimeout(limit)))
-      }).then(() => node?.close())
+      closed ??= node ? finish(node, Promise.all(logouts === jobs().logouts ? pending : []), CLOSE_DELAY) : Promise.resolve()
       drain()
       return closed
     },

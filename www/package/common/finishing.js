@@ -1,0 +1,66 @@
+// Nodes that the app has left and that finish their pending performs in the background.
+
+/**
+ * @typedef {object} Job
+ * @property {any} node
+ * @property {() => Promise<void>} stop Closes the node without waiting any longer.
+ * @property {(options: any) => Promise<void> | false} blocks Called for each new node, which waits for the returned promise.
+ */
+
+/**
+ * The page's jobs, and how often it has logged out. Global, because each entry bundles its own copy of this file.
+ * @returns {Set<Job> & { logouts?: number }}
+ */
+export const jobs = () => (/** @type {any} */ (globalThis)[Symbol.for('conflux.jobs')] ??= new Set())
+
+/** A node's internal state (api/context.js); `undefined` for a mock or a wrapper. */
+export const contextOf = (/** @type {any} */ node) => node?.[Symbol.for('conflux.context')]
+
+/** How long a connected node may keep a stored queue that a new node is waiting for, in ms. */
+const HANDOVER = 1000
+
+/** Identifies a room or cluster. */
+const address = (/** @type {any} */ options) => JSON.stringify([options.cluster, options.channel])
+
+/**
+ * Closes a node once `done` resolves, or after `timeout` ms. A new node of the same room or cluster waits for that, which
+ * keeps the performs in order.
+ * @param {any} node
+ * @param {Promise<unknown>} done
+ * @param {number} timeout
+ * @param {() => void} [onClose] Called just before closing.
+ * @returns {Promise<void>}
+ */
+export const finish = (node, done, timeout, onClose) => {
+  const { options, offline } = contextOf(node)
+  /** @type {(value?: unknown) => void} */
+  let end = () => {}
+  const closed = new Promise((resolve) => (end = resolve)).then(async () => {
+    clearTimeout(timer)
+    // Performs are stored only once the queue is open.
+    if (offline) await offline.then((/** @type {any} */ queue) => queue.stored(), () => {})
+    onClose?.()
+    await node.close()
+    jobs().delete(job)
+  })
+  const timer = setTimeout(end, timeout)
+  /** @type {Job} */
+  const job = {
+    node,
+    stop() {
+      end()
+      return closed
+    },
+    blocks(next) {
+      const isSame = address(next) === address(options)
+      // The new node takes over a stored queue, so it need not wait out an outage.
+      if (isSame && offline) setTimeout(end, node.status().connected ? HANDOVER : 0)
+      // Another user has logged in.
+      if (offline && next.offline && next.offline !== options.offline) end()
+      return isSame && closed
+    },
+  }
+  jobs().add(job)
+  done.then(end)
+  return closed
+}

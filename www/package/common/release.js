@@ -1,0 +1,53 @@
+// Moves a node to the background when its component or document is gone, and reports what it cannot finish there.
+import { call, fail } from './errors.js'
+import { contextOf, finish, jobs } from './finishing.js'
+
+/** @typedef {{ timeout?: number }} ReleaseOptions */
+
+/** The longest delay that `setTimeout` supports. */
+const MAX_TIMEOUT = 2 ** 31 - 1
+
+/** Emits `refused` for each pending perform that is not stored. */
+const reportPending = (/** @type {any} */ { offline, options, tickets, listeners }) => {
+  if (offline) return
+  for (const { name, args } of [...tickets.performs.values()]) {
+    const error = fail('OUTCOME_UNKNOWN', `\`${name}\` was still pending when its background node closed, and may be lost`)
+    if (listeners.refused.size === 0) console.warn(`conflux: ${error.message}`, args)
+    for (const { callback } of [...listeners.refused]) call(callback, { name, args, version: options.version ?? 1, error })
+  }
+}
+
+/** Waits for pending performs, including those from unmount handlers and those that follow an awaited perform. */
+const drain = async (/** @type {any} */ node) => {
+  const { tickets } = contextOf(node)
+  await undefined
+  do {
+    const isBusy = tickets.performs.size > 0
+    if (isBusy) node.presence.set(null)
+    await node.settled()
+    if (isBusy) await new Promise((resolve) => setTimeout(resolve))
+  } while (tickets.performs.size > 0)
+}
+
+/**
+ * Creates a node, and a function that closes it in the background. After a logout, that function closes it at once.
+ * @template {{ close(): unknown }} N
+ * @param {() => N} make
+ * @param {ReleaseOptions} [options]
+ * @returns {[N, () => unknown]}
+ */
+export const acquire = (make, { timeout = 30_000 } = {}) => {
+  if (typeof timeout !== 'number' || !(timeout >= 0)) throw fail('INVALID_ARGUMENT', `\`timeout\` must be 0 or more ms, and is ${timeout}`)
+  const { logouts } = jobs()
+  const node = make()
+  const context = contextOf(node)
+  const release = () => {
+    if (!context) return node.close()
+    // The old document must not update the page any more.
+    context.subscribers.clear()
+    for (const event of ['provisional', 'commit', 'presence']) context.listeners[event].clear()
+    const done = logouts === jobs().logouts ? drain(node) : Promise.resolve()
+    return finish(node, done, Math.min(timeout, MAX_TIMEOUT), () => reportPending(context))
+  }
+  return [node, release]
+}
