@@ -34,6 +34,8 @@ const useShared = {
 export const bundle = async (folder) => {
   const common = /** @type {const} */ ({
     absWorkingDir: folder, bundle: true, format: 'esm', sourcemap: true, metafile: true, write: false, allowOverwrite: true,
+    // Left for the app's bundler to replace.
+    define: { 'process.env.NODE_ENV': 'process.env.NODE_ENV' },
   })
   // Names stay, for readable stack traces.
   const compact = { minifyWhitespace: true, minifySyntax: true }

@@ -40,7 +40,8 @@ const FILES = {
   'records.js': ['files-alone', 'storage', 'files'],
   'json.js': ['shell-alone', 'few', 'api', 'files', 'all'],
   'options.js': ['shell-alone', 'api'],
-  'machine.js': ['shell-alone', 'api', 'few', 'files', 'all'],
+  'views.js': ['mutation'],
+  'machine.js': ['shell-alone', 'mutation', 'api', 'few', 'files', 'all'],
   'presence.js': ['shell-alone', 'presence'],
   'tickets.js': ['shell-alone', 'api', 'few'],
   ...Object.fromEntries(

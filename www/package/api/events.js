@@ -17,7 +17,7 @@ export const emit = (context, event, value) => {
  */
 export const notifySubscribers = (context) => {
   // So that both are the newest ones if the core crashes.
-  context.provisional = context.node.getState()
+  context.provisional = context.state = context.core.state()
   for (const subscriber of [...context.subscribers]) {
     if (context.subscribers.has(subscriber)) call(subscriber.callback)
   }

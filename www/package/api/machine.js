@@ -2,6 +2,7 @@
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { createViews } from './views.js'
 
 /**
  * Refuses a Promise where user code must be synchronous.
@@ -18,6 +19,8 @@ const refusePromise = (value, code, message) => {
 
 /** The longest JSON of a state for which it is checked whether the reducer changes it, in characters. */
 const SMALL = 10_000
+/** A loaded state with longer JSON is not copied: even listing its keys would slow down loading. */
+const LARGE = 4_000_000
 /** Keys can be ids, so warnings about `undefined` properties need a limit. */
 const MAX_WARNINGS = 10
 
@@ -26,6 +29,8 @@ export class Machine {
   #reduce
   #migrate
   #serializer
+  /** Absent with `deserialize`, and once the reducer has mutated a state. @type {ReturnType<typeof createViews> | undefined} */
+  #views
   /** The names of `undefined` properties that have had their warning. @type {Set<unknown>} */
   #dropped = new Set()
   /**
@@ -53,6 +58,7 @@ export class Machine {
     this.#methods = methods
     this.#reduce = reduce
     this.#serializer = serializer(options)
+    if (!options.deserialize) this.#views = createViews(() => this.#views && this.#mutated('in a recent action'))
     const state = this.reduce(undefined, null)
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)
@@ -116,6 +122,20 @@ export class Machine {
     return undefined
   }
 
+  /** What the app gets instead of a state. @param {unknown} state */
+  view(state) {
+    const view = this.#views?.get(state)
+    // `get` may have detected a mutation.
+    return this.#views ? view : state
+  }
+
+  /** Warns of a reducer that mutates. The app shares its objects from now on, because copies would go stale. @param {string} when */
+  #mutated(when) {
+    this.#watched = 0
+    this.#views = undefined
+    console.warn(`conflux: the reducer has changed the old state, ${when}: it must return a new one, or React and others see no change`)
+  }
+
   /** @param {unknown} state @param {unknown} action */
   reduce(state, action) {
     const before = this.#watched-- > 0 ? this.#tellApart(state) : undefined
@@ -125,13 +145,11 @@ export class Machine {
     } catch (error) {
       this.thrown = error
       throw error
+    } finally {
+      this.#views?.invalidate()
     }
     const next = this.#serializer.settle(reduced, state)
-    if (before !== undefined && before !== this.#tellApart(state)) {
-      this.#watched = 0
-      const what = `with the action ${JSON.stringify(action)}`.slice(0, 200)
-      console.warn(`conflux: the reducer has changed the old state, ${what}: it must return a new one, or React and others see no change`)
-    }
+    if (before !== undefined && before !== this.#tellApart(state)) this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
     if (next === undefined) throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
     refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
     return next
@@ -157,6 +175,7 @@ export class Machine {
   /** @param {string} json @param {boolean} isOld whether an older version of the application has saved it */
   load(json, isOld) {
     if (json.length > SMALL) this.#watched = 0
+    if (json.length > LARGE) this.#views?.markLarge()
     const state = this.#serializer.load(json, isOld)
     if (!isOld) this.hooks.load?.(state)
     // The same object as long as the state is the same.

@@ -97,11 +97,11 @@ class Conflux {
   }
 
   getState() {
-    return (this.#context.state = this.#context.core.state())
+    return this.#context.machine.view(this.#context.state = this.#context.core.state())
   }
 
   getProvisionalState() {
-    return (this.#context.provisional = this.#context.core.provisional())
+    return this.#context.machine.view(this.#context.provisional = this.#context.core.provisional())
   }
 
   /** Vue must not wrap a node when it is put into a `ref`. */

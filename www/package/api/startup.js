@@ -55,7 +55,7 @@ export const start = (context, options, taken) => {
   const missing = (elastic || isCopied) && context.platform.missing()
   // A server that renders pages imports the module that makes the node. There it shows the first state, which is also
   // what a page must show when it takes over what the server has rendered.
-  if (elastic) context.rendered = { state: initial, status: NOWHERE }
+  if (elastic) context.rendered = { state: context.machine.view(initial), status: NOWHERE }
   if (elastic && missing && context.platform.isServer?.()) return startOnServer(context)
   if (missing) {
     if (isCopied) throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: leave \`storage\` out`)

@@ -13,7 +13,7 @@ export const isThenable = (value) =>
   value !== null && typeof value === 'object' && typeof value.then === 'function'
 
 /** The name of a value's class; `undefined` for a plain object. */
-const classOf = (/** @type {object} */ value) => {
+export const classOf = (/** @type {object} */ value) => {
   const prototype = Object.getPrototypeOf(value)
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return undefined
   return prototype.constructor?.name ?? 'class instance'

@@ -467,7 +467,7 @@ export interface Node<State, M extends Methods = Methods> {
    * @returns a function that removes the callback; it may be called at any time, also twice
    */
   subscribe(callback: () => void): () => void
-  /** The committed state; the same reference until it changes. Still readable after `close()`. */
+  /** The committed state, read-only; the same reference until it changes. Still readable after `close()`. */
   getState(): State
   /**
    * The committed state plus the uncommitted actions in this node's log and its pending optimistic performs. The

@@ -5,7 +5,7 @@
 import { call, fail } from '../../common/errors.js'
 import { finish, jobs } from '../../common/finishing.js'
 import { IMPORT, nodeOptions } from './slices.js'
-import { decode, encode, pick, reuse } from './values.js'
+import { clone, decode, encode, map, pick, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
 
@@ -29,6 +29,7 @@ const CLOSE_DELAY = 10_000
  */
 const createConnection = (model, host, isFirst) => {
   const twins = new WeakMap()
+  const clones = new WeakMap()
   /** Sends what was dispatched while there was no node, or while an import was loading. @type {(() => void)[]} */
   const queued = []
   /** @type {Set<Promise<unknown>>} */
@@ -50,8 +51,16 @@ const createConnection = (model, host, isFirst) => {
   let isWaiting = isFirst
 
   const shown = () => pick(host.read(), model.keys)
+  /** The node's slices. The store's reducers may mutate, so a slice stays frozen only if it began so, as in Redux Toolkit. */
+  const received = () => {
+    const state = node.getProvisionalState()
+    return map(model.initial, (initial, key) => {
+      const beganFrozen = Object(initial) === initial && Object.isFrozen(initial)
+      return Object.isFrozen(state) && !beganFrozen ? clone(state[key], clones) : state[key]
+    })
+  }
   /** What the store should show. */
-  const current = (slices = shown()) => reuse(slices, pick(node && !closed ? node.getProvisionalState() : model.initial, model.keys), twins, commits.length > 0)
+  const current = (slices = shown()) => reuse(slices, node && !closed ? received() : pick(model.initial, model.keys), twins, commits.length > 0)
   const update = () => {
     clearTimeout(timer)
     timer = isScheduled = false

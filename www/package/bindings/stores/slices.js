@@ -1,6 +1,6 @@
 // The options of a node whose state is the shared slices of a store.
 import { fail } from '../../common/errors.js'
-import { decode, pick } from './values.js'
+import { clone, decode, pick } from './values.js'
 
 /**
  * The key under which the state has its bookkeeping:
@@ -23,7 +23,8 @@ export const IMPORT = '@@conflux/import'
 
 /** @param {Model} model @param {Record<string, any>} options */
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }) => {
-  const { initial } = model
+  // The store shows `model.initial`, where the app could mutate it.
+  const initial = clone(model.initial)
   const keys = [...model.keys].sort()
   /** @type {(state: Slices, encoded: Action) => Slices} */
   const apply = (state, encoded) => {

@@ -17,6 +17,19 @@ export const map = (value, change) =>
 export const pick = (state, keys) => Object.fromEntries(keys.map((key) => [key, state[key]]))
 
 /**
+ * A writable deep copy of plain data. With the same `clones`, unchanged parts keep their identity.
+ * @type {(value: any, clones?: WeakMap<object, object>) => any}
+ */
+export const clone = (value, clones = new WeakMap()) => {
+  if (!clones.has(value) && isContainer(value)) {
+    // Ends a cycle, which the node then reports.
+    clones.set(value, value)
+    clones.set(value, map(value, (part) => clone(part, clones)))
+  }
+  return clones.get(value) ?? value
+}
+
+/**
  * Prepares a value for JSON. What JSON cannot carry stays, so that the node reports its path; with `lossy` it is left out.
  * @type {(value: any, lossy?: boolean, above?: unknown[]) => any}
  */

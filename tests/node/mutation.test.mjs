@@ -1,0 +1,157 @@
+// An app that mutates what it gets from a node never changes the node's state.
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { it } from 'node:test'
+import { configureStore, createSlice } from '@reduxjs/toolkit'
+import { Window } from 'happy-dom'
+import { combineReducers, legacy_createStore } from 'redux'
+import { createStore } from 'zustand/vanilla'
+import { disk, members, redux, settle, warnings, zustand } from './stores.mjs'
+import { imported as conflux, packageDir } from './support.mjs'
+
+const append = (state = [], action) => (action ? [...state, action] : state)
+const open = (t, options) => {
+  const node = conflux({ ...members(1)[0], methods: { add: (item) => item }, reduce: append, ...options })
+  t.after(() => node.close())
+  return node
+}
+const add = (node, ...items) => Promise.all(items.map((item) => node.perform('add', [item])))
+/** Compiles a function in non-strict mode. */
+const sloppy = (code) => new Function('state', code)
+
+it('throws where the state is sorted, before and after a restart', async (t) => {
+  const options = { ...members(1)[0], storage: disk() }
+  const node = open(t, options)
+  await add(node, 'milk', 'bread', 'apples')
+  assert.throws(() => node.getState().sort(), TypeError)
+  sloppy('state[0] = "beer"')(node.getState())
+  await node.close()
+  const restarted = open(t, options)
+  await restarted.ready
+  for (const state of [node.getState(), restarted.getState()]) {
+    assert.throws(() => state.sort(), TypeError)
+    assert.deepEqual(state, ['milk', 'bread', 'apples'])
+  }
+})
+
+it('protects the initial and the provisional state, in events and methods too', async (t) => {
+  const node = open(t, { optimistic: true, methods: { add: (item) => item, pop() { this.getProvisionalState().pop() } } })
+  assert.throws(() => node.getState().push(1), TypeError)
+  await node.ready
+  const states = []
+  node.on('provisional', (state) => states.push(state))
+  const added = add(node, { tags: ['b', 'a'] })
+  assert.equal(states[0], node.getProvisionalState())
+  assert.throws(() => states[0][0].tags.sort(), TypeError)
+  await added
+  await assert.rejects(node.perform('pop'), /Cannot delete/)
+  assert.deepEqual(node.getState(), [{ tags: ['b', 'a'] }])
+})
+
+it('keeps arguments, results and commit events apart from the state', async (t) => {
+  const node = open(t)
+  node.on('commit', ({ action }) => action?.push('event'))
+  const item = ['a']
+  const added = node.perform('add', [item])
+  item.push('argument')
+  assert.equal((await added).push('result'), 2)
+  assert.deepEqual(node.getState(), [['a']])
+})
+
+it('returns plain data whose unchanged parts keep their identity', async (t) => {
+  const node = open(t, { reduce: (state = [], action) => (action ? [action, ...state] : state) })
+  await add(node, JSON.parse('{"__proto__":{"a":null}}'))
+  const before = node.getState()
+  await add(node, 1)
+  assert.equal(node.getState(), node.getState())
+  assert.equal(node.getState()[1], before[0])
+  assert.equal(JSON.stringify(structuredClone(node.getState())), '[1,{"__proto__":{"a":null}}]')
+})
+
+for (const code of [
+  'state.deep.a = 5; return state',
+  'state.deep.list.push(1); return { ...state }',
+  'delete state.deep.list; return { ...state }',
+  'delete state.deep.a; state.deep.a = 1; return { ...state }',
+]) {
+  it(`shares the state and warns once when a non-strict reducer runs \`${code}\`, early or late`, async (t) => {
+    const warned = warnings(t)
+    const initial = () => ({ deep: { a: 1, list: [] } })
+    for (const earlier of [0, 30]) {
+      let own
+      const node = open(t, { reduce: (state = initial(), action) => (own = action === 'mutate' ? sloppy(code)(state) : state) })
+      await add(node, ...Array(earlier).fill('nothing'))
+      node.getState()
+      await add(node, 'mutate')
+      assert.equal(node.getState(), own)
+      assert.equal(JSON.stringify(own), JSON.stringify(sloppy(code)(initial())))
+      assert.match(warned.splice(0).join('\n'), /^conflux: the reducer has changed the old state.*$/)
+    }
+  })
+}
+
+it('does not copy a state with `deserialize`', async (t) => {
+  const node = open(t, { serialize: (state) => state, deserialize: (state) => state })
+  await add(node, 1)
+  assert.equal(Object.isFrozen(node.getState()), false)
+})
+
+it('protects up to 10,000 values in production, and any number in development', async (t) => {
+  const { env } = process
+  t.after(() => (process.env = env))
+  for (const NODE_ENV of ['production', 'development']) {
+    process.env = { ...env, NODE_ENV }
+    const node = open(t)
+    await add(node, Array(9_998).fill(0), 'long text '.repeat(50_000))
+    assert.ok(Object.isFrozen(node.getState()))
+    await add(node, 'one more')
+    assert.equal(Object.isFrozen(node.getState()), NODE_ENV === 'development')
+    assert.equal(node.getState().at(-1), 'one more')
+  }
+  assert.match(await readFile(`${packageDir}/conflux.js`, 'utf8'), /process\.env\.NODE_ENV/, "the app's bundler decides")
+})
+
+it('keeps a Zustand store writable and apart from its node', async (t) => {
+  const [a, b] = members(2).map((member) => createStore(zustand.shared(() => ({ items: [] }), { conflux, keys: ['items'], ...member })))
+  t.after(() => Promise.all([a, b].map((store) => store.conflux.node.close())))
+  b.getState().items.push('into the initial state')
+  await settle(a, b)
+  assert.deepEqual(b.conflux.node.getState().items, [])
+  a.setState({ items: [{ tags: ['b', 'a'] }] })
+  await settle(a, b)
+  b.getState().items[0].tags.sort()
+  assert.deepEqual(b.conflux.node.getState().items, [{ tags: ['b', 'a'] }])
+})
+
+it('keeps plain Redux slices writable and apart from the node, and those of Redux Toolkit frozen', async (t) => {
+  const shared = {
+    plain: (state = [], { type, payload }) => (type === 'kit/add' ? [...state, payload] : state),
+    kit: createSlice({ name: 'kit', initialState: [], reducers: { add: (state, { payload }) => void state.push(payload) } }).reducer,
+  }
+  const [first, second] = members(2).map((member) => redux.confluxEnhancer(conflux, { shared, ...member }))
+  const a = configureStore({ reducer: shared, enhancers: (defaults) => defaults().concat(first) })
+  const b = legacy_createStore(combineReducers(shared), second)
+  t.after(() => Promise.all([a.node.close(), b.node.close()]))
+  a.dispatch({ type: 'kit/add', payload: ['b', 'a'] })
+  await settle(a, b)
+  b.getState().plain[0].sort()
+  assert.throws(() => b.getState().kit[0].sort(), TypeError)
+  assert.deepEqual(b.node.getState().plain, [['b', 'a']])
+  assert.throws(() => redux.createStore(b.node).getState().plain[0].sort(), TypeError)
+})
+
+it("does not let Vue's v-model write into the state", async (t) => {
+  const node = open(t)
+  await add(node, { title: 'milk' })
+  const window = new Window()
+  for (const name of ['window', 'document', 'Document', 'ShadowRoot', 'Element', 'SVGElement']) globalThis[name] = window[name]
+  const { createApp } = await import('vue')
+  const { useConflux } = await import(`${packageDir}/vue.js`)
+  const { body } = window.document
+  createApp({ setup: () => ({ items: useConflux(node) }), template: '<input v-for="item in items" v-model="item.title">' }).mount(body)
+  const input = body.querySelector('input')
+  assert.equal(input.value, 'milk')
+  input.value = 'beer'
+  input.dispatchEvent(new window.Event('input'))
+  assert.deepEqual(node.getState(), [{ title: 'milk' }])
+})

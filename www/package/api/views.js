@@ -1,0 +1,79 @@
+// Gives the app frozen copies of states, so that it cannot change the node's own objects.
+//
+// Freezing the originals would break reducers that mutate, silently so in non-strict code. Proxies would break `structuredClone`.
+import { classOf } from '../common/json.js'
+
+/** Copying more properties and array items than this is too slow for production. */
+const MAX_VALUES = 10_000
+
+const isDevelopment = () => {
+  try {
+    // Bundlers replace this expression. Without one, a browser has no `process`.
+    return process.env.NODE_ENV === 'development'
+  } catch {
+    return false
+  }
+}
+
+/** @param {() => void} onMutation Called when an original has changed since it was copied. */
+export const createViews = (onMutation) => {
+  /** Each object's copy, so that unchanged parts keep their identity. @type {WeakMap<object, any>} */
+  const copies = new WeakMap()
+  /** The states that were compared with their copies since the reducer last ran. @type {WeakSet<object> | undefined} */
+  let verified
+  let isTooLarge = false
+  let count = 0
+
+  /**
+   * Also visits the parts that have a copy: a reducer may mutate any of them, on any action.
+   * @type {(value: any) => any}
+   */
+  const copy = (value) => {
+    if (typeof value !== 'object' || !value) return value
+    const known = copies.get(value)
+    const isList = Array.isArray(value)
+    if (!known && !isList && classOf(value)) return value
+    const keys = isList ? value : Object.keys(value)
+    if ((count += keys.length) > MAX_VALUES) {
+      if (!isDevelopment()) throw new RangeError()
+      count = -Infinity
+    }
+    const result = known ?? (isList ? [...value] : { ...value })
+    const knownKeys = known && (isList ? known : Object.keys(known))
+    if (known && knownKeys.length !== keys.length) onMutation()
+    for (let i = 0; i < keys.length; i++) {
+      const key = isList ? i : keys[i]
+      const part = copy(value[key])
+      if (!known) result[key] = part
+      else if (!Object.is(part, known[key]) || (!isList && key !== knownKeys[i])) onMutation()
+    }
+    if (!known) copies.set(value, Object.freeze(result))
+    return result
+  }
+
+  return {
+    /** The copy of a state, or the state itself if it is too large. @param {any} state */
+    get(state) {
+      if (typeof state === 'object' && state && !verified?.has(state) && (!isTooLarge || copies.has(state))) {
+        try {
+          count = 0
+          copy(state)
+          ;(verified ??= new WeakSet()).add(state)
+        } catch {
+          // Too many values, or too deep for the stack.
+          isTooLarge = true
+          copies.delete(state)
+        }
+      }
+      return copies.get(state) ?? state
+    },
+    /** Call this after the reducer has run. */
+    invalidate() {
+      verified = undefined
+    },
+    /** Skips counting a state that is known to be large. */
+    markLarge() {
+      isTooLarge = !isDevelopment()
+    },
+  }
+}
