@@ -19,7 +19,7 @@ pub enum Message {
     /// Between hosts of an elastic cluster.
     Elastic(elastic::Message),
     /// From the relay of a room.
-    // Only the relay writes it, which is no WebAssembly: the code for that would be dead weight.
+    // The room service has its own encoder, so browsers need not download this one.
     #[cfg_attr(target_family = "wasm", serde(skip_serializing))]
     Relay(room::FromRelay),
     /// What a node says about itself, to every other one.

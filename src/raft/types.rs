@@ -56,6 +56,12 @@ impl From<Vec<u8>> for Blob {
     }
 }
 
+impl AsRef<[u8]> for Blob {
+    fn as_ref(&self) -> &[u8] {
+        &self.0
+    }
+}
+
 impl Default for Blob {
     fn default() -> Self {
         Self::from("")

@@ -7,12 +7,14 @@
 //! Files, lower ones first:
 //!
 //! - `protocol`: what a log consists of, and what a guest and its keeper tell each other
-//! - `keeper`: the relay's part
+//! - `keeper`: appends proposals and appoints the judge
+//! - `service`: the whole server side, around the keeper
 //! - `guest`: the part of a page or a process
 
 mod guest;
 mod keeper;
 mod protocol;
+pub mod service;
 
 pub use self::guest::Guest;
 pub use self::keeper::{Keeper, Output};

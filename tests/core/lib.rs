@@ -32,6 +32,7 @@ mod raft_lines;
 mod raft_members;
 mod raft_sharing;
 mod releases;
+mod room_golden;
 mod room_guest;
 mod room_keeper;
 mod room_random;

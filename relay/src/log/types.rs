@@ -1,7 +1,7 @@
 //! Appends, snapshots and errors.
 
+pub use conflux::room::service::Snapshot;
 use conflux::room::{Position, Record};
-use serde::{Deserialize, Serialize};
 
 /// A record to append, and where it is meant to stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,17 +12,6 @@ pub struct Append {
     pub prev: Position,
     /// The record.
     pub record: Record,
-}
-
-/// The room's state at a position, in chunks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Snapshot {
-    /// A random number, under which the chunks are stored.
-    pub id: u64,
-    /// The position of the last entry that is contained in the state.
-    pub at: Position,
-    /// How many chunks there are.
-    pub chunks: u32,
 }
 
 /// A compare-and-swap of the text under an idempotency key.

@@ -1,10 +1,10 @@
 //! This relay's end of the bus, over which relays with guests of one room reach each other.
 
+use conflux::room::service::RelayId;
 use redis::{Client, IntoConnectionInfo as _, RedisResult};
 use tokio::sync::mpsc;
 
 use super::lines::Content;
-use super::messages::{RelayId, ToBranch, ToRoom};
 
 /// This relay's end of the bus.
 #[derive(Clone)]
@@ -27,14 +27,9 @@ impl Bus {
         Ok((Self { queue }, Messages { id, client, queue: messages }))
     }
 
-    /// Tells the relay that keeps a room something.
-    pub(super) fn to_room(&self, relay: RelayId, room: &str, message: ToRoom) {
+    /// Sends a message to another relay.
+    pub(super) fn send(&self, relay: RelayId, content: Content) {
         // Fails if the relay is ending.
-        let _ = self.queue.send((relay, Content::ToRoom(room.into(), message)));
-    }
-
-    /// Tells a relay with guests of a room something.
-    pub(super) fn to_branch(&self, relay: RelayId, room: &str, message: ToBranch) {
-        let _ = self.queue.send((relay, Content::ToBranch(room.into(), message)));
+        let _ = self.queue.send((relay, content));
     }
 }

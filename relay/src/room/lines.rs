@@ -6,9 +6,9 @@
 
 use std::collections::BTreeMap;
 
+use conflux::room::service::{RelayId, ToBranch, ToRoom};
 use serde::{Deserialize, Serialize};
 
-use super::messages::{RelayId, ToBranch, ToRoom};
 use super::random;
 
 /// How often a relay says that it lives, in ms.

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use conflux::host::transport::Message;
 use conflux::node::Packet;
+use conflux::room::service::{Input, Received};
 use conflux::room::{ConnectionId, GuestId, ToRelay};
 use conflux::wire::{self, FrameWriter, Header, hash64};
 use tokio::sync::mpsc;
 
-use super::events::{Event, Said};
 use super::registry::{Entrance, Registry};
 use super::tokens::Access;
 use crate::queue::{CloseReason, OutQueue, Outbox};
@@ -31,7 +31,7 @@ impl Link {
         (access, guest): (&Access, GuestId),
         max_queue: usize,
     ) -> Result<Self, CloseReason> {
-        let visitor = access.visitor(guest).for_requests();
+        let visitor = access.visitor(guest, true);
         let (outbox, frames) = Outbox::new(max_queue, 0);
         let (connection, queue) = (visitor.connection, outbox.queue().clone());
         let entrance = registry.enter(room, visitor, outbox)?;
@@ -42,7 +42,7 @@ impl Link {
 
     pub(super) fn send_to_relay(&self, messages: Vec<ToRelay>) {
         if !messages.is_empty() {
-            self.send(Said::Messages(messages));
+            self.send(Received::Messages(messages));
         }
     }
 
@@ -50,14 +50,13 @@ impl Link {
         let mut writer = FrameWriter::new(Header { to, ..self.header });
         writer.push(&Message::Node(packet));
         for frame in writer.finish() {
-            self.send(Said::Frame { to, frame: frame.into() });
+            self.send(Received::Frame(to, frame.into()));
         }
     }
 
-    fn send(&self, what: Said) {
-        let connection = self.connection;
+    fn send(&self, what: Received) {
         // Fails if the room has stopped.
-        let _ = self.entrance.events.send(Event::Said { connection, what, permit: None });
+        let _ = self.entrance.events.send(Input::Received(self.connection, what).into());
     }
 
     /// The sender and the messages of the next frame, or why the connection was closed.
@@ -78,6 +77,6 @@ impl Link {
 
 impl Drop for Link {
     fn drop(&mut self) {
-        let _ = self.entrance.events.send(Event::Left(self.connection));
+        let _ = self.entrance.events.send(Input::Disconnected(self.connection).into());
     }
 }

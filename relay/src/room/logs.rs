@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use conflux::room::service::RelayId;
 use conflux_relay::log::{Appender, Error, Log, MemoryLog, PostgresLog, SqliteLog};
 use tokio::runtime::Handle;
 use tokio::sync::{OnceCell, watch};
@@ -14,7 +15,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use super::bus::Bus;
-use super::messages::{RelayId, ToBranch};
+use super::lines::Content;
 use crate::folder::{FILE, check_writable, has_logs, lock, open_logs};
 use crate::health::Health;
 
@@ -85,17 +86,12 @@ impl Opened {
         Ok(Self::new(log, None, Some(sharing)))
     }
 
-    /// The relay that keeps this room, if it is not this one, and the way to it. `claim`: see
-    /// [`Opened::release`].
-    pub(super) async fn keeper(
-        &self,
-        room: &str,
-        claim: u64,
-    ) -> Result<Option<(RelayId, Bus)>, String> {
+    /// The relay that keeps this room, if it is not this one. `claim`: see [`Opened::release`].
+    pub(super) async fn keeper(&self, room: &str, claim: u64) -> Result<Option<RelayId>, String> {
         let Some(keeper) = self.claim(room, claim).await? else { return Ok(None) };
-        let bus = self.sharing.as_ref().and_then(|sharing| sharing.bus.clone());
+        let bus = self.sharing.as_ref().and_then(|sharing| sharing.bus.as_ref());
         let why = "another relay keeps this room: start all relays with the same --bus";
-        Ok(Some((keeper, bus.ok_or(why)?)))
+        bus.map(|_| Some(keeper)).ok_or(why.into())
     }
 
     /// Takes the lease on a name. Returns the relay that holds it, if that is another one.
@@ -123,10 +119,10 @@ impl Opened {
         Some(given_up)
     }
 
-    /// Tells another relay's branch of a room something.
-    pub(super) fn send(&self, relay: RelayId, room: &str, message: ToBranch) {
+    /// Sends a message to another relay.
+    pub(super) fn send(&self, relay: RelayId, content: Content) {
         if let Some(bus) = self.sharing.as_ref().and_then(|sharing| sharing.bus.as_ref()) {
-            bus.to_branch(relay, room, message);
+            bus.send(relay, content);
         }
     }
 }

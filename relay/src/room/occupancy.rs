@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use super::visitor::Visitor;
+use conflux::room::service::Visitor;
 
 /// Written by the room's task, and read by the registry.
 #[derive(Clone)]
@@ -21,12 +21,8 @@ impl Occupancy {
         self.0.load(Ordering::Relaxed)
     }
 
-    /// These are the room's guests now. An empty room stays what it was.
-    pub(super) fn update<'a>(&self, guests: impl Iterator<Item = &'a Visitor>) {
-        let mut guests = guests.peekable();
-        if guests.peek().is_some() {
-            self.0.store(guests.all(Visitor::is_for_requests), Ordering::Relaxed);
-        }
+    pub(super) fn set(&self, is_for_requests: bool) {
+        self.0.store(is_for_requests, Ordering::Relaxed);
     }
 
     /// How long the room stays open without guests. Users often come back.

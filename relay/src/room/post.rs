@@ -6,15 +6,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use conflux::encode::encode;
+use conflux::room::service::{Input, RelayId, ToBranch};
 use futures_util::StreamExt as _;
 use redis::aio::{MultiplexedConnection, PubSubStream};
 use redis::{AsyncConnectionConfig, ErrorKind, RedisError, RedisResult};
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep, timeout};
 
 use super::bus::Messages;
-use super::events::Event;
 use super::lines::{ALIVE_EVERY, Content, Envelope, Lines};
-use super::messages::{RelayId, ToBranch};
 use super::registry::Registry;
 use crate::queue::CloseReason;
 
@@ -172,10 +171,10 @@ impl Messages {
         match content {
             Content::Alive | Content::Broken(_) => {}
             Content::ToBranch(room, message) => {
-                registry.deliver(&room, Event::FromRoom(from, message));
+                registry.deliver(&room, Input::FromOwner(from, message));
             }
             Content::ToRoom(room, message) => {
-                if !registry.deliver(&room, Event::FromBranch(from, message)) {
+                if !registry.deliver(&room, Input::FromBranch(from, message)) {
                     // This relay does not keep the room any more.
                     let over = ToBranch::CloseAll(CloseReason::Reopened);
                     sending.push((from, lines.send(now, from, Content::ToBranch(room, over))));

@@ -3,20 +3,18 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
+use conflux::room::service::{Input, RelayId, ToBranch, ToRoom, Visitor};
 use conflux_relay::log::{Error, Log};
 use conflux_relay::repeats;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::task::spawn_blocking;
 
-use super::branch::Branch;
 use super::events::Event;
+use super::lines::Content;
 use super::logs::{Logs, Opened};
-use super::messages::{RelayId, ToBranch, ToRoom};
 use super::occupancy::Occupancy;
 use super::random;
-use super::remote::Remote;
 use super::task::{End, Room};
-use super::visitor::Visitor;
 use crate::metrics::Metrics;
 use crate::options::Limits;
 use crate::queue::{CloseReason, Outbox, lock};
@@ -107,17 +105,17 @@ impl Registry {
 
     /// Hands a room what another relay says. Returns `false` if a guest there waits for a room that is not
     /// in use any more.
-    pub(super) fn deliver(self: &Arc<Self>, room: &str, event: Event) -> bool {
+    pub(super) fn deliver(self: &Arc<Self>, room: &str, event: Input) -> bool {
         let mut rooms = lock(&self.rooms);
         let entrance = match (rooms.get(room), &event) {
             (Some(entrance), _) if !entrance.events.is_closed() => Some(entrance.clone()),
-            (_, Event::FromBranch(_, ToRoom::Arrived(who))) => {
+            (_, Input::FromBranch(_, ToRoom::Arrived(who))) => {
                 self.open(&mut rooms, room, who).ok()
             }
             _ => None,
         };
-        let waits = !matches!(event, Event::FromRoom(..) | Event::FromBranch(_, ToRoom::Left(_)));
-        entrance.is_some_and(|entrance| entrance.events.send(event).is_ok()) || !waits
+        let waits = !matches!(event, Input::FromOwner(..) | Input::FromBranch(_, ToRoom::Left(_)));
+        entrance.is_some_and(|entrance| entrance.events.send(event.into()).is_ok()) || !waits
     }
 
     /// Calls the logs, which are opened if need be, on a thread that may block.
@@ -133,7 +131,7 @@ impl Registry {
     /// What another relay has said last may be lost, or it has ended.
     pub(super) fn lose(&self, relay: RelayId) {
         for entrance in lock(&self.rooms).values() {
-            let _ = entrance.events.send(Event::RelayLost(relay));
+            let _ = entrance.events.send(Input::RelayLost(relay).into());
         }
     }
 
@@ -164,9 +162,10 @@ impl Registry {
         while let Ok(event) = arriving.try_recv() {
             match event {
                 Event::Arrived(_, outbox) => outbox.queue().close(why.clone()),
-                Event::FromBranch(relay, ToRoom::Arrived(_)) => {
+                Event::Input(Input::FromBranch(relay, ToRoom::Arrived(_)), _) => {
                     if let Some(logs) = self.logs.opened() {
-                        logs.send(relay, &name, ToBranch::CloseAll(why.clone()));
+                        let close = ToBranch::CloseAll(why.clone());
+                        logs.send(relay, Content::ToBranch(name.to_string(), close));
                     }
                 }
                 _ => {}
@@ -197,23 +196,15 @@ impl Registry {
         arriving: &mut mpsc::UnboundedReceiver<Event>,
     ) -> Result<(), String> {
         let (mut stopping, mut given_up) = (self.stopping.clone(), logs.given_up());
-        let mut place = match logs.keeper(name, claim).await? {
-            Some((keeper, bus)) => {
-                let branch = Branch::new(name.clone(), logs.log.clone(), events);
-                Place::Remote(Box::new(Remote::new(name.clone(), keeper, branch, bus, occupancy)))
-            }
-            None => {
-                let (limits, metrics) = (self.limits, self.metrics.clone());
-                let room =
-                    Room::open(name.clone(), logs.clone(), events, limits, metrics, occupancy)
-                        .await;
-                Place::Here(Box::new(room.map_err(|error| advice(name, &error))?))
-            }
-        };
+        let owner = logs.keeper(name, claim).await?;
+        let (limits, metrics) = (self.limits, self.metrics.clone());
+        let room =
+            Room::open(name.clone(), owner, logs.clone(), events, limits, metrics, occupancy);
+        let mut room = room.await.map_err(|error| advice(name, &error))?;
         loop {
             let end = tokio::select! {
-                end = place.run(arriving, &mut stopping) => end,
-                () = changed(&mut given_up), if matches!(place, Place::Here(_)) => {
+                end = room.run(arriving, &mut stopping) => end,
+                () = changed(&mut given_up), if owner.is_none() => {
                     match logs.keeper(name, claim).await {
                         Ok(None) => continue,
                         _ => End::Over,
@@ -227,7 +218,7 @@ impl Registry {
                 End::Over => CloseReason::Reopened,
                 End::Failed(error) => CloseReason::Stopped(advice(name, &error)),
             };
-            place.close_all(&reason);
+            room.handle(Input::Close(reason.clone()));
             return if let CloseReason::Stopped(why) = reason { Err(why) } else { Ok(()) };
         }
     }
@@ -251,32 +242,6 @@ async fn changed(value: &mut Option<watch::Receiver<()>>) {
         return;
     }
     std::future::pending().await
-}
-
-/// Where a room is that has guests at this relay.
-enum Place {
-    Here(Box<Room>),
-    Remote(Box<Remote>),
-}
-
-impl Place {
-    async fn run(
-        &mut self,
-        events: &mut mpsc::UnboundedReceiver<Event>,
-        stopping: &mut watch::Receiver<bool>,
-    ) -> End {
-        match self {
-            Self::Here(room) => room.run(events, stopping).await,
-            Self::Remote(remote) => remote.run(events, stopping).await,
-        }
-    }
-
-    fn close_all(&mut self, reason: &CloseReason) {
-        match self {
-            Self::Here(room) => room.close_all(reason),
-            Self::Remote(remote) => remote.close_all(reason),
-        }
-    }
 }
 
 /// What to do about an error of a room's log. The room's name can be long, so it comes last.

@@ -7,15 +7,14 @@ use std::time::Duration;
 use axum::body::Bytes;
 use axum::extract::ws::{Message, WebSocket};
 use conflux::presence::EVERYONE;
-use conflux::room::{ConnectionId, GuestId, ToRelay};
-use conflux::wire::{self, Header};
+use conflux::room::service::{Input, Received, Visitor};
+use conflux::room::{ConnectionId, GuestId};
 use tokio::time::{sleep, timeout};
 
-use super::events::{Event, Said};
+use super::events::Event;
 use super::hello::Hello;
 use super::registry::Entrance;
 use super::tokens::Access;
-use super::visitor::Visitor;
 use crate::Relay;
 use crate::metrics::Metrics;
 use crate::options::Limits;
@@ -98,7 +97,7 @@ async fn greet(relay: &Relay, socket: &mut WebSocket, room: &str) -> Result<Gues
         Some(tokens) => tokens.check(hello.token.as_deref(), room).map_err(Some)?,
         None => Access::open(),
     };
-    let visitor = access.visitor(hello.guest(&access.subject));
+    let visitor = access.visitor(hello.guest(&access.subject), false);
     Ok(Guest { visitor, life: access.life, notices: hello.notices })
 }
 
@@ -116,7 +115,7 @@ impl Drop for Presence {
     fn drop(&mut self) {
         self.metrics.guests.dec();
         // Fails if the room has ended.
-        let _ = self.entrance.events.send(Event::Left(self.connection));
+        let _ = self.entrance.events.send(Input::Disconnected(self.connection).into());
     }
 }
 
@@ -151,7 +150,7 @@ async fn expire(presence: &Presence, life: Option<Duration>) -> Infallible {
     if let Some(life) = life {
         sleep(life).await;
         // Fails if the room has ended.
-        let _ = presence.entrance.events.send(Event::Expired(presence.connection));
+        let _ = presence.entrance.events.send(Input::Expired(presence.connection).into());
     }
     std::future::pending().await
 }
@@ -164,29 +163,19 @@ impl Visit for Presence {
     /// Hands everything that the guest sends to its room's task.
     async fn handle(&self, bytes: Bytes) -> Result<(), CloseReason> {
         let why = "this is not a frame of this version of Conflux: update the page or the relay";
-        let what = read(&bytes, self.guest, self.limits.max_message);
+        let what = Received::read(&bytes, self.guest, self.limits.max_message);
         let what = what.map_err(|_| CloseReason::BadFrame(why))?;
         self.rates.admit(bytes.len()).await;
-        if matches!(what, Said::Frame { to: EVERYONE, .. }) {
+        if matches!(what, Received::Frame(EVERYONE, _)) {
             self.rates.admit_to_all().await;
         }
         // While the room's task has much to do, nothing more is read.
         let size = bytes.len().min(self.limits.max_queue).min(u32::MAX as usize) as u32;
         // Both fail if the room has ended. Then the queue is closed, too.
         if let Ok(permit) = self.entrance.memory.clone().acquire_many_owned(size).await {
-            let said = Event::Said { connection: self.connection, what, permit: Some(permit) };
+            let said = Event::Input(Input::Received(self.connection, what), Some(permit));
             let _ = self.entrance.events.send(said);
         }
         Ok(())
     }
-}
-
-/// Reads a guest's frame. If it is for another guest, it gets the right sender.
-fn read(bytes: &Bytes, guest: GuestId, max: usize) -> Result<Said, wire::WireError> {
-    let (header, messages) = wire::open(bytes, max)?;
-    if header.to == 0 {
-        return Ok(Said::Messages(wire::decode::<ToRelay>(messages)?));
-    }
-    let frame = wire::repack(Header { from: guest, ..header }, messages);
-    Ok(Said::Frame { to: header.to, frame: frame.into() })
 }

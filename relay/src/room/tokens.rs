@@ -8,11 +8,12 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use conflux::raft::Blob;
 use conflux::room::GuestId;
+use conflux::room::service::{Visitor, connection_id};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use super::keys::Key;
-use super::visitor::{Visitor, new_connection};
+use super::random;
 use crate::options::Judges;
 use crate::queue::CloseReason;
 
@@ -67,10 +68,10 @@ impl Access {
     }
 
     /// The guest with this id, who may do this.
-    pub(super) fn visitor(&self, guest: GuestId) -> Visitor {
+    pub(super) fn visitor(&self, guest: GuestId, is_for_requests: bool) -> Visitor {
         Visitor {
             guest,
-            connection: new_connection(false),
+            connection: connection_id(random(), is_for_requests),
             may_write: self.may_write,
             may_judge: self.may_judge,
             name: Blob::from(self.name.as_str()),

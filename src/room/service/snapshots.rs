@@ -4,10 +4,8 @@
 //! a snapshot that a guest may still be reading, and records that the guest needs next. The new
 //! snapshot then waits until the guest is done.
 
-use conflux::room::{Chunk, ConnectionId, Index, Position};
-use conflux_relay::log::Snapshot;
-
-use super::random;
+use super::log::Snapshot;
+use crate::room::protocol::{Chunk, ConnectionId, Index, Position};
 
 /// A snapshot that the judge is sending.
 #[derive(Debug)]
@@ -25,6 +23,8 @@ struct Upload {
 pub(super) struct Snapshots {
     /// The position of the newest one.
     newest: Option<Position>,
+    /// The id of the last upload. It starts at a random number.
+    id: u64,
     upload: Option<Upload>,
     /// Has all its chunks, but is not in use yet.
     complete: Option<Snapshot>,
@@ -32,14 +32,15 @@ pub(super) struct Snapshots {
 
 impl Snapshots {
     /// For a room with this newest snapshot.
-    pub(super) fn new(newest: Option<Snapshot>) -> Self {
-        Self { newest: newest.map(|it| it.at), upload: None, complete: None }
+    pub(super) fn new(newest: Option<Position>, seed: u64) -> Self {
+        Self { newest, id: seed, upload: None, complete: None }
     }
 
     /// The judge has sent a chunk. Returns the id under which to store it, if it is the next one.
     pub(super) fn handle_chunk(&mut self, connection: ConnectionId, chunk: &Chunk) -> Option<u64> {
         if chunk.number == 0 {
-            let snapshot = Snapshot { id: random(), at: chunk.at, chunks: chunk.count };
+            self.id = self.id.wrapping_add(1);
+            let snapshot = Snapshot { id: self.id, at: chunk.at, chunks: chunk.count };
             self.upload = Some(Upload { connection, snapshot, stored: 0, is_storing: false });
         }
         let upload = self.upload.as_mut()?;
@@ -84,15 +85,15 @@ impl Snapshots {
     }
 
     /// This is the newest snapshot now.
-    pub(super) fn handle_put(&mut self, snapshot: Snapshot) {
-        self.newest = Some(snapshot.at);
+    pub(super) fn handle_put(&mut self, at: Position) {
+        self.newest = Some(at);
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use conflux::raft::Blob;
+    use crate::raft::Blob;
 
     fn chunk(index: Index, number: u32, count: u32) -> Chunk {
         Chunk { at: Position::new(index, 1), number, count, data: Blob::default() }
@@ -107,7 +108,7 @@ mod tests {
 
     #[test]
     fn chunks_are_stored_in_order_and_one_after_the_other() {
-        let mut snapshots = Snapshots::new(None);
+        let mut snapshots = Snapshots::new(None, 1);
         assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 3)), None, "the first one is missing");
         let id = snapshots.handle_chunk(7, &chunk(5, 0, 3)).expect("the first one");
         assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 3)), None, "the first one is under way");
@@ -122,10 +123,10 @@ mod tests {
 
     #[test]
     fn a_snapshot_waits_while_a_guest_reads_what_it_would_delete() {
-        let mut snapshots = Snapshots::new(None);
+        let mut snapshots = Snapshots::new(None, 1);
         upload(&mut snapshots, 5);
         let first = snapshots.take_complete(Some(0)).expect("nothing is deleted yet");
-        snapshots.handle_put(first);
+        snapshots.handle_put(first.at);
         upload(&mut snapshots, 9);
         assert_eq!(snapshots.take_complete(Some(4)), None);
         assert!(snapshots.is_waiting());

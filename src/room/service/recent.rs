@@ -3,8 +3,8 @@
 
 use std::collections::VecDeque;
 
-use axum::body::Bytes;
-use conflux::room::Position;
+use crate::raft::Blob;
+use crate::room::protocol::Position;
 
 /// The last records of a room.
 #[derive(Debug)]
@@ -12,7 +12,7 @@ pub(super) struct Recent {
     /// The position behind which the first record stands.
     start: Position,
     /// The positions at which the records end, and their frames.
-    records: VecDeque<(Position, Bytes)>,
+    records: VecDeque<(Position, Blob)>,
     bytes: usize,
     /// How many bytes of frames are kept.
     max: usize,
@@ -25,7 +25,7 @@ impl Recent {
     }
 
     /// The log has gone on with a record that ends here.
-    pub(super) fn push(&mut self, end: Position, frame: Bytes) {
+    pub(super) fn push(&mut self, end: Position, frame: Blob) {
         self.bytes += frame.len();
         self.records.push_back((end, frame));
         while self.bytes > self.max {
@@ -49,7 +49,7 @@ impl Recent {
 
     /// The frames of all records behind this position; `None` if some are not here any more, or if
     /// the log has no such position.
-    pub(super) fn behind(&self, at: Position) -> Option<Vec<Bytes>> {
+    pub(super) fn behind(&self, at: Position) -> Option<Vec<Blob>> {
         let with = self.records.iter().find(|(end, _)| end.index >= at.index);
         let is_inside = at.index > self.start.index;
         if at != self.start && !(is_inside && with.is_some_and(|(end, _)| end.epoch == at.epoch)) {
@@ -72,8 +72,8 @@ mod tests {
     fn a_guest_gets_all_records_behind_its_position_or_is_sent_to_the_log() {
         let mut recent = Recent::new(at(10, 2), 100);
         assert_eq!(recent.behind(at(10, 2)), Some(vec![]));
-        recent.push(at(13, 2), Bytes::from_static(b"11 to 13"));
-        recent.push(at(14, 5), Bytes::from_static(b"14"));
+        recent.push(at(13, 2), Blob::from("11 to 13"));
+        recent.push(at(14, 5), Blob::from("14"));
         let count = |position| recent.behind(position).map(|frames| frames.len());
         assert_eq!([count(at(10, 2)), count(at(12, 2))], [Some(2), Some(2)]);
         assert_eq!([count(at(13, 2)), count(at(14, 5))], [Some(1), Some(0)]);

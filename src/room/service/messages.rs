@@ -2,19 +2,19 @@
 //! one of them also has the room itself. Between relays the messages cross the bus, so new variants come
 //! at the end, and relays of two releases can serve one room while they are being replaced.
 
-use axum::body::Bytes;
-use conflux::room::{Chunk, ConnectionId, GuestId, Index, Position, ToKeeper};
 use serde::{Deserialize, Serialize};
 
+use super::close::CloseReason;
 use super::visitor::Visitor;
-use crate::queue::CloseReason;
+use crate::raft::Blob;
+use crate::room::protocol::{Chunk, ConnectionId, GuestId, Index, Position, ToKeeper};
 
 /// A relay's number, which it draws when it starts.
-pub(crate) type RelayId = u64;
+pub type RelayId = u64;
 
 /// From a branch to the room.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum ToRoom {
+pub enum ToRoom {
     /// A guest has connected.
     Arrived(Visitor),
     /// A guest has everything up to here, and wants every record from now on. Answered with
@@ -52,10 +52,10 @@ pub(crate) enum ToRoom {
     Frame {
         /// Its connection.
         connection: ConnectionId,
-        /// The other guest, or [`conflux::presence::EVERYONE`].
+        /// The other guest, or [`crate::presence::EVERYONE`].
         to: GuestId,
         /// The frame.
-        frame: Bytes,
+        frame: Blob,
     },
     /// A guest enters once more on the same socket, which counts as another connection.
     Renumbered {
@@ -72,27 +72,27 @@ pub(crate) enum ToRoom {
 
 /// From the room to a branch.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) enum ToBranch {
+pub enum ToBranch {
     /// For one guest.
     Frame {
         /// Its connection.
         to: ConnectionId,
         /// The frame.
-        frame: Bytes,
+        frame: Blob,
     },
     /// For every guest that has entered, but not for the one with this connection.
     Others {
         /// The connection.
         except: ConnectionId,
         /// The frame.
-        frame: Bytes,
+        frame: Blob,
     },
     /// For every guest that gets all records, but not for the one with this connection.
     Followers {
         /// The connection, if there is one.
         except: Option<ConnectionId>,
         /// The frame.
-        frame: Bytes,
+        frame: Blob,
         /// The keeper knows the log up to this index.
         known: Index,
     },
@@ -101,7 +101,7 @@ pub(crate) enum ToBranch {
         /// Its connection.
         connection: ConnectionId,
         /// What it lacks.
-        frames: Vec<Bytes>,
+        frames: Vec<Blob>,
     },
     /// What a guest lacks is not at hand any more: it has to read the log.
     Behind {

@@ -1,44 +1,39 @@
-//! A connected guest, as the tasks of its socket and of its room know it.
+//! A connected guest's identity and rights.
 
-use conflux::raft::Blob;
-use conflux::room::{ConnectionId, FromRelay, GuestId};
 use serde::{Deserialize, Serialize};
 
-use super::random;
+use crate::raft::Blob;
+use crate::room::protocol::{ConnectionId, FromRelay, GuestId};
 
 /// Connections with smaller numbers serve HTTP requests. A field for that would change the messages
 /// that older relays read.
 const FIRST_USER: ConnectionId = 1 << 48;
 
 /// A number for a new connection.
-pub(super) fn new_connection(is_for_requests: bool) -> ConnectionId {
-    if is_for_requests { random() % FIRST_USER } else { random() | FIRST_USER }
+pub fn connection_id(random: u64, is_for_requests: bool) -> ConnectionId {
+    if is_for_requests { random % FIRST_USER } else { random | FIRST_USER }
 }
 
 /// Who is connected.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Visitor {
+pub struct Visitor {
     /// The guest's id.
-    pub(super) guest: GuestId,
+    pub guest: GuestId,
     /// A random number for this connection.
-    pub(super) connection: ConnectionId,
+    pub connection: ConnectionId,
     /// Other guests get what it sends.
-    pub(super) may_write: bool,
+    pub may_write: bool,
     /// It may judge.
-    pub(super) may_judge: bool,
+    pub may_judge: bool,
     /// Its name; empty if it has none.
-    pub(super) name: Blob,
+    pub name: Blob,
     /// What else its token says, as JSON; empty if it has none.
-    pub(super) claims: Blob,
+    pub claims: Blob,
 }
 
 impl Visitor {
-    /// The same as a guest inside the relay, which serves HTTP requests.
-    pub(super) fn for_requests(self) -> Self {
-        Self { connection: new_connection(true), ..self }
-    }
-
-    pub(super) fn is_for_requests(&self) -> bool {
+    /// Whether this is a guest inside the relay, which serves HTTP requests.
+    pub fn is_for_requests(&self) -> bool {
         self.connection < FIRST_USER
     }
 

@@ -1,0 +1,52 @@
+//! Encodes the relay's frames and decodes those of guests.
+
+use crate::raft::Blob;
+use crate::room::protocol::{FromRelay, GuestId, ToRelay};
+use crate::wire::{self, FrameWriter, Header, WireError, hash64};
+
+/// The variant index of `host::transport::Message::Relay`, which this layer cannot import.
+const RELAY_MESSAGE: u32 = 3;
+
+/// Writes the frames of one room.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Frames {
+    cluster: u64,
+}
+
+impl Frames {
+    pub(super) fn new(room: &str) -> Self {
+        Self { cluster: hash64(&[room.as_bytes()]) }
+    }
+
+    /// A frame with one message for a guest; for everyone if `to` is 0.
+    pub(super) fn one(self, to: GuestId, message: FromRelay) -> Blob {
+        let header = Header { cluster: self.cluster, set: 0, from: 0, to, version: 0 };
+        let mut writer = FrameWriter::new(header);
+        writer.push(&(RELAY_MESSAGE, message));
+        // One message is never divided.
+        writer.finish().swap_remove(0).into()
+    }
+}
+
+/// What a guest has sent.
+#[derive(Clone, Debug)]
+pub enum Received {
+    /// Messages for the relay.
+    Messages(Vec<ToRelay>),
+    /// A frame for another guest, or for `presence::EVERYONE`.
+    Frame(GuestId, Blob),
+}
+
+impl Received {
+    /// Reads a guest's frame. A frame for another guest is stamped with its real sender.
+    ///
+    /// # Errors
+    /// When the frame is malformed, or longer than `max` bytes.
+    pub fn read(bytes: &[u8], guest: GuestId, max: usize) -> Result<Self, WireError> {
+        let (header, messages) = wire::open(bytes, max)?;
+        Ok(match header.to {
+            0 => Self::Messages(wire::decode(messages)?),
+            to => Self::Frame(to, wire::repack(Header { from: guest, ..header }, messages).into()),
+        })
+    }
+}

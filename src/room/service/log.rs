@@ -1,0 +1,160 @@
+//! What the service needs of a room's log, and a log in memory. The `Log` trait in `relay/src/log`
+//! documents the guarantees that every log gives.
+
+use std::collections::BTreeMap;
+use std::convert::Infallible;
+
+use serde::{Deserialize, Serialize};
+
+use crate::raft::Blob;
+use crate::room::protocol::{Chunk, ConnectionId, Outcome, Position, Record, Stored};
+
+/// The room's state at a position, in chunks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Snapshot {
+    /// A random number, under which the chunks are stored.
+    pub id: u64,
+    /// The position of the last entry that is contained in the state.
+    pub at: Position,
+    /// How many chunks there are.
+    pub chunks: u32,
+}
+
+/// An operation on the log.
+#[derive(Clone, Debug)]
+pub enum Request {
+    /// Append the record after this position.
+    Append(Position, Record),
+    /// Read the last position.
+    End,
+    /// Store a chunk of the snapshot with this id.
+    StoreChunk(u64, Chunk),
+    /// Make this the newest snapshot. The connection, if any, waits for the result.
+    StoreSnapshot(Snapshot, Option<ConnectionId>),
+}
+
+/// The result of a [`Request`].
+#[derive(Clone, Copy, Debug)]
+pub enum Response {
+    /// The outcome of an append.
+    Appended(Outcome),
+    /// The last position.
+    End(Position),
+    /// A chunk of the snapshot with this id is stored.
+    ChunkStored(u64),
+    /// The snapshot's position if the log accepted it, and the request's connection.
+    SnapshotStored(Option<Position>, Option<ConnectionId>),
+}
+
+/// The reads of a replay.
+pub trait Reader {
+    /// Why a read fails.
+    type Error;
+    /// The position up to which the log was compacted.
+    fn start(&self) -> Result<Position, Self::Error>;
+    /// About `max_bytes` of the records after `from`; `None` if the log lacks that position.
+    fn read(&self, from: Position, max_bytes: usize) -> Result<Option<Vec<Stored>>, Self::Error>;
+    /// The newest snapshot.
+    fn snapshot(&self) -> Result<Option<Snapshot>, Self::Error>;
+    /// A chunk of the snapshot with this id, unless it was deleted.
+    fn chunk(&self, id: u64, number: u32) -> Result<Option<Blob>, Self::Error>;
+}
+
+/// One room's log in memory.
+#[derive(Clone, Debug, Default)]
+pub struct MemoryLog {
+    /// The position up to which the log was compacted.
+    pub start: Position,
+    /// The records after it.
+    pub records: Vec<Stored>,
+    /// The last two snapshots, oldest first.
+    pub snapshots: Vec<Snapshot>,
+    /// The chunks, by snapshot id and number.
+    pub chunks: BTreeMap<(u64, u32), Blob>,
+}
+
+impl MemoryLog {
+    /// Runs a request.
+    pub fn execute(&mut self, request: Request) -> Response {
+        match request {
+            Request::Append(prev, record) => Response::Appended(self.append(prev, &record)),
+            Request::End => Response::End(self.end()),
+            Request::StoreChunk(id, chunk) => {
+                self.chunks.insert((id, chunk.number), chunk.data);
+                Response::ChunkStored(id)
+            }
+            Request::StoreSnapshot(snapshot, judge) => {
+                Response::SnapshotStored(self.put_snapshot(snapshot).then_some(snapshot.at), judge)
+            }
+        }
+    }
+
+    /// The position of the last entry.
+    pub fn end(&self) -> Position {
+        self.records.last().map_or(self.start, |stored| stored.end)
+    }
+
+    /// Appends a record if the log ends at `prev`. Repeating an append is harmless.
+    pub fn append(&mut self, prev: Position, record: &Record) -> Outcome {
+        if !record.fits(prev, self.end()) {
+            let earlier = self.records.iter().rfind(|stored| stored.is_repeated(prev, record));
+            return earlier.map_or(Outcome::Conflict(self.end()), |it| Outcome::Appended(it.end));
+        }
+        let end = record.end_behind(prev);
+        self.records.push(Stored { end, record: record.clone() });
+        Outcome::Appended(end)
+    }
+
+    /// Whether the log has an entry at this position, or was cut off exactly there.
+    fn has(&self, at: Position) -> bool {
+        let stored = self.records.iter().find(|stored| stored.end.index >= at.index);
+        let is_inside = at.index > self.start.index;
+        at == self.start || is_inside && stored.is_some_and(|it| it.end.epoch == at.epoch)
+    }
+
+    /// Makes a complete snapshot the newest, and compacts the log up to the previous one.
+    pub fn put_snapshot(&mut self, snapshot: Snapshot) -> bool {
+        let before = self.snapshots.last().copied();
+        let is_complete = (0..snapshot.chunks).all(|n| self.chunks.contains_key(&(snapshot.id, n)));
+        let is_newer = before.is_none_or(|before| snapshot.at.index > before.at.index);
+        if !is_complete || !is_newer || snapshot.at.index == 0 || !self.has(snapshot.at) {
+            return false;
+        }
+        self.snapshots = before.into_iter().chain([snapshot]).collect();
+        if let Some(before) = before {
+            // A record that goes on behind the snapshot stays as a whole.
+            let cut = self.records.iter().take_while(|it| it.end.index <= before.at.index).count();
+            self.start = self.records.drain(..cut).next_back().map_or(self.start, |it| it.end);
+        }
+        let kept = &self.snapshots;
+        self.chunks.retain(|(id, _), _| kept.iter().any(|snapshot| snapshot.id == *id));
+        true
+    }
+}
+
+impl Reader for MemoryLog {
+    type Error = Infallible;
+
+    fn start(&self) -> Result<Position, Infallible> {
+        Ok(self.start)
+    }
+
+    fn read(&self, from: Position, max_bytes: usize) -> Result<Option<Vec<Stored>>, Infallible> {
+        let mut bytes = 0;
+        let after = self.records.iter().skip_while(|stored| stored.end.index <= from.index);
+        let fitting = after.take_while(|stored| {
+            let is_first = bytes == 0;
+            bytes += stored.record.bytes();
+            is_first || bytes <= max_bytes
+        });
+        Ok(self.has(from).then(|| fitting.cloned().collect()))
+    }
+
+    fn snapshot(&self) -> Result<Option<Snapshot>, Infallible> {
+        Ok(self.snapshots.last().copied())
+    }
+
+    fn chunk(&self, id: u64, number: u32) -> Result<Option<Blob>, Infallible> {
+        Ok(self.chunks.get(&(id, number)).cloned())
+    }
+}

@@ -1,0 +1,359 @@
+//! The owner of a room: admits the guests of all branches, routes their frames and runs the keeper.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::mem;
+
+use super::close::CloseReason;
+use super::frames::Frames;
+use super::log::{Request, Response};
+use super::messages::{RelayId, ToBranch, ToRoom};
+use super::recent::Recent;
+use super::snapshots::Snapshots;
+use super::types::{Config, Effect, Input, StopReason};
+use super::visitor::Visitor;
+use crate::presence::EVERYONE;
+use crate::raft::{Blob, Time};
+use crate::room::keeper::{Keeper, Output};
+use crate::room::protocol::{
+    ConnectionId, Content, FromRelay, GuestId, Index, Position, Stored, ToKeeper,
+};
+
+/// How long a replay can delay a new snapshot, in ms.
+const MAX_REPLAY: Time = 5 * 60_000;
+
+/// A guest, at any relay.
+#[derive(Debug)]
+struct Member {
+    visitor: Visitor,
+    /// Its relay, unless that is this one.
+    relay: Option<RelayId>,
+    /// The connections that were introduced to it while it judged.
+    introduced: BTreeSet<ConnectionId>,
+    /// It has broadcast something, so the others are notified when it leaves.
+    is_present: bool,
+    /// The index that its replay has reached, and until when later records are kept for it.
+    replay: Option<(Index, Time)>,
+}
+
+#[derive(Debug)]
+pub(super) struct Owner {
+    frames: Frames,
+    config: Config,
+    now: Time,
+    pub(super) keeper: Keeper,
+    is_appending: bool,
+    members: BTreeMap<ConnectionId, Member>,
+    connections: BTreeMap<GuestId, ConnectionId>,
+    /// The other relays that have guests.
+    relays: BTreeSet<RelayId>,
+    recent: Recent,
+    snapshots: Snapshots,
+    /// The connection that proposed the entries of the current epoch.
+    author: Option<ConnectionId>,
+    /// The guests believe that somebody judges.
+    judge_is_known: bool,
+    /// Connections to close once it is certain who judges instead of them.
+    expired: Vec<ConnectionId>,
+    /// Messages for this relay's own branch.
+    pub(super) to_branch: Vec<ToBranch>,
+    pub(super) effects: Vec<Effect>,
+}
+
+impl Owner {
+    pub(super) fn new(
+        frames: Frames,
+        config: Config,
+        end: Position,
+        newest: Option<Position>,
+        seed: u64,
+    ) -> Self {
+        Self {
+            frames,
+            config,
+            now: 0,
+            keeper: Keeper::new(end, 0, seed),
+            is_appending: false,
+            members: BTreeMap::new(),
+            connections: BTreeMap::new(),
+            relays: BTreeSet::new(),
+            recent: Recent::new(end, config.recent_bytes),
+            snapshots: Snapshots::new(newest, seed),
+            author: None,
+            judge_is_known: false,
+            expired: Vec::new(),
+            to_branch: Vec::new(),
+            effects: Vec::new(),
+        }
+    }
+
+    /// The guest with the highest connection id.
+    pub(super) fn last_visitor(&self) -> Option<&Visitor> {
+        self.members.values().next_back().map(|member| &member.visitor)
+    }
+
+    pub(super) fn judge(&self) -> Option<GuestId> {
+        Some(self.members.get(&self.keeper.judge()?)?.visitor.guest)
+    }
+
+    pub(super) fn deadline(&self) -> Option<Time> {
+        self.blocking_replays().map(|(_, until)| until).chain(self.keeper.deadline()).min()
+    }
+
+    pub(super) fn handle(&mut self, now: Time, input: Input) {
+        self.now = now;
+        match input {
+            Input::FromBranch(relay, message) => self.handle_branch(now, Some(relay), message),
+            Input::Log(response) => self.handle_log(response),
+            Input::RelayLost(relay) => {
+                let lost = self.members.iter().filter(|(_, member)| member.relay == Some(relay));
+                let lost: Vec<_> = lost.map(|(connection, _)| *connection).collect();
+                lost.into_iter().for_each(|connection| self.leave(connection));
+            }
+            Input::Tick => {
+                self.run_keeper(Keeper::handle_tick);
+                self.store_snapshot(None);
+            }
+            Input::Close(reason) => self.broadcast(ToBranch::CloseAll(reason)),
+            _ => {}
+        }
+    }
+
+    /// Handles a message from a branch; `relay` is `None` for the local one.
+    pub(super) fn handle_branch(&mut self, now: Time, relay: Option<RelayId>, message: ToRoom) {
+        self.now = now;
+        match message {
+            ToRoom::Arrived(visitor) => self.admit(relay, visitor, false),
+            ToRoom::Enter { connection, from, has_read } => self.enter(connection, from, has_read),
+            ToRoom::Reached { connection, index } => {
+                let Some(member) = self.members.get_mut(&connection) else { return };
+                member.replay.get_or_insert((index, now + MAX_REPLAY)).0 = index;
+                self.store_snapshot(None);
+            }
+            ToRoom::Keeper { connection, message } => self.send_to_keeper(connection, message),
+            ToRoom::Chunk { connection, chunk } => {
+                if self.keeper.judge() == Some(connection)
+                    && let Some(id) = self.snapshots.handle_chunk(connection, &chunk)
+                {
+                    self.effects.push(Effect::Log(Request::StoreChunk(id, chunk)));
+                }
+            }
+            ToRoom::Frame { connection, to, frame } => self.forward(connection, to, frame),
+            // The other guests do not see this one leave.
+            ToRoom::Renumbered { old, new } => {
+                let Some(Member { visitor, is_present, .. }) = self.remove(old) else { return };
+                self.admit(relay, Visitor { connection: new, ..visitor }, is_present);
+            }
+            ToRoom::Expired(connection) => {
+                self.expired.push(connection);
+                self.run_keeper(|keeper, now| keeper.handle_disconnect(now, connection));
+            }
+            ToRoom::Left(connection) => self.leave(connection),
+        }
+    }
+
+    fn handle_log(&mut self, response: Response) {
+        match response {
+            Response::Appended(outcome) => {
+                self.is_appending = false;
+                self.run_keeper(|keeper, now| keeper.handle_appended(now, outcome));
+            }
+            Response::End(end) => self.run_keeper(|keeper, now| keeper.handle_end(now, end)),
+            Response::ChunkStored(id) => match self.snapshots.handle_stored(id) {
+                Some((judge, true)) => self.store_snapshot(Some(judge)),
+                Some((judge, false)) => self.notify(judge, FromRelay::ChunkStored),
+                None => {}
+            },
+            Response::SnapshotStored(accepted, judge) => {
+                if let Some(at) = accepted {
+                    self.snapshots.handle_put(at);
+                    self.recent.cut(at);
+                }
+                if let Some(judge) = judge {
+                    let present = self.connections.keys().copied().collect();
+                    self.notify(judge, FromRelay::ChunkStored);
+                    self.notify(judge, FromRelay::Present(present));
+                }
+            }
+        }
+    }
+
+    /// Admits a guest unless the room is full. This replaces its connection at another relay.
+    fn admit(&mut self, relay: Option<RelayId>, visitor: Visitor, is_present: bool) {
+        let (guest, connection) = (visitor.guest, visitor.connection);
+        if let Some(other) = self.connections.get(&guest).copied() {
+            self.close(other, CloseReason::Renewed);
+            self.leave(other);
+        }
+        let max = self.config.max_guests;
+        let is_alike = |it: &&Member| it.visitor.is_for_requests() == visitor.is_for_requests();
+        if self.members.len() >= max && self.members.values().filter(is_alike).count() >= max {
+            let reason = CloseReason::Full(format!("this room has {max} guests: see --max-guests"));
+            return self.send(relay, ToBranch::Close { connection, reason });
+        }
+        self.connections.insert(guest, connection);
+        self.relays.extend(relay);
+        let introduced = BTreeSet::new();
+        let member = Member { visitor, relay, introduced, is_present, replay: None };
+        self.members.insert(connection, member);
+    }
+
+    fn remove(&mut self, connection: ConnectionId) -> Option<Member> {
+        let member = self.members.remove(&connection)?;
+        self.connections.remove(&member.visitor.guest);
+        self.relays.retain(|relay| self.members.values().any(|it| it.relay == Some(*relay)));
+        for other in self.members.values_mut() {
+            other.introduced.remove(&connection);
+        }
+        self.snapshots.abandon(connection);
+        self.run_keeper(|keeper, now| keeper.handle_disconnect(now, connection));
+        Some(member)
+    }
+
+    fn leave(&mut self, connection: ConnectionId) {
+        if let Some(member) = self.remove(connection).filter(|member| member.is_present) {
+            let frame = self.frames.one(0, FromRelay::Left { guest: member.visitor.guest });
+            self.broadcast(ToBranch::Others { except: connection, frame });
+        }
+        self.store_snapshot(None);
+    }
+
+    /// A guest starts following if the records after `at` are in memory, and replays the log if not.
+    fn enter(&mut self, connection: ConnectionId, at: Position, has_read: bool) {
+        let Some(member) = self.members.get_mut(&connection) else { return };
+        let relay = member.relay;
+        let Some(mut frames) = self.recent.behind(at) else {
+            member.replay.get_or_insert((0, self.now + MAX_REPLAY));
+            self.send(relay, ToBranch::Behind { connection, known: self.keeper.end().index });
+            if has_read {
+                self.run_keeper(|keeper, _| keeper.handle_position(at));
+            }
+            return;
+        };
+        member.replay = None;
+        let Visitor { guest, may_judge, .. } = member.visitor;
+        frames.push(self.judge_frame(guest));
+        self.send(relay, ToBranch::Follow { connection, frames });
+        self.run_keeper(|keeper, now| keeper.handle_connect(now, connection, guest, may_judge));
+        self.store_snapshot(None);
+    }
+
+    /// Forwards a frame to one guest or to all. The judge first learns who the sender is.
+    fn forward(&mut self, from: ConnectionId, to: GuestId, frame: Blob) {
+        let Some(sender) = self.members.get_mut(&from) else { return };
+        if to == EVERYONE {
+            sender.is_present = true;
+            return self.broadcast(ToBranch::Others { except: from, frame });
+        }
+        let introduction = sender.visitor.introduction();
+        let Some(connection) = self.connections.get(&to).copied() else { return };
+        let Some(receiver) = self.members.get_mut(&connection) else { return };
+        let relay = receiver.relay;
+        if self.keeper.judge() == Some(connection) && receiver.introduced.insert(from) {
+            self.notify(connection, introduction);
+        }
+        self.send(relay, ToBranch::Frame { to: connection, frame });
+    }
+
+    fn send_to_keeper(&mut self, connection: ConnectionId, mut message: ToKeeper) {
+        match &mut message {
+            ToKeeper::Propose { .. } if self.keeper.queued_bytes() > self.config.max_ahead => {
+                return self.close(connection, CloseReason::TooFast);
+            }
+            ToKeeper::Fitness(it) => *it = it.filter(|it| it.version <= self.config.max_version),
+            _ => {}
+        }
+        self.run_keeper(|keeper, now| keeper.handle_message(now, connection, message));
+    }
+
+    fn run_keeper(&mut self, call: impl FnOnce(&mut Keeper, Time) -> Output) {
+        let output = call(&mut self.keeper, self.now);
+        if let Some((prev, record)) = output.append {
+            self.is_appending = true;
+            self.effects.push(Effect::Log(Request::Append(prev, record)));
+        }
+        self.effects.extend(output.ask_end.then_some(Effect::Log(Request::End)));
+        self.effects.extend(output.is_over.then_some(Effect::Stop(StopReason::Superseded)));
+        output.records.into_iter().for_each(|stored| self.publish(stored));
+        for (connection, message) in output.messages {
+            self.notify(connection, FromRelay::Keeper(message));
+        }
+        if self.keeper.judge().is_none() {
+            // The pending append may appoint a judge.
+            if self.is_appending {
+                return;
+            }
+            if mem::take(&mut self.judge_is_known) {
+                self.send_to_followers(None, self.judge_frame(0));
+            }
+        }
+        for connection in mem::take(&mut self.expired) {
+            self.close(connection, CloseReason::Expired);
+        }
+    }
+
+    /// Sends a durable record to all followers. Its author only needs to know that it is durable.
+    fn publish(&mut self, stored: Stored) {
+        let (end, mut author) = (stored.end, self.author);
+        if let Content::Begin { connection, .. } = stored.record.content {
+            (self.judge_is_known, self.author) = (true, Some(connection));
+            if let Some(old) = author.take() {
+                self.snapshots.abandon(old);
+            }
+        }
+        let frame = self.frames.one(0, FromRelay::Records(vec![stored]));
+        self.recent.push(end, frame.clone());
+        // The author comes first: performs wait for it, and there can be a thousand others.
+        if let Some(author) = author {
+            self.notify(author, FromRelay::Durable(end));
+        }
+        self.send_to_followers(author, frame);
+    }
+
+    /// The replays that an uploaded snapshot may have to wait for.
+    fn blocking_replays(&self) -> impl Iterator<Item = (Index, Time)> {
+        let members = self.members.values().take_while(|_| self.snapshots.is_waiting());
+        members.filter_map(|member| member.replay).filter(|(_, until)| *until > self.now)
+    }
+
+    /// Stores an uploaded snapshot, unless a replay needs what that would delete; so this is called
+    /// whenever a replay advances or ends. `judge` waits for the acknowledgement of its last chunk.
+    fn store_snapshot(&mut self, judge: Option<ConnectionId>) {
+        let slowest = self.blocking_replays().map(|(reached, _)| reached).min();
+        if let Some(snapshot) = self.snapshots.take_complete(slowest) {
+            self.effects.push(Effect::Log(Request::StoreSnapshot(snapshot, judge)));
+        } else if let Some(judge) = judge {
+            self.notify(judge, FromRelay::ChunkStored);
+        }
+    }
+
+    fn judge_frame(&self, to: GuestId) -> Blob {
+        let epoch = self.keeper.end().epoch;
+        self.frames.one(to, FromRelay::Judge { epoch, judge: self.judge() })
+    }
+
+    fn notify(&mut self, to: ConnectionId, message: FromRelay) {
+        let Some(Member { visitor, relay, .. }) = self.members.get(&to) else { return };
+        self.send(*relay, ToBranch::Frame { to, frame: self.frames.one(visitor.guest, message) });
+    }
+
+    fn close(&mut self, connection: ConnectionId, reason: CloseReason) {
+        let Some(member) = self.members.get(&connection) else { return };
+        self.send(member.relay, ToBranch::Close { connection, reason });
+    }
+
+    fn send_to_followers(&mut self, except: Option<ConnectionId>, frame: Blob) {
+        self.broadcast(ToBranch::Followers { except, frame, known: self.keeper.end().index });
+    }
+
+    fn send(&mut self, relay: Option<RelayId>, message: ToBranch) {
+        match relay {
+            None => self.to_branch.push(message),
+            Some(relay) => self.effects.push(Effect::ToBranch(relay, message)),
+        }
+    }
+
+    fn broadcast(&mut self, message: ToBranch) {
+        self.effects.extend(self.relays.iter().map(|it| Effect::ToBranch(*it, message.clone())));
+        self.to_branch.push(message);
+    }
+}
