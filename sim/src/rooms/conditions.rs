@@ -53,7 +53,7 @@ pub(super) struct Conditions {
     pub(super) latency: (Micros, Micros),
     /// The same for the log.
     pub(super) log: (Micros, Micros),
-    /// How many of the last records a relay has at hand.
+    /// About how many recent records a relay keeps in memory.
     pub(super) recent: usize,
     /// By how many bytes the log grows before it is compacted.
     pub(super) compact_bytes: usize,

@@ -25,9 +25,11 @@ impl World {
         }
         // A guest only notices that it misses something when it gets the next record, and there may
         // be none: perhaps no other guest can judge.
-        let seats = self.relays.iter().flat_map(|relay| relay.seats.values());
-        let missing: Vec<_> = seats.filter(|seat| seat.misses).map(|seat| seat.link).collect();
-        missing.into_iter().for_each(|link| self.break_link(link));
+        for link in 0..self.links.len() {
+            if self.links[link].misses {
+                self.break_link(link);
+            }
+        }
         for page in 0..self.pages.len() {
             (self.pages[page].crash_after, self.pages[page].offline) = (None, false);
             if self.pages[page].closing {

@@ -40,7 +40,9 @@ pub(super) enum Frame {
 /// A connection.
 #[derive(Debug)]
 pub(super) struct Link {
-    pub(super) id: ConnectionId,
+    pub(super) user: User,
+    /// The relay has dropped a record since the guest last entered.
+    pub(super) misses: bool,
     /// The page and its start.
     pub(super) page: (usize, u32),
     /// The relay and its start.
@@ -75,7 +77,8 @@ impl World {
         let relay = up[self.rng.random_range(0..up.len())];
         let link = self.links.len();
         self.links.push(Link {
-            id: self.rng.next_u64(),
+            user: it.user.clone(),
+            misses: false,
             page: (page, start),
             relay: (relay, self.relays[relay].start),
             incarnation: self.relays[relay].incarnation,
@@ -188,9 +191,11 @@ impl World {
         if !std::mem::replace(&mut self.links[link].open[side as usize], false) {
             return Ok(());
         }
-        let Link { id, page: (page, start), relay: (relay, relay_start), .. } = self.links[link];
+        let Link { page: (page, start), relay: (relay, relay_start), .. } = self.links[link];
         match side {
-            Side::Relay if self.is_up(relay, relay_start) => self.leave(relay, id),
+            Side::Relay if self.is_up(relay, relay_start) => {
+                self.serve(relay, Input::Disconnected(FIRST_SOCKET + link as u64))
+            }
             Side::Guest if self.is_open(page, start) => self.disconnected(page),
             _ => Ok(()),
         }

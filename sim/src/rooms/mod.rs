@@ -1,9 +1,8 @@
 //! The simulator of rooms: guests, one to three relays, and the room's log, under faults. The same
 //! seed gives the same run.
 //!
-//! Guests are real nodes ([`Node`]) and relays have real keepers ([`Keeper`]). What is around the
-//! keeper in a relay (`relay`), the log (`log`) and what a host does for its guest (`pages`) is
-//! modelled after the real ones. Connections keep the order and lose nothing until they end.
+//! Guests are real nodes ([`Node`]) and relays run the real [`Service`]. Only what a host does for
+//! its guest (`pages`) is a model. Connections keep the order and lose nothing until they end.
 //!
 //! Several relays may share one log, each with guests of its own: one that meets what the other has appended
 //! begins anew.
@@ -24,13 +23,11 @@ mod hand;
 mod healed;
 mod lines;
 mod links;
-mod log;
 mod pages;
 mod queue;
 mod relay;
 mod stats;
 mod storage;
-mod sync;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -41,9 +38,9 @@ use conflux::mistakes::{Mistake, made};
 use conflux::node::{self, Durability, Node, Packet};
 use conflux::order::Order;
 use conflux::raft::{Blob, Entry, Index, NodeId, Payload, Saved, Time};
+use conflux::room::service::{Input, MemoryLog, Response, Service};
 use conflux::room::{
-    Chunk, ConnectionId, Content, FromRelay, GuestId, Keeper, Outcome, Position, Record, Stored,
-    ToKeeper, ToRelay,
+    Content, FromRelay, GuestId, Outcome, Position, Record, Stored, ToKeeper, ToRelay,
 };
 use conflux::store::{self, Body, Call, Command, Message, Request, SessionId};
 use rand::{Rng, RngExt, SeedableRng};
@@ -51,12 +48,11 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 use self::conditions::Conditions;
 use self::links::{Frame, Link, Side};
-use self::log::{Log, Snapshot};
 use self::pages::{Frozen, Page, User};
 use self::queue::Queue;
-use self::relay::{Phase, Relay};
+use self::relay::{FIRST_SOCKET, Relay};
 pub use self::stats::{Report, Stats};
-use self::storage::{Answer, Work};
+use self::storage::Work;
 use crate::clock::{Clock, Micros};
 use crate::conditions::Faults;
 use crate::disk::{Disk, Write};
@@ -143,15 +139,9 @@ enum Event {
     Restart {
         relay: usize,
     },
-    KeeperTimer {
+    RelayTimer {
         relay: usize,
         start: u32,
-    },
-    /// A relay goes on bringing a guest up to date.
-    Sync {
-        relay: usize,
-        start: u32,
-        connection: ConnectionId,
     },
     /// The log does something for a relay, which may wait for the answer.
     Log {
@@ -164,7 +154,7 @@ enum Event {
     Answer {
         relay: usize,
         start: u32,
-        answer: Answer,
+        answer: Input,
     },
     /// An append happens that a relay had begun before it died.
     Finish {
@@ -194,9 +184,9 @@ pub(crate) struct World {
     pages: Vec<Page>,
     links: Vec<Link>,
     relays: Vec<Relay>,
-    log: Log,
+    log: MemoryLog,
     /// Earlier copies of the log.
-    copies: Vec<Log>,
+    copies: Vec<MemoryLog>,
     /// The entries of the log, from index 1 on, since the log was restored for the so many-th time.
     entries: Vec<Vec<Entry>>,
     /// The epochs in which something was appended, in this order.
@@ -257,7 +247,7 @@ impl World {
             pages: Vec::new(),
             links: Vec::new(),
             relays: Vec::new(),
-            log: Log::default(),
+            log: MemoryLog::default(),
             copies: Vec::new(),
             entries: vec![Vec::new()],
             epochs: Vec::new(),
@@ -421,16 +411,13 @@ impl World {
                 self.append(prev, &record).map(drop)
             }
             Event::Finish { .. } => Ok(()),
-            Event::KeeperTimer { relay, start }
-            | Event::Sync { relay, start, .. }
-            | Event::Answer { relay, start, .. }
+            Event::RelayTimer { relay, start } | Event::Answer { relay, start, .. }
                 if !self.is_up(relay, start) =>
             {
                 Ok(())
             }
-            Event::KeeperTimer { relay, .. } => self.keeper_timer(relay),
-            Event::Sync { relay, connection, .. } => self.sync(relay, connection),
-            Event::Answer { relay, answer, .. } => self.answered(relay, answer),
+            Event::RelayTimer { relay, .. } => self.relay_timer(relay),
+            Event::Answer { relay, answer, .. } => self.serve(relay, answer),
         }
     }
 }

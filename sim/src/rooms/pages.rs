@@ -18,12 +18,6 @@ pub(super) struct User {
     pub(super) name: Blob,
 }
 
-impl User {
-    pub(super) fn introduction(&self) -> FromRelay {
-        FromRelay::Guest { id: self.id, name: self.name.clone(), claims: Blob::from("") }
-    }
-}
-
 /// A page, or the place of one that has closed.
 #[derive(Debug)]
 pub(super) struct Page {

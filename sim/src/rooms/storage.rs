@@ -1,22 +1,15 @@
 //! What relays ask of the log. A relay may die, or be told that nobody knows the outcome, before or
 //! after an append.
 
+use conflux::room::service::{Replay, Request, Snapshot};
+
 use super::*;
 
 /// What the log is to do.
 #[derive(Clone, Debug)]
 pub(super) enum Work {
-    Append(Position, Record),
-    End,
-    Store(Snapshot),
-}
-
-/// What the log answers.
-#[derive(Clone, Debug)]
-pub(super) enum Answer {
-    Appended(Outcome),
-    End(Position),
-    Stored,
+    Request(Request),
+    Replay(Replay),
 }
 
 impl World {
@@ -24,8 +17,11 @@ impl World {
         let (start, incarnation) = (self.relays[relay].start, self.incarnation());
         let (least, more) = self.conditions.log;
         let at = self.now + least + self.delay(more);
-        let is_append = matches!(work, Work::Append(..));
-        let lost = is_append && self.conditions.unknown && self.healed.is_none();
+        let mut lost = false;
+        if let Work::Request(Request::Append(prev, record)) = &work {
+            self.relays[relay].appending = Some((*prev, record.clone()));
+            lost = self.conditions.unknown && self.healed.is_none();
+        }
         if !lost || !self.rng.random_ratio(1, 10) {
             self.schedule(at, Event::Log { relay, start, incarnation, work, answers: true });
             return;
@@ -40,7 +36,7 @@ impl World {
         if let Some(at) = happens {
             self.schedule(at, Event::Log { relay, start, incarnation, work, answers: false });
         }
-        let answer = Answer::Appended(Outcome::Unknown);
+        let answer = Input::Log(Response::Appended(Outcome::Unknown));
         self.schedule(at, Event::Answer { relay, start, answer });
     }
 
@@ -64,13 +60,22 @@ impl World {
             return Ok(());
         }
         let answer = match work {
-            Work::Append(prev, record) => Answer::Appended(self.append(prev, &record)?),
-            Work::End => Answer::End(self.log.end()),
-            Work::Store(snapshot) => {
-                let (at, is_taken) = (snapshot.at, self.log.put_snapshot(snapshot));
-                self.stats.snapshots += u64::from(is_taken);
-                note!(self, "the log gets a snapshot at {at:?}: {is_taken}");
-                Answer::Stored
+            Work::Replay(replay) => {
+                let Ok(replay) = replay.step(&self.log);
+                Input::Replayed(replay)
+            }
+            Work::Request(Request::Append(prev, record)) => {
+                Input::Log(Response::Appended(self.append(prev, &record)?))
+            }
+            Work::Request(mut request) => {
+                if let Request::StoreSnapshot(snapshot, _) = &mut request {
+                    self.split(snapshot);
+                }
+                let response = self.log.execute(request);
+                note!(self, "the log answers {response:?}");
+                self.stats.snapshots +=
+                    u64::from(matches!(response, Response::SnapshotStored(Some(_), _)));
+                Input::Log(response)
             }
         };
         if answers {
@@ -80,10 +85,22 @@ impl World {
         Ok(())
     }
 
+    /// Splits a snapshot into several chunks, because the judge's are larger than any state here.
+    fn split(&mut self, snapshot: &mut Snapshot) {
+        let first = self.log.chunks.get(&(snapshot.id, 0)).filter(|_| snapshot.chunks == 1);
+        let Some(bytes) = first.cloned() else { return };
+        let size = self.rng.random_range(bytes.len() / 4 + 1..=bytes.len() + 1);
+        for (number, chunk) in (0..).zip(bytes.as_slice().chunks(size)) {
+            self.log.chunks.insert((snapshot.id, number), chunk.into());
+            snapshot.chunks = number + 1;
+        }
+    }
+
     /// The log takes a record, or does not. What it takes is committed.
     pub(super) fn append(&mut self, prev: Position, record: &Record) -> Result<Outcome, String> {
         let before = self.log.end();
-        let (outcome, is_new) = self.log.append(prev, record);
+        let outcome = self.log.append(prev, record);
+        let is_new = self.log.end() != before;
         note!(self, "append behind {prev:?}: {outcome:?}, new: {is_new}; {record:?}");
         if !is_new {
             return Ok(outcome);
@@ -142,7 +159,7 @@ impl World {
     pub(super) fn restore(&mut self) {
         // Another server may take over that lacks the last records.
         let count = self.rng.random_range(1..4);
-        let copy = match self.log.without_last(count).filter(|_| self.rng.random()) {
+        let copy = match without_last(&self.log, count).filter(|_| self.rng.random()) {
             Some(copy) => copy,
             None => self.copies[self.rng.random_range(0..self.copies.len())].clone(),
         };
@@ -150,7 +167,7 @@ impl World {
         for relay in 0..self.relays.len() {
             // Otherwise it could append again what was lost, and the log would be the same.
             let it = &self.relays[relay];
-            let may_run = self.conditions.shared && it.keeper.end().index > last;
+            let may_run = self.conditions.shared && it.known() > last;
             let may_run = may_run && it.appending.is_none();
             if !may_run || self.rng.random() {
                 self.die(relay, "ends, because an older log is restored");
@@ -164,4 +181,13 @@ impl World {
         self.histories.push(history);
         self.entries.push(entries);
     }
+}
+
+/// A copy of the log without its last records, if it still has all of them.
+fn without_last(log: &MemoryLog, count: usize) -> Option<MemoryLog> {
+    let mut copy = log.clone();
+    copy.records.truncate(log.records.len().checked_sub(count)?);
+    let begins = |it: &Stored| matches!(it.record.content, Content::Begin { .. });
+    let snapshot = log.snapshots.last().map_or(0, |snapshot| snapshot.at.index);
+    (copy.end().index >= snapshot && copy.records.iter().any(begins)).then_some(copy)
 }

@@ -44,7 +44,7 @@ impl World {
     fn kept(&self, relay: usize) -> &[Entry] {
         let it = &self.relays[relay];
         let entries = self.entries.get(it.incarnation).map_or(&[][..], Vec::as_slice);
-        let end = if it.up { it.keeper.end().index as usize } else { entries.len() };
+        let end = if it.up { it.known() as usize } else { entries.len() };
         &entries[..end.min(entries.len())]
     }
 
@@ -113,7 +113,7 @@ impl World {
         let place = self.ring() + relay;
         let kept = self.kept(relay);
         let it = &self.relays[relay];
-        let judge = it.keeper.judge().filter(|_| it.up).and_then(|judge| it.seats.get(&judge));
+        let judge = it.service.as_ref().and_then(Service::judge).filter(|_| it.up);
         NodeView {
             name: self.label(place),
             place: Some(place),
@@ -122,7 +122,7 @@ impl World {
             member: "relay",
             role: "keeps the log".into(),
             term: self.epoch(kept.last().map_or(0, |entry| entry.at.term)),
-            leader: judge.map(|seat| self.named(seat.user.id)),
+            leader: judge.map(|id| self.named(id)),
             commit: kept.len() as u64,
             log: kept.iter().map(|entry| self.entry_view(entry, true)).collect(),
             ..NodeView::default()

@@ -8,7 +8,7 @@ use crate::pass;
 
 /// Seeds that once showed a bug, and the bug. A change of the simulator also changes what happens
 /// in a seed, so each bug of a guest or of the relay has a test of its own in `tests/core/room_guest.rs`
-/// or `relay/src/room/sync.rs`.
+/// or `tests/golden/room`.
 const ONCE_FAILED: [(u64, &str); 7] = [
     (138, "a guest that judged waited for a snapshot of the judge before it, and its timer spun"),
     (1410, "a guest took another one's session for its own, after an older log was restored"),

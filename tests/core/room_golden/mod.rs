@@ -212,5 +212,5 @@ impl goldenscript::Runner for Runner {
 
 #[test]
 fn golden_room_scripts() {
-    run_scripts("../golden/room", 11, Runner::default);
+    run_scripts("../golden/room", 12, Runner::default);
 }

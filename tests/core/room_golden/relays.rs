@@ -12,7 +12,7 @@ use super::Seen;
 #[derive(Default)]
 pub(super) struct Relays {
     now: u64,
-    pub(super) log: MemoryLog,
+    log: MemoryLog,
     services: BTreeMap<u64, Service>,
     /// The relay of each socket.
     sockets: BTreeMap<u64, u64>,
