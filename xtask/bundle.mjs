@@ -17,8 +17,8 @@ const SHARED = {
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
 const STANDALONE = ['bindings.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
-/** Published only as part of redis.cjs. */
-const NODE_ONLY = ['redis.js', 'redisnames.js']
+/** Published only as part of a CommonJS bundle. */
+const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 
 /** @type {import('esbuild').Plugin} */
 const useShared = {

@@ -23,7 +23,7 @@ for (const name of shared) {
   writeFileSync(inside(name), renamed, 'latin1')
 }
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
-for (const name of ['shell', 'redis', 'react', 'redux', 'zustand']) {
+for (const name of ['shell', 'redis', 'memoryroom', 'react', 'redux', 'zustand']) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
     outfile: inside(`${name}.cjs`),
@@ -34,7 +34,7 @@ for (const name of ['shell', 'redis', 'react', 'redux', 'zustand']) {
   })
 }
 // Timers must neither keep a test runner waiting nor stand still when a test replaces the global ones.
-for (const name of ['conflux.cjs', 'shell.cjs', 'redis.cjs']) {
+for (const name of ['conflux.cjs', 'shell.cjs', 'redis.cjs', 'memoryroom.cjs']) {
   const own = "const { clearTimeout, performance, queueMicrotask, setImmediate, setTimeout } = require('./idle.cjs')"
   writeFileSync(inside(name), `${own}\n${readFileSync(inside(name), 'utf8')}`)
 }

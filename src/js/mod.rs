@@ -2,6 +2,8 @@
 //! it.
 
 mod connection;
+#[cfg(feature = "memory-room")]
+pub mod memory_room;
 mod node;
 
 pub use self::connection::CoreConnection;

@@ -54,7 +54,10 @@ const LAYERS: [(&str, &[&str]); 18] = [
             "encode",
         ],
     ),
-    ("js", &["client", "connection", "host", "store", "raft", "storage", "sorted", "encode"]),
+    (
+        "js",
+        &["room", "client", "connection", "host", "store", "raft", "storage", "sorted", "encode"],
+    ),
 ];
 
 /// What a pure file must not name, and why.

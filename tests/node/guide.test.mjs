@@ -37,7 +37,7 @@ await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
 describe('the guide', () => {
   it('has only snippets that are run here', () => {
     assert.deepEqual(all.map(({ name }) => name), [
-      'Reducers', 'Serialization', 'Sign tokens', 'Run the judge', 'Connect the page', 'Methods and reducers', 'Multiple nodes',
+      'Reducers', 'Serialization', 'Sign tokens', 'Run the judge', 'Connect the page', 'Methods and reducers', 'Multiple nodes', 'Rooms',
       'React', 'React, 2', 'Loading the module yourself',
     ])
   })
@@ -48,6 +48,10 @@ describe('the guide', () => {
     const [{ type, text, at, id }] = node.getState()
     assert.ok(type === 'ADD' && text === 'milk' && Math.abs(at - Date.now()) < 10_000 && id.length === 16)
     await node.close()
+  })
+
+  it('shows how to test a room', async () => {
+    assert.equal(await run('room.mjs', snippet('Rooms')), '')
   })
 
   it('shows how snapshots carry a Map', async () => {

@@ -86,7 +86,7 @@ fn bindings(build: Build, kinds: &[&str]) -> Result<PathBuf> {
             Build::Small if *kind == "nodejs" => (cargo(["rustc"]), "release"),
             Build::Small => (small()?, "wasm"),
         };
-        compile.args(["--features", "js"]);
+        compile.args(["--features", if profile == "wasm" { "js" } else { "memory-room" }]);
         let module = compile_module(compile, "conflux-wasm", profile)?;
         let name = if *kind == "nodejs" { "conflux_node" } else { "conflux" };
         let kind_folder = folder.join(kind);

@@ -32,7 +32,8 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   }
   if (typeof options?.name !== 'string' || !Object.hasOwn(channels, options.name)) return undefined
   /** @type {(options: any, platform: any, report: Report, isRoom: boolean, relation: Relation) => any} */
-  const make = channels[options.name]
+  const make = isRoom && options.name === 'memory' ? context.platform.memoryRoom : channels[options.name]
+  if (!make) throw fail('UNSUPPORTED', 'a `memory` room is for Node.js, and this is a browser: use `websocket`')
   if (options.name === 'custom') {
     for (const name of ['connect', 'disconnect', 'send', 'broadcast']) {
       if (isMissing(options[name])) throw invalid(`\`channel.${name}\` is required`)

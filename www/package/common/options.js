@@ -59,7 +59,7 @@ const OPTIONS = {
 const kindOf = ({ clusterSize, members, channel }) => {
   if ((clusterSize ?? members ?? null) !== null) return 'fixed'
   if (channel?.name === 'broadcast') return 'elastic'
-  return channel?.name === 'websocket' ? 'room' : 'fixed'
+  return channel?.name === 'websocket' || (channel?.name === 'memory' && 'room' in channel) ? 'room' : 'fixed'
 }
 
 /** The options that the core never sees, because they are functions. */

@@ -2,6 +2,7 @@
 'use strict'
 const { Files } = require('../storage/files.cjs')
 const { opened } = require('../common/idle.cjs')
+const { memoryRoom } = require('./memoryroom.cjs')
 const { redis } = require('./redis.cjs')
 const { createConflux } = require('./shell.cjs')
 
@@ -18,7 +19,7 @@ for (const [name, value] of Object.entries(missing)) globalThis[name] ??= value
  */
 const load = () => {
   try {
-    return require('./conflux.cjs').CoreNode
+    return require('./conflux.cjs')
   } catch (error) {
     const hint = 'if a bundler has moved the package, let it leave conflux-wasm where it is (in Next.js: `serverExternalPackages`; in SvelteKit: list it under `dependencies`)'
     const message = `the WebAssembly module cannot be loaded: ${error.message}; ${hint}`
@@ -26,9 +27,10 @@ const load = () => {
   }
 }
 
-const conflux = createConflux(load, {
+const conflux = createConflux(() => load().CoreNode, {
   require,
   channels: { redis },
+  memoryRoom: (options) => memoryRoom(options, load().CoreRoom),
   missing: () => 'a browser, and this is none',
   isServer: () => true,
   opened,

@@ -30,6 +30,12 @@ export interface MemoryChannel {
   name: 'memory'
   /** The channel's name: nodes reach each other if they use the same name. Default `default`. */
   channel?: string
+  /** Without `clusterSize`: joins an in-memory room, for tests in Node.js. The room is deleted when its last node closes. */
+  room?: string
+  /** The node's role in that room. Default `write`. Writers can judge until a node with the `judge` role joins. */
+  role?: 'read' | 'write' | 'judge'
+  /** The other claims that the node's token would have, such as `name`. */
+  claims?: Record<string, unknown>
 }
 
 /** Connects the tabs and workers of one browser and origin. */

@@ -1,0 +1,113 @@
+// Rooms inside one Node.js process, for tests. They run the same service as the relay (src/js/memory_room.rs).
+import { describe, invalid } from '../common/options.js'
+
+/** @import { Channel, Receive } from '../common/channel.js' */
+/** @typedef {{ id: number, role: string, name: string, claims: string, receive: Receive, changed: () => void, socket?: number }} Guest */
+
+/** @type {Map<string, Room>} */
+const rooms = new Map()
+let lastId = 0
+
+class Room {
+  /** @type {Set<Guest>} */
+  guests = new Set()
+  /** Once a guest with the `judge` role has joined, writers no longer judge, as with `--judges role`. */
+  #hasJudge = false
+  /** @type {NodeJS.Timeout | undefined} */
+  #timer
+  #isScheduled = false
+
+  /** @param {any} core */
+  constructor(core) {
+    this.core = core
+  }
+
+  /** Runs the service in a later task, because nodes call their channel while their core is borrowed. */
+  schedule() {
+    if (!this.#isScheduled) setImmediate(() => this.#run())
+    this.#isScheduled = true
+  }
+
+  #run() {
+    this.#isScheduled = false
+    clearTimeout(this.#timer)
+    const hadJudge = this.#hasJudge
+    this.#hasJudge ||= [...this.guests].some(({ role }) => role === 'judge')
+    for (const guest of this.guests) {
+      if (!guest.socket || (guest.role === 'write' && this.#hasJudge !== hadJudge)) this.#connect(guest)
+    }
+    const sockets = new Map([...this.guests].map((guest) => [guest.socket, guest]))
+    for (const [socket, frame] of this.core.run(performance.now())) {
+      const guest = sockets.get(socket)
+      if (!guest || guest.socket !== socket) continue
+      if (frame) guest.receive(frame)
+      else this.#connect(guest)
+    }
+    const deadline = this.core.deadline()
+    if (deadline !== undefined) this.#timer = setTimeout(() => this.schedule(), Math.max(0, deadline - performance.now()))
+  }
+
+  /** Gives a guest a new socket. @param {Guest} guest */
+  #connect(guest) {
+    if (guest.socket) this.core.disconnect(guest.socket)
+    guest.socket = undefined
+    guest.changed()
+    // A status listener may have closed the node.
+    if (!this.guests.has(guest)) return
+    guest.socket = ++lastId
+    const role = guest.role === 'write' && !this.#hasJudge ? 'judge' : guest.role
+    this.core.connect(guest.socket, guest.id, role, guest.name, guest.claims)
+    guest.changed()
+  }
+}
+
+/** The name and the claims, as the relay reads them from a token. @param {any} claims */
+const identify = (claims) => {
+  if (claims === undefined) return { name: '', claims: '' }
+  if (describe(claims) !== 'an object') throw invalid(`\`channel.claims\` must be an object, and is ${describe(claims)}`)
+  if ('role' in claims) throw invalid('`channel.claims` has a `role`: pass it as `channel.role`')
+  try {
+    return { name: typeof claims.name === 'string' ? claims.name : '', claims: JSON.stringify({ ...claims, name: undefined, room: undefined, exp: undefined }) }
+  } catch (error) {
+    throw invalid(`\`channel.claims\` must be JSON: ${error}`)
+  }
+}
+
+/**
+ * Connects a node to an in-memory room, which is deleted when its last node closes.
+ * @type {(options: { room: unknown, role?: string, claims?: unknown }, CoreRoom: any) => Channel}
+ */
+export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom) => {
+  if (typeof name !== 'string' || name === '') throw invalid(`\`channel.room\` must be a non-empty string, and is ${describe(name)}`)
+  if (!['read', 'write', 'judge'].includes(role)) throw invalid(`\`channel.role\` must be "read", "write" or "judge", and is ${describe(role)}`)
+  /** @type {Guest} */
+  const guest = { id: ++lastId, role, ...identify(claims), receive() {}, changed() {} }
+  let key = ''
+  /** @type {Room} */
+  let room
+  const broadcast = (/** @type {Uint8Array} */ frame) => {
+    room.core.receive(guest.socket ?? 0, guest.id, frame)
+    room.schedule()
+  }
+  return {
+    get connected() {
+      return guest.socket !== undefined
+    },
+    connect(_id, receive, changed, channel) {
+      key = JSON.stringify([channel, name])
+      room = rooms.get(key) ?? new Room(new CoreRoom(channel))
+      rooms.set(key, room)
+      room.guests.add(Object.assign(guest, { receive, changed }))
+      room.schedule()
+    },
+    disconnect() {
+      room.core.disconnect(guest.socket ?? 0)
+      guest.socket = undefined
+      room.guests.delete(guest)
+      if (room.guests.size === 0) rooms.delete(key)
+      room.schedule()
+    },
+    send: (_to, frame) => broadcast(frame),
+    broadcast,
+  }
+}
