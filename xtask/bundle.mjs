@@ -16,7 +16,7 @@ const SHARED = {
   './database.js': 'Database',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
-const STANDALONE = ['bindings.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
+const STANDALONE = ['background.js', 'bindings.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 

@@ -215,7 +215,11 @@ describe('recipes for pages', () => {
       const { node } = await import('./store.js')
       globalThis.waits = node.perform('add', ['eggs'])
     })
-    const asks = () => tab.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
+    const asks = () => new Promise((resolve) => {
+      tab.once('dialog', (dialog) => dialog.dismiss().then(() => resolve(true)))
+      tab.once('close', () => resolve(false))
+      tab.close({ runBeforeUnload: true })
+    })
     assert.equal(await asks(), true)
     isCut = false
     await tab.evaluate('waits')

@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
+import { buildSync } from 'esbuild'
+import { gzipped } from '../../xtask/size.mjs'
 import { packageDir } from './support.mjs'
 
 const read = (name) => readFileSync(path.join(packageDir, name), 'utf8')
@@ -61,4 +63,13 @@ it('source folders import only lower layers', () => {
     }
   }
   assert.ok(edges.has('api > channels'), 'the imports are found')
+})
+
+it('each framework binding adds less than 3 KB to a bundle', (t) => {
+  for (const name of ['react', 'vue', 'svelte', 'solid']) {
+    const entryPoints = [path.join(packageDir, `${name}.js`)]
+    const bytes = gzipped(buildSync({ entryPoints, packages: 'external', bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0].contents)
+    t.diagnostic(`${name}: ${bytes} bytes`)
+    assert.ok(bytes < 3000, name)
+  }
 })

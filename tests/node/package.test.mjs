@@ -60,9 +60,10 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       // Servers of pages without a build match the names like this: www/examples/game/server.mjs is one.
       assert.ok(files.every((name) => /^[\w.]+$/.test(name)))
       assert.deepEqual(files.toSorted(), [
-        'LICENSE', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
+        'LICENSE', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'memoryroom.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
         'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'package.json',
         'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
+        'background.cjs', 'background.d.cts', 'background.d.ts', 'background.js', 'background.js.map',
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'timer.js', 'ports.js',
@@ -85,6 +86,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/zustand': ['shared'],
         'conflux-wasm/undo': ['createUndo'],
         'conflux-wasm/effects': ['runEffects'],
+        'conflux-wasm/background': ['closeInBackground', 'listUnsent', 'logout', 'pendingInBackground', 'sendUnsent'],
         'conflux-wasm/devtools': ['changes', 'devtools'],
         'conflux-wasm/socket.io': ['enhanceServerForSocketIOChannel'],
         'conflux-wasm/inline': ['conflux', 'default'],

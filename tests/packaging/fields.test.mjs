@@ -73,7 +73,8 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     await server.listen()
     test.after(() => server.close())
     const tab = await browser.newPage()
-    tab.on('pageerror', (error) => assert.fail(`the page threw: ${error.stack}`))
+    // The examples do not catch rejections.
+    tab.on('pageerror', (error) => assert.equal(error.message, 'no exclamation marks', `the page threw: ${error.stack}`))
     await tab.goto(`http://127.0.0.1:${server.httpServer.address().port}/`)
     await tab.waitForFunction(() => globalThis.cluster)
     await tab.evaluate(() => globalThis.cluster.node.ready)
@@ -108,6 +109,9 @@ describe('a text field on a slow line', { concurrency: true }, () => {
       assert.deepEqual(await seen(), ['hello big 漢world', 11])
       // What others write into the field shows, too.
       await tab.evaluate(() => globalThis.cluster.others[0].perform('write', ['title', 'theirs']))
+      await tab.waitForFunction(() => document.querySelector('input').value === 'theirs')
+      // A rejected character disappears, although the state has not changed.
+      await tab.keyboard.type('!')
       await tab.waitForFunction(() => document.querySelector('input').value === 'theirs')
     })
   }

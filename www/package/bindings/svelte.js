@@ -20,7 +20,7 @@ const useSource = (node, source, selector, isEqual, without) => {
       if (now !== watched) {
         watched = now
         follow = createSubscriber((update) => {
-          // Hydration keeps the server's `href` and `src` until the next update.
+          // Hydration keeps the server's `src` and `srcset` until the next update.
           if (source.first(now) !== source.read(now)) queueMicrotask(update)
           return source.watch(now, update)
         })

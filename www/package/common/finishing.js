@@ -3,7 +3,8 @@
 /**
  * @typedef {object} Job
  * @property {any} node
- * @property {() => Promise<void>} stop Closes the node without waiting any longer.
+ * @property {() => void} end Closes the node without waiting any longer.
+ * @property {Promise<void>} closed
  * @property {(options: any) => Promise<void> | false} blocks Called for each new node, which waits for the returned promise.
  */
 
@@ -15,9 +16,6 @@ export const jobs = () => (/** @type {any} */ (globalThis)[Symbol.for('conflux.j
 
 /** A node's internal state (api/context.js); `undefined` for a mock or a wrapper. */
 export const contextOf = (/** @type {any} */ node) => node?.[Symbol.for('conflux.context')]
-
-/** How long a connected node may keep a stored queue that a new node is waiting for, in ms. */
-const HANDOVER = 1000
 
 /** Identifies a room or cluster. */
 const address = (/** @type {any} */ options) => JSON.stringify([options.cluster, options.channel])
@@ -38,7 +36,7 @@ export const finish = (node, done, timeout, onClose) => {
   const closed = new Promise((resolve) => (end = resolve)).then(async () => {
     clearTimeout(timer)
     // Performs are stored only once the queue is open.
-    if (offline) await offline.then((/** @type {any} */ queue) => queue.stored(), () => {})
+    await offline?.then((/** @type {any} */ queue) => queue.stored(), () => {})
     onClose?.()
     await node.close()
     jobs().delete(job)
@@ -47,17 +45,11 @@ export const finish = (node, done, timeout, onClose) => {
   /** @type {Job} */
   const job = {
     node,
-    stop() {
-      end()
-      return closed
-    },
+    end,
+    closed,
     blocks(next) {
-      const isSame = address(next) === address(options)
-      // The new node takes over a stored queue, so it need not wait out an outage.
-      if (isSame && offline) setTimeout(end, node.status().connected ? HANDOVER : 0)
-      // Another user has logged in.
-      if (offline && next.offline && next.offline !== options.offline) end()
-      return isSame && closed
+      offline?.then((/** @type {any} */ queue) => queue.yieldTo(next, node, end), end)
+      return address(next) === address(options) && closed
     },
   }
   jobs().add(job)

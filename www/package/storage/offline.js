@@ -20,8 +20,11 @@ import { Queues } from './queue.js'
 
 /** How often a page looks whether another one has left something, in ms. */
 const INTERVAL = 30_000
+/** How long a connected background node may keep a queue that a new node is waiting for, in ms. */
+const HANDOVER = 1000
 
 export class Offline {
+  #options
   #queues
   /** @type {Queue | undefined} */
   #queue
@@ -45,6 +48,7 @@ export class Offline {
    * @param {Queue} [taken] What this node is to finish; otherwise it takes a queue, or begins one.
    */
   constructor(options, taken) {
+    this.#options = options
     this.#queues = new Queues(options)
     const host = new Promise((/** @type {(host: Host) => void} */ resolve) => {
       this.#begin = resolve
@@ -62,10 +66,11 @@ export class Offline {
   async #open(ready, taken) {
     /** @type {Queue | undefined} */
     let queue = taken
+    await ready
     try {
       queue ??= await this.#queues.open()
     } catch (error) {
-      report(error)
+      if (!this.#isClosed) report(error)
     }
     const { core, add } = await ready
     const bytes = queue?.bytes ?? new Uint8Array()
@@ -74,7 +79,7 @@ export class Offline {
       this.#queue = queue
       core.goOn(bytes, Float64Array.from(this.#left(core, bytes), add))
       if (!taken) this.#timer = setInterval(() => this.#finishOthers(), INTERVAL)
-      if (!taken) this.#finishOthers()
+      if (!taken) this.#firstScan = this.#finishOthers()
     }
     return queue?.secret ?? drawSecret()
   }
@@ -145,6 +150,18 @@ export class Offline {
   async stored() {
     await this.secret
     await new Promise((resolve) => setTimeout(resolve))
+  }
+
+  /**
+   * Ends a background node early if a new node belongs to another user, or can take over its queue.
+   * @param {any} next The new node's options.
+   * @param {{ status(): { connected: boolean } }} node
+   * @param {() => void} end
+   */
+  yieldTo(next, node, end) {
+    const { offline, channel: { url, room } } = this.#options
+    if (next.offline && next.offline !== offline) end()
+    else if (next.channel?.url === url && next.channel.room === room) setTimeout(end, node.status().connected ? HANDOVER : 0)
   }
 
   /** The node has closed. What still waits is for another page. */

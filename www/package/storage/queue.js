@@ -60,6 +60,12 @@ export class Queues {
     this.#name = `conflux:queue:${url}:${room}:${offline}`
     // A record must be on the disk before what it says is sent, or a power failure would make a perform run twice.
     this.#database = new Database(this.#name, ['records'], 'strict', () => {})
+    try {
+      // A colon makes the name ambiguous, and unsent.js must know whose queues these are.
+      if (offline !== true && `${room}${offline}`.includes(':')) localStorage.setItem(this.#name, JSON.stringify([room, offline]))
+    } catch {
+      // The queues are still sent when the room is opened.
+    }
   }
 
   /**
@@ -68,9 +74,11 @@ export class Queues {
    * @returns {Promise<(() => void) | undefined>}
    */
   #lock(secret) {
+    // A scan that outlives its node must not lock a queue that the next node needs.
+    if (this.#database.isOver) return Promise.resolve(undefined)
     return new Promise((resolve, reject) => {
       const hold = (/** @type {Lock | null} */ lock) => {
-        if (!lock) return resolve(undefined)
+        if (!lock || this.#database.isOver) return resolve(undefined)
         return new Promise((/** @type {(value?: undefined) => void} */ release) => resolve(release))
       }
       navigator.locks.request(`${this.#name}:${secret}`, { ifAvailable: true }, hold).catch(reject)

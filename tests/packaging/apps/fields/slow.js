@@ -13,6 +13,8 @@ const channel = (id) => ({
 })
 
 export default (options) => {
+  const { write } = options.methods
+  if (write) options.methods.write = (field, text) => (text.includes('!') ? new Error('no exclamation marks') : write(field, text))
   const make = (id, election) =>
     conflux({ ...options, id, clusterSize: 3, channel: channel(id), heartbeatInterval: 100, electionTimeout: { min: election, max: election + 500 } })
   const others = ['b', 'c'].map((id) => make(id, 1000))

@@ -32,8 +32,6 @@ const createConnection = (model, host, isFirst) => {
   const clones = new WeakMap()
   /** Sends what was dispatched while there was no node, or while an import was loading. @type {(() => void)[]} */
   const queued = []
-  /** @type {Set<Promise<unknown>>} */
-  const pending = new Set()
   /** @type {unknown[]} */
   let commits = []
   /** @type {any} */
@@ -103,13 +101,11 @@ const createConnection = (model, host, isFirst) => {
   /** @param {Action} action */
   const send = (action) => {
     const wasRunning = !closed && (!isOffline || /forming|member/.test(node.status().phase))
-    /** @type {Promise<unknown>} */
-    const sent = perform(action).catch((error) => {
+    perform(action).catch((error) => {
       // What is stored is sent by the next page, and a server only renders.
       const isStored = isOffline && wasRunning && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)
       if (!isStored && (hasState || error.code !== 'UNSUPPORTED')) reject(action, error)
-    }).then(() => pending.delete(sent))
-    pending.add(sent)
+    })
   }
 
   return {
@@ -152,7 +148,7 @@ const createConnection = (model, host, isFirst) => {
     close() {
       isWaiting = false
       clearTimeout(timer)
-      closed ??= node ? finish(node, Promise.all(logouts === jobs().logouts ? pending : []), CLOSE_DELAY) : Promise.resolve()
+      closed ??= node ? finish(node, node.settled(), logouts === jobs().logouts ? CLOSE_DELAY : 0) : Promise.resolve()
       drain()
       return closed
     },

@@ -1,0 +1,33 @@
+// Finds a user's stored offline queues (queue.js) without locking or changing them.
+import { Database } from './database.js'
+
+/**
+ * The rooms of a relay for which this user has a queue database.
+ * @param {string} url
+ * @param {string} user
+ */
+export const queueDatabases = async (url, user) => {
+  const [prefix, suffix] = [`conflux:queue:${url}:`, `:${user}`]
+  const names = (await indexedDB.databases()).map(({ name = '' }) => name).sort()
+  return names
+    .filter((name) => name.startsWith(prefix) && name.endsWith(suffix))
+    .map((name) => ({ name, room: name.slice(prefix.length, -suffix.length) }))
+    // With a colon in either part, the name could also be another user's.
+    .filter(({ name, room }) => room && (!`${room}${user}`.includes(':') || localStorage.getItem(name) === JSON.stringify([room, user])))
+}
+
+/** Returns the bytes of each queue in a database. */
+export const readQueues = async (/** @type {string} */ name) => {
+  const database = new Database(name, ['records'], 'strict', () => {})
+  const [keys, records] = await database.run('readonly', ([store]) => [store.getAllKeys(), store.getAll()]).finally(() => database.end())
+  /** @type {Record<string, BlobPart[]>} */
+  const queues = {}
+  for (const [i, [secret]] of keys.entries()) (queues[secret] ??= []).push(records[i])
+  return Promise.all(Object.values(queues).map(async (parts) => new Uint8Array(await new Blob(parts).arrayBuffer())))
+}
+
+/** Whether a live node holds one of the database's queues. */
+export const isInUse = async (/** @type {string} */ name) => {
+  const { held = [] } = await navigator.locks.query()
+  return held.some((lock) => lock.name?.replace(/:[^:]*$/, '') === name)
+}

@@ -1,0 +1,45 @@
+import type { conflux } from './index.js'
+
+/** Selects one user's offline queues on one relay. */
+export interface Owner {
+  /** The rooms' `channel.url`. */
+  url: string
+  /** The user name passed as `offline`. Queues of `offline: true` have no owner and are never listed or sent. */
+  user: string
+}
+
+/** A room with stored performs. */
+export interface Unsent {
+  room: string
+  /** The number of performs that are not confirmed yet. */
+  pending: number
+}
+
+/** The settings of `sendUnsent`. */
+export interface SendSettings extends Owner {
+  /** Creates a room's node as the app usually does, with `offline: user` and a `refused` listener. */
+  open(room: string): { close(): unknown }
+  /** The time limit per room, in ms. Default 30,000. */
+  timeout?: number
+}
+
+/**
+ * Closes a node once its pending performs have settled, as `useNode` does. After `timeout` ms (default 30,000), it emits
+ * `refused` for those that are not stored. A new node of the same room or cluster waits for this one.
+ */
+export declare function closeInBackground(node: { close(): unknown }, options?: { timeout?: number }): Promise<void>
+
+/** The number of pending performs of this page's background nodes. */
+export declare function pendingInBackground(): number
+
+/** Lists the rooms in which a user has stored performs in this browser, including open rooms. Needs no connection. */
+export declare function listUnsent(create: typeof conflux, owner: Owner): Promise<Unsent[]>
+
+/** Sends a user's stored performs, one room at a time, and resolves with what remains. Skips rooms that are open. */
+export declare function sendUnsent(create: typeof conflux, settings: SendSettings): Promise<Unsent[]>
+
+/**
+ * Closes all background nodes and stops `sendUnsent`, also in other tabs that have loaded this entry. Nodes that are still
+ * mounted will close without waiting. Stored performs are kept. Resolves when this page's background nodes have closed.
+ */
+export declare function logout(): Promise<void>
