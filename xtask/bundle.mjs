@@ -11,12 +11,12 @@ const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
-  './errors.js': 'fail, report',
+  './errors.js': 'cannotLoad, fail, report',
   './channel.js': 'drawSecret',
   './database.js': 'Database',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
-const STANDALONE = ['background.js', 'bindings.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
+const STANDALONE = ['background.js', 'bindings.js', 'edge.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 

@@ -23,7 +23,7 @@ for (const name of shared) {
   writeFileSync(inside(name), renamed, 'latin1')
 }
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
-for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redux', 'zustand']) {
+for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redux', 'zustand', 'undo', 'effects']) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
     outfile: inside(`${name}.cjs`),

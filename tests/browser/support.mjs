@@ -12,10 +12,10 @@ import { chromium, firefox } from 'playwright-core'
 import { packageDir, startRelay } from '../node/support.mjs'
 import { launchFirefox, launchWebKit } from './webdriver.mjs'
 
-const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium'
+export const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium'
 /** The same without a user interface, where that suffices and is there: pages start three times as fast. */
 const headless = process.env.CHROMIUM_HEADLESS ?? executablePath
-const args = [
+export const args = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',
@@ -25,7 +25,7 @@ const args = [
   '--disable-sync',
 ]
 
-const firefoxPath = process.env.FIREFOX ?? '/usr/bin/firefox-esr'
+export const firefoxPath = process.env.FIREFOX ?? '/usr/bin/firefox-esr'
 
 /** The engine under test: `chromium`, `firefox` or `webkit`. */
 export const engine = process.env.CONFLUX_ENGINE ?? 'chromium'

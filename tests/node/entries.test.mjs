@@ -61,9 +61,6 @@ describe('the entry for require', () => {
     const conflux = require('./node.cjs')
     const make = () => conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods, reduce })
     assert.throws(make, { code: 'CANNOT_LOAD', message: /^the WebAssembly module cannot be loaded: .*ENOENT.*; if a bundler has moved the package/s })
-    // The entry for pages loads it when it is imported.
-    const page = import(pathToFileURL(path.join(folder, 'browser.js')))
-    await assert.rejects(page, { code: 'CANNOT_LOAD', message: /conflux_bg\.wasm cannot be loaded: .+; is this file there, and of the same release/ })
     await rm(folder, { recursive: true })
   })
 })

@@ -64,6 +64,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'package.json',
         'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
         'background.cjs', 'background.d.cts', 'background.d.ts', 'background.js', 'background.js.map',
+        'edge.js', 'edge.js.map', 'effects.cjs', 'effects.d.cts', 'undo.cjs', 'undo.d.cts',
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'timer.js', 'ports.js',
@@ -114,7 +115,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         const names = {}
         for (const entry of ${JSON.stringify(Object.keys(pinned))}) {
           names[entry] = Object.keys(await import(entry)).sort()
-          if (['/inline', '/slim', '/vue', '/svelte', '/solid', '/undo', '/effects', '/devtools'].some((end) => entry.endsWith(end))) continue
+          if (['/inline', '/slim', '/vue', '/svelte', '/solid', '/devtools'].some((end) => entry.endsWith(end))) continue
           const required = Object.keys(require(entry)).sort()
           if (String(required) !== String(names[entry])) throw new Error(entry + ' requires ' + required)
         }

@@ -64,7 +64,7 @@ describe('a second node with the same id and folder', () => {
     await next(second, 'error')
     await first.perform('append', [2])
     const { phase, connected, reason } = second.status()
-    assert.deepEqual([phase, connected, reason], ['forming', false, 'the node is waiting for its storage or an earlier node'])
+    assert.deepEqual([phase, connected, reason], ['forming', false, 'the node is waiting for its storage, its page or an earlier node'])
     await first.close()
     await pending
     assert.deepEqual(second.getState(), [1, 2, 3])

@@ -31,6 +31,7 @@ const FILES = {
     ['copy', 'database', 'locks', 'nodes', 'owner', 'registry', 'tabs'].map((name) => [`${name}.js`, ['tabs-alone', 'few', 'all']]),
   ),
   'page.js': ['tabs-alone', 'few', 'all'],
+  'workers.js': ['tabs-alone', 'few'],
   'timer.js': ['tabs-alone', 'few', 'all'],
   'ports.js': ['tabs-alone', 'few', 'all'],
   'browser.js': ['few'],

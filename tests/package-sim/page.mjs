@@ -149,6 +149,9 @@ export class Page {
   }
 
   #print(name, words) {
+    const { worker, ports } = this.world.conditions
+    const lacksWorker = worker !== 'works' || ports === 'refused'
+    if (lacksWorker && /^conflux: the worker .* cannot start/.test(words[0])) return
     if (!this.isDead && name !== 'log') this.world.fail(this, `prints ${name}`, words.join(' '))
   }
 

@@ -23,6 +23,7 @@ const app = (name) => path.join(folder, name)
 
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm' }
 const POLICY = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'"
+const TRUSTED_TYPES = "require-trusted-types-for 'script'; trusted-types conflux"
 
 /** Starts a file server with a strict Content-Security-Policy. Keeps the names of files that it was asked for and lacks. */
 const serve = async (root, policy = POLICY) => {
@@ -80,7 +81,8 @@ const works = (page) => page.waitForFunction(() => document.title === 'state 7',
 
 /** Checks that what a build has written works with the strict policy, without errors or warnings. */
 const worksIn = async (root, file = 'index.html') => {
-  const { origin, missing, stop } = await serve(root)
+  // The app's own worker has no Trusted Types policy.
+  const { origin, missing, stop } = await serve(root, file === 'worker.html' ? POLICY : `${POLICY}; ${TRUSTED_TYPES}`)
   const complaints = await visit(`${origin}/${file}`, works)
   stop()
   // Browsers do not say when a SharedWorker's file is missing.
@@ -313,6 +315,50 @@ describe('Rollup', () => {
   })
 })
 
+describe('Bun', () => {
+  // pnpm does not run the install script that links the binary.
+  const bun = async (...args) => {
+    const [platform] = await readdir(app('node_modules/@oven'))
+    return run(app(`node_modules/@oven/${platform}/bin/bun`), args, { cwd: folder, env: { ...process.env, DO_NOT_TRACK: '1' } })
+  }
+
+  it('builds a module that works with the three files copied next to it', async () => {
+    const root = await output('bun')
+    await bun('build', 'app.js', '--minify', '--outdir', root)
+    for (const name of ['conflux_bg.wasm', 'timer.js', 'ports.js']) await cp(path.join(installed, name), path.join(root, name))
+    await worksIn(root)
+  })
+
+  it('runs a node', async () => {
+    const { stdout } = await bun('--eval', `
+      import conflux from 'conflux-wasm'
+      const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods: { add: (n) => n }, reduce: (sum = 0, n) => sum + n })
+      await node.perform('add', [7])
+      await node.close()
+      console.log('state ' + node.getState())`)
+    assert.equal(stdout, 'state 7\n')
+  })
+})
+
+describe('workerd', () => {
+  for (const condition of ['workerd', 'edge-light']) {
+    it(`renders the initial state with the condition ${condition}, and runs a node with the slim entry`, async () => {
+      const { build } = await tool('esbuild')
+      const outdir = app(`dist-${condition}`)
+      const conditions = [condition, 'worker', 'browser']
+      await build({ entryPoints: [app('edge.js')], outdir, bundle: true, format: 'esm', conditions, loader: { '.wasm': 'copy' }, assetNames: 'core' })
+      await writeFile(path.join(outdir, 'config.capnp'), `
+        using Workerd = import "/workerd/workerd.capnp";
+        const config :Workerd.Config = (services = [(name = "main", worker = (
+          compatibilityDate = "2025-09-01",
+          modules = [(name = "edge.js", esModule = embed "edge.js"), (name = "core.wasm", wasm = embed "core.wasm")],
+        ))]);`)
+      const { stdout, stderr } = await run(bin('workerd'), ['test', 'config.capnp'], { cwd: outdir })
+      assert.match(stdout + stderr, /rendered 1, fixed UNSUPPORTED, slim 8/)
+    })
+  }
+})
+
 describe('a plain page', () => {
   const plain = async (name) => {
     const root = await output(name, '<script type="module" src="main.js"></script>')
@@ -367,8 +413,8 @@ describe('package checkers', () => {
     const npm = path.dirname(process.env.CONFLUX_PACKAGE)
     const tarball = path.join(npm, (await readdir(npm)).find((name) => name.endsWith('.tgz')))
     const attw = (...args) => run(bin('attw'), [tarball, '--format', 'ascii', '--no-color', ...args]).catch((error) => assert.fail(error.stdout))
-    await attw('--entrypoints', '.', 'react', 'redux', 'socket.io', '--profile', 'node16')
+    await attw('--entrypoints', '.', 'react', 'redux', 'zustand', 'background', 'undo', 'effects', 'socket.io', '--profile', 'node16')
     // These entries are for browsers and bundlers only.
-    await attw('--entrypoints', 'inline', 'slim', '--profile', 'esm-only')
+    await attw('--entrypoints', 'inline', 'slim', 'vue', 'svelte', 'solid', 'devtools', '--profile', 'esm-only')
   })
 })

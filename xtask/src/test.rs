@@ -129,7 +129,9 @@ fn other_engines(built: &Built) -> Result<()> {
         ("chromium", "browser/tabs.test.mjs"),
         ("firefox", "browser/elastic.test.mjs"),
         ("firefox", "browser/lab.test.mjs"),
+        ("firefox", "browser/restrictions.test.mjs"),
         ("webkit", "browser/elastic.test.mjs"),
+        ("chromium", "engines/angular.test.mjs"),
         ("chromium", "engines/chromium.test.mjs"),
         ("chromium", "engines/rooms.test.mjs"),
     ] {

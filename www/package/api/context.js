@@ -19,7 +19,10 @@ export class Context {
   /** @type {any} */ machine
   /** The validated options. @type {any} */
   options
-  /** Resolves when this page's background nodes of the same room or cluster have closed. @type {Promise<unknown> | undefined} */
+  /**
+   * Resolves when this page's background nodes of the same room or cluster have closed, and prerendering has ended.
+   * @type {Promise<unknown> | undefined}
+   */
   background
   /** The last input event that caused an optimistic perform. @type {Event | undefined} */
   input

@@ -17,6 +17,8 @@ import { connect, createTransport } from './transport.js'
 /** Errors after which stored performs remain pending for the next page. */
 const WAITS_ON = ['CLOSED', 'CRASHED', 'OUTDATED']
 
+const DENIED = 'the browser denies storage to this page: are cookies blocked?'
+
 /** The status during server-side rendering. */
 const NOWHERE = {
   id: '', phase: 'forming', role: 'follower', term: 0, leaderId: null, commitIndex: 0, lastApplied: 0, lastIndex: 0, snapshotIndex: 0,
@@ -42,9 +44,13 @@ export const start = (context, options, taken) => {
   if (isRoom && (checked.offline ?? false) !== false) {
     const lacks = context.platform.offline ? context.platform.missing() : 'a browser'
     if (lacks) throw fail('UNSUPPORTED', `\`offline\` needs ${lacks}: leave it out`)
-    context.offline = context.platform.offline(checked, taken)
+    if (context.platform.isDenied?.()) checked.offline = false
+    else context.offline = context.platform.offline(checked, taken)
   }
   const earlier = taken ? [] : [...jobs()].flatMap((job) => job.blocks(checked) || [])
+  // A prerendered page's sockets stay pending, which would look like an outage.
+  const activation = ['websocket', 'socket.io'].includes(checked.channel?.name) && context.platform.activation?.()
+  if (activation) earlier.push(activation)
   if (earlier.length > 0) context.background = Promise.all(earlier)
   // An elastic node waits for its predecessor instead.
   const isDeferred = ['file', 'custom'].includes(checked.storage?.name) || (!elastic && earlier.length > 0)
@@ -62,6 +68,7 @@ export const start = (context, options, taken) => {
     const message = 'without `clusterSize` the nodes of a cluster outlive their tabs, which needs'
     throw fail('UNSUPPORTED', `${message} ${missing}: give a \`clusterSize\``)
   }
+  if (elastic && context.platform.isDenied?.()) return startDenied(context)
   const openStorage = storageOpener(context, checked, options.storage)
   startCore(context, checked, transport)
   if (elastic) {
@@ -74,6 +81,7 @@ export const start = (context, options, taken) => {
     if (context.offline) resumeOffline(context, options)
   })
   if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected)
+  if (options.offline && !checked.offline) queueMicrotask(() => notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`))
   context.page = context.platform.watchPage?.(context.core, elastic)
   context.machine.hooks.start?.(context.node)
 }
@@ -87,6 +95,16 @@ const startOnServer = (context) => {
   const only = fail('UNSUPPORTED', 'this node is on a server, where it only shows the first state: the cluster is in the browser')
   stop(context, only, () => NOWHERE)
   context.core.read = () => {}
+}
+
+/**
+ * Blocked storage is the user's choice and no programming error, so the app gets a stopped node instead of an exception.
+ * @type {(context: Context) => void}
+ */
+const startDenied = (context) => {
+  const error = fail('UNSUPPORTED', DENIED)
+  stop(context, error, () => ({ ...NOWHERE, phase: 'refused' }))
+  queueMicrotask(() => notice(context, 'error', error.code, error.message))
 }
 
 /**

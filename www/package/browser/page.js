@@ -1,5 +1,6 @@
 // A page's events, timers that go on while it is hidden, and ports to other pages. This file lies where its workers do,
 // because bundlers find them by their place.
+import { wrapWorker } from './workers.js'
 
 /** @import { Core } from '../types/asks.js' */
 
@@ -18,11 +19,10 @@ const timers = new Map()
 const wake = (id, ms) => {
   if (worker === undefined) {
     try {
+      /** @type {typeof globalThis.Worker} */
+      const Worker = wrapWorker(globalThis.Worker, () => (worker = null))
       worker = new Worker(new URL('./timer.js', import.meta.url), { type: 'module' })
       worker.onmessage = ({ data }) => timers.get(data)?.()
-      worker.onerror = () => {
-        worker = null
-      }
     } catch {
       worker = null
     }
@@ -90,9 +90,21 @@ export const onReturn = (callback) => {
 /** What shows that somebody uses the page. */
 const USE = ['pointerdown', 'keydown']
 
-const askToKeep = () => {
+/** The key in localStorage that records that Firefox has prompted the user. */
+const PROMPTED = 'conflux:prompted'
+
+const askToKeep = async () => {
   for (const event of USE) removeEventListener(event, askToKeep)
-  navigator.storage?.persist?.().catch(() => {})
+  try {
+    // Firefox prompts at every request until the user agrees. Other browsers decide silently, and may agree on a later visit.
+    if (/Firefox/.test(navigator.userAgent)) {
+      if (localStorage[PROMPTED]) return
+      localStorage[PROMPTED] = 1
+    }
+    await navigator.storage.persist()
+  } catch {
+    // The data is still stored, only without protection from eviction.
+  }
 }
 
 /**
@@ -113,6 +125,8 @@ export const keepData = () => {
  */
 export const introduce = (room, meet) => {
   try {
+    /** @type {typeof globalThis.SharedWorker} */
+    const SharedWorker = wrapWorker(globalThis.SharedWorker)
     const { port } = new SharedWorker(new URL('./ports.js', import.meta.url), { type: 'module', name: 'conflux' })
     port.onmessage = ({ ports }) => meet(ports[0])
     port.postMessage(room)

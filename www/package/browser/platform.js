@@ -22,8 +22,24 @@ const missing = () => {
   return undefined
 }
 
+/** Whether the browser's settings deny storage to this page. Only localStorage tells synchronously and unambiguously. */
+const isDenied = () => {
+  try {
+    localStorage.key(0)
+    return false
+  } catch (/** @type {any} */ error) {
+    return error.name === 'SecurityError'
+  }
+}
+
+/** In a prerendered page, returns a promise that resolves when the user opens it. */
+const activation = () =>
+  /** @type {any} */ (globalThis.document)?.prerendering && new Promise((resolve) => document.addEventListener('prerenderingchange', resolve))
+
 export const browser = {
   missing,
+  isDenied,
+  activation,
   // A server may get the files for browsers, if its bundler takes them for a page's.
   isServer: () => typeof document === 'undefined' && typeof indexedDB === 'undefined',
   introduce,

@@ -57,11 +57,11 @@ export class Tabs {
   })
 
   /**
-   * @param {{ cluster: string, durability?: IDBTransactionDurability, app?: App }} options
+   * @param {{ cluster: string, durability?: IDBTransactionDurability, persistentStorage?: boolean, app?: App }} options
    * @param {Core} core
    * @param {Report} report
    */
-  constructor({ cluster, durability = 'strict', app }, core, report) {
+  constructor({ cluster, durability = 'strict', persistentStorage, app }, core, report) {
     this.#cluster = cluster
     this.#name = `conflux:${cluster}`
     this.#durability = durability
@@ -70,7 +70,7 @@ export class Tabs {
     this.#report = report
     this.#registry = new Registry(this.#name, this.#blocked)
     this.#locks = new Locks(this.#name, (...answer) => this.#answer(...answer))
-    keepData()
+    if (persistentStorage !== false) keepData()
     // Nobody may be there who wants to know.
     this.destroyed.catch(() => {})
   }
@@ -263,8 +263,8 @@ export class Tabs {
   }
 
   #tellOfChange() {
-    const message = 'another tab runs this application with another shape of the state and the same `version`'
-    this.#report('VERSION_FORGOTTEN', `${message}: raise \`version\` whenever the state changes its shape, and give \`migrate\`; then reload all tabs`)
+    const message = 'the initial state has changed its shape, but `version` has not'
+    this.#report('VERSION_FORGOTTEN', `${message}: raise \`version\` and give \`migrate\`; then reload all tabs`)
   }
 
   /** Ends the cluster and deletes what it has stored. What a page that stands still holds is empty by then. */

@@ -156,12 +156,13 @@ const broadcast = (_options, platform) => {
   /** @type {ReturnType<typeof broadcast>} */
   const channel = {
     connect(id, sink, changed, room) {
-      if (typeof BroadcastChannel !== 'function') {
-        throw fail('UNSUPPORTED', 'the channel `broadcast` needs BroadcastChannel, which is not there')
-      }
       receive = sink
       name = `conflux:${room}`
-      channel.resume()
+      try {
+        channel.resume()
+      } catch (error) {
+        throw fail('UNSUPPORTED', `the channel \`broadcast\` needs BroadcastChannel (${error}): are cookies blocked?`)
+      }
       if (id) channel.listen(id)
     },
     disconnect() {

@@ -75,7 +75,7 @@ export const deferred = (channel) => {
       return isOpen && channel.connected
     },
     get reason() {
-      return isOpen ? channel.reason : 'the node is waiting for its storage or an earlier node'
+      return isOpen ? channel.reason : 'the node is waiting for its storage, its page or an earlier node'
     },
     connect(...given) {
       channel.check?.()

@@ -25,3 +25,9 @@ export const call = (callback, ...args) => {
     report(error)
   }
 }
+
+/** The error for a WebAssembly module that failed to load. Safari's Lockdown Mode removes WebAssembly altogether. */
+export const cannotLoad = (/** @type {any} */ cause, hint = '') => {
+  const why = globalThis.WebAssembly ? cause.message + hint : 'WebAssembly is disabled in this browser'
+  return Object.assign(fail('CANNOT_LOAD', `the WebAssembly module cannot be loaded: ${why}`), { cause })
+}

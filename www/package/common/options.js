@@ -44,6 +44,7 @@ const OPTIONS = {
   maxActionBytes: [],
   storage: ['name', 'path'],
   durability: [],
+  persistentStorage: [],
   maxVoters: [],
   optimistic: [],
   offline: [],
@@ -88,6 +89,10 @@ export const plain = (options) => {
     result[name] = isObject
       ? Object.fromEntries(keys.map((key) => [key, check(value[key], `${name}.${key}`)]))
       : value
+  }
+  // The core never reads this one.
+  if (typeof (options.persistentStorage ?? true) !== 'boolean') {
+    throw invalid(`\`persistentStorage\` must be true or false, and is ${describe(options.persistentStorage)}`)
   }
   for (const name of Object.keys(options)) {
     if (!(name in OPTIONS) && !FUNCTIONS.includes(name)) {

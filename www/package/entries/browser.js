@@ -1,17 +1,41 @@
-// The entry for browsers and bundlers. The import waits until the WebAssembly module is ready, so that `conflux()`
-// itself can be synchronous.
+// The entry for browsers and bundlers. The import waits for the WebAssembly module, so that `conflux()` can be synchronous.
+// It never fails: browsers cache a module's error, and every module that imports it would fail too.
 import init, { CoreNode } from './conflux.js'
 import { createConflux } from '../api/shell.js'
 import { browser } from '../browser/platform.js'
-import { fail } from '../common/errors.js'
+import { cannotLoad } from '../common/errors.js'
+
+/** The pause before each retry, in ms. Short, because the app's own code waits too. */
+const PAUSES = [250, 1000]
 
 const source = new URL('conflux_bg.wasm', import.meta.url)
-try {
-  await init({ module_or_path: source })
-} catch (error) {
-  const hint = 'is this file there, and of the same release as the scripts? A bundler may have left it behind, and a cache may have an older one'
-  throw fail('CANNOT_LOAD', `the WebAssembly module ${source} cannot be loaded: ${error.message}; ${hint}`)
+/** Why the last attempt failed. */
+let failure
+let isLoading = false
+
+const load = async () => {
+  isLoading = true
+  try {
+    // A retry bypasses the cache, which may hold another release's module.
+    await init({ module_or_path: fetch(source, failure && { cache: 'reload' }) })
+    failure = undefined
+  } catch (error) {
+    failure = cannotLoad(error, `; is ${source} there, and of the same release as the scripts?`)
+  }
+  isLoading = false
 }
 
-export const conflux = createConflux(() => CoreNode, browser)
+await load()
+for (const ms of PAUSES) {
+  if (failure && globalThis.WebAssembly) await new Promise((resolve) => setTimeout(resolve, ms)).then(load)
+}
+
+const core = () => {
+  if (!failure) return CoreNode
+  // Lets a later call succeed without a page reload.
+  if (!isLoading) load()
+  throw failure
+}
+
+export const conflux = createConflux(core, browser)
 export default conflux

@@ -4,8 +4,17 @@ import { CoreNode, initSync } from './conflux.js'
 import wasm from './conflux_bg.inline.js'
 import { createConflux } from '../api/shell.js'
 import { browser } from '../browser/platform.js'
+import { cannotLoad } from '../common/errors.js'
 
-initSync({ module: wasm })
+// Compiles on first use, so that the import succeeds where WebAssembly is unavailable.
+const core = () => {
+  try {
+    initSync({ module: wasm })
+  } catch (error) {
+    throw cannotLoad(error)
+  }
+  return CoreNode
+}
 
-export const conflux = createConflux(() => CoreNode, browser)
+export const conflux = createConflux(core, browser)
 export default conflux

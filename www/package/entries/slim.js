@@ -3,7 +3,7 @@
 import init, { CoreNode } from './conflux.js'
 import { createConflux } from '../api/shell.js'
 import { browser } from '../browser/platform.js'
-import { fail } from '../common/errors.js'
+import { cannotLoad, fail } from '../common/errors.js'
 
 let loaded
 
@@ -22,7 +22,7 @@ export const load = async (source) => {
   } catch (error) {
     // Forget the failure, so that the next call tries again.
     loaded = undefined
-    throw fail('CANNOT_LOAD', `the WebAssembly module cannot be loaded: ${error.message}`)
+    throw cannotLoad(error)
   }
   return createConflux(() => CoreNode, browser)
 }

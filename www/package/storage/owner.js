@@ -3,12 +3,26 @@
 
 /**
  * What is known of an application: the names of its methods, the version of its state, and what its first state looks
- * like: the kind of the state, and of each of its parts.
- * @typedef {{ methods: string[], version: number, kind: string, parts: Record<string, string> }} App
+ * like: the kind of the state, and of each of its parts. Older releases neither write nor read `fields`.
+ * @typedef {{ methods: string[], version: number, kind: string, parts: Record<string, string>, fields?: Fields }} App
  */
 
 /** @param {unknown} value */
 const kindOf = (value) => (Array.isArray(value) ? 'a list' : value === null ? 'nothing' : `a${typeof value === 'object' ? 'n' : ''} ${typeof value}`)
+
+/** @typedef {{ [name: string]: Fields } | null} Fields An object's field names at all depths; `null` for other values. */
+
+/**
+ * Skips keys with digits: those are usually ids or dates, which may differ on every visit.
+ * @type {(value: any) => Fields}
+ */
+const fieldsOf = (value) =>
+  kindOf(value) === 'an object'
+    ? Object.fromEntries(Object.keys(value).filter((name) => !/\d/.test(name)).map((name) => [name, fieldsOf(value[name])]))
+    : null
+
+/** @type {(mine?: Fields, theirs?: Fields) => unknown} */
+const addsField = (mine, theirs) => mine && theirs && Object.keys(mine).some((name) => !(name in theirs) || addsField(mine[name], theirs[name]))
 
 /**
  * @param {string[]} methods
@@ -19,7 +33,7 @@ const kindOf = (value) => (Array.isArray(value) ? 'a list' : value === null ? 'n
 export const appOf = (methods, version, first) => {
   const kind = kindOf(first)
   const parts = kind === 'an object' ? Object.entries(/** @type {object} */ (first)) : []
-  return { methods, version, kind, parts: Object.fromEntries(parts.map(([name, value]) => [name, kindOf(value)])) }
+  return { methods, version, kind, parts: Object.fromEntries(parts.map(([name, value]) => [name, kindOf(value)])), fields: fieldsOf(first) }
 }
 
 /** @param {string[]} some @param {string[]} others */
@@ -44,6 +58,7 @@ export const compare = (mine, theirs) => {
   const isEither = (/** @type {string} */ kind) => mine.kind === kind || theirs.kind === kind
   if ((mine.kind !== theirs.kind && !isEither('nothing')) || !share(names, others)) return 'foreign'
   if (!share(mine.methods, theirs.methods)) return 'doubtful'
+  if (addsField(mine.fields, theirs.fields)) return 'changed'
   const differs = (/** @type {string} */ name) =>
     mine.parts[name] !== theirs.parts[name] && ![mine.parts[name], theirs.parts[name]].includes('nothing')
   return mine.kind === theirs.kind && [...names, ...others].some(differs) ? 'changed' : 'same'

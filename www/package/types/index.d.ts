@@ -208,6 +208,11 @@ export interface Options<State, M extends Methods> {
    */
   durability?: 'strict' | 'relaxed'
   /**
+   * Elastic clusters: whether the first click or key press asks the browser to protect the site's data from eviction.
+   * Firefox shows a prompt, once. Set it to `false` to call `navigator.storage.persist()` yourself. Default `true`.
+   */
+  persistentStorage?: boolean
+  /**
    * Fixed clusters without `members`: how long a member must be unreachable before a node with a new id may replace it,
    * in ms. `close()` frees the seat immediately. Either way, a majority must remain to admit the new node. Default
    * 10,000, at least 1,000.
