@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { buildSync } from 'esbuild'
 import { bundle } from './bundle.mjs'
 import { flatten } from './flatten.mjs'
+import { minifyLinkNames } from './link-names.mjs'
 
 const [folder, release, ...flags] = process.argv.slice(2)
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -15,13 +16,9 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const inside = (name) => path.join(folder, name)
 
 flatten(folder)
-// The module of pages and its script share names that end in a hash. Numbers of the same length compress better.
-const shared = ['conflux_bg.wasm', 'conflux.js']
-const hashes = [...new Set(readFileSync(inside(shared[0]), 'latin1').match(/(?<=__wbg_\w+_)[0-9a-f]{16}/g))]
-for (const name of shared) {
-  const renamed = hashes.reduce((text, hash, at) => text.replaceAll(hash, String(at).padStart(16, '0')), readFileSync(inside(name), 'latin1'))
-  writeFileSync(inside(name), renamed, 'latin1')
-}
+const linked = minifyLinkNames(readFileSync(inside('conflux_bg.wasm')), readFileSync(inside('conflux.js'), 'utf8'))
+writeFileSync(inside('conflux_bg.wasm'), linked.wasm)
+writeFileSync(inside('conflux.js'), linked.script)
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
 for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redux', 'zustand', 'undo', 'effects']) {
   buildSync({

@@ -134,7 +134,7 @@ pub(crate) fn bindgen(module: &Path, name: &str, kind: &str, folder: &Path) -> R
 /// computed twice stays: without these passes it has more bytes, of which gzip leaves fewer. The lowest
 /// kilobyte of the memory is the end of the stack, where nothing lies: so sums may become offsets.
 fn shrink(module: &Path) -> Result<()> {
-    let passes = ["--flatten", "--rereloop", "-Oz", "-Oz"];
+    let passes = ["--flatten", "--rereloop", "-Oz", "-Oz", "--strip-target-features"];
     let without = ["--skip-pass=inlining-optimizing", "--skip-pass=local-cse"];
     let mut optimize = command(&tools::npm_tool("wasm-opt"), passes);
     optimize.args(without).arg("--low-memory-unused").arg(module).arg("-o").arg(module);
