@@ -16,6 +16,7 @@ mod preview;
 mod queue;
 mod requests;
 mod suspicion;
+pub mod takeover;
 mod types;
 
 use rand::{Rng, SeedableRng};
@@ -88,6 +89,7 @@ pub struct Client {
     forbidden: Option<Failure>,
     /// What outlives the page, if anything does.
     queue: Option<Queue>,
+    scan: takeover::Scan,
     /// An earlier page had a session, which is still to be found in the state.
     seeks_session: bool,
     /// See [`Client::has_gone_on`].
@@ -133,6 +135,7 @@ impl Client {
             ended: None,
             forbidden: None,
             queue: None,
+            scan: takeover::Scan::default(),
             seeks_session: false,
             has_gone_on: false,
             held: Vec::new(),
@@ -367,6 +370,11 @@ impl Client {
         self.queue.as_ref().is_none_or(|queue| queue.is_open)
     }
 
+    /// The next step of a [`takeover`]. `Adopt` and `Create` are carried out with [`Self::go_on`].
+    pub fn take_over(&mut self, event: takeover::Event) -> takeover::Step {
+        self.scan.handle(event)
+    }
+
     /// The performs that an earlier page has left in storage, in order.
     pub fn left(bytes: &[u8]) -> Vec<Queued> {
         let performs = Stored::read(bytes).unwrap_or_default().performs;
@@ -376,6 +384,7 @@ impl Client {
     /// Goes on as the client of an earlier page, whose performs come first. Each gets a number of the
     /// caller's. Without an earlier page this one begins.
     pub fn go_on(&mut self, bytes: &[u8], tickets: impl IntoIterator<Item = u64>) {
+        self.scan.has_queue = true;
         let Some(queue) = &mut self.queue else { return };
         let Some(stored) = Stored::read(bytes) else { return queue.open(1) };
         queue.open(stored.sent);

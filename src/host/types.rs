@@ -53,7 +53,7 @@ pub enum Kind {
         /// Nobody else uses the storage. Otherwise the host writes only after a second
         /// [`Input::Restored`], which says that nobody does any more.
         alone: bool,
-        /// Performs outlive the host. Nothing is sent before [`super::core::Host::go_on`].
+        /// Performs outlive the host. Nothing is sent before [`crate::client::Client::go_on`].
         queues: bool,
     },
 }

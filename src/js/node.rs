@@ -5,10 +5,12 @@ use std::rc::Rc;
 use wasm_bindgen::prelude::*;
 
 use super::CoreConnection;
+use crate::client::takeover::{Event, Step};
 use crate::client::{Client, Perform, Queued};
 use crate::host::options::{self, Value};
 use crate::host::types::{Input, Phase, Role};
 use crate::host::web::{Channel, Hooks, Performing, WebHost, error};
+use crate::store::Failure;
 
 /// The handle of a node, for the shell. Every method may be called while user code runs.
 #[wasm_bindgen]
@@ -40,7 +42,7 @@ impl CoreNode {
 
     /// The relay takes messages of so many bytes at most.
     pub fn limit(&self, max: f64) {
-        self.0.limit(max as usize);
+        self.0.enqueue(Input::Limit(max as usize));
     }
 
     /// Performs a method on arguments in JSON, with a timeout in ms.
@@ -55,7 +57,8 @@ impl CoreNode {
         let optimistic = optimistic.unwrap_or_else(|| self.0.is_optimistic());
         let args = args.as_str().into();
         let timeout = timeout.map(|ms| ms as u64);
-        self.0.perform(Perform { ticket: ticket as u64, method, args, timeout, optimistic });
+        let perform = Perform { ticket: ticket as u64, method, args, timeout, optimistic };
+        self.0.with_client(|client, now| client.perform(now, perform));
     }
 
     /// What an earlier page has left: the method, the arguments in JSON and the version of the application
@@ -69,10 +72,31 @@ impl CoreNode {
         all.flat_map(parts).collect()
     }
 
+    /// See [`Client::take_over`]. Returns the index of the queue to lock, or the name of another step.
+    #[wasm_bindgen(js_name = takeOver)]
+    pub fn take_over(&self, event: &str, count: usize, previous: i32) -> JsValue {
+        let event = match event {
+            "listed" => Event::Listed(count, previous.try_into().ok()),
+            "locked" => Event::Locked(count),
+            "busy" => Event::Busy,
+            _ => Event::Drained(event == "drained"),
+        };
+        JsValue::from(match self.0.take_over(event) {
+            Step::Lock(index) => return (index as f64).into(),
+            Step::Adopt => "adopt",
+            Step::Create => "create",
+            Step::Drain => "drain",
+            Step::Remove => "remove",
+            Step::Stop => "stop",
+            Step::Wait => "wait",
+        })
+    }
+
     /// Goes on where the earlier page has ended, with a ticket for each of its performs.
     #[wasm_bindgen(js_name = goOn)]
     pub fn go_on(&self, bytes: &[u8], tickets: Vec<f64>) {
-        self.0.go_on(bytes, tickets);
+        let tickets = tickets.into_iter().map(|ticket| ticket as u64);
+        self.0.with_client(|client, _| client.go_on(bytes, tickets));
     }
 
     /// Every record of [`Hooks::keep`] up to this one is durable.
@@ -83,7 +107,7 @@ impl CoreNode {
     /// A linearizable read: settled when the committed state here is at least as new as the
     /// cluster's is now.
     pub fn read(&self, ticket: f64) {
-        self.0.read(ticket as u64);
+        self.0.with_client(|client, _| client.read(ticket as u64));
     }
 
     /// Tells the other nodes something about this one, in JSON; nothing if that is empty. The first
@@ -141,17 +165,17 @@ impl CoreNode {
 
     /// The storage of the node is open. `file` is what it had, if anything.
     pub fn restored(&self, file: Option<Vec<u8>>) {
-        self.0.restored(file);
+        self.0.enqueue(Input::Restored(file));
     }
 
     /// Every record up to this one is durable.
     pub fn recorded(&self, seq: f64) {
-        self.0.recorded(seq);
+        self.0.enqueue(Input::Persisted { generation: 0, node: 0, seq: seq as u64 });
     }
 
     /// The storage of the node has failed.
     pub fn broken(&self, code: &str, message: String) {
-        self.0.broken(code, message);
+        self.0.enqueue(Input::Failed(Failure::new(code, message)));
     }
 
     /// Sets whether the page is visible.

@@ -103,13 +103,9 @@ impl World {
 
     /// Another page opens where one has closed. It finds what the browser has stored.
     pub(super) fn replace_page(&mut self, page: usize, new: Page) {
-        let before = std::mem::replace(&mut self.pages[page], new);
-        let it = &mut self.pages[page];
-        it.disk = before.disk;
-        if self.plan.queues {
-            (it.user, it.client, it.queue) = (before.user, before.client, before.queue);
-            it.machine.client = it.client;
-        }
+        let mut before = std::mem::replace(&mut self.pages[page], new);
+        self.pages[page].inherit(&mut before);
+        self.pages[page].disk = before.disk;
     }
 
     /// A page with a new user, who has not connected yet.
@@ -164,6 +160,7 @@ impl World {
         }
         if self.plan.queues {
             self.pages[page].asked.keep();
+            self.scan(page, true)?;
         }
         // The browser may read the copy of the room first.
         let goes_on_late = self.plan.queues && self.rng.random();

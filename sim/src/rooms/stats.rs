@@ -40,6 +40,8 @@ numbers! {
     again: "entered again",
     /// Performs that outlived their page.
     inherited: "performs inherited",
+    /// Orphaned queues that a separate guest has drained.
+    drained: "queues drained",
     /// Forged messages.
     forged: "messages forged",
     /// How often a guest reported that its state may be wrong.

@@ -35,13 +35,15 @@ fn seeds_that_once_failed_pass() {
 #[test]
 fn performs_outlive_their_pages() {
     quiet_panics();
-    let mut inherited = 0;
+    let (mut inherited, mut drained) = (0, 0);
     for seed in 1..=60 {
         let report = run(&Plan { queues: true, ..Plan::new(seed) });
         assert_eq!(report.failure, None, "cargo xtask sim --rooms --queues --seed {seed}");
         inherited += report.stats.inherited;
+        drained += report.stats.drained;
     }
     assert!(inherited > 0, "pages go on where others have ended");
+    assert!(drained > 0, "live pages drain orphaned queues");
 }
 
 #[test]

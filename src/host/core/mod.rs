@@ -166,10 +166,9 @@ impl<S: Clone + PartialEq> Host<S> {
         self.client.read(ticket);
     }
 
-    /// The performs of the user are to outlive this host, which goes on where an earlier one has ended: see
-    /// [`Client::go_on`]. [`Input::Asked`] is due then.
-    pub fn go_on(&mut self, bytes: &[u8], tickets: impl IntoIterator<Item = u64>) {
-        self.client.go_on(bytes, tickets);
+    /// The client, for resuming stored performs. Follow [`Client::go_on`] with [`Input::Asked`].
+    pub fn client_mut(&mut self) -> &mut Client {
+        &mut self.client
     }
 
     /// What the application says about the own node, in JSON; empty for nothing. The next

@@ -25,7 +25,7 @@ use super::core::Host;
 use super::elastic::{name, number};
 use super::options::Options;
 use super::types::{Effect, Input, Notice, Output};
-use crate::client::{Outcome, Perform, Preview, Settled};
+use crate::client::{Client, Outcome, Preview, Settled, takeover};
 use crate::elastic;
 use crate::raft::{NodeId, Time};
 use crate::storage::Batch;
@@ -172,11 +172,6 @@ impl WebHost {
         }
     }
 
-    /// The relay of a room takes messages of so many bytes at most.
-    pub fn limit(&self, max: usize) {
-        self.enqueue(Input::Limit(max));
-    }
-
     /// The channel was connected or disconnected.
     pub fn changed(&self) {
         self.enqueue(Input::Connected(self.is_connected()));
@@ -185,6 +180,11 @@ impl WebHost {
     /// The core, for reading.
     pub fn core(&self) -> std::cell::Ref<'_, Host<JsValue>> {
         self.core.borrow()
+    }
+
+    /// See [`Client::take_over`].
+    pub fn take_over(&self, event: takeover::Event) -> takeover::Step {
+        self.core.borrow_mut().client_mut().take_over(event)
     }
 
     /// Whether frames can travel now.
@@ -240,22 +240,9 @@ impl WebHost {
         self.optimistic
     }
 
-    /// The user performs something. It is sent at the end of this turn.
-    pub fn perform(&self, perform: Perform) {
-        self.core.borrow_mut().perform(now(), perform);
-        self.enqueue(Input::Asked);
-    }
-
-    /// The user reads.
-    pub fn read(&self, ticket: u64) {
-        self.core.borrow_mut().read(ticket);
-        self.enqueue(Input::Asked);
-    }
-
-    /// What an earlier page has stored of its performs. See [`crate::client::Client::go_on`].
-    pub fn go_on(&self, bytes: &[u8], tickets: Vec<f64>) {
-        let tickets = tickets.into_iter().map(|ticket| ticket as u64);
-        self.core.borrow_mut().go_on(bytes, tickets);
+    /// Calls the client. Whatever it has to send is sent at the end of this turn.
+    pub fn with_client(&self, call: impl FnOnce(&mut Client, Time)) {
+        call(self.core.borrow_mut().client_mut(), now());
         self.enqueue(Input::Asked);
     }
 
@@ -526,21 +513,6 @@ impl WebHost {
             let input = elastic::Input::Troubled { node, why: message_of(&thrown) };
             self.enqueue(Input::Elastic { generation, input });
         }
-    }
-
-    /// The file that the storage of a fixed cluster's node has, if any.
-    pub fn restored(&self, file: Option<Vec<u8>>) {
-        self.enqueue(Input::Restored(file));
-    }
-
-    /// Every record up to this one is durable.
-    pub fn recorded(&self, seq: f64) {
-        self.enqueue(Input::Persisted { generation: 0, node: 0, seq: seq as u64 });
-    }
-
-    /// The storage of a fixed cluster's node has failed.
-    pub fn broken(&self, code: &str, message: String) {
-        self.enqueue(Input::Failed(Failure::new(code, message)));
     }
 
     /// An answer of storage or locks. `what` is its kind.

@@ -1,5 +1,4 @@
-// A node whose performs outlive its page: connects the core with the log of what waits (queue.js), and finishes what other
-// pages have left.
+// Connects the core to the stored queues of pending performs (queue.js). The core decides which queues this page takes over.
 import { drawSecret } from '../common/channel.js'
 import { report } from '../common/errors.js'
 import { Queues } from './queue.js'
@@ -64,22 +63,21 @@ export class Offline {
 
   /** @param {Promise<Host>} ready @param {Queue} [taken] */
   async #open(ready, taken) {
-    /** @type {Queue | undefined} */
+    const host = await ready
     let queue = taken
-    await ready
     try {
-      queue ??= await this.#queues.open()
+      queue ??= await this.#scan(host)
     } catch (error) {
       if (!this.#isClosed) report(error)
     }
-    const { core, add } = await ready
+    const { core, add } = host
     const bytes = queue?.bytes ?? new Uint8Array()
     if (this.#isClosed) queue?.release()
     else {
       this.#queue = queue
       core.goOn(bytes, Float64Array.from(this.#left(core, bytes), add))
-      if (!taken) this.#timer = setInterval(() => this.#finishOthers(), INTERVAL)
-      if (!taken) this.#firstScan = this.#finishOthers()
+      if (!taken) this.#timer = setInterval(() => this.#finishOthers(host), INTERVAL)
+      if (!taken) this.#firstScan = this.#finishOthers(host)
     }
     return queue?.secret ?? drawSecret()
   }
@@ -93,27 +91,37 @@ export class Offline {
     })
   }
 
-  /** Finishes what pages have left that are gone, one after the other. */
-  async #finishOthers() {
-    if (this.#isFinishing || !this.#host) return
-    this.#isFinishing = true
-    const { core, finish } = this.#host
-    try {
-      for (let queue = await this.#queues.take(); queue; queue = await this.#queues.take()) {
-        if (this.#isClosed) return queue.release()
-        if (this.#left(core, queue.bytes).length > 0 && !(await finish(queue))) {
-          // Only another page can go on.
-          clearInterval(this.#timer)
-          return queue.release()
-        }
-        await queue.remove()
-      }
-    } catch (error) {
-      if (!this.#isClosed) report(error)
-    } finally {
-      this.#isFinishing = false
+  /**
+   * Lists the stored queues and carries out the core's steps. Returns this page's own queue when the core chooses one.
+   * @param {Host} host
+   * @returns {Promise<Queue | undefined>}
+   */
+  async #scan(host) {
+    const { core, finish } = host
+    const { secrets, previous } = await this.#queues.list()
+    let step = core.takeOver('listed', secrets.length, previous)
+    let queue
+    while (typeof step === 'number') {
+      queue = await this.#queues.take(secrets[step])
+      if (this.#isClosed) break
+      step = queue ? core.takeOver('locked', this.#left(core, queue.bytes).length) : core.takeOver('busy')
     }
+    if (step === 'adopt' || step === 'create') return this.#queues.open(queue)
+    if (!queue) return undefined
+    if (step === 'drain') step = core.takeOver((await finish(queue)) ? 'drained' : 'failed')
+    if (step === 'remove') return queue.remove().then(() => this.#scan(host))
+    // The core said `stop`, or has closed.
+    clearInterval(this.#timer)
+    queue.release()
     return undefined
+  }
+
+  /** Scans for orphaned queues, unless a scan is running. */
+  async #finishOthers(/** @type {Host} */ host) {
+    if (this.#isFinishing) return
+    this.#isFinishing = true
+    await this.#scan(host).catch((error) => this.#isClosed || report(error))
+    this.#isFinishing = false
   }
 
   /**

@@ -85,23 +85,23 @@ export class Queues {
     })
   }
 
-  /** Takes the log of a page that is gone, if there is one: that of the page before in this tab first. */
-  async take() {
+  /** The secrets of all stored queues, and the index of this tab's previous one, or -1. */
+  async list() {
     const keys = await this.#database.read((store) => store.getAllKeys())
-    const secrets = keys.map(([secret]) => secret)
-    const own = secrets.filter((secret) => secret === globalThis.sessionStorage?.[this.#name])
-    for (const secret of new Set([...own, ...secrets])) {
-      const release = await this.#lock(secret)
-      if (!release) continue
-      const records = await this.#database.read((store) => store.getAll(IDBKeyRange.bound([secret], [secret, []])))
-      return new Queue(this.#database, secret, new Uint8Array(await new Blob(records).arrayBuffer()), release)
-    }
-    return undefined
+    const secrets = [...new Set(keys.map(([secret]) => secret))]
+    return { secrets, previous: secrets.indexOf(globalThis.sessionStorage?.[this.#name]) }
   }
 
-  /** Takes such a log, or begins a new one. */
-  async open() {
-    const taken = await this.take()
+  /** Locks and reads a queue. Returns `undefined` if a live page has it. */
+  async take(/** @type {string} */ secret) {
+    const release = await this.#lock(secret)
+    if (!release) return undefined
+    const records = await this.#database.read((store) => store.getAll(IDBKeyRange.bound([secret], [secret, []])))
+    return new Queue(this.#database, secret, new Uint8Array(await new Blob(records).arrayBuffer()), release)
+  }
+
+  /** Makes `taken`, or else a new queue, this tab's own. */
+  async open(/** @type {Queue | undefined} */ taken) {
     const secret = taken?.secret ?? drawSecret()
     // A worker has no such storage.
     if (globalThis.sessionStorage) sessionStorage[this.#name] = secret

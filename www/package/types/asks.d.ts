@@ -71,6 +71,9 @@ export interface Core {
   broken(code: string, message: string): void
   /** What an earlier page has left: a name, arguments in JSON and a version for each perform. */
   left(bytes: Uint8Array): any[]
+  /** The next step in taking over stored queues (`src/client/takeover.rs`). A number is the index of the queue to lock. */
+  takeOver(event: 'listed' | 'busy' | 'locked' | 'drained' | 'failed', count?: number, previous?: number):
+    number | 'adopt' | 'create' | 'drain' | 'remove' | 'stop' | 'wait'
   /** Goes on where it has ended, with a ticket for each of its performs. */
   goOn(bytes: Uint8Array, tickets: Float64Array): void
   /** What waits is stored up to this record. */
