@@ -10,6 +10,7 @@
 //! far. An own action that is committed earlier ends the silence as well, because its subscribers
 //! are called before its perform resolves.
 
+mod latest;
 mod outcomes;
 mod performs;
 mod preview;
@@ -22,6 +23,7 @@ mod types;
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
+pub use self::latest::Key;
 use self::performs::Performs;
 pub use self::preview::Preview;
 use self::queue::{Queue, Stored};
@@ -77,6 +79,8 @@ pub struct Client {
     is_opening: bool,
     /// The leader is to be asked to close the session.
     is_closing: bool,
+    /// See [`Client::set_leaving`].
+    is_leaving: bool,
     /// The results of this session take so much space that they should be acknowledged.
     must_acknowledge: bool,
     suspicion: Suspicion,
@@ -127,6 +131,7 @@ impl Client {
             retry_at: Time::MAX,
             is_opening: false,
             is_closing: false,
+            is_leaving: false,
             must_acknowledge: false,
             suspicion: Suspicion::default(),
             settled: Vec::new(),
@@ -235,20 +240,7 @@ impl Client {
 impl Client {
     /// Takes a perform. Performs run in the order in which this is called.
     pub fn perform(&mut self, now: Time, perform: Perform) {
-        match self
-            .refusal()
-            .or(self.forbidden.as_ref())
-            .cloned()
-            .map_or_else(|| self.check(&perform), Err)
-        {
-            Ok(()) => {
-                if let Some(queue) = &mut self.queue {
-                    queue.push(&perform, self.config.version);
-                }
-                self.performs.push(now, perform);
-            }
-            Err(failure) => self.settle(perform.ticket, Outcome::Failed(failure)),
-        }
+        self.perform_latest(now, perform, 0);
     }
 
     /// Gives a perform up without settling it. If it has been sent, it may still take effect.
@@ -266,16 +258,19 @@ impl Client {
         })
     }
 
-    /// Whether there is room for a perform.
-    fn check(&self, perform: &Perform) -> Result<(), Failure> {
-        let (name, size) = (perform.method.len(), perform.args.len() + perform.method.len());
+    /// Whether a perform is accepted, if it replaces `freed` pending bytes.
+    fn check(&self, perform: &Perform, freed: usize) -> Result<(), Failure> {
+        if let Some(failure) = self.refusal().or(self.forbidden.as_ref()) {
+            return Err(failure.clone());
+        }
+        let (name, size) = (perform.method.len(), perform.size());
         if name > MAX_NAME {
             let message =
                 format!("a method's name has at most {MAX_NAME} bytes, and this one has {name}");
             return Err(Failure::new("TOO_LARGE", message));
         }
         self.config.check_size(format_args!("the arguments of `{}` are", perform.method), size)?;
-        let bytes = self.performs.bytes();
+        let bytes = self.performs.bytes() - freed;
         if bytes > 0 && bytes + size > self.config.max_pending_bytes {
             let message =
                 format!("{bytes} bytes of performs are waiting already: await some of them first");

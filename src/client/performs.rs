@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
+use super::Key;
 use super::types::{Outcome, Perform, Settled};
 use crate::raft::{Index, Position, Time};
 use crate::store::Seq;
@@ -11,6 +12,7 @@ use crate::store::Seq;
 #[derive(Debug)]
 pub(super) struct Pending {
     pub(super) perform: Perform,
+    pub(super) key: Key,
     /// The perform was settled with `TIMEOUT`. It is kept until its outcome is known: if the leader
     /// has not run the perform, a request without a method takes its number, so that the perform
     /// never runs behind a later one.
@@ -26,11 +28,6 @@ pub(super) struct Pending {
 }
 
 impl Pending {
-    /// The bytes of the method's name and the arguments.
-    fn size(&self) -> usize {
-        self.perform.args.len() + self.perform.method.len()
-    }
-
     /// The perform, if the leader still has to run it.
     pub(super) fn to_run(&self) -> Option<&Perform> {
         let runs = !self.timed_out && !self.withdrawn && self.outcome.is_none();
@@ -90,7 +87,7 @@ impl Performs {
         let mut performs = Self { next: first, ..Self::new() };
         for slot in slots {
             match slot {
-                Some(perform) => performs.push(0, perform),
+                Some(perform) => performs.push(0, perform, 0),
                 None => {
                     performs.slots.push_back(None);
                     performs.empty_slots += 1;
@@ -114,7 +111,7 @@ impl Performs {
         let taken = std::mem::replace(&mut self.slots, others);
         self.empty_slots -= taken.iter().filter(|slot| slot.is_none()).count();
         let taken = taken.into_iter().flatten();
-        let taken: Vec<_> = taken.inspect(|pending| self.bytes -= pending.size()).collect();
+        let taken: Vec<_> = taken.inspect(|pending| self.bytes -= pending.perform.size()).collect();
         self.forget_timeouts();
         let waiting = taken.into_iter().filter(|pending| !pending.timed_out);
         waiting.map(|pending| pending.perform).collect()
@@ -158,15 +155,23 @@ impl Performs {
     }
 
     /// One more, which the user asks for at the time `now`.
-    pub(super) fn push(&mut self, now: Time, perform: Perform) {
+    pub(super) fn push(&mut self, now: Time, perform: Perform, key: Key) {
         let deadline = perform.timeout.map(|timeout| now.saturating_add(timeout));
         self.insert(Pending {
             perform,
+            key,
             timed_out: false,
             withdrawn: false,
             deadline,
             outcome: None,
         });
+    }
+
+    /// Removes the newest perform, which must be pending. The next one takes its number.
+    pub(super) fn pop(&mut self) {
+        self.bytes -= self.slots.pop_back().flatten().map_or(0, |it| it.perform.size());
+        self.next -= 1;
+        self.forget_timeouts();
     }
 
     /// Adds those of another list, which get new numbers.
@@ -175,7 +180,7 @@ impl Performs {
     }
 
     fn insert(&mut self, pending: Pending) {
-        self.bytes += pending.size();
+        self.bytes += pending.perform.size();
         self.timeouts.extend(pending.deadline.map(|deadline| Reverse((deadline, self.next))));
         self.slots.push_back(Some(pending));
         self.next += 1;
@@ -203,7 +208,8 @@ impl Performs {
                 return None;
             }
             self.timeouts.pop();
-            if self.get(seq).is_some_and(|pending| !pending.timed_out) {
+            // The timeout may belong to a perform that was replaced.
+            if self.get(seq).is_some_and(|it| !it.timed_out && it.deadline == Some(at)) {
                 break seq;
             }
         };
@@ -226,7 +232,7 @@ impl Performs {
             }
             let Some(pending) = slot.take() else { continue };
             self.empty_slots += 1;
-            self.bytes -= pending.size();
+            self.bytes -= pending.perform.size();
             if let Some((outcome, _)) = pending.outcome
                 && !pending.timed_out
             {
@@ -272,11 +278,11 @@ mod tests {
             optimistic: false,
         };
         // One perform is always pending that times out before those that are settled.
-        performs.push(0, perform(0, 10));
+        performs.push(0, perform(0, 10), 0);
         let mut most = 0;
         for round in 1..1000 {
-            performs.push(round, perform(2 * round - 1, 1_000_000));
-            performs.push(round, perform(2 * round, 10));
+            performs.push(round, perform(2 * round - 1, 1_000_000), 0);
+            performs.push(round, perform(2 * round, 10), 0);
             for seq in [2 * round - 1, 2 * round] {
                 let outcome = Some((Outcome::Nothing, Position::new(round, 1)));
                 performs.get_mut(seq).expect("it is pending").outcome = outcome;

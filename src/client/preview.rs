@@ -26,6 +26,8 @@ pub struct Preview<S> {
 struct Ran<S> {
     /// What the method sees as the perform's id.
     id: u64,
+    /// Differs after the perform was replaced, which keeps its id.
+    ticket: u64,
     /// The action, if there is one and the reducer takes it.
     action: Option<Blob>,
     /// The state behind the perform.
@@ -59,7 +61,9 @@ impl<S: Clone + PartialEq> Preview<S> {
         let keep = if before == log { judged } else { self.ran.len() };
         self.ran.drain(..keep);
         self.log = log.clone();
-        let is_next = |ran: &&Ran<S>| pending.next_if(|(id, _)| *id == ran.id).is_some();
+        let is_next = |ran: &&Ran<S>| {
+            pending.next_if(|(id, it)| (*id, it.ticket) == (ran.id, ran.ticket)).is_some()
+        };
         let same = self.ran.iter().take_while(is_next).count();
         self.ran.truncate(same);
         pending.map(|(id, perform)| (id, perform.clone())).collect()
@@ -73,7 +77,7 @@ impl<S: Clone + PartialEq> Preview<S> {
         mut run: impl FnMut(&S, Call<S>) -> Return<S>,
     ) {
         let before = self.state().clone();
-        let Perform { method, args, .. } = perform;
+        let Perform { ticket, method, args, .. } = perform;
         let judged = run(&before, Call::Judge { method, args, by, id });
         let reduced = match judged {
             Return::Judged(Ok(Some(action))) => {
@@ -86,7 +90,7 @@ impl<S: Clone + PartialEq> Preview<S> {
         };
         // What fails here is for the judge to refuse.
         let (action, state) = reduced.map_or((None, before), |(action, next)| (Some(action), next));
-        self.ran.push(Ran { id, action, state });
+        self.ran.push(Ran { id, ticket, action, state });
     }
 
     /// The state behind an action, if it has been reduced here on this state already.

@@ -105,7 +105,7 @@ pub(super) struct Queue {
     /// The records that are not durable, each with what `may_send` and `settled` are then.
     under_way: VecDeque<(u64, Seq, Seq)>,
     /// The performs before this number are marked as sent.
-    sent: Seq,
+    pub(super) sent: Seq,
     /// The same, and that is durable: they may be sent.
     may_send: Seq,
     /// The performs before this number are marked as settled.
@@ -135,6 +135,12 @@ impl Queue {
     /// The user performs something.
     pub(super) fn push(&mut self, perform: &Perform, version: u32) {
         self.add(&Change::Perform(Some(queued(perform, version))));
+    }
+
+    /// A perform was replaced. The next record rewrites the log: a new kind of [`Change`] would make
+    /// older pages delete the queue as unreadable.
+    pub(super) fn rewrite(&mut self) {
+        self.begins = true;
     }
 
     /// The performs before `end` are to be sent. Returns up to where that is possible already.

@@ -158,14 +158,14 @@ impl Client {
         let mut first = self.send_next;
         let mut requests = Vec::new();
         let mut bytes = 0;
-        let end = end.min(self.performs.next());
+        let end = end.min(self.sendable());
         let end = self.queue.as_mut().map_or(end, |queue| queue.send(end)).max(self.send_next);
         self.unsent = self.unsent.max(end);
         for seq in self.send_next..end {
             // A request without a method takes the number of a perform that must not run any more,
             // because numbers in a message are consecutive.
             let perform = self.performs.get(seq).and_then(|pending| pending.to_run());
-            let size = perform.map_or(0, |p| p.args.len() + p.method.len()) + 16;
+            let size = perform.map_or(0, Perform::size) + 16;
             if bytes + size > max && !requests.is_empty() {
                 let requests = std::mem::take(&mut requests);
                 out.push(Body::Perform { session, ack, first, requests });

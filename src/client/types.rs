@@ -18,6 +18,13 @@ pub struct Perform {
     pub optimistic: bool,
 }
 
+impl Perform {
+    /// The bytes of the method's name and the arguments.
+    pub(super) fn size(&self) -> usize {
+        self.args.len() + self.method.len()
+    }
+}
+
 /// The end of a perform or a read. Each ticket is settled exactly once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settled {

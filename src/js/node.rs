@@ -45,7 +45,8 @@ impl CoreNode {
         self.0.enqueue(Input::Limit(max as usize));
     }
 
-    /// Performs a method on arguments in JSON, with a timeout in ms.
+    /// Performs a method on arguments in JSON, with a timeout in ms. Returns the ticket of the
+    /// perform that it replaces, or 0.
     pub fn perform(
         &self,
         ticket: f64,
@@ -53,12 +54,25 @@ impl CoreNode {
         args: String,
         timeout: Option<f64>,
         optimistic: Option<bool>,
-    ) {
+        key: u32,
+    ) -> f64 {
         let optimistic = optimistic.unwrap_or_else(|| self.0.is_optimistic());
         let args = args.as_str().into();
         let timeout = timeout.map(|ms| ms as u64);
         let perform = Perform { ticket: ticket as u64, method, args, timeout, optimistic };
-        self.0.with_client(|client, now| client.perform(now, perform));
+        self.0.with_client(|client, now| client.perform_latest(now, perform, key)).unwrap_or(0)
+            as f64
+    }
+
+    /// The arguments of [`Client::replaceable`], in JSON.
+    pub fn replaceable(&self, key: u32) -> JsValue {
+        self.0.core().client().replaceable(key).map_or(JsValue::NULL, |it| it.args.text().into())
+    }
+
+    /// See [`Client::is_near_limit`].
+    #[wasm_bindgen(js_name = isNearLimit)]
+    pub fn is_near_limit(&self) -> bool {
+        self.0.core().client().is_near_limit()
     }
 
     /// What an earlier page has left: the method, the arguments in JSON and the version of the application

@@ -61,7 +61,7 @@ impl Config {
 
     /// The largest arguments and the largest action, in bytes. An entry travels as a whole, behind other
     /// messages.
-    pub(super) fn action_bytes(&self) -> usize {
+    pub(crate) fn action_bytes(&self) -> usize {
         self.max_action_bytes.min(self.max_frame / 4 * 3)
     }
 

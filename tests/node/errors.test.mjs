@@ -61,6 +61,7 @@ const PROVOKED = {
     CRASHED: 'tests/node/crash.test.mjs: ends all nodes of its instance',
   },
   'Non-fatal errors': {
+    NEAR_LIMIT: 'tests/node/latest.test.mjs: warns before the limit',
     CLUSTER_FULL: 'tests/core/deployments.rs: a_node_beyond_the_limit_of_learners_reports_it_and_waits',
     STORAGE_ROLLED_BACK: 'tests/node/deployments.test.mjs: reports STORAGE_ROLLED_BACK and rejoins empty',
     AMNESIA: 'tests/node/cluster.test.mjs: reports AMNESIA',

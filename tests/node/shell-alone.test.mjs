@@ -47,6 +47,8 @@ const coreClass = () =>
 
     performer() {}
 
+    isNearLimit() {}
+
     provisional() {
       return this.pending
     }
@@ -530,7 +532,7 @@ describe('perform and read', () => {
       [['append', [], 'soon'], 'perform() wants a timeout in ms, and got "soon"'],
       [['append', [], { timeout: {} }], 'perform() wants a timeout in ms, and got an object'],
       [['append', [], { optimistic: 1 }], 'perform() wants `optimistic` to be true or false, and got 1'],
-      [['append', [], { timout: 5 }], 'perform() has the options timeout and optimistic, and got `timout`'],
+      [['append', [], { timout: 5 }], 'perform() has the options timeout, optimistic, latest and combine, and got `timout`'],
     ]) {
       await assert.rejects(node.perform(...args), { code: 'INVALID_ARGUMENT', message })
       const told = await new Promise((resolve) => {

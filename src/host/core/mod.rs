@@ -114,6 +114,7 @@ impl<S: Clone + PartialEq> Host<S> {
     /// visible. `seed` determines every random choice.
     pub fn new(settings: Settings, initial: S, visible: bool, now: Time, seed: u64) -> Self {
         let mut client = Client::new(settings.store, seed.wrapping_add(1));
+        client.set_leaving(!visible);
         if matches!(settings.kind, Kind::Room { queues: true, .. }) {
             client.keep();
         }
@@ -378,6 +379,7 @@ impl<S: Clone + PartialEq> Host<S> {
             Input::Failed(failure) => self.cluster(now, Event::Failed(failure)),
             Input::Visible(visible) => {
                 self.visible = visible;
+                self.client.set_leaving(!visible);
                 self.feed_own(now, node::Input::Visible(visible), out);
                 self.cluster(now, Event::Visible(visible));
             }

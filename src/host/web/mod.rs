@@ -228,6 +228,7 @@ impl WebHost {
     pub fn close(&self) {
         self.closing.set(true);
         self.set_faults(false, self.isolated.get());
+        self.with_client(|client, _| client.set_leaving(true));
         self.enqueue(Input::Close);
     }
 
@@ -241,9 +242,10 @@ impl WebHost {
     }
 
     /// Calls the client. Whatever it has to send is sent at the end of this turn.
-    pub fn with_client(&self, call: impl FnOnce(&mut Client, Time)) {
-        call(self.core.borrow_mut().client_mut(), now());
+    pub fn with_client<T>(&self, call: impl FnOnce(&mut Client, Time) -> T) -> T {
+        let result = call(self.core.borrow_mut().client_mut(), now());
         self.enqueue(Input::Asked);
+        result
     }
 
     /// The provisional state: that of the log, with the optimistic performs that nobody has judged yet. A

@@ -51,6 +51,9 @@ export class Context {
   closed
   /** Set after a crash. @type {Error & { code: string } | undefined} */
   error
+  /** The highest `pending` that `status()` has returned since a drop was last emitted. */
+  shownPending = 0
+  isNearLimit = false
   destroying = false
   isEmitting = false
   emitted = { leaderId: null, members: [], status: '' }

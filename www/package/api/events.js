@@ -70,6 +70,18 @@ export const emitStatus = (context) => {
   if (context.emitted.status !== last.status) emit(context, 'status', context.node.status())
 }
 
+/**
+ * Emits `status` if `pending` has dropped below a value that the app may be showing.
+ * @type {(context: Context) => void}
+ */
+export const emitPending = (context) => {
+  if (context.shownPending === 0 || context.listeners.status.size === 0) return
+  const status = context.node.status()
+  if (status.pending < context.shownPending) emit(context, 'status', status)
+  // Set last, so that a listener that performs does not trigger itself.
+  context.shownPending = status.pending
+}
+
 /** @type {(context: Context, kind: string, code: string, message?: any) => void} */
 export const notice = (context, kind, code, message) => {
   if (kind === 'error') {

@@ -1,7 +1,7 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
-import { emit, emitProvisional, notice, notifySubscribers } from './events.js'
+import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
 import { retire } from './shutdown.js'
 
 /** @import { Callback, Context } from './context.js' */
@@ -65,6 +65,7 @@ export const createHooks = (context) => {
       const turn = () => {
         context.core?.turn?.(due)
         emitProvisional(context)
+        emitPending(context)
       }
       if (context.predecessor) context.predecessor.then(turn)
       else if (late) afterOthers(turn)

@@ -1,15 +1,13 @@
 // The public API: `conflux({...})` and the methods of a node. The WebAssembly core makes all decisions.
 import { call, fail } from '../common/errors.js'
-import { describe, isMissing } from '../common/options.js'
+import { badArgument, describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
-import { emitProvisional, emitStatus, resetField } from './events.js'
+import { emitStatus } from './events.js'
 import { crashed } from './guard.js'
+import { submit } from './performs.js'
 import { start } from './startup.js'
 
 /** @import { Callback } from './context.js' */
-
-/** @type {(method: string, expected: string, value: unknown) => Error} */
-const badArgument = (method, expected, value) => fail('INVALID_ARGUMENT', `${method}() wants ${expected}, and got ${describe(value)}`)
 
 /**
  * Creates the `conflux` function.
@@ -48,24 +46,22 @@ class Conflux {
     if (this.optimistic) return callback ? undefined : new Promise(() => {})
     let [args, how] = rest
     if (typeof args === 'number') [args, how] = [undefined, args]
-    const { timeout, optimistic } = how !== null && typeof how === 'object' ? how : { timeout: how }
+    const { timeout, optimistic, latest, combine, ...unknown } = how !== null && typeof how === 'object' ? how : { timeout: how }
     const [ticket, promise] = this.#context.tickets.add(callback)
     try {
       if (typeof name !== 'string') throw badArgument('perform', "a method's name", name)
       if (!isMissing(args) && !Array.isArray(args)) throw badArgument('perform', 'a list of arguments', args)
       if (!isMissing(timeout) && typeof timeout !== 'number') throw badArgument('perform', 'a timeout in ms', timeout)
-      const odd = Object.keys(Object(how)).find((name) => !['timeout', 'optimistic'].includes(name))
-      if (odd) throw fail('INVALID_ARGUMENT', `perform() has the options timeout and optimistic, and got \`${odd}\``)
+      const [odd] = Object.keys(unknown)
+      if (odd) throw fail('INVALID_ARGUMENT', `perform() has the options timeout, optimistic, latest and combine, and got \`${odd}\``)
       if (optimistic !== undefined && typeof optimistic !== 'boolean') throw badArgument('perform', '`optimistic` to be true or false', optimistic)
+      if (!['undefined', 'string', 'number'].includes(typeof latest)) throw badArgument('perform', '`latest` to be a string or number', latest)
+      if (combine !== undefined && (typeof combine !== 'function' || latest === undefined)) {
+        throw badArgument('perform', '`combine` to be a function, used with `latest`', combine)
+      }
       // The original package uses -1 for "no timeout".
       const limit = timeout >= 0 && timeout < Infinity ? timeout : undefined
-      // JSON cannot carry `undefined` in a list.
-      const list = (args ?? []).map((/** @type {unknown} */ arg) => (arg === undefined ? null : arg))
-      this.#context.machine.hooks.call?.(this, name, list)
-      this.#context.core.perform(ticket, name, this.#context.machine.toJson(list, `\`${name}\`: arguments`), limit, optimistic)
-      this.#context.tickets.performs.set(ticket, { name, args: list })
-      if (optimistic ?? this.#context.options.optimistic) resetField(this.#context)
-      emitProvisional(this.#context)
+      submit(this.#context, ticket, name, args ?? [], { timeout: limit, optimistic, latest, combine })
     } catch (/** @type {any} */ error) {
       // If the core has crashed, the stack may have been too full to say so.
       const why = error.code || !this.#context.instance.cause ? error : crashed(this.#context.instance.cause)
@@ -153,6 +149,7 @@ class Conflux {
     const status = { ...core, reason: core.connected ? null : (this.#context.channel?.reason ?? null) }
     // `ready` waits for the cluster, and not for anything that the user has done.
     if (status.pending > 0 && this.#context.tickets.waits(this.#readyTicket)) status.pending -= 1
+    this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
     if (JSON.stringify(status) !== JSON.stringify(this.#context.status)) this.#context.status = status
     return this.#context.status
   }

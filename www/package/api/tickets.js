@@ -1,6 +1,11 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
 import { call } from '../common/errors.js'
 
+/**
+ * The performs of one method and `latest` key. `key` is their number in the core, and `error` the last one's rejection.
+ * @typedef {{ key: number, error?: Error & { code?: string } | null, isNearLimit?: boolean }} Series
+ */
+
 export class Tickets {
   /** @type {Map<number, (error: Error | null, value?: unknown) => void>} */
   #waiting = new Map()
@@ -8,6 +13,10 @@ export class Tickets {
   #promises = new Map()
   /** What was settled in this turn. @type {number[]} */
   #settled = []
+  /** @type {Map<string, Series>} */
+  #series = new Map()
+  /** For each pending `latest` perform: its series and the tickets that it has replaced. @type {Map<number, [Series, number[]]>} */
+  #joined = new Map()
   #next = 1
   /** @type {((value?: unknown) => void)[]} */
   #onIdle = []
@@ -37,6 +46,24 @@ export class Tickets {
     return [ticket, promise]
   }
 
+  /** @param {string} name @param {string | number} latest */
+  series(name, latest) {
+    const id = JSON.stringify([name, latest])
+    const series = this.#series.get(id) ?? { key: this.#series.size + 1 }
+    this.#series.set(id, series)
+    return series
+  }
+
+  /**
+   * Adds a ticket to a series. The ticket `replaced`, if any, will settle with it.
+   * @param {number} ticket @param {Series} series @param {number} replaced
+   */
+  join(ticket, series, replaced) {
+    const earlier = this.#joined.get(replaced)?.[1] ?? []
+    if (this.#joined.delete(replaced)) earlier.push(replaced)
+    this.#joined.set(ticket, [series, earlier])
+  }
+
   /** Whether something waits with this ticket. */
   waits(/** @type {number | undefined} */ ticket) {
     return ticket !== undefined && this.#waiting.has(ticket)
@@ -49,10 +76,19 @@ export class Tickets {
 
   /**
    * @param {number} ticket
-   * @param {Error | null} error
+   * @param {Error & { code?: string } | null} error
    * @param {unknown} [value]
    */
   settle(ticket, error, value) {
+    const joined = this.#joined.get(ticket)
+    if (joined) {
+      const [series, earlier] = joined
+      this.#joined.delete(ticket)
+      // Equal rejections in a row share one Error, so that the app can show it once.
+      if (error && error.message === series.error?.message && error.code === series.error.code) error = series.error
+      series.error = error
+      for (const replaced of earlier) this.settle(replaced, error, value)
+    }
     const settle = this.#waiting.get(ticket)
     this.#waiting.delete(ticket)
     // What was committed is told in the same turn, perhaps after this.

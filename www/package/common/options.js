@@ -15,6 +15,9 @@ export const describe = (value) => {
   return typeof value === 'function' || typeof value === 'symbol' ? `a ${typeof value}` : String(value)
 }
 
+/** @type {(method: string, expected: string, value: unknown) => Error} */
+export const badArgument = (method, expected, value) => fail('INVALID_ARGUMENT', `${method}() wants ${expected}, and got ${describe(value)}`)
+
 /** @param {string} message */
 export const invalid = (message) => fail('INVALID_OPTIONS', `Invalid options: ${message}`)
 

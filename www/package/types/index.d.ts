@@ -413,11 +413,18 @@ export interface Divergence<A> {
 }
 
 /** Options for a single perform. */
-export interface PerformOptions {
+export interface PerformOptions<A = any> {
   /** The time until the perform rejects with `TIMEOUT`, in ms. No timeout by default. */
   timeout?: number
   /** Overrides the node's `optimistic` option. */
   optimistic?: boolean
+  /**
+   * A key, such as a field's name. If the newest pending perform has the same method and key and is unsent, this one
+   * replaces it and both settle together. Equal rejections in a row for one key share the same Error object.
+   */
+  latest?: string | number
+  /** With `latest`: merges the argument lists of the replaced perform and this one. By default, the later list wins. */
+  combine?: (earlier: A, later: A) => A
 }
 
 type Callback<R> = (error: ConfluxError | null, action?: R) => void
@@ -459,7 +466,7 @@ export interface Node<State, M extends Methods = Methods> {
   perform<K extends keyof M & string>(
     name: K,
     args: Args<M[K]>,
-    timeout: number | PerformOptions | undefined,
+    timeout: number | PerformOptions<Args<M[K]>> | undefined,
     callback: Callback<Result<M[K]>>,
   ): void
   // TypeScript shows which argument is wrong only if all overloads with that many arguments fail at the same place.
@@ -525,7 +532,10 @@ export interface Node<State, M extends Methods = Methods> {
   on(event: 'leader', callback: (leaderId: string | null) => void): () => void
   /** Calls `callback` with the ids of the members whenever they change. */
   on(event: 'members', callback: (members: string[]) => void): () => void
-  /** Calls `callback` when the status changes, ignoring log indexes, `pending` and frame counters. */
+  /**
+   * Calls `callback` when the status changes, ignoring log indexes and frame counters. `pending` triggers it only by
+   * dropping below a value that `status()` has returned.
+   */
   on(event: 'status', callback: (status: Status) => void): () => void
   /** Calls `callback` with errors that are not tied to a call. Without a listener, they are logged to the console. */
   on(event: 'error', callback: (error: ConfluxError) => void): () => void
@@ -594,8 +604,8 @@ interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
 // The arguments may be omitted if the method can be called without any.
 type Rest<F> =
   [] extends Args<F>
-    ? [args?: Args<F>, timeout?: number | PerformOptions]
-    : [args: Args<F>, timeout?: number | PerformOptions]
+    ? [args?: Args<F>, timeout?: number | PerformOptions<Args<F>>]
+    : [args: Args<F>, timeout?: number | PerformOptions<Args<F>>]
 
 // TypeScript fixes a type parameter as soon as it checks a function that needs it. So there are three for the state:
 // `This` for methods that use `this`, `Declared` for the reducer's parameter, and `State` for what the reducer returns.

@@ -3,8 +3,8 @@ import type { Action, Methods, Node, PerformOptions } from './index.js'
 type Args<F> = F extends (...args: infer A) => unknown ? A : never
 type Rest<F> =
   [] extends Args<F>
-    ? [args?: Args<F>, options?: number | PerformOptions]
-    : [args: Args<F>, options?: number | PerformOptions]
+    ? [args?: Args<F>, options?: number | PerformOptions<Args<F>>]
+    : [args: Args<F>, options?: number | PerformOptions<Args<F>>]
 
 /** A perform: the name of a method, and its arguments. */
 export type Inverse<M extends Methods> = { [K in keyof M & string]: [name: K, args?: [...Args<M[K]>]] }[keyof M & string]

@@ -1,0 +1,64 @@
+//! Performs with a key (the `latest` option): a newer one replaces an older one that is still unsent.
+//!
+//! Only the newest pending perform is ever replaced or held back, so order and numbering never change.
+
+use super::{Client, Outcome, Perform};
+use crate::raft::Time;
+use crate::store::Seq;
+
+/// Identifies the performs that may replace each other. 0 means none.
+pub type Key = u32;
+
+impl Client {
+    /// Like [`Self::perform`], but replaces [`Self::replaceable`] if there is one, and returns its
+    /// ticket. That ticket is never settled: the caller gives it the outcome of the new perform.
+    pub fn perform_latest(&mut self, now: Time, perform: Perform, key: Key) -> Option<u64> {
+        let earlier = self.replaceable(key);
+        let replaced = earlier.map(|it| it.ticket);
+        if let Err(failure) = self.check(&perform, earlier.map_or(0, Perform::size)) {
+            self.settle(perform.ticket, Outcome::Failed(failure));
+            return None;
+        }
+        match &mut self.queue {
+            Some(queue) if replaced.is_some() => queue.rewrite(),
+            Some(queue) => queue.push(&perform, self.config.version),
+            None => {}
+        }
+        if replaced.is_some() {
+            self.performs.pop();
+        }
+        self.performs.push(now, perform, key);
+        replaced
+    }
+
+    /// The newest pending perform, if it has this key and is neither sent nor stored as sent.
+    pub fn replaceable(&self, key: Key) -> Option<&Perform> {
+        let seq = self.performs.next() - 1;
+        let unsent = self.queue.as_ref().map_or(0, |queue| queue.sent).max(self.unsent);
+        self.performs.get(seq).filter(|it| key != 0 && it.key == key && seq >= unsent)?.to_run()
+    }
+
+    /// Sets whether the page may go away without notice. Nothing is held back then.
+    pub fn set_leaving(&mut self, is_leaving: bool) {
+        self.is_leaving = is_leaving;
+    }
+
+    /// Whether the newest perform, or all pending ones together, exceed 75 % of their size limit.
+    pub fn is_near_limit(&self) -> bool {
+        let newest = self.performs.get(self.performs.next() - 1);
+        newest.is_some_and(|it| it.perform.size() > self.config.action_bytes() / 4 * 3)
+            || self.performs.bytes() > self.config.max_pending_bytes / 4 * 3
+    }
+
+    /// The performs before this number may be sent. The newest one is held back until the leader
+    /// has received all earlier ones with its key.
+    pub(super) fn sendable(&self) -> Seq {
+        let newest = self.performs.next() - 1;
+        let key = |seq| self.performs.get(seq).map_or(0, |it| it.key);
+        let in_flight = self.received.0.max(self.performs.first_undecided())..newest;
+        let is_held = !self.is_leaving
+            && self.replaceable(key(newest)).is_some()
+            && in_flight.rev().any(|seq| key(seq) == key(newest));
+        newest + Seq::from(!is_held)
+    }
+}
