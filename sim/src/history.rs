@@ -198,6 +198,15 @@ impl History {
         restored
     }
 
+    /// A later perform has replaced this one, which must therefore never run.
+    ///
+    /// # Errors
+    /// When it has run or was settled.
+    pub fn replaced(&mut self, ticket: u64) -> Result<(), String> {
+        let refusal = Outcome::Failed(conflux::store::Failure::new("BUSY", "replaced"));
+        self.answer(ticket as OpId, &refusal, 0, 0)
+    }
+
     /// The client was answered by a log with another history.
     pub fn answered_elsewhere(&mut self, op: OpId) {
         let clock = self.clock;

@@ -56,6 +56,20 @@ impl Plan {
     /// How many events a run has by default.
     pub const STEPS: u64 = 4_000;
 
+    /// From this seed on, clients send their first performs right behind `Open` and use `latest`.
+    /// Below it they behave like older clients, which leaders must still serve.
+    pub const CURRENT_CLIENTS: u64 = 10_000_000;
+
+    /// See [`Self::CURRENT_CLIENTS`].
+    pub fn has_current_clients(&self) -> bool {
+        self.seed >= Self::CURRENT_CLIENTS
+    }
+
+    /// The `latest` key of a perform. Runs of consecutive tickets share one of two keys, or have none.
+    pub fn key(&self, ticket: u64) -> conflux::client::Key {
+        if self.has_current_clients() { (ticket / 16 % 3) as u32 } else { 0 }
+    }
+
     /// A run of the usual length in which every fault may happen.
     pub fn new(seed: u64) -> Self {
         let (steps, without) = (Self::STEPS, Faults::default());

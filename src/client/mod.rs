@@ -11,6 +11,7 @@
 //! are called before its perform resolves.
 
 mod latest;
+mod opening;
 mod outcomes;
 mod performs;
 mod preview;
@@ -24,6 +25,7 @@ use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 pub use self::latest::Key;
+use self::opening::Early;
 use self::performs::Performs;
 pub use self::preview::Preview;
 use self::queue::{Queue, Stored};
@@ -77,6 +79,9 @@ pub struct Client {
     retry_at: Time,
     /// This leader was asked to open a session.
     is_opening: bool,
+    early: Option<Early>,
+    /// See [`Client::has_begun`].
+    has_begun: bool,
     /// The leader is to be asked to close the session.
     is_closing: bool,
     /// See [`Client::set_leaving`].
@@ -130,6 +135,8 @@ impl Client {
             received: (1, 0),
             retry_at: Time::MAX,
             is_opening: false,
+            early: None,
+            has_begun: false,
             is_closing: false,
             is_leaving: false,
             must_acknowledge: false,
@@ -212,7 +219,7 @@ impl Client {
     /// sees. `first` is the first perform that the log lacks ([`crate::store::Store::first_unjudged`]).
     pub fn unjudged(&self, first: Seq) -> impl Iterator<Item = (u64, &Perform)> {
         // What an earlier page has sent may be in the log, until its session is found.
-        let first = if self.seeks_session { self.unsent } else { first };
+        let first = if self.seeks_session || self.is_in_doubt() { self.unsent } else { first };
         let performs = self.performs.to_run(first);
         let performs = performs.filter(|(_, perform)| perform.optimistic);
         performs.map(|(seq, perform)| (perform_id(self.nonce, seq), perform))
@@ -380,6 +387,7 @@ impl Client {
     /// caller's. Without an earlier page this one begins.
     pub fn go_on(&mut self, bytes: &[u8], tickets: impl IntoIterator<Item = u64>) {
         self.scan.has_queue = true;
+        self.has_begun = true;
         let Some(queue) = &mut self.queue else { return };
         let Some(stored) = Stored::read(bytes) else { return queue.open(1) };
         queue.open(stored.sent);

@@ -35,7 +35,7 @@ impl Client {
     /// Pending performs that have been sent settle when it is known whether they have run.
     fn withdraw(&mut self, failure: &Failure) {
         self.fail_reads(failure);
-        if self.session.is_none() {
+        if self.address().is_none() {
             self.fail_performs(failure);
         }
         self.performs.iter_mut().for_each(|pending| pending.withdrawn = true);
@@ -100,7 +100,7 @@ impl Client {
     /// A session was opened at `index`. It belongs to this client if its nonce does.
     fn handle_session_opened(&mut self, index: SessionId, nonce: u64) {
         if nonce == self.nonce && self.session.is_none() {
-            self.session = Some(index);
+            (self.session, self.early) = (Some(index), None);
             self.seeks_session = false;
             self.retry_at = 0;
         }
@@ -167,7 +167,7 @@ impl Client {
         }
         self.suspicion = Suspicion::default();
         self.nonce = session_nonce(self.rng.next_u64(), self.queue.is_some());
-        self.session = None;
+        (self.session, self.early) = (None, None);
         self.seeks_session = false;
         (self.send_next, self.unsent) = (1, 1);
         self.received = (1, 0);
@@ -183,7 +183,11 @@ impl Client {
             self.handle_session_opened(session, self.nonce);
         }
         match self.session {
-            None => {}
+            None => {
+                if let Some(early) = &mut self.early {
+                    early.is_in_doubt |= applied > early.open_until;
+                }
+            }
             // Another client's session may have the number: where a backup of a room was restored.
             Some(session) => match sessions.find(SessionRef { id: session, nonce: self.nonce }) {
                 // The snapshot is older than the session.

@@ -98,6 +98,7 @@ impl Client {
         now: Time,
         order: &dyn Order,
         mine: Option<&Session>,
+        applied: Index,
     ) -> Vec<(NodeId, Message)> {
         let ack = self.acknowledged();
         self.must_acknowledge = mine.is_some_and(|session| session.is_worth_acknowledging(ack));
@@ -111,6 +112,7 @@ impl Client {
         let mut bodies: Vec<_> =
             closed.map(|session| Body::Close { session }).into_iter().collect();
         if self.has_work() {
+            self.review_opening(order, applied);
             self.take_bodies(now, order.leader_answers_reads(), &mut bodies);
         }
         let message = |body| (leader, Message { term: order.term(), body });
@@ -128,22 +130,25 @@ impl Client {
         if reads {
             out.extend(self.take_reads().into_iter().map(|id| Body::Read { id }));
         }
-        match self.session_ref() {
-            Some(session) => {
-                self.take_requests(session, again, out);
-                let seq = self.performs.first_undecided();
-                if self.send_next > seq {
-                    self.suspicion.note_asked(now, seq);
-                }
-            }
+        // While an earlier page's or an earlier term's session is sought, another one would make its
+        // performs run again.
+        let is_sought = self.seeks_session || self.early.is_some_and(|it| it.term != self.term);
+        if self.session.is_none() {
             // A session is opened by its first perform: whoever only reads or watches needs none.
-            // While an earlier page's session is sought, another one would make its performs run again.
-            None if self.seeks_session || !self.is_kept() => {}
-            None if !self.performs.is_empty() && (again || !self.is_opening) => {
-                out.push(Body::Open { nonce: self.nonce });
-                self.is_opening = true;
+            if is_sought || !self.is_kept() || self.performs.is_empty() {
+                return;
             }
-            None => {}
+            if !std::mem::replace(&mut self.is_opening, true) || again {
+                out.push(Body::Open { nonce: self.nonce });
+            }
+        }
+        if let Some(session) = self.address() {
+            self.has_begun = true;
+            self.take_requests(session, again, out);
+            let seq = self.performs.first_undecided();
+            if self.send_next > seq {
+                self.suspicion.note_asked(now, seq);
+            }
         }
     }
 
@@ -206,14 +211,18 @@ impl Client {
         applied: Index,
     ) -> Option<Message> {
         let mine = self.session_ref();
-        if matches!(message.body, Body::Received { session, .. } if mine == Some(session)) {
+        // The answer to an early perform arrives before the entry that opens the session.
+        let is_mine = |session: SessionRef| {
+            session.nonce == self.nonce && self.session.is_none_or(|id| id == session.id)
+        };
+        if matches!(message.body, Body::Received { session, .. } if session.nonce == self.nonce) {
             self.suspicion.note_answer((from, message.term));
         }
         if message.term != order.term() || order.leader() != Some(from) {
             return Some(message);
         }
         match message.body {
-            Body::Received { session, next, offset } if mine == Some(session) => {
+            Body::Received { session, next, offset } if is_mine(session) => {
                 self.handle_received(now, next, offset);
             }
             Body::Verdicts { session, verdicts } if mine == Some(session) => {
@@ -222,6 +231,10 @@ impl Client {
                     self.decide(seq, at, outcome_of(Recorded::Verdict(verdict)));
                 }
                 self.settle_applied(applied);
+            }
+            // Without doubt, the log will tell what has run.
+            Body::Close { session } if is_mine(session) && self.is_in_doubt() => {
+                self.handle_session_lost()
             }
             Body::ReadAt { id, index } => {
                 self.handle_read_at(id, Position::new(index, message.term), applied);

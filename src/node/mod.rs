@@ -661,7 +661,7 @@ impl<S: Clone + PartialEq> Node<S> {
         let mine = match &mut client {
             Some(client) => {
                 let session = client.session_ref().and_then(|it| self.store.sessions().find(it));
-                client.take_messages(now, order, session)
+                client.take_messages(now, order, session, self.store.applied())
             }
             None => Vec::new(),
         };

@@ -33,6 +33,9 @@ pub struct Config {
     /// How many sessions may be open. It must be the same on every node of a cluster, because
     /// opening one more closes another, and every node must close the same one.
     pub max_sessions: usize,
+    /// Whether the first performs are sent right behind `Open`. Simulators turn it off to behave
+    /// like older clients.
+    pub sends_early: bool,
 }
 
 impl Default for Config {
@@ -48,6 +51,7 @@ impl Default for Config {
             max_tail_bytes: 256 << 20,
             version: 1,
             max_sessions: Sessions::MAX,
+            sends_early: true,
         }
     }
 }

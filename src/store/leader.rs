@@ -3,6 +3,7 @@
 
 use super::check::Poll;
 use super::judge::Judge;
+use super::openings::Openings;
 use super::release::Replay;
 use super::sessions::{Command, SessionRef};
 use crate::raft::{Blob, NodeId, Payload, Term, Time};
@@ -18,6 +19,7 @@ pub(super) struct Leader<S> {
     pub(super) staged: Staging<S>,
     /// Sessions that clients asked to open: the client's nonce and its node.
     pub(super) open_requests: Vec<(u64, NodeId)>,
+    pub(super) openings: Openings,
     /// Sessions that clients asked to close.
     pub(super) close_requests: Vec<SessionRef>,
     pub(super) poll: Poll,
@@ -35,6 +37,7 @@ impl<S> Leader<S> {
             judge: Judge::new(max_message),
             staged: Staging { commands: Vec::new(), bytes: 0, since: 0 },
             open_requests: Vec::new(),
+            openings: Openings::default(),
             close_requests: Vec::new(),
             poll: Poll::default(),
             successor: None,

@@ -49,6 +49,7 @@
 //!
 //! - `leader`: what a node has only while it leads
 //! - `judge`: the leader's side of sessions; orders performs and holds verdicts back
+//! - `openings`: finds the session of a perform that was sent right behind `Open`
 //! - `propose`: runs the methods, stages what was judged and proposes it
 //! - `follow`: reduces and applies entries, loads snapshots
 //! - `check`, `divergence`: find out whether the nodes' states differ, and make snapshots of states
@@ -73,6 +74,7 @@ mod leader;
 mod machine;
 mod mend;
 mod message;
+mod openings;
 mod propose;
 mod reader;
 mod release;
@@ -312,7 +314,13 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// The first perform of a session that the provisional state does not have.
     pub fn first_unjudged(&self, session: Option<SessionRef>) -> Seq {
-        let Some(session) = session else { return 0 };
+        let Some(mut session) = session else { return 0 };
+        if session.id == 0 {
+            let Some(id) = self.replica.tip_meta.sessions.with_nonce(session.nonce) else {
+                return 0;
+            };
+            session.id = id;
+        }
         // The sessions count an entry before it is reduced, which may wait for the next turn.
         if let OngoingCall::Reducing(TailEntry { command, .. }) = &self.ongoing
             && let Some(Command::Action { session: id, seq, .. }) = command
@@ -480,11 +488,16 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// A client's message to the leader.
-    fn handle_request(&mut self, order: &dyn Order, from: NodeId, body: Body) {
+    fn handle_request(&mut self, order: &dyn Order, from: NodeId, mut body: Body) {
         // A leader that does not know yet what is in its log would judge performs again that are in
         // it. The clients send their requests again.
         if self.leader.is_none() || !self.has_followed(order) {
             return self.decline(from, order.term(), &body);
+        }
+        if let Body::Perform { session, .. } | Body::Chunk { session, .. } = &mut body
+            && session.id == 0
+        {
+            self.resolve_session(order, from, session);
         }
         if !self.is_own_session(order, from, &body) {
             return;

@@ -3,13 +3,13 @@
 use super::judge::{Job, Task};
 use super::leader::{Leader, Staged};
 use super::machine::{Call, Failure, Performer, User};
-use super::message::Request;
+use super::message::{Body, Message, Request};
 use super::release::Relation;
 use super::sessions::{Command, Session, SessionRef, Verdict, perform_id};
 use super::{CARETAKER, MAX_STAGING, OngoingCall, Step, Store, encode};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
-use crate::raft::{Blob, Index, Payload, Position, Refused};
+use crate::raft::{Blob, Index, NodeId, Payload, Position, Refused};
 
 impl<S: Clone + PartialEq> Store<S> {
     /// A leader's next step: judge a perform, propose what is staged, or have leadership
@@ -133,6 +133,22 @@ impl<S: Clone + PartialEq> Store<S> {
         }
     }
 
+    /// Finds the session of a perform that was sent right behind `Open`.
+    pub(super) fn resolve_session(
+        &mut self,
+        order: &dyn Order,
+        from: NodeId,
+        session: &mut SessionRef,
+    ) {
+        // The own client's messages arrive together, so its `Open` is not staged yet.
+        if from == order.id() && order.takes_proposals() && self.may_judge() {
+            self.stage_sessions(order);
+        }
+        if let Some(leader) = &mut self.leader {
+            leader.openings.resolve(&self.replica.tip_meta.sessions, session);
+        }
+    }
+
     /// Stages the sessions to open and to close, and outcomes that need not be kept any more.
     pub(super) fn stage_sessions(&mut self, order: &dyn Order) {
         let Some(leader) = &mut self.leader else { return };
@@ -140,6 +156,11 @@ impl<S: Clone + PartialEq> Store<S> {
         let closed = std::mem::take(&mut leader.close_requests);
         for (nonce, id) in opened {
             let sessions = &self.replica.tip_meta.sessions;
+            if self.leader.as_ref().is_some_and(|it| it.openings.is_spent(sessions, nonce)) {
+                let body = Body::Close { session: SessionRef { id: 0, nonce } };
+                self.outbox.push((id, Message { term: order.term(), body }));
+                continue;
+            }
             if order.vouches_for_senders() && sessions.with_nonce(nonce).is_none() {
                 // A guest has one session, or a single one could take the place of all others.
                 for session in sessions.of(id) {
@@ -159,6 +180,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 && let Some(leader) = &mut self.leader
             {
                 leader.judge.opened(session, self.now, oldest);
+                leader.openings.opened(nonce, session);
             }
         }
         for SessionRef { id, .. } in closed {

@@ -411,8 +411,13 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
     assert_eq!(rig.client.session(), None);
     assert_eq!(rig.client.waiting(), 3);
     let sent = take_sent(&mut rig);
-    let [store::Body::Open { nonce }] = sent[..] else { panic!("{sent:?}") };
+    let [store::Body::Open { nonce }, store::Body::Perform { session: early, .. }] = sent[..]
+    else {
+        panic!("{sent:?}")
+    };
     assert_ne!(nonce, session.nonce);
+    // This leader ignores it, as older releases do.
+    assert_eq!(early, SessionRef { id: 0, nonce });
     let open = encode(&Command::Open { nonce, by: Performer::default() });
     rig.append(2, vec![Rig::command(3, &open)]);
     let next = SessionRef { id: 3, nonce };

@@ -37,7 +37,7 @@ struct Cli {
     #[arg(long, default_value_t = 200, conflicts_with = "seed")]
     seeds: u64,
     /// The first seed.
-    #[arg(long, default_value_t = 1, conflicts_with = "seed")]
+    #[arg(long, default_value_t = Plan::CURRENT_CLIENTS, conflicts_with = "seed")]
     from: u64,
     /// Run only this seed.
     #[arg(long)]

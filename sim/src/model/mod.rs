@@ -6,6 +6,7 @@
 pub mod forming;
 pub mod raft;
 pub mod rooms;
+pub mod sessions;
 
 use std::fmt;
 use std::time::{Duration, Instant};
@@ -16,7 +17,7 @@ use stateright::{Checker, HasDiscoveries, Model};
 pub type Named = (&'static str, fn() -> Visited);
 
 /// Checks that take seconds.
-pub static SMALL: [Named; 10] = [
+pub static SMALL: [Named; 11] = [
     ("raft: 2 nodes, slow disks, a crash", || check(raft::SMALL)),
     ("raft: 2 nodes, a command, a crash", || check(raft::Bounds { network: 2, ..raft::COMMANDS })),
     ("raft: 3 nodes, a crash", || check(raft::THREE)),
@@ -29,6 +30,7 @@ pub static SMALL: [Named; 10] = [
     ("forming: 2 beside a running cluster", || check(forming::BESIDE)),
     ("rooms: a relay, a connection ends", || check(rooms::ONE)),
     ("rooms: 2 relays", || check(rooms::TWO)),
+    ("sessions: a first perform, late duplicates", || check(sessions::Bounds { steps: 8 })),
 ];
 
 /// Checks that take minutes.

@@ -44,9 +44,20 @@ impl World {
     }
 
     pub(super) fn ask_to_perform(&mut self, page: usize, performs: Vec<Perform>) -> Check {
-        self.ask_client(page, |client, now| {
-            performs.into_iter().for_each(|perform| client.perform(now, perform));
-        })
+        for perform in performs {
+            let (it, key) = (&mut self.pages[page], self.plan.key(perform.ticket));
+            let now = it.clock.read(self.now);
+            let Some(ticket) = it.asked.perform_latest(now, perform, key) else { continue };
+            let incarnation = it.incarnation;
+            // If the page dies before the replacement is stored, the next one sends the earlier perform.
+            if !self.plan.queues {
+                self.histories[incarnation].replaced(ticket)?;
+            }
+            self.histories
+                .iter_mut()
+                .for_each(|history| history.answered_elsewhere(ticket as OpId));
+        }
+        self.feed(page, node::Input::Tick)
     }
 
     pub(super) fn call(&mut self, page: usize, asked: Asked) -> OpId {

@@ -78,6 +78,7 @@ impl World {
             compact_bytes: conditions.compact_bytes,
             version,
             max_sessions: conditions.max_sessions,
+            sends_early: self.plan.has_current_clients(),
             ..store::Config::default()
         }
     }
@@ -475,7 +476,7 @@ impl World {
             return Err(format!("page {page} was notified of one action twice"));
         }
         let store = it.node.store();
-        let pending = it.asked.unjudged(store.first_unjudged(it.asked.session_ref()));
+        let pending = it.asked.unjudged(store.first_unjudged(it.asked.address()));
         let seen = it.machine.look_ahead(store.provisional(), pending);
         seen.map_err(|error| format!("page {page}: {error}"))?;
         let Some(order) = it.node.order() else { return Ok(()) };

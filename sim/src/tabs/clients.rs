@@ -27,7 +27,11 @@ impl World {
             _ => Method::Poison,
         };
         let perform = self.perform(page.0, method);
-        self.ask_host(page.0, |host, now| host.perform(now, perform))
+        let (key, mut replaced) = (self.plan.key(perform.ticket), None);
+        self.ask_host(page.0, |host, now| {
+            replaced = host.client_mut().perform_latest(now, perform, key)
+        })?;
+        replaced.map_or(Ok(()), |ticket| self.history.replaced(ticket))
     }
 
     /// The user of a tab asks for something.

@@ -46,6 +46,7 @@ impl World {
                 max_message_bytes: self.conditions.max_message_bytes,
                 compact_bytes: self.conditions.compact_bytes,
                 version,
+                sends_early: self.plan.has_current_clients(),
                 ..store::Config::default()
             },
         };

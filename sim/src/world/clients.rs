@@ -69,9 +69,14 @@ impl World {
     }
 
     pub(super) fn ask_to_perform(&mut self, process: usize, performs: Vec<Perform>) -> Check {
-        self.ask_client(process, |client, now| {
-            performs.into_iter().for_each(|perform| client.perform(now, perform));
-        })
+        let now = self.local(process);
+        for perform in performs {
+            let key = self.plan.key(perform.ticket);
+            if let Some(ticket) = self.processes[process].asked.perform_latest(now, perform, key) {
+                self.history.replaced(ticket)?;
+            }
+        }
+        self.feed(process, node::Input::Tick)
     }
 
     pub(super) fn call(&mut self, process: usize, asked: Asked) -> OpId {

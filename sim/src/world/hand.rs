@@ -240,7 +240,7 @@ impl Watched for World {
         if !self.by_hand && self.healed.take().is_some() {
             // The faults go on for a while. Then everything must recover once more.
             self.probed = false;
-            self.steps = self.stats.events + FAULTS_GO_ON;
+            self.plan.steps = self.stats.events + FAULTS_GO_ON;
         }
         let all = self.processes.len();
         if let Some((p, asked, key, expected)) = click.request().filter(|(p, ..)| *p < all) {

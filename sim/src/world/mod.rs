@@ -178,7 +178,7 @@ pub fn run(plan: &Plan) -> Report {
 
 pub(crate) struct World {
     rng: Xoshiro256PlusPlus,
-    steps: u64,
+    plan: Plan,
     tracing: bool,
     trace: Vec<String>,
     conditions: Conditions,
@@ -258,7 +258,7 @@ impl World {
             false => MemberPlan::Size(size),
         };
         let mut world = Self {
-            steps: plan.steps,
+            plan: plan.clone(),
             tracing: plan.trace,
             assigns_seats: plan.seed % 8 == 7 && !changes,
             expendable: if changes { 0 } else { (size - 1) / 2 },
@@ -285,7 +285,7 @@ impl World {
     ) -> Self {
         Self {
             rng,
-            steps: Plan::STEPS,
+            plan: Plan::new(0),
             tracing: false,
             trace: Vec::new(),
             conditions,
@@ -357,6 +357,7 @@ impl World {
             compact_bytes: self.conditions.compact_bytes,
             version,
             max_sessions: self.conditions.max_sessions,
+            sends_early: self.plan.has_current_clients(),
             ..store::Config::default()
         };
         Process {
@@ -413,10 +414,10 @@ impl World {
         self.now = at;
         self.stats.events += 1;
         self.dispatch(event)?;
-        if self.stats.events >= self.steps && self.healed.is_none() && !self.by_hand {
+        if self.stats.events >= self.plan.steps && self.healed.is_none() && !self.by_hand {
             self.heal()?;
         }
-        if self.stats.events >= self.steps + MAX_EVENTS_AFTER_FAULTS && !self.by_hand {
+        if self.stats.events >= self.plan.steps + MAX_EVENTS_AFTER_FAULTS && !self.by_hand {
             return Err("the processes are not done long after the faults stopped".into());
         }
         Ok(())

@@ -4,7 +4,7 @@ use conflux_sim::conditions::{Fault, Faults};
 use conflux_sim::plan::{Plan, Simulator};
 use conflux_sim::world::run;
 
-use crate::pass;
+use crate::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.
@@ -34,7 +34,7 @@ const ONCE_FAILED: [(u64, &str); 15] = [
 
 #[test]
 fn seeds_pass() {
-    pass(Simulator::Clusters, run, 1..=200);
+    pass(Simulator::Clusters, run, seeds(200));
 }
 
 #[test]

@@ -8,6 +8,11 @@ mod tabs;
 use conflux_sim::parallel::quiet_panics;
 use conflux_sim::plan::{Plan, Report, Simulator};
 
+/// This many seeds: a quarter with older clients, the rest with current ones.
+fn seeds(count: usize) -> impl Iterator<Item = u64> {
+    (1..).take(count / 4).chain(Plan::CURRENT_CLIENTS..).take(count)
+}
+
 /// Runs seeds of a simulator, which must not fail.
 fn pass<S>(
     simulator: Simulator,

@@ -4,7 +4,7 @@ use conflux_sim::parallel::quiet_panics;
 use conflux_sim::plan::{Plan, Simulator};
 use conflux_sim::rooms::run;
 
-use crate::pass;
+use crate::{pass, seeds};
 
 /// Seeds that once showed a bug, and the bug. A change of the simulator also changes what happens
 /// in a seed, so each bug of a guest or of the relay has a test of its own in `tests/core/room_guest.rs`
@@ -24,7 +24,7 @@ const ONCE_FAILED: [(u64, &str); 7] = [
 
 #[test]
 fn seeds_pass() {
-    pass(Simulator::Rooms, run, 1..=100);
+    pass(Simulator::Rooms, run, seeds(100));
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn seeds_that_once_failed_pass() {
 fn performs_outlive_their_pages() {
     quiet_panics();
     let (mut inherited, mut drained) = (0, 0);
-    for seed in 1..=60 {
+    for seed in seeds(60) {
         let report = run(&Plan { queues: true, ..Plan::new(seed) });
         assert_eq!(report.failure, None, "cargo xtask sim --rooms --queues --seed {seed}");
         inherited += report.stats.inherited;

@@ -3,7 +3,7 @@
 use conflux_sim::plan::{Plan, Simulator};
 use conflux_sim::tabs::run;
 
-use crate::pass;
+use crate::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.
@@ -29,7 +29,7 @@ const ONCE_FAILED: [(u64, &str); 17] = [
 
 #[test]
 fn seeds_pass() {
-    pass(Simulator::Tabs, run, 1..=100);
+    pass(Simulator::Tabs, run, seeds(100));
 }
 
 #[test]

@@ -133,7 +133,7 @@ impl<S: Clone + PartialEq> Host<S> {
 
     /// The performs that [`crate::client::Preview`] runs on the provisional state.
     pub fn unjudged(&self) -> impl Iterator<Item = (u64, &Perform)> {
-        let session = self.client.session_ref();
+        let session = self.client.address();
         self.client.unjudged(self.shown().map_or(0, |own| own.store().first_unjudged(session)))
     }
 

@@ -105,6 +105,8 @@ pub struct WebHost {
     paused: Cell<bool>,
     isolated: Cell<bool>,
     closing: Cell<bool>,
+    /// The shell knows that the client [has begun](Client::has_begun).
+    has_begun: Cell<bool>,
     /// The page is hidden, so its timers are slow.
     hidden: Cell<bool>,
     /// The perform whose method runs now.
@@ -151,6 +153,7 @@ impl WebHost {
             paused: Cell::new(false),
             isolated: Cell::new(false),
             closing: Cell::new(false),
+            has_begun: Cell::new(false),
             hidden: Cell::new(hidden),
             judged: RefCell::default(),
             preview: RefCell::new(Preview::new(initial.clone())),
@@ -448,6 +451,10 @@ impl WebHost {
     }
 
     fn flush(&self) {
+        // The shell deletes its copy of the unsent performs before any of them leaves.
+        if self.core().client().has_begun() && !self.has_begun.replace(true) {
+            let _ = self.hooks.notice("begun", "", "");
+        }
         let frames = self.core.borrow_mut().take_frames();
         let effects = std::mem::take(&mut *self.effects.borrow_mut());
         let channel = self.channel.borrow();

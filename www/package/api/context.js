@@ -39,6 +39,9 @@ export class Context {
   /** @type {any} */ tabs
   /** @type {any} */ files
   /** @type {any} */ page
+  /** @type {import('../storage/outbox.js').Outbox | undefined} */ outbox
+  /** Stops looking for other pages' unsent performs. @type {Callback | undefined} */
+  stopRecovery
   /** @type {Promise<any> | undefined} */ offline
   /** Whether an earlier page's performs completed, or remain for the next page. @type {Promise<boolean> | undefined} */
   finished
@@ -59,7 +62,7 @@ export class Context {
   emitted = { leaderId: null, members: [], status: '' }
   subscribers = new Set()
   listeners = Object.fromEntries(EVENTS.map((event) => [event, new Set()]))
-  tickets = new Tickets()
+  tickets = new Tickets((ticket) => this.outbox?.delete(ticket))
   delay = new Delay()
   people = new Presence()
 

@@ -53,6 +53,7 @@ export const createHooks = (context) => {
       context.tickets.settle(ticket, error)
     },
     notice: (kind, code, message) => {
+      if (kind === 'begun') return context.outbox?.end()
       if (kind === 'closed') retire(context)
       notice(context, kind, code, message)
     },

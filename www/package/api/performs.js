@@ -6,6 +6,9 @@ import { emitProvisional, notice, resetField } from './events.js'
 /** @import { Callback, Context } from './context.js' */
 /** @typedef {{ timeout?: number, optimistic?: boolean, latest?: string | number, combine?: Callback }} Options */
 
+/** How long after a perform another page may still send it, in ms. */
+const MAX_UNSENT_AGE = 60_000
+
 /**
  * Submits a validated perform. Throws if `combine` does, or if the arguments are not JSON.
  * @type {(context: Context, ticket: number, name: string, args: unknown[], options: Options) => void}
@@ -30,6 +33,8 @@ export const submit = (context, ticket, name, args, { timeout, optimistic, lates
   tickets.performs.delete(replaced)
   tickets.performs.set(ticket, { name, args: list })
   if (series) tickets.join(ticket, series, replaced)
+  context.outbox?.delete(replaced)
+  context.outbox?.add(ticket, { name, json, latest, expires: Date.now() + Math.min(timeout ?? Infinity, MAX_UNSENT_AGE) })
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)

@@ -196,6 +196,7 @@ class Conflux {
   }
 
   destroy() {
+    this.#context.outbox?.clear()
     if (this.#context.files?.remove) {
       const removed = this.#context.offline?.then((offline) => offline.remove())
       return this.close()?.then(() => Promise.all([removed, this.#context.files.remove()])).then(() => {})

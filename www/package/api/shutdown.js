@@ -73,6 +73,7 @@ export const crash = (context, hooks, channel) => {
  */
 export const retire = (context) => {
   const core = context.core
+  context.stopRecovery?.()
   context.node.getState()
   context.node.getProvisionalState()
   const status = context.node.status()

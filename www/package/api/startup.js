@@ -82,6 +82,7 @@ export const start = (context, options, taken) => {
   })
   if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected)
   if (options.offline && !checked.offline) queueMicrotask(() => notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`))
+  if (checked.storage !== 'memory' && ['broadcast', 'websocket'].includes(options.channel?.name)) openOutbox(context, options)
   context.page = context.platform.watchPage?.(context.core, elastic)
   context.machine.hooks.start?.(context.node)
 }
@@ -212,6 +213,21 @@ const resumeOffline = (context, options) => {
     },
   }
   context.offline?.then((offline) => offline.begin(host)).catch((error) => notice(context, 'error', 'CANNOT_LOAD', `a part of the package cannot be loaded: ${error.message}`))
+}
+
+/**
+ * Stores performs until the node can send, and completes those that other pages have left.
+ * @type {(context: Context, options: object) => void}
+ */
+const openOutbox = (context, options) => {
+  const outbox = context.outbox = context.platform.outbox?.(options, () => context.channel.token)
+  if (!outbox) return
+  const refuse = (/** @type {any} */ refusal) => emitRefused(context, refusal)
+  const host = { node: context.node, outbox, refuse, hasPerformed: context.tickets.hasSeries.bind(context.tickets) }
+  const look = () => outbox.keys().length > 0 && context.platform.recover(host).catch((/** @type {Error} */ error) => reporter(context)('CANNOT_LOAD', error.message))
+  addEventListener('storage', look)
+  context.stopRecovery = () => removeEventListener('storage', look)
+  look()
 }
 
 /** @type {(context: Context) => Report} */

@@ -22,6 +22,12 @@ export class Tickets {
   #onIdle = []
   /** The method and arguments of each pending perform. @type {Map<number, object>} */
   performs = new Map()
+  #onSettle
+
+  /** @param {(ticket: number) => void} onSettle */
+  constructor(onSettle) {
+    this.#onSettle = onSettle
+  }
 
   /**
    * Makes a ticket and its promise; with a callback, `undefined` instead.
@@ -52,6 +58,11 @@ export class Tickets {
     const series = this.#series.get(id) ?? { key: this.#series.size + 1 }
     this.#series.set(id, series)
     return series
+  }
+
+  /** @param {string} name @param {string | number} [latest] */
+  hasSeries(name, latest) {
+    return this.#series.has(JSON.stringify([name, latest]))
   }
 
   /**
@@ -91,6 +102,7 @@ export class Tickets {
     }
     const settle = this.#waiting.get(ticket)
     this.#waiting.delete(ticket)
+    this.#onSettle(ticket)
     // What was committed is told in the same turn, perhaps after this.
     if (this.#settled.push(ticket) === 1) queueMicrotask(() => this.#forget())
     this.performs.delete(ticket)

@@ -1,6 +1,7 @@
 // The platform `browser`, for `createConflux`: what nodes need of a browser.
 import { introduce, onReturn, watchPage } from './page.js'
 import { RoomCopy } from '../storage/copy.js'
+import { Outbox } from '../storage/outbox.js'
 import { Tabs } from './tabs.js'
 
 /** @import { Core, Report } from '../types/asks.js' */
@@ -51,5 +52,14 @@ export const browser = {
   /** Performs that outlive the page. Few programs need that, so it is loaded by those. */
   offline: (/** @type {ConstructorParameters<typeof import('../storage/offline.js').Offline>[0]} */ options, /** @type {any} */ taken) =>
     import('../storage/offline.js').then(({ Offline }) => new Offline(options, taken)),
+  outbox: (/** @type {ConstructorParameters<typeof Outbox>} */ ...how) => {
+    try {
+      return localStorage && navigator.locks && new Outbox(...how)
+    } catch {
+      // Workers have no localStorage, and reading it throws where cookies are blocked.
+      return undefined
+    }
+  },
+  recover: (/** @type {any} */ host) => import('../storage/offline.js').then(({ recover }) => recover(host)),
   copy: (/** @type {ConstructorParameters<typeof RoomCopy>} */ ...how) => new RoomCopy(...how),
 }

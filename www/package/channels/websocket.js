@@ -317,6 +317,9 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     get connected() {
       return isOpen()
     },
+    get token() {
+      return pass
+    },
     get reason() {
       return reason
     },

@@ -17,6 +17,7 @@ import { fail } from './errors.js'
  * @property {() => void} [check] Throws what `connect` would throw because the platform lacks something.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
+ * @property {string} [token] The token of the current or next connection.
  * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run several.
  * @property {(id: string) => void} [unlisten] No longer receive them.
  * @property {() => void} [pause] Called before a page may be frozen.
@@ -73,6 +74,9 @@ export const deferred = (channel) => {
   return {
     get connected() {
       return isOpen && channel.connected
+    },
+    get token() {
+      return channel.token
     },
     get reason() {
       return isOpen ? channel.reason : 'the node is waiting for its storage, its page or an earlier node'

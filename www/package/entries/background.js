@@ -28,6 +28,12 @@ try {
 /** @type {typeof api.logout} */
 export const logout = () => {
   tabs?.postMessage(null)
+  try {
+    // In an app that names no users, the next one would complete what closed pages have left (storage/outbox.js).
+    if (tabs) for (const key of Object.keys(localStorage)) if (key.startsWith('conflux:outbox:')) localStorage.removeItem(key)
+  } catch {
+    // Without localStorage, nothing was stored.
+  }
   return stopAll()
 }
 

@@ -3,6 +3,9 @@ import { drawSecret } from '../common/channel.js'
 import { report } from '../common/errors.js'
 import { Queues } from './queue.js'
 
+// Shares this on-demand chunk, because servers may list the package's files by name.
+export { recover } from './recovery.js'
+
 /** @import { Core } from '../types/asks.js' */
 /** @import { Queue } from './queue.js' */
 /** @typedef {{ name: string, args: unknown[], version: number }} Left A perform of an earlier page. */

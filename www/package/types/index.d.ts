@@ -389,7 +389,7 @@ export interface Presence {
   all<Value = any>(): readonly Present<Value>[]
 }
 
-/** The payload of a `refused` event: a rejected `offline` perform from an earlier page load. */
+/** The payload of a `refused` event: a rejected or dropped perform from an earlier page load. */
 export interface Refusal {
   /** The method. */
   name: string
@@ -562,7 +562,7 @@ export interface Node<State, M extends Methods = Methods> {
    */
   on<Value = any>(event: 'presence', callback: (change: PresenceChange<Value>) => void): () => void
   /**
-   * Calls `callback` when an `offline` perform from an earlier page load is rejected. Without a listener, the rejection
+   * Calls `callback` when a stored perform from an earlier page is rejected or dropped. Without a listener, the rejection
    * is logged to the console.
    */
   on(event: 'refused', callback: (refusal: Refusal) => void): () => void

@@ -1,0 +1,183 @@
+// A page performs and goes away at once. `CONFLUX_ROUNDS=20` repeats each click 20 times.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { ROUNDS, openPage, openSite } from './support.mjs'
+
+const { site, browser } = await openSite()
+const blank = `${site.origin}/blank.html`
+const room = (name, token) => ({ channel: { name: 'websocket', url: `${site.origin.replace('http', 'ws')}/ws`, room: name, token } })
+const KINDS = {
+  elastic: (name) => ({ cluster: name, channel: { name: 'broadcast' } }),
+  fixed: (name) => ({ clusterSize: 3, channel: { name: 'broadcast', channel: name } }),
+  room,
+  offline: (name) => ({ ...room(name), offline: true }),
+}
+
+const newContext = async (t) => {
+  const context = await browser.newContext()
+  t.after(() => context.close())
+  return context
+}
+
+/** Defines `start()` in a page, which creates `node`. */
+const prepare = (page, options) =>
+  page.evaluate(async (options) => {
+    const { default: conflux } = await import('/conflux-wasm/browser.js')
+    if (options.channel.token === 'never') options.channel.token = () => new Promise(() => {})
+    globalThis.refused = []
+    const slow = (word) => {
+      for (const end = performance.now() + 15; performance.now() < end;);
+      return word
+    }
+    globalThis.start = () => {
+      const reduce = (state = [], action) => (action ? [...state, action] : state)
+      const node = conflux({ ...options, ...(options.clusterSize && { id: crypto.randomUUID() }), methods: { append: (word) => word, slow }, reduce })
+      node.on('refused', ({ args, error }) => globalThis.refused.push([error.code, ...args]))
+      return (globalThis.node = node)
+    }
+  }, options)
+
+const open = async (context, options, script = 'start().ready') => {
+  const page = await openPage(context, blank)
+  await prepare(page, options)
+  await page.evaluate(script)
+  return page
+}
+
+/** Opens a popup, in which one click runs `script` and closes the window. */
+const clickAndClose = async (opener, options, before, script) => {
+  const [popup] = await Promise.all([opener.waitForEvent('popup'), opener.evaluate(`void window.open('${blank}')`)])
+  await popup.waitForURL(blank)
+  await prepare(popup, options)
+  await popup.evaluate(before)
+  await popup.evaluate(`void (onclick = async () => { ${script}; close() })`)
+  // The window may be gone before the click is confirmed.
+  await Promise.all([popup.waitForEvent('close'), popup.mouse.click(5, 5).catch(() => {})])
+}
+
+const expectState = async (page, words) => {
+  await page.waitForFunction(`node.getState().length >= ${words.length} && localStorage.length === 0 && node.status().pending === 0`)
+  assert.deepEqual(await page.evaluate('node.read().then(() => [node.getState(), refused])'), [words, []])
+}
+
+const CLICKS = {
+  ready: ['start().ready', "node.perform('append', ['a'])"],
+  starting: ['0', "start().perform('append', ['a'])"],
+}
+for (const [kind, optionsFor] of Object.entries(KINDS)) {
+  for (const [when, click] of Object.entries(CLICKS)) {
+    for (const isAlone of kind === 'fixed' || kind === 'offline' ? [kind === 'offline'] : [false, true]) {
+      it(`${kind}: keeps the only click of a ${when} page${isAlone ? ' that is alone' : ''}`, async (t) => {
+        const context = await newContext(t)
+        for (let round = 0; round < ROUNDS; round++) {
+          const options = optionsFor(`${kind}-${when}-${isAlone}-${round}`)
+          const others = kind === 'fixed' ? 'Promise.all([start().ready, start().ready, start().ready])' : 'start().ready'
+          const page = await open(context, options, isAlone ? '0' : others)
+          await clickAndClose(page, options, ...click)
+          if (isAlone) {
+            // A closed window releases its locks a moment later.
+            while (await page.evaluate('navigator.locks.query().then(({ held }) => held.length)'));
+            await page.evaluate('start().ready')
+          }
+          await expectState(page, ['a'])
+          await page.close()
+        }
+      })
+    }
+  }
+}
+
+for (const kind of ['elastic', 'room']) {
+  it(`${kind}: sends a keystroke that was held back when the page closes`, async (t) => {
+    const options = KINDS[kind]('held')
+    const page = await open(await newContext(t), options)
+    await clickAndClose(page, options, 'start().ready', "for (const text of 'abc') await void node.perform('append', [text], { latest: 1 })")
+    await expectState(page, ['a', 'c'])
+  })
+}
+
+it('room: a closing judge finishes methods that take longer than one turn', async (t) => {
+  const page = await open(await newContext(t), room('slow'), '0')
+  await clickAndClose(page, room('slow'), 'start().ready', "for (const word of 'abcde') node.perform('slow', [word])")
+  await page.evaluate('start().ready')
+  await expectState(page, [...'abcde'])
+})
+
+/** Leaves a stored perform behind, from a page that never gets to send. */
+const leaveUnsent = async (context, options, before = '') => {
+  const page = await open(context, options, `${before}; start().simulate({ paused: true }); void node.perform('append', ['a'], { latest: 1 })`)
+  await page.close()
+}
+const refusals = async (page) => {
+  await page.waitForFunction('refused.length > 0')
+  return page.evaluate('node.read().then(() => [refused, node.getState(), localStorage.length])')
+}
+
+it('completes a stored perform once when several pages are open', async (t) => {
+  const context = await newContext(t)
+  const pages = [await open(context, room('once')), await open(context, room('once'))]
+  await leaveUnsent(context, room('once'))
+  for (const page of pages) await expectState(page, ['a'])
+})
+
+it('completes a stored perform after a lock request has failed', async (t) => {
+  const context = await newContext(t)
+  const page = await open(context, room('retry'))
+  await page.evaluate('void (navigator.locks.request = () => Promise.reject(delete navigator.locks.request))')
+  await leaveUnsent(context, room('retry'))
+  await expectState(page, ['a'])
+})
+
+it('deletes the stored copy before the page itself sends', async (t) => {
+  const page = await open(await newContext(t), room('itself'), '0')
+  const counts = await page.evaluate(async () => {
+    const done = globalThis.start().perform('append', ['a'])
+    await null
+    const before = localStorage.length
+    return new Promise((resolve) => globalThis.node.on('provisional', (state) => state.length > 0 && resolve([before, localStorage.length]))).finally(() => done)
+  })
+  assert.deepEqual(counts, [1, 0])
+})
+
+it('refuses a stored perform after a minute, or when the field has a newer value', async (t) => {
+  const context = await newContext(t)
+  await leaveUnsent(context, room('late'), 'const past = Date.now() - 60_000; Date.now = () => past')
+  assert.deepEqual(await refusals(await open(context, room('late'))), [[['NOT_SENT', 'a']], [], 0])
+  await leaveUnsent(context, room('newer'))
+  const page = await open(context, room('newer'), "start().perform('append', ['b'], { latest: 1 })")
+  assert.deepEqual(await refusals(page), [[['NOT_SENT', 'a']], ['b'], 0])
+})
+
+it('leaves a stored perform to its own user', async (t) => {
+  const context = await newContext(t)
+  const as = (sub) => room('users', `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`)
+  await leaveUnsent(context, as('ann'))
+  await leaveUnsent(context, room('users', 'never'))
+  assert.deepEqual(await refusals(await open(context, as('bob'))), [[['NOT_SENT']], [], 1])
+  await expectState(await open(context, as('ann')), ['a'])
+})
+
+it('deletes stored performs on destroy() and logout()', async (t) => {
+  const context = await newContext(t)
+  for (const script of ['start().destroy()', "import('/conflux-wasm/background.js').then(({ logout }) => logout())"]) {
+    await leaveUnsent(context, room('logout'))
+    const page = await open(context, room('logout'), script)
+    assert.equal(await page.evaluate('localStorage.length'), 0)
+  }
+})
+
+it('stores offline typing as one perform, in order with the others', async (t) => {
+  const options = KINDS.offline('typing')
+  const page = await open(await newContext(t), options, "start().perform('append', ['first'])")
+  await page.evaluate('node.simulate({ isolated: true })')
+  const pending = await page.evaluate(async () => {
+    globalThis.node.perform('append', ['second'])
+    for (let i = 1; i <= 100; i++) await void globalThis.node.perform('append', [i], { latest: 'text' })
+    return globalThis.node.status().pending
+  })
+  assert.equal(pending, 2)
+  await page.reload()
+  await prepare(page, options)
+  await page.evaluate('start().ready')
+  await expectState(page, ['first', 'second', 100])
+})
