@@ -2,12 +2,9 @@
 //!
 //! Only the newest pending perform is ever replaced or held back, so order and numbering never change.
 
-use super::{Client, Outcome, Perform};
+use super::{Client, Key, Outcome, Perform};
 use crate::raft::Time;
 use crate::store::Seq;
-
-/// Identifies the performs that may replace each other. 0 means none.
-pub type Key = u32;
 
 impl Client {
     /// Like [`Self::perform`], but replaces [`Self::replaceable`] if there is one, and returns its

@@ -24,14 +24,13 @@ mod types;
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
-pub use self::latest::Key;
-use self::opening::Early;
 use self::performs::Performs;
 pub use self::preview::Preview;
 use self::queue::{Queue, Stored};
 pub use self::queue::{Queued, Record};
 use self::suspicion::Suspicion;
-pub use self::types::{Outcome, Perform, Settled};
+use self::types::Early;
+pub use self::types::{Key, Outcome, Perform, Settled};
 use crate::raft::{Index, NodeId, Position, Term, Time};
 use crate::sorted::SortedMap;
 use crate::store::{

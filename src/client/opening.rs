@@ -6,19 +6,10 @@
 //! until the log shows whether the session was opened.
 
 use super::Client;
+use super::types::Early;
 use crate::order::Order;
-use crate::raft::{Index, Term};
+use crate::raft::Index;
 use crate::store::SessionRef;
-
-/// Performs were sent early, and the client has not seen its session yet.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Early {
-    pub(super) term: Term,
-    /// The session cannot have been closed up to this index.
-    pub(super) open_until: Index,
-    /// A snapshot has replaced entries that may have opened and closed the session.
-    pub(super) is_in_doubt: bool,
-}
 
 impl Client {
     /// The session to which performs are sent. Its id is 0 while they are sent early.

@@ -3,8 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
-use super::Key;
-use super::types::{Outcome, Perform, Settled};
+use super::types::{Key, Outcome, Perform, Settled};
 use crate::raft::{Index, Position, Time};
 use crate::store::Seq;
 

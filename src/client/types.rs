@@ -1,6 +1,6 @@
 //! What a user asks for, and how it ends.
 
-use crate::raft::{Blob, Time};
+use crate::raft::{Blob, Index, Term, Time};
 use crate::store::Failure;
 
 /// A perform as the user asked for it.
@@ -23,6 +23,19 @@ impl Perform {
     pub(super) fn size(&self) -> usize {
         self.args.len() + self.method.len()
     }
+}
+
+/// Identifies the performs that may replace each other. 0 means none.
+pub type Key = u32;
+
+/// Performs were sent early, and the client has not seen its session yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Early {
+    pub(super) term: Term,
+    /// The session cannot have been closed up to this index.
+    pub(super) open_until: Index,
+    /// A snapshot has replaced entries that may have opened and closed the session.
+    pub(super) is_in_doubt: bool,
 }
 
 /// The end of a perform or a read. Each ticket is settled exactly once.
