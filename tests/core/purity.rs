@@ -393,6 +393,14 @@ fn in_the_other_crates_no_two_folders_import_each_other() {
 }
 
 #[test]
+fn the_files_of_the_relays_log_have_no_import_cycle() {
+    let edges = Imports::of(crate_files("relay/src/log")).edges();
+    assert!(edges.values().flatten().count() > 30, "the imports are found");
+    let cycle = circle(&edges);
+    assert!(cycle.is_empty(), "{}", cycle.join(" imports from "));
+}
+
+#[test]
 fn no_two_scripts_of_the_package_import_each_other() {
     let mut paths = vec![Path::new(ROOT).join("www/package")];
     let mut edges = BTreeMap::new();

@@ -20,7 +20,7 @@ use super::files::sync_folder;
 use super::sql::{Database, Problem, Transaction};
 use super::tables::{self, Room};
 use super::values::{decode, seal_chunk, seal_record, unseal_record};
-use super::{Error, Log as _};
+use super::{ArchiveError, Error, Log as _};
 
 /// How an archive begins.
 const MAGIC: &[u8; 8] = b"CfxRoom1";
@@ -38,26 +38,6 @@ pub struct RoomInfo {
     pub snapshot: Index,
     /// How many bytes log and snapshots have.
     pub bytes: u64,
-}
-
-/// Why a room cannot be exported or imported.
-#[derive(Debug, thiserror::Error)]
-pub enum ArchiveError {
-    /// The log does not work.
-    #[error(transparent)]
-    Log(#[from] Error),
-    /// The archive cannot be read or written.
-    #[error("the archive cannot be read or written: {0}")]
-    Io(#[from] io::Error),
-    /// The archive is damaged, or something else.
-    #[error("this is not a complete archive of a room")]
-    Damaged,
-    /// There is no such room.
-    #[error("there is no room {0:?}")]
-    Missing(String),
-    /// There is such a room already.
-    #[error("there is a room {0:?} already: delete it, or give this one another name")]
-    Exists(String),
 }
 
 /// About how many bytes of records are read at once.

@@ -13,8 +13,7 @@ use ::redb::{
 };
 use conflux::wire::hash64;
 
-use super::sql::{Database as _, Problem};
-use super::sqlite::SqliteLog;
+use super::sql::{self, Problem};
 use super::tables;
 use super::values::{decode, unseal};
 
@@ -56,8 +55,8 @@ fn fingerprint(database: &impl ReadableDatabase) -> Result<u64, Problem> {
 }
 
 /// Whether the file is as it was when the log took it over; `None` if it did not.
-fn is_unchanged(log: &SqliteLog, path: &Path) -> Result<Option<bool>, Problem> {
-    let Some(noted) = log.0.read(|sql| tables::noted(sql, NOTE))? else { return Ok(None) };
+fn is_unchanged(log: &impl sql::Database, path: &Path) -> Result<Option<bool>, Problem> {
+    let Some(noted) = log.read(|sql| tables::noted(sql, NOTE))? else { return Ok(None) };
     let sum = match ReadOnlyDatabase::open(path) {
         Ok(database) => fingerprint(&database)?,
         // Whoever had it open was killed: it has to be repaired first.
@@ -69,12 +68,12 @@ fn is_unchanged(log: &SqliteLog, path: &Path) -> Result<Option<bool>, Problem> {
 
 /// Takes over all rooms of the file, in one transaction. Values stay as they are, with their checksums:
 /// a damaged room is damaged in the new log as well, and stops nobody else.
-fn take_all(log: &SqliteLog, path: &Path) -> Result<(), Problem> {
+fn take_all(log: &impl sql::Database, path: &Path) -> Result<(), Problem> {
     // If a relay was killed, this repairs the file.
     let database = Database::open(path).map_err(failed)?;
     let sum = fingerprint(&database)?;
     let transaction = database.begin_read().map_err(failed)?;
-    log.0.write(|sql| {
+    log.write(|sql| {
         tables::note(sql, NOTE, sum)?;
         if sum == 0 {
             return Ok(());
@@ -110,13 +109,17 @@ fn take_all(log: &SqliteLog, path: &Path) -> Result<(), Problem> {
 }
 
 /// Makes sure that a log has everything that is in the file of an older relay beside it.
-pub(super) fn take_over(log: &SqliteLog, path: &Path) -> Result<(), Problem> {
+pub(super) fn take_over(
+    log: &impl sql::Database,
+    log_path: &Path,
+    path: &Path,
+) -> Result<(), Problem> {
     if !path.exists() {
         return Ok(());
     }
     match is_unchanged(log, path)? {
         Some(true) => Ok(()),
-        None if log.0.read(|sql| tables::names(sql))?.is_empty() => {
+        None if log.read(|sql| tables::names(sql))?.is_empty() => {
             tracing::info!("taking over the rooms in {}", path.display());
             take_all(log, path)?;
             tracing::info!("all rooms are taken over: {} is not needed any more", path.display());
@@ -126,7 +129,7 @@ pub(super) fn take_over(log: &SqliteLog, path: &Path) -> Result<(), Problem> {
             "{} has rooms, and {} has others or older ones: an older relay has run beside or after \
              this one. Move the file away whose rooms you do not want",
             path.display(),
-            log.0.path().display()
+            log_path.display()
         ))),
     }
 }

@@ -79,7 +79,7 @@ impl SqliteLog {
     fn open_as(user: User, path: &Path, old: &Path) -> Result<Self, String> {
         let open = || {
             let log = Self(Sqlite::open(path, user)?);
-            redb::take_over(&log, old)?;
+            redb::take_over(&log.0, path, old)?;
             Ok(log)
         };
         open().map_err(|problem: Problem| problem.to_string())
@@ -112,11 +112,6 @@ impl SqliteLog {
 }
 
 impl Sqlite {
-    /// Where the file is.
-    pub(super) fn path(&self) -> &Path {
-        &self.path
-    }
-
     fn open(path: &Path, user: User) -> Result<Self, Problem> {
         let is_new = !path.exists();
         let mut writer = connect(path, user)?;

@@ -1,7 +1,11 @@
-//! Appends, snapshots and errors.
+//! The [`Log`] trait, its arguments and its errors.
+
+use std::path::Path;
 
 pub use conflux::room::service::Snapshot;
-use conflux::room::{Position, Record};
+use conflux::room::{Outcome, Position, Record, Stored};
+
+use super::clock::Reading;
 
 /// A record to append, and where it is meant to stand.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,4 +70,160 @@ pub enum Error {
         /// The reason.
         what: String,
     },
+}
+
+/// Why a room cannot be exported or imported.
+#[derive(Debug, thiserror::Error)]
+pub enum ArchiveError {
+    /// The log does not work.
+    #[error(transparent)]
+    Log(#[from] Error),
+    /// The archive cannot be read or written.
+    #[error("the archive cannot be read or written: {0}")]
+    Io(#[from] std::io::Error),
+    /// The archive is damaged, or something else.
+    #[error("this is not a complete archive of a room")]
+    Damaged,
+    /// There is no such room.
+    #[error("there is no room {0:?}")]
+    Missing(String),
+    /// There is such a room already.
+    #[error("there is a room {0:?} already: delete it, or give this one another name")]
+    Exists(String),
+}
+
+/// The logs of all rooms, and their snapshots. A room without records has an empty log.
+///
+/// An error concerns the room that the call names and no other. The caller stops that room. Whether
+/// a record was appended whose append ended in an error is seen when the room's log is read again.
+pub trait Log: Send + Sync {
+    /// Appends records, in this order, in one transaction if possible. Returns what came of each.
+    fn append_all(&self, appends: &[Append]) -> Vec<Result<Outcome, Error>>;
+
+    /// Appends one record.
+    ///
+    /// # Errors
+    /// When the room's log is damaged, or the storage is full or has failed.
+    fn append(&self, room: &str, prev: Position, record: &Record) -> Result<Outcome, Error> {
+        let append = Append { room: room.into(), prev, record: record.clone() };
+        self.append_all(&[append]).remove(0)
+    }
+
+    /// After a failed write, tests whether writing works again.
+    ///
+    /// # Errors
+    /// With the reason, if it does not.
+    fn check_writable(&self) -> Result<(), String> {
+        Ok(())
+    }
+
+    /// The position of the last entry; the default position if there is none.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn end(&self, room: &str) -> Result<Position, Error>;
+
+    /// The position up to which the log was cut off; the default position if it was not.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn start(&self, room: &str) -> Result<Position, Error>;
+
+    /// How many bytes the room has: its records, and the chunks of its snapshots.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn size(&self, room: &str) -> Result<u64, Error>;
+
+    /// The records with entries behind `from`, in order. They have `max_bytes` at most, but there
+    /// is always at least one if the log goes on. `from` can be a position inside of a record. Then
+    /// the first record returned begins before it.
+    ///
+    /// `None` if the log lacks `from`: it was cut off there, or a backup was restored and the log
+    /// has another history now. The reader then begins with the snapshot.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn read(
+        &self,
+        room: &str,
+        from: Position,
+        max_bytes: usize,
+    ) -> Result<Option<Vec<Stored>>, Error>;
+
+    /// Stores a chunk of a snapshot. It does not count before [`Log::put_snapshot`] names it.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn put_chunk(&self, room: &str, snapshot: u64, number: u32, chunk: &[u8]) -> Result<(), Error>;
+
+    /// Makes a snapshot the room's newest one, in one transaction. The snapshot before it is kept,
+    /// for those who are reading it. Older ones are deleted, as are the log up to the kept one and
+    /// chunks that belong to neither of the two.
+    ///
+    /// Returns `false`, and changes nothing, if chunks are missing, if the log lacks the snapshot's
+    /// position, or if that is not beyond the newest snapshot's.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn put_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error>;
+
+    /// The room's newest snapshot.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error>;
+
+    /// The oldest snapshot that the room still has.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn oldest_snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error>;
+
+    /// Notes that somebody has entered the room.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn touch(&self, room: &str) -> Result<(), Error>;
+
+    /// The rooms that nobody has entered since this time, in seconds since 1970. Of a room that is in
+    /// use, that can be a day ago.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn unused(&self, since: u64) -> Result<Vec<String>, Error>;
+
+    /// Deletes a room that nobody has entered since this time. First writes it to `archive`, if there
+    /// is one. Returns `false` if somebody has entered it after all.
+    ///
+    /// # Errors
+    /// When the room cannot be archived or deleted. Then it is still there.
+    fn forget(&self, room: &str, since: u64, archive: Option<&Path>) -> Result<bool, ArchiveError>;
+
+    /// The text under an idempotency key.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn request(&self, id: &str) -> Result<Option<String>, Error>;
+
+    /// Changes the texts under keys, in one transaction. Returns for each whether the key holds the
+    /// new text now, so a call whose result is unknown can be repeated.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn swap_requests(&self, swaps: &[Swap]) -> Result<Vec<bool>, Error>;
+
+    /// Deletes expired keys, and finishes interrupted deletions. Returns the time by which rooms
+    /// expire, in seconds since 1970.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn expire(&self, clock: Reading) -> Result<u64, Error>;
+
+    /// A chunk of a snapshot. `None` if there is none, such as when the snapshot has been deleted
+    /// since: the reader then begins anew.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn chunk(&self, room: &str, snapshot: u64, number: u32) -> Result<Option<Vec<u8>>, Error>;
 }
