@@ -4,11 +4,27 @@
 //! They exist only in builds with debug assertions. Without those `made` is a constant `false`, and the
 //! compiler removes them. Nothing that is shipped has debug assertions.
 
+/// Declares an enum with `ALL`, the list of its variants. The simulators use it, too.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! listed_enum {
+    ($(#[$meta:meta])* pub enum $name:ident { $($(#[$doc:meta])* $it:ident $(= $n:literal)?,)* }) => {
+        $(#[$meta])* pub enum $name { $($(#[$doc])* $it $(= $n)?,)* }
+
+        impl $name {
+            /// Every variant, in order.
+            pub const ALL: [Self; [$(Self::$it),*].len()] = [$(Self::$it),*];
+        }
+    };
+}
+
+listed_enum! {
 /// A deliberate bug. Each variant says what the code does wrong while it is switched on.
+/// Lab links contain the numbers, so they never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mistake {
     /// A majority is ⌊n/2⌋ voters (at least one) instead of ⌊n/2⌋ + 1.
-    MajorityOffByOne,
+    MajorityOffByOne = 1,
     /// A vote for a candidate is granted without being written.
     VoteNotPersisted,
     /// A node that enters a new term keeps the vote of the old one.
@@ -91,12 +107,12 @@ pub enum Mistake {
     /// A node makes a snapshot of its state before a majority has found it right.
     SnapshotUnconfirmed,
     /// A node whose code is older than the state reduces and judges.
-    OutdatedJudges,
+    OutdatedJudges = 41,
     /// A node that its host has adopted reduces, as the host's own node does.
     AdoptedReduces,
     /// A host that comes back into a cluster that was founded anew keeps its session, its performs
     /// and the state of the earlier cluster.
-    ClientRevived,
+    ClientRevived = 44,
     /// The simulated browser's: a node is registered although its cluster is over and another one
     /// was founded.
     RegisteredInNextCluster,
@@ -140,76 +156,7 @@ pub enum Mistake {
     UnwrittenRelied,
     /// A voter that becomes a learner deletes its log, and after a crash votes for whoever asks.
     DemotedForgets,
-    /// None any more. It keeps the places of others in [`Self::ALL`], which links to the lab count.
-    Retired,
 }
-
-impl Mistake {
-    /// Every deliberate bug, in the order in which links to the lab number them.
-    pub const ALL: [Self; 62] = [
-        Self::MajorityOffByOne,
-        Self::VoteNotPersisted,
-        Self::VoteNotReset,
-        Self::VoteGrantedTwice,
-        Self::StaleLogElected,
-        Self::OldTermCounted,
-        Self::HeartbeatUnchecked,
-        Self::FirstIndexKept,
-        Self::DuplicateTruncates,
-        Self::CommitClampedToTail,
-        Self::AcknowledgedEarly,
-        Self::PreVoteTermIgnored,
-        Self::TimeoutDrawnOnce,
-        Self::SnapshotOverNewerLog,
-        Self::SessionsNotInSnapshot,
-        Self::RetryAppliedTwice,
-        Self::VerdictUnconfirmed,
-        Self::VerdictJudgedAgain,
-        Self::ExpiredSessionRuns,
-        Self::VoteBeforeFormed,
-        Self::ReadUnconfirmed,
-        Self::StaleRoundEchoed,
-        Self::ChangeNotRolledBack,
-        Self::TwoChanges,
-        Self::ChangeBeforeTerm,
-        Self::OldQuorum,
-        Self::RemovedDisrupts,
-        Self::LearnerCounted,
-        Self::NeverWoken,
-        Self::ZombieRunsOn,
-        Self::EpochUnchecked,
-        Self::EmptyStart,
-        Self::FrozenKeepsLock,
-        Self::RemovedRunsOn,
-        Self::DeletedTooEarly,
-        Self::SessionWithoutNonce,
-        Self::FirstStateLocal,
-        Self::DivergedLeads,
-        Self::SnapshotUnconfirmed,
-        Self::Retired,
-        Self::OutdatedJudges,
-        Self::AdoptedReduces,
-        Self::Retired,
-        Self::ClientRevived,
-        Self::RegisteredInNextCluster,
-        Self::FoundedWithoutNode,
-        Self::EndNotNoticed,
-        Self::RegistryDeletedLate,
-        Self::NodesDeletedFirst,
-        Self::NextClusterDeleted,
-        Self::CommitBeforeDurable,
-        Self::ReadMissesTold,
-        Self::AppendedByIndex,
-        Self::OldJudgeAccepted,
-        Self::UnknownTakenForNo,
-        Self::JudgesAfterReconnect,
-        Self::VerdictBeforeDurable,
-        Self::SessionsLostWithJudge,
-        Self::SenderUnchecked,
-        Self::RestoredLogContinued,
-        Self::UnwrittenRelied,
-        Self::DemotedForgets,
-    ];
 }
 
 #[cfg(debug_assertions)]
@@ -218,17 +165,17 @@ mod switch {
 
     use super::Mistake;
 
-    /// The number of the bug that is switched on, plus one; 0 for none.
+    /// The number of the bug that is switched on; 0 for none.
     static MADE: AtomicUsize = AtomicUsize::new(0);
 
     /// Switches this bug on, and every other one off.
     pub fn make(mistake: Option<Mistake>) {
-        MADE.store(mistake.map_or(0, |mistake| mistake as usize + 1), Ordering::SeqCst);
+        MADE.store(mistake.map_or(0, |mistake| mistake as usize), Ordering::SeqCst);
     }
 
     /// Whether this bug is switched on.
     pub fn made(mistake: Mistake) -> bool {
-        MADE.load(Ordering::Relaxed) == mistake as usize + 1
+        MADE.load(Ordering::Relaxed) == mistake as usize
     }
 }
 

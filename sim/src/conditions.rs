@@ -11,6 +11,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 use crate::clock::Micros;
 
+conflux::listed_enum! {
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fault {
@@ -64,35 +65,9 @@ pub enum Fault {
     /// Processes that start again run newer code.
     Release,
 }
+}
 
 impl Fault {
-    /// Every kind.
-    pub const ALL: [Self; 23] = [
-        Self::Loss,
-        Self::Duplication,
-        Self::Delay,
-        Self::Reordering,
-        Self::Corruption,
-        Self::Partition,
-        Self::Crash,
-        Self::SlowDisk,
-        Self::DiskFailure,
-        Self::Drift,
-        Self::Jump,
-        Self::Freeze,
-        Self::SlowNode,
-        Self::SlowCode,
-        Self::Transfer,
-        Self::Timeout,
-        Self::Close,
-        Self::SmallLimits,
-        Self::FewSessions,
-        Self::Crowd,
-        Self::Membership,
-        Self::Divergence,
-        Self::Release,
-    ];
-
     /// The kinds that are injected at random times. The others change what happens to messages,
     /// writes, user code or performs, or hold for the whole run.
     pub const SPONTANEOUS: [Self; 10] = [
@@ -187,7 +162,7 @@ pub fn quiesce_interval(rng: &Xoshiro256PlusPlus) -> Option<Time> {
 }
 
 /// The conditions of one run.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Conditions {
     /// The kinds of faults that may happen.
     pub faults: Faults,
@@ -239,27 +214,20 @@ impl Conditions {
     /// Nothing goes wrong. Messages and writes take so long that somebody can watch them.
     pub fn calm() -> Self {
         Self {
-            faults: Faults::default(),
-            loss: 0,
-            duplication: 0,
             delay: (0, 1),
-            reordering: 0,
-            corruption: 0,
             latency: (9_000, 15_000),
             write: (1_000, 2_500),
             fault_pause: 1,
             pause: 1,
             election: (150, 300),
             heartbeat: 50,
-            quiesce_interval: None,
             max_message_bytes: 64 << 10,
             max_inflight: 64,
             max_uncommitted_bytes: 1 << 20,
             compact_bytes: 20_000,
             max_sessions: 1024,
             retry: 200,
-            padding: 0,
-            failing_reducer: None,
+            ..Self::default()
         }
     }
 

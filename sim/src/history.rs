@@ -72,16 +72,20 @@ impl Op {
     /// The perform with this number, as small as it can be and without a timeout; `None` for a read.
     pub fn by_hand(&self, id: OpId) -> Option<Perform> {
         let Asked::Perform(method) = self.asked else { return None };
+        Some(self.perform(id, method, Blob::default(), None))
+    }
+
+    /// The perform that carries out this operation, which has the number `op`.
+    pub fn perform(
+        &self,
+        op: OpId,
+        method: Method,
+        padding: Blob,
+        timeout: Option<u64>,
+    ) -> Perform {
         let Self { client, key, expected, .. } = *self;
-        let args = machine::Args { op: id, client, key, expected, padding: Blob::default() };
-        let (ticket, args) = (u64::from(id), machine::encode(&args));
-        Some(Perform {
-            ticket,
-            method: method.name().into(),
-            args,
-            timeout: None,
-            optimistic: true,
-        })
+        let args = machine::encode(&machine::Args { op, client, key, expected, padding });
+        Perform { ticket: op.into(), method: method.name().into(), args, timeout, optimistic: true }
     }
 }
 

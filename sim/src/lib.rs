@@ -13,6 +13,9 @@
 //! - [`model`]: visits every state of small clusters.
 //! - [`fuzz`]: the functions that a fuzzer calls.
 
+#[macro_use]
+mod shared;
+
 pub mod browser;
 pub mod clock;
 pub mod conditions;

@@ -214,6 +214,18 @@ fn method(name: &str) -> Option<Method> {
 }
 
 impl Method {
+    /// A random method, mostly a write.
+    pub fn draw(rng: &mut impl rand::RngExt) -> Self {
+        match rng.random_range(0..10) {
+            0..4 => Self::Set,
+            4..6 => Self::Swap,
+            6 => Self::Cas,
+            7 => Self::Get,
+            8 => Self::Check,
+            _ => Self::Poison,
+        }
+    }
+
     /// The name under which it is performed.
     pub fn name(self) -> &'static str {
         match self {

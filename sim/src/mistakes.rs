@@ -4,8 +4,10 @@ use std::sync::Mutex;
 
 use conflux::mistakes::{Mistake, make};
 
+use crate::lab::known_mistakes;
 use crate::parallel::for_each_seed;
 use crate::plan::Plan;
+use crate::watch::Kind;
 use crate::{rooms, tabs, world};
 
 /// A mistake that was found.
@@ -17,45 +19,6 @@ pub struct Found {
     pub seed: u64,
     /// What did not hold.
     pub failure: String,
-}
-
-/// Whether only the simulator of tabs can show a mistake.
-fn needs_tabs(mistake: Mistake) -> bool {
-    matches!(
-        mistake,
-        Mistake::ZombieRunsOn
-            | Mistake::EpochUnchecked
-            | Mistake::AdoptedReduces
-            | Mistake::EmptyStart
-            | Mistake::FrozenKeepsLock
-            | Mistake::RemovedRunsOn
-            | Mistake::DeletedTooEarly
-            | Mistake::SessionWithoutNonce
-            | Mistake::ClientRevived
-            | Mistake::RegisteredInNextCluster
-            | Mistake::FoundedWithoutNode
-            | Mistake::EndNotNoticed
-            | Mistake::RegistryDeletedLate
-            | Mistake::NodesDeletedFirst
-            | Mistake::NextClusterDeleted
-            | Mistake::UnwrittenRelied
-            | Mistake::DemotedForgets
-    )
-}
-
-/// Whether only the simulator of rooms can show a mistake.
-fn needs_rooms(mistake: Mistake) -> bool {
-    matches!(
-        mistake,
-        Mistake::AppendedByIndex
-            | Mistake::OldJudgeAccepted
-            | Mistake::UnknownTakenForNo
-            | Mistake::JudgesAfterReconnect
-            | Mistake::VerdictBeforeDurable
-            | Mistake::SessionsLostWithJudge
-            | Mistake::SenderUnchecked
-            | Mistake::RestoredLogContinued
-    )
 }
 
 /// A seed that showed the mistake, and is tried first: to come to it by counting would take minutes.
@@ -100,10 +63,11 @@ fn known_seed(mistake: Mistake) -> u64 {
 
 /// What does not hold in a seed, in its first line.
 fn failure(mistake: Mistake, seed: u64) -> Option<String> {
-    let failure = match mistake {
-        _ if needs_tabs(mistake) => tabs::run(&Plan::new(seed)).failure,
-        _ if needs_rooms(mistake) => rooms::run(&Plan::new(seed)).failure,
-        _ => world::run(&Plan::new(seed)).failure,
+    let known = known_mistakes().into_iter().find(|known| known.number == mistake as usize);
+    let failure = match known.expect("the lab describes every mistake").kind {
+        Kind::Browser => tabs::run(&Plan::new(seed)).failure,
+        Kind::Room => rooms::run(&Plan::new(seed)).failure,
+        Kind::Cluster => world::run(&Plan::new(seed)).failure,
     };
     failure.map(|failure| failure.lines().next().unwrap_or_default().to_string())
 }

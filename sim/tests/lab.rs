@@ -161,7 +161,7 @@ fn a_link_leads_to_what_its_author_saw() {
 fn a_mistake_from_the_beginning_on_leads_to_the_same_from_a_link() {
     let link = Link { kept: Some(0), ..Link::new(Begin::Scene("write".into())) };
     let (mut lab, film) = link.open().expect("a scene");
-    lab.click(Click::Mistake(conflux::mistakes::Mistake::TimeoutDrawnOnce as usize + 1));
+    lab.click(Click::Mistake(conflux::mistakes::Mistake::TimeoutDrawnOnce as usize));
     lab.advance(20_000_000);
     let (mut again, _) = link.to_now(&lab, &film).open().expect("a scene");
     again.go_to(20_000_000);
@@ -258,7 +258,8 @@ fn table_of_known_mistakes() {
         if !format!("{:?}", known.kind).contains(&only) {
             continue;
         }
-        let mistake = Mistake::ALL[known.number - 1];
+        let mistake =
+            Mistake::ALL.into_iter().find(|it| *it as usize == known.number).expect("a bug");
         let Some(found) = conflux_sim::mistakes::find(mistake, 20_000) else { continue };
         make(Some(mistake));
         let plan = Plan::new(found.seed);

@@ -21,7 +21,7 @@ fn every_known_mistake_is_found() {
     quiet_panics();
     let only = std::env::var("MISTAKE").ok();
     let mut missed = Vec::new();
-    for mistake in Mistake::ALL.into_iter().filter(|it| *it != Mistake::Retired) {
+    for mistake in Mistake::ALL {
         let name = format!("{mistake:?}");
         if only.as_ref().is_some_and(|only| !only.split(',').any(|only| only == name)) {
             continue;
@@ -69,7 +69,7 @@ fn known_mistakes_break_what_the_docs_say() {
     let docs = include_str!("../../docs/verification.md");
     let links: Vec<_> =
         docs.split("/lab/#").skip(1).filter_map(|rest| rest.split(')').next()).collect();
-    let all = Mistake::ALL.iter().filter(|it| **it != Mistake::Retired).count();
+    let all = Mistake::ALL.len();
     assert_eq!(known_mistakes().len(), all, "each can be switched on in the lab");
     assert_eq!(links.len(), all - 1, "all but one have a link in the table");
     for text in links {

@@ -122,7 +122,7 @@ impl Link {
     /// The same link, with a known mistake made from the beginning on.
     #[must_use]
     pub fn with_mistake(self, mistake: conflux::mistakes::Mistake) -> Self {
-        Self { clicks: vec![(0, Click::Mistake(super::mistakes::number(mistake)))], ..self }
+        Self { clicks: vec![(0, Click::Mistake(mistake as usize))], ..self }
     }
 
     /// The run, at its beginning, and the story that goes with it.

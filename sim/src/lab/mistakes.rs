@@ -127,14 +127,9 @@ pub fn known_mistakes() -> Vec<Known> {
     ];
     let known = |(mistakes, kind, seldom): (Texts, _, _)| {
         mistakes.iter().map(move |(mistake, text)| {
-            let (number, name) = (number(*mistake), format!("{mistake:?}"));
+            let (number, name) = (*mistake as usize, format!("{mistake:?}"));
             Known { number, name, text, kind, seldom }
         })
     };
     all.into_iter().flat_map(known).collect()
-}
-
-/// The number of a mistake in [`super::Click::Mistake`].
-pub(super) fn number(mistake: Mistake) -> usize {
-    Mistake::ALL.iter().position(|other| *other == mistake).map_or(0, |place| place + 1)
 }

@@ -475,6 +475,6 @@ pub const MISTAKES: bool = cfg!(debug_assertions);
 
 /// Makes the code make the known mistake with this number, from 1 on; 0 for none.
 fn set_mistake(nth: usize) {
-    let mistake = nth.checked_sub(1).and_then(|nth| Mistake::ALL.get(nth));
-    conflux::mistakes::make(mistake.copied());
+    let mistake = Mistake::ALL.into_iter().find(|mistake| *mistake as usize == nth);
+    conflux::mistakes::make(mistake);
 }

@@ -4,11 +4,10 @@ use conflux::mistakes::Mistake;
 use conflux::raft::RoleName;
 
 use super::film::Director;
-use super::mistakes::number;
 use super::{Click, Lab};
 
 fn make(mistake: Mistake) -> Click {
-    Click::Mistake(number(mistake))
+    Click::Mistake(mistake as usize)
 }
 
 const FIVE: [usize; 5] = [0, 1, 2, 3, 4];

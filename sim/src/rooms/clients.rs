@@ -23,14 +23,7 @@ impl World {
         let many = if self.rng.random_ratio(1, 20) { self.rng.random_range(2..12) } else { 1 };
         let mut performs = Vec::new();
         for _ in 0..many {
-            let method = match self.rng.random_range(0..10) {
-                0..4 => Method::Set,
-                4..6 => Method::Swap,
-                6 => Method::Cas,
-                7 => Method::Get,
-                8 => Method::Check,
-                _ => Method::Poison,
-            };
+            let method = Method::draw(&mut self.rng);
             performs.push(self.perform(page, method));
         }
         self.ask_to_perform(page, performs)
@@ -71,20 +64,13 @@ impl World {
 
     pub(super) fn perform(&mut self, page: usize, method: Method) -> Perform {
         let op = self.call(page, Asked::Perform(method));
-        let Op { client, key, expected, .. } = *self.histories[0].op(op);
+        let Op { key, .. } = *self.histories[0].op(op);
         let padding = Blob::from(vec![b'.'; self.rng.random_range(0..60)]);
         let gives_up = self.conditions.timeouts && self.healed.is_none();
         let timeout =
             (gives_up && self.rng.random_ratio(1, 5)).then(|| self.rng.random_range(1..1_000));
         note!(self, "page {page} performs op {op}: {method:?} of register {key}");
-        let args = encode(&Args { op, client, key, expected, padding });
-        Perform {
-            ticket: u64::from(op),
-            method: method.name().into(),
-            args,
-            timeout,
-            optimistic: true,
-        }
+        self.histories[0].op(op).perform(op, method, padding, timeout)
     }
 
     pub(super) fn settle(&mut self, page: usize, settled: &Settled) -> Check {

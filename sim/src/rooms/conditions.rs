@@ -7,7 +7,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 use crate::clock::Micros;
 
 /// The conditions of one run.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Conditions {
     /// Two or three relays share the log.
     pub(super) shared: bool,
@@ -69,24 +69,7 @@ impl Conditions {
     /// Nothing goes wrong. Messages and appends take so long that somebody can watch them.
     pub(super) fn calm() -> Self {
         Self {
-            shared: false,
-            breaks: false,
-            mutes: false,
-            tokens: false,
-            small_frames: false,
-            crashes: false,
-            freezes: false,
-            hides: false,
-            relays_die: false,
-            unknown: false,
-            restores: false,
-            releases: false,
-            forges: false,
-            divergence: false,
-            timeouts: false,
-            forgets: false,
             stores: true,
-            long_absences: false,
             fault_pause: 1,
             pause: 1,
             latency: (9_000, 6_000),
@@ -96,6 +79,7 @@ impl Conditions {
             max_message_bytes: 64 << 10,
             max_sessions: 1024,
             retry: 200,
+            ..Self::default()
         }
     }
 

@@ -23,11 +23,6 @@ impl World {
         }
     }
 
-    /// A run that a plan decides, with somebody who watches.
-    pub(crate) fn watched(plan: &Plan) -> Self {
-        Self { told: Some(Vec::new()), ..Self::new(plan) }
-    }
-
     /// Tells of a frame that one side of a connection has received.
     pub(super) fn tell_frame(&mut self, link: usize, side: Side, frame: &Frame) {
         let (_, to) = self.ends(link, side);
@@ -75,25 +70,7 @@ impl World {
 }
 
 impl Watched for World {
-    fn now(&self) -> Micros {
-        self.now
-    }
-
-    fn wait(&mut self, at: Micros) {
-        self.now = self.now.max(at);
-    }
-
-    fn events(&self) -> u64 {
-        self.stats.events
-    }
-
-    fn next_at(&self) -> Option<Micros> {
-        self.schedule.next_at().filter(|_| !self.done)
-    }
-
-    fn happen(&mut self) -> Check {
-        self.step()
-    }
+    watched_accessors!();
 
     fn do_click(&mut self, click: Click) -> Check {
         if !self.by_hand && self.healed.take().is_some() {
@@ -159,10 +136,6 @@ impl Watched for World {
         &self.histories
     }
 
-    fn is_by_hand(&self) -> bool {
-        self.by_hand
-    }
-
     fn label(&self, place: usize) -> String {
         match self.pages.get(place) {
             Some(page) if page.start > 0 => self.named(page.user.id),
@@ -172,16 +145,8 @@ impl Watched for World {
         }
     }
 
-    fn told(&mut self) -> &mut Option<Vec<Told>> {
-        &mut self.told
-    }
-
     fn nodes(&self) -> usize {
         self.ring() + self.relays.len()
-    }
-
-    fn glance(&self, node: usize) -> Glance {
-        self.glance_at(node)
     }
 
     fn has_entry(&self, node: usize, at: conflux::raft::Position) -> bool {
@@ -195,9 +160,5 @@ impl Watched for World {
 
     fn deadline(&self, _: usize) -> Option<Micros> {
         None
-    }
-
-    fn view(&self) -> View {
-        self.view_all()
     }
 }

@@ -7,15 +7,6 @@
 //! Several relays may share one log, each with guests of its own: one that meets what the other has appended
 //! begins anew.
 
-macro_rules! note {
-    ($world:expr, $($text:tt)*) => {
-        if $world.plan.trace {
-            let line = format!($($text)*);
-            $world.trace.push(format!("{:>12.3} ms  {line}", $world.now as f64 / 1000.0));
-        }
-    };
-}
-
 mod clients;
 mod conditions;
 mod faults;
@@ -218,6 +209,8 @@ pub(crate) struct World {
 }
 
 impl World {
+    event_loop!("guests");
+
     fn new(plan: &Plan) -> Self {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(plan.seed);
         let mut conditions = Conditions::draw(&mut rng);
@@ -272,38 +265,6 @@ impl World {
             world.start_relay(relay);
         }
         world
-    }
-
-    fn schedule(&mut self, at: Micros, event: Event) {
-        self.schedule.push(at, event);
-    }
-
-    fn run(&mut self) -> Check {
-        while !self.done {
-            self.step()?;
-        }
-        self.check_histories()
-    }
-
-    /// The next event happens.
-    fn step(&mut self) -> Check {
-        let Some((at, event)) = self.schedule.pop() else {
-            return Err("the run has not ended, but no event is scheduled".into());
-        };
-        self.now = at;
-        self.stats.events += 1;
-        self.dispatch(event)?;
-        if self.stats.events >= self.plan.steps && self.healed.is_none() && !self.by_hand {
-            self.heal()?;
-        }
-        if self.stats.events >= self.plan.steps + MAX_EVENTS_AFTER_FAULTS && !self.by_hand {
-            return Err("the guests are not done long after the faults stopped".into());
-        }
-        Ok(())
-    }
-
-    fn check_histories(&self) -> Check {
-        self.histories.iter().try_for_each(History::check)
     }
 
     /// How often the log was restored.

@@ -18,14 +18,7 @@ impl World {
             let op = self.call(page.0, Asked::Read);
             return self.ask_host(page.0, |host, _| host.read(u64::from(op)));
         }
-        let method = match self.rng.random_range(0..10) {
-            0..4 => Method::Set,
-            4..6 => Method::Swap,
-            6 => Method::Cas,
-            7 => Method::Get,
-            8 => Method::Check,
-            _ => Method::Poison,
-        };
+        let method = Method::draw(&mut self.rng);
         let perform = self.perform(page.0, method);
         let (key, mut replaced) = (self.plan.key(perform.ticket), None);
         self.ask_host(page.0, |host, now| {
@@ -56,20 +49,12 @@ impl World {
 
     pub(super) fn perform(&mut self, at: usize, method: Method) -> Perform {
         let op = self.call(at, Asked::Perform(method));
-        let Op { client, key, expected, .. } = *self.history.op(op);
         let padding = Blob::from(vec![b'.'; self.rng.random_range(0..60)]);
         let gives_up = self.conditions.timeouts && self.healed.is_none();
         let timeout = (gives_up && self.rng.random_ratio(1, 5))
             .then(|| self.rng.random_range(1..self.conditions.election.1 * 2));
         note!(self, "tab {at} performs op {op}: {method:?}");
-        let args = encode(&Args { op, client, key, expected, padding });
-        Perform {
-            ticket: u64::from(op),
-            method: method.name().into(),
-            args,
-            timeout,
-            optimistic: true,
-        }
+        self.history.op(op).perform(op, method, padding, timeout)
     }
 
     pub(super) fn settle(&mut self, at: usize, settled: &Settled) -> Check {

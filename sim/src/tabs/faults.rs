@@ -134,11 +134,7 @@ impl World {
             None => self.finish(),
             Some(why) if late => {
                 for at in awake {
-                    note!(
-                        self,
-                        "tab {at}: {:?}",
-                        self.tabs[at].core.elastic().expect("an elastic cluster")
-                    );
+                    note!(self, "tab {at}: {:?}", self.tabs[at].elastic());
                 }
                 Err(why)
             }
@@ -148,16 +144,12 @@ impl World {
 
     /// What is not yet as it must be in the end, if anything.
     pub(super) fn unsettled(&self, awake: &[usize]) -> Option<String> {
-        let own = |at: &usize| self.tabs[*at].core.elastic().expect("an elastic cluster").own();
+        let own = |at: &usize| self.tabs[*at].elastic().own();
         let owns: BTreeSet<NodeId> = awake.iter().filter_map(own).collect();
         let mut states = BTreeSet::new();
         for at in awake {
             let core = &self.tabs[*at].core;
-            let raft = core
-                .elastic()
-                .expect("an elastic cluster")
-                .own()
-                .and_then(|own| core.node(own)?.raft());
+            let raft = own(at).and_then(|own| core.node(own)?.raft());
             let Some(raft) = raft else { return Some(format!("tab {at} has no node")) };
             if core.status().waiting > 0 {
                 return Some(format!("a perform or read of tab {at} never settles"));

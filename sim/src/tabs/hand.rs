@@ -9,14 +9,6 @@ impl Conditions {
     /// Nothing goes wrong. Frames and transactions take so long that somebody can watch them.
     fn calm() -> Self {
         Self {
-            loss: false,
-            duplication: false,
-            freezes: false,
-            crashes: false,
-            drops: false,
-            extinction: false,
-            hides: false,
-            timeouts: false,
             fault_pause: 1,
             pause: 1,
             latency: (9_000, 15_000),
@@ -26,6 +18,7 @@ impl Conditions {
             max_voters: 5,
             quiesce_interval: Some(10_000),
             election: (150, 300),
+            ..Self::default()
         }
     }
 }
@@ -47,11 +40,6 @@ impl World {
             let tab = self.new_tab(0, seed, clock);
             self.tabs.push(Tab { open: false, ..tab });
         }
-    }
-
-    /// A run that a plan decides, with somebody who watches.
-    pub(crate) fn watched(plan: &Plan) -> Self {
-        Self { told: Some(Vec::new()), ..Self::new(plan) }
     }
 
     pub(super) fn tell_frame(&mut self, to: usize, frame: &[u8]) {
@@ -144,25 +132,7 @@ impl World {
 }
 
 impl Watched for World {
-    fn now(&self) -> Micros {
-        self.now
-    }
-
-    fn events(&self) -> u64 {
-        self.stats.events
-    }
-
-    fn next_at(&self) -> Option<Micros> {
-        self.schedule.next_at().filter(|_| !self.done)
-    }
-
-    fn happen(&mut self) -> Check {
-        self.step()
-    }
-
-    fn wait(&mut self, at: Micros) {
-        self.now = self.now.max(at);
-    }
+    watched_accessors!();
 
     fn do_click(&mut self, click: Click) -> Check {
         if self.is_final() {
@@ -226,24 +196,12 @@ impl Watched for World {
         std::slice::from_ref(&self.history)
     }
 
-    fn is_by_hand(&self) -> bool {
-        self.by_hand
-    }
-
     fn label(&self, place: usize) -> String {
         Self::tab_name(place)
     }
 
-    fn told(&mut self) -> &mut Option<Vec<Told>> {
-        &mut self.told
-    }
-
     fn nodes(&self) -> usize {
         self.known.len()
-    }
-
-    fn glance(&self, node: usize) -> Glance {
-        self.glance_at(node)
     }
 
     fn has_entry(&self, node: usize, at: Position) -> bool {
@@ -253,9 +211,5 @@ impl Watched for World {
 
     fn deadline(&self, node: usize) -> Option<Micros> {
         self.timer_of(self.known[node])
-    }
-
-    fn view(&self) -> View {
-        self.view_all()
     }
 }

@@ -54,7 +54,7 @@ impl Incarnations {
 impl World {
     /// The incarnation of the cluster to which the nodes of a tab belong.
     pub(super) fn incarnation(&self, at: usize) -> u64 {
-        self.tabs[at].core.elastic().expect("an elastic cluster").incarnation()
+        self.tabs[at].elastic().incarnation()
     }
 
     /// Checks what has become of the registry, which had this incarnation before.
@@ -133,7 +133,7 @@ impl World {
         let incarnation = self.incarnation(at);
         let tab = &mut self.tabs[at];
         let now = tab.clock.read(self.now);
-        let elastic = tab.core.elastic().expect("an elastic cluster");
+        let elastic = tab.elastic();
         let running: Vec<_> = elastic.running().collect();
         tab.lasts.retain(|node, _| running.contains(node));
         self.history.incarnation = incarnation;

@@ -6,15 +6,6 @@
 //! notice. All tabs die at once. In a quarter of the runs users end the cluster or delete the site's
 //! data, and another cluster is founded.
 
-macro_rules! note {
-    ($world:expr, $($text:tt)*) => {
-        if $world.plan.trace {
-            let line = format!($($text)*);
-            $world.trace.push(format!("{:>12.3} ms  {line}", $world.now as f64 / 1000.0));
-        }
-    };
-}
-
 mod clients;
 mod endings;
 mod faults;
@@ -50,7 +41,7 @@ use crate::conditions::Faults;
 use crate::conditions::quiesce_interval;
 use crate::history::{Asked, History, Op};
 use crate::invariants::{Check, Invariants, Last};
-use crate::machine::{Args, KEYS, Method, OpId, Registers, State, encode};
+use crate::machine::{KEYS, Method, OpId, Registers, State};
 use crate::parallel::failure;
 use crate::plan::Plan;
 use crate::schedule::Schedule;
@@ -155,7 +146,14 @@ struct Tab {
     visible: bool,
 }
 
+impl Tab {
+    fn elastic(&self) -> &elastic::Elastic {
+        self.core.elastic().expect("an elastic cluster")
+    }
+}
+
 /// The conditions of one run: which faults may happen, how often, latencies and limits.
+#[derive(Default)]
 struct Conditions {
     loss: bool,
     duplication: bool,
@@ -230,6 +228,8 @@ pub fn run(plan: &Plan) -> Report {
 }
 
 impl World {
+    event_loop!("tabs");
+
     fn new(plan: &Plan) -> Self {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(plan.seed ^ 0x7ab5);
         let all = rng.random_ratio(1, 6);
@@ -306,34 +306,6 @@ impl World {
             by_hand: false,
             told: None,
         }
-    }
-
-    fn schedule(&mut self, at: Micros, event: Event) {
-        self.schedule.push(at, event);
-    }
-
-    fn run(&mut self) -> Check {
-        while !self.done {
-            self.step()?;
-        }
-        self.history.check()
-    }
-
-    /// The next event happens.
-    fn step(&mut self) -> Check {
-        let Some((at, event)) = self.schedule.pop() else {
-            return Err("the run has not ended, but no event is scheduled".into());
-        };
-        self.now = at;
-        self.stats.events += 1;
-        self.dispatch(event)?;
-        if self.stats.events >= self.plan.steps && self.healed.is_none() && !self.by_hand {
-            self.heal()?;
-        }
-        if self.stats.events >= self.plan.steps + MAX_EVENTS_AFTER_FAULTS && !self.by_hand {
-            return Err("the tabs are not done long after the faults stopped".into());
-        }
-        Ok(())
     }
 
     fn dispatch(&mut self, event: Event) -> Check {

@@ -90,7 +90,7 @@ impl World {
 
     pub(super) fn perform(&mut self, process: usize, method: Method) -> Perform {
         let op = self.call(process, Asked::Perform(method));
-        let Op { client, key, expected, .. } = *self.history.op(op);
+        let Op { key, expected, .. } = *self.history.op(op);
         let large = self.rng.random_ratio(1, 10);
         let most = self.conditions.padding * if large { 10 } else { 1 };
         let padding = Blob::from(vec![b'.'; self.rng.random_range(0..=most)]);
@@ -104,13 +104,7 @@ impl World {
             padding.len(),
             timeout.map_or(String::new(), |ms| format!(", for {ms} ms"))
         );
-        Perform {
-            ticket: u64::from(op),
-            method: method.name().into(),
-            args: encode(&Args { op, client, key, expected, padding }),
-            timeout,
-            optimistic: true,
-        }
+        self.history.op(op).perform(op, method, padding, timeout)
     }
 
     pub(super) fn settle(&mut self, process: usize, settled: &Settled) -> Check {

@@ -46,11 +46,6 @@ impl World {
         world
     }
 
-    /// A run that a plan decides, with somebody who watches.
-    pub(crate) fn watched(plan: &Plan) -> Self {
-        Self { told: Some(Vec::new()), ..Self::new(plan) }
-    }
-
     /// A process that was killed starts again.
     fn restart(&mut self, process: usize) -> Check {
         if !self.processes[process].up {
@@ -215,26 +210,7 @@ impl World {
 }
 
 impl Watched for World {
-    fn now(&self) -> Micros {
-        self.now
-    }
-
-    fn events(&self) -> u64 {
-        self.stats.events
-    }
-
-    fn next_at(&self) -> Option<Micros> {
-        self.schedule.next_at().filter(|_| !self.done)
-    }
-
-    fn happen(&mut self) -> Check {
-        self.step()
-    }
-
-    fn wait(&mut self, at: Micros) {
-        debug_assert!(self.next_at().is_none_or(|next| next >= at), "no event is left out");
-        self.now = self.now.max(at);
-    }
+    watched_accessors!();
 
     fn do_click(&mut self, click: Click) -> Check {
         if !self.by_hand && self.healed.take().is_some() {
@@ -288,10 +264,6 @@ impl Watched for World {
         std::slice::from_ref(&self.history)
     }
 
-    fn is_by_hand(&self) -> bool {
-        self.by_hand
-    }
-
     fn label(&self, process: usize) -> String {
         let Some(p) = self.processes.get(process) else { return "nobody".into() };
         match &p.membership {
@@ -300,16 +272,8 @@ impl Watched for World {
         }
     }
 
-    fn told(&mut self) -> &mut Option<Vec<Told>> {
-        &mut self.told
-    }
-
     fn nodes(&self) -> usize {
         self.processes.len()
-    }
-
-    fn glance(&self, node: usize) -> Glance {
-        self.glance_at(node)
     }
 
     fn has_entry(&self, node: usize, at: Position) -> bool {
@@ -319,9 +283,5 @@ impl Watched for World {
 
     fn deadline(&self, node: usize) -> Option<Micros> {
         self.timer_of(node)
-    }
-
-    fn view(&self) -> View {
-        self.view_all()
     }
 }

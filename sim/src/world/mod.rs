@@ -1,14 +1,5 @@
 //! The simulator of fixed clusters: processes, the network between them, time, clients and faults.
 
-macro_rules! note {
-    ($world:expr, $($text:tt)*) => {
-        if $world.tracing {
-            let line = format!($($text)*);
-            $world.note(&line);
-        }
-    };
-}
-
 mod clients;
 mod effects;
 mod faults;
@@ -42,7 +33,7 @@ use crate::disk::{Disk, Identity, Write};
 use crate::history::{Asked, History, Op};
 use crate::invariants::{Check, Invariants, Last};
 use crate::line::Line;
-use crate::machine::{Args, KEYS, Method, OpId, Registers, State, encode};
+use crate::machine::{KEYS, Method, OpId, Registers, State};
 use crate::parallel::failure;
 use crate::plan::Plan;
 use crate::schedule::Schedule;
@@ -179,7 +170,6 @@ pub fn run(plan: &Plan) -> Report {
 pub(crate) struct World {
     rng: Xoshiro256PlusPlus,
     plan: Plan,
-    tracing: bool,
     trace: Vec<String>,
     conditions: Conditions,
     /// How many members the cluster has when it forms.
@@ -242,6 +232,8 @@ fn name(process: usize) -> char {
 }
 
 impl World {
+    event_loop!("processes");
+
     fn new(plan: &Plan) -> Self {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(plan.seed);
         let drawn = [1, 2, 3, 3, 3, 4, 5, 5, 6, 7][rng.random_range(0..10)];
@@ -259,7 +251,6 @@ impl World {
         };
         let mut world = Self {
             plan: plan.clone(),
-            tracing: plan.trace,
             assigns_seats: plan.seed % 8 == 7 && !changes,
             expendable: if changes { 0 } else { (size - 1) / 2 },
             ..Self::empty(rng, conditions, size, member_plan)
@@ -286,7 +277,6 @@ impl World {
         Self {
             rng,
             plan: Plan::new(0),
-            tracing: false,
             trace: Vec::new(),
             conditions,
             size,
@@ -389,38 +379,6 @@ impl World {
             stash: Vec::new(),
             slow: 0,
         }
-    }
-
-    fn note(&mut self, line: &str) {
-        self.trace.push(format!("{:>12.3} ms  {line}", self.now as f64 / 1000.0));
-    }
-
-    fn schedule(&mut self, at: Micros, event: Event) {
-        self.schedule.push(at, event);
-    }
-
-    fn run(&mut self) -> Check {
-        while !self.done {
-            self.step()?;
-        }
-        self.history.check()
-    }
-
-    /// The next event happens.
-    fn step(&mut self) -> Check {
-        let Some((at, event)) = self.schedule.pop() else {
-            return Err("the run has not ended, but no event is scheduled".into());
-        };
-        self.now = at;
-        self.stats.events += 1;
-        self.dispatch(event)?;
-        if self.stats.events >= self.plan.steps && self.healed.is_none() && !self.by_hand {
-            self.heal()?;
-        }
-        if self.stats.events >= self.plan.steps + MAX_EVENTS_AFTER_FAULTS && !self.by_hand {
-            return Err("the processes are not done long after the faults stopped".into());
-        }
-        Ok(())
     }
 
     fn is_current(&self, process: usize, start: u32) -> bool {
