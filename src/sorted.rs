@@ -171,11 +171,6 @@ impl<K: Ord> SortedSet<K> {
         self.0.is_empty()
     }
 
-    /// Removes all keys.
-    pub fn clear(&mut self) {
-        self.0.clear();
-    }
-
     /// Whether a key is in the set.
     pub fn contains<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
@@ -352,7 +347,7 @@ mod tests {
         assert_eq!((set.contains("b"), set.remove("b"), set.remove("b")), (true, true, false));
         assert!(set.iter().eq(&["a", "c"]) && !set.is_empty());
         assert!(set.clone().into_iter().eq(["a", "c"]));
-        set.clear();
+        assert!(set.remove("a") && set.remove("c"));
         assert!(set.is_empty());
         assert_eq!(set, SortedSet::default());
     }

@@ -3,7 +3,6 @@
 use std::sync::atomic::AtomicU64;
 use std::time::Duration;
 
-use prometheus_client::encoding::EncodeLabelSet;
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
@@ -16,23 +15,8 @@ use crate::queue::CloseReason;
 /// The upper bounds of the histogram's buckets, in seconds.
 const BOUNDS: [f64; 9] = [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.2, 1.0];
 
-/// The code with which the relay has closed a connection.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Closed {
-    code: u32,
-}
-
-/// The HTTP status with which the relay has refused a request for a WebSocket.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Refused {
-    status: u32,
-}
-
-/// Something that the relay depends on.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, EncodeLabelSet)]
-struct Dependency {
-    dependency: &'static str,
-}
+/// A metric's only label: its name and value.
+type Label<T> = [(&'static str, T); 1];
 
 /// What the relay counts.
 #[derive(Debug)]
@@ -48,9 +32,9 @@ pub(crate) struct Metrics {
     pub(crate) entries: Counter,
     pub(crate) failures: Counter,
     appends: Histogram,
-    closed: Family<Closed, Counter>,
-    refused: Family<Refused, Counter>,
-    up: Family<Dependency, Gauge>,
+    closed: Family<Label<u32>, Counter>,
+    refused: Family<Label<u32>, Counter>,
+    up: Family<Label<&'static str>, Gauge>,
 }
 
 impl Default for Metrics {
@@ -71,10 +55,10 @@ impl Default for Metrics {
         };
         // Prometheus computes no increase for a series that starts at 1.
         for code in CloseReason::CODES {
-            metrics.closed.get_or_create(&Closed { code: code.into() }).inc_by(0);
+            metrics.closed.get_or_create(&[("code", code.into())]).inc_by(0);
         }
         for status in [400, 403, 429, 503] {
-            metrics.refused.get_or_create(&Refused { status }).inc_by(0);
+            metrics.refused.get_or_create(&[("status", status)]).inc_by(0);
         }
         metrics.registered()
     }
@@ -107,7 +91,7 @@ impl Metrics {
 
     /// A dependency works, or not.
     pub(crate) fn set_up(&self, dependency: &'static str, is_up: bool) {
-        self.up.get_or_create(&Dependency { dependency }).set(is_up.into());
+        self.up.get_or_create(&[("dependency", dependency)]).set(is_up.into());
     }
 
     /// An append took so long.
@@ -117,12 +101,12 @@ impl Metrics {
 
     /// The relay has closed a connection.
     pub(crate) fn closed(&self, code: u16) {
-        self.closed.get_or_create(&Closed { code: code.into() }).inc();
+        self.closed.get_or_create(&[("code", code.into())]).inc();
     }
 
     /// The relay has refused a request for a WebSocket.
     pub(crate) fn refused(&self, status: u16) {
-        self.refused.get_or_create(&Refused { status: status.into() }).inc();
+        self.refused.get_or_create(&[("status", status.into())]).inc();
     }
 
     /// Everything, in the format of OpenMetrics.

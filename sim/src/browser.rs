@@ -233,12 +233,6 @@ impl Browser {
         Some(node)
     }
 
-    /// Whether this page holds the lock of this node.
-    pub fn holds(&self, page: Page, node: NodeId) -> bool {
-        let holder = self.locks.get(&node).and_then(|lock| lock.holder);
-        holder.is_some_and(|(holder, _)| holder == page)
-    }
-
     /// A page closes its connections, or is gone.
     pub fn disconnect(&mut self, page: Page) {
         self.connections.retain(|(_, other)| *other != page);

@@ -51,3 +51,12 @@ impl Clock {
         self.since = (now, self.own(now).saturating_add_signed(by));
     }
 }
+
+/// How much of a process or page is frozen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Frozen {
+    No,
+    /// Timers do not fire, but messages and the results of writes arrive.
+    Timers,
+    Everything,
+}

@@ -105,6 +105,9 @@ pub trait Numbers: Default + fmt::Display + Send {
 /// Declares the numbers of a simulator, each with the words that are printed behind it.
 macro_rules! numbers {
     ($($(#[$doc:meta])* $name:ident: $words:literal,)*) => {
+        /// How a run ended.
+        pub type Report = $crate::plan::Report<Stats>;
+
         /// What happened in runs, in numbers.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
         pub struct Stats {

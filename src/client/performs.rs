@@ -255,9 +255,11 @@ impl Performs {
             self.timeouts.pop();
         }
         if self.timeouts.len() > 2 * self.slots.len() + 64 {
-            let mut timeouts = std::mem::take(&mut self.timeouts);
-            timeouts.retain(|Reverse((_, seq))| self.get(*seq).is_some());
-            self.timeouts = timeouts;
+            for timeout @ Reverse((_, seq)) in std::mem::take(&mut self.timeouts) {
+                if self.get(seq).is_some() {
+                    self.timeouts.push(timeout);
+                }
+            }
         }
     }
 }

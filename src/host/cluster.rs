@@ -37,12 +37,6 @@ pub(super) enum Event {
     /// [`super::types::Input::Elastic`] of the current generation, or what happened to the tab: it
     /// was shown or hidden, it is suspended, or the cluster is to be destroyed.
     Elastic(elastic::Input),
-    /// [`super::types::Input::Visible`].
-    Visible(bool),
-    /// [`super::types::Input::Suspend`].
-    Suspend,
-    /// [`super::types::Input::Destroy`].
-    Destroy,
     /// The host closes.
     Close,
 }
@@ -224,7 +218,9 @@ pub(super) trait Cluster: fmt::Debug {
     fn present(&self) -> usize;
 
     /// Whether every other member is closing, too. Then there is no member to hand leadership to.
-    fn is_last(&self) -> bool;
+    fn is_last(&self) -> bool {
+        false
+    }
 
     /// Adds to the status what only the kind of cluster knows.
     fn complete(&self, status: &mut Status, own: Option<&Raft>);

@@ -115,9 +115,7 @@ impl Cluster for ElasticCluster {
             Event::Foreign => elastic::Input::Foreign,
             Event::Changed => elastic::Input::Changed,
             Event::Elastic(input) => input,
-            Event::Visible(visible) => elastic::Input::Visible(visible),
-            Event::Suspend | Event::Close => elastic::Input::Suspend,
-            Event::Destroy => elastic::Input::Destroy,
+            Event::Close => elastic::Input::Suspend,
             Event::Message(_) | Event::Restored(_) | Event::Failed(_) => return Vec::new(),
         };
         let mut actions = Vec::new();
@@ -191,10 +189,6 @@ impl Cluster for ElasticCluster {
 
     fn present(&self) -> usize {
         self.elastic.hosts()
-    }
-
-    fn is_last(&self) -> bool {
-        false
     }
 
     fn complete(&self, status: &mut Status, own: Option<&Raft>) {

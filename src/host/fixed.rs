@@ -360,12 +360,7 @@ impl Cluster for FixedCluster {
                 self.formation.handle_close()
             }
             // A fixed cluster goes on in a hidden tab, and has nothing to release or to delete.
-            Event::Message(_)
-            | Event::Elastic(_)
-            | Event::Visible(_)
-            | Event::Foreign
-            | Event::Suspend
-            | Event::Destroy => formation::Output::default(),
+            Event::Message(_) | Event::Elastic(_) | Event::Foreign => formation::Output::default(),
         };
         self.take(output);
         if let Some(raft) = self.stored_raft(nodes)

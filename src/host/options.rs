@@ -103,13 +103,7 @@ fn fixed(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
              `members`) and an `id`; only `broadcast` and `websocket` can do without"
         )));
     }
-    let id = text(options, "id")?;
-    if id.is_empty() || id.len() > MAX_ID {
-        let length = id.len();
-        return Err(invalid(format!(
-            "`id` must be a string of 1 to {MAX_ID} bytes, and has {length}"
-        )));
-    }
+    let id = identifier(options, "id", "string")?;
     let plan = plan(options, &id)?;
     let room = channel(options)?;
     let cluster = match get(options, "cluster") {
@@ -117,27 +111,31 @@ fn fixed(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
         _ => text(options, "cluster")?,
     };
     let durability = storage(options)?;
-    let (heartbeat_interval, election_timeout, store) = common(options)?;
     let replace_after = number(options, "replaceAfter", 10_000.0, (1000.0, MAX_TIME))?;
     let kind = Kind::Fixed { id, plan, replace_after };
-    let quiesce_interval = None;
-    let settings = Settings {
-        cluster,
-        kind,
-        election_timeout,
-        heartbeat_interval,
-        quiesce_interval,
-        store,
-        durability,
-    };
-    Ok((settings, room))
+    Ok((common(options, cluster, kind, durability)?, room))
 }
 
-/// The options that both kinds of cluster have: heartbeat interval, election timeout and the
-/// store's.
+/// A non-empty string option of at most [`MAX_ID`] bytes. `noun` describes it in the error.
+fn identifier(
+    options: &SortedMap<String, Value>,
+    key: &str,
+    noun: &str,
+) -> Result<String, Failure> {
+    let value = text(options, key)?;
+    match value.len() {
+        1..=MAX_ID => Ok(value),
+        n => Err(invalid(format!("`{key}` must be a {noun} of 1 to {MAX_ID} bytes, and has {n}"))),
+    }
+}
+
+/// Completes the settings with the options that every kind of cluster has.
 fn common(
     options: &SortedMap<String, Value>,
-) -> Result<(Time, (Time, Time), store::Config), Failure> {
+    cluster: String,
+    kind: Kind,
+    durability: Durability,
+) -> Result<Settings, Failure> {
     let heartbeat = number(options, "heartbeatInterval", 50.0, (1.0, MAX_TIME))?;
     let election_timeout = election_timeout(options, heartbeat)?;
     let most = (1.0, f64::from(1 << 28));
@@ -149,18 +147,20 @@ fn common(
         version: version as u32,
         ..store::Config::default()
     };
-    Ok((heartbeat, election_timeout, store))
+    Ok(Settings {
+        cluster,
+        kind,
+        election_timeout,
+        heartbeat_interval: heartbeat,
+        quiesce_interval: None,
+        store,
+        durability,
+    })
 }
 
 /// The options of an elastic cluster.
 fn elastic(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
-    let cluster = text(options, "cluster")?;
-    if cluster.is_empty() || cluster.len() > MAX_ID {
-        let length = cluster.len();
-        return Err(invalid(format!(
-            "`cluster` must be a name of 1 to {MAX_ID} bytes, and has {length}"
-        )));
-    }
+    let cluster = identifier(options, "cluster", "name")?;
     if *get(options, "id") != Value::Nothing {
         return Err(invalid(
             "`id` is for clusters with a `clusterSize`: without one, nodes outlive tabs and have \
@@ -181,20 +181,12 @@ fn elastic(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
         other => return Err(wanted("storage", "\"indexeddb\"", other)),
     }
     durability(options)?;
-    let (heartbeat_interval, election_timeout, store) = common(options)?;
     let max_voters = number(options, "maxVoters", 3.0, (1.0, 15.0))? as usize;
     let room = channel(options)?;
+    let kind = Kind::Elastic { max_voters, keeps: Keeps::Relied };
+    let mut settings = common(options, cluster, kind, Durability::Durable)?;
     // Locks tell which tabs live, so a leader need not send heartbeats when there is nothing to do.
-    let quiesce_interval = Some(QUIESCE_INTERVAL.max(heartbeat_interval));
-    let settings = Settings {
-        cluster,
-        kind: Kind::Elastic { max_voters, keeps: Keeps::Relied },
-        election_timeout,
-        heartbeat_interval,
-        quiesce_interval,
-        store,
-        durability: Durability::Durable,
-    };
+    settings.quiesce_interval = Some(QUIESCE_INTERVAL.max(settings.heartbeat_interval));
     Ok((settings, room))
 }
 
@@ -217,16 +209,8 @@ fn room(options: &SortedMap<String, Value>) -> Result<Checked, Failure> {
     };
     // Whose performs these are: a text, or nothing.
     let queues = !matches!(get(options, "offline"), Value::Nothing | Value::Bool(false));
-    let (heartbeat_interval, election_timeout, store) = common(options)?;
-    let settings = Settings {
-        cluster: room.clone(),
-        kind: Kind::Room { alone, queues },
-        election_timeout,
-        heartbeat_interval,
-        quiesce_interval: None,
-        store: store::Config { max_sessions: MAX_GUESTS, ..store },
-        durability,
-    };
+    let mut settings = common(options, room.clone(), Kind::Room { alone, queues }, durability)?;
+    settings.store.max_sessions = MAX_GUESTS;
     Ok((settings, room))
 }
 

@@ -210,10 +210,6 @@ impl Cluster for RoomCluster {
         usize::from(self.guest.is_some())
     }
 
-    fn is_last(&self) -> bool {
-        false
-    }
-
     fn complete(&self, status: &mut Status, _: Option<&Raft>) {
         status.role = match status.role {
             Role::Leader => Role::Judge,

@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 use crate::connection::{Action, Connection, End};
 use crate::raft::Time;
 
-/// See [`Connection`]. The methods return the names of what the channel is to do, in this order.
+/// See [`Connection`].
 #[wasm_bindgen]
 pub struct CoreConnection(Connection);
 
@@ -18,50 +18,29 @@ impl CoreConnection {
 
 #[wasm_bindgen]
 impl CoreConnection {
-    /// See [`Connection::start`].
-    pub fn start(&mut self, now: f64) -> Vec<JsValue> {
-        names(self.0.start(now as Time))
-    }
-
-    /// See [`Connection::got_token`].
-    pub fn got_token(&mut self, now: f64, is_good: bool) -> Vec<JsValue> {
-        names(self.0.got_token(now as Time, is_good))
-    }
-
-    /// See [`Connection::opened`].
-    pub fn opened(&mut self, now: f64) {
-        self.0.opened(now as Time);
-    }
-
-    /// See [`Connection::heard`].
-    pub fn heard(&mut self, now: f64, is_prompt: bool) {
-        self.0.heard(now as Time, is_prompt);
-    }
-
-    /// See [`Connection::said`].
-    pub fn said(&mut self, now: f64) {
-        self.0.said(now as Time);
-    }
-
-    /// See [`Connection::woke`].
-    pub fn woke(&mut self, now: f64) -> Vec<JsValue> {
-        names(self.0.woke(now as Time))
-    }
-
-    /// See [`Connection::ended`].
-    pub fn ended(&mut self, now: f64, why: &str) -> Vec<JsValue> {
-        let why = match why {
-            "refused" => End::Refused,
-            "expired" => End::Expired,
-            "final" => End::Final,
-            _ => End::Lost,
-        };
-        names(self.0.ended(now as Time, why))
-    }
-
-    /// See [`Connection::tick`].
-    pub fn tick(&mut self, now: f64) -> Vec<JsValue> {
-        names(self.0.tick(now as Time))
+    /// Calls the method of [`Connection`] named `event`, with `detail` as its last argument, if it has one.
+    /// Returns the names of what the channel is to do, in order.
+    pub fn handle(&mut self, event: &str, now: f64, detail: &JsValue) -> Vec<JsValue> {
+        let (it, now, mut actions) = (&mut self.0, now as Time, Vec::new());
+        match event {
+            "heard" => it.heard(now, detail.is_truthy()),
+            "said" => it.said(now),
+            "opened" => it.opened(now),
+            "start" => actions = it.start(now),
+            "got_token" => actions = it.got_token(now, detail.is_truthy()),
+            "woke" => actions = it.woke(now),
+            "ended" => {
+                let why = match detail.as_string().as_deref() {
+                    Some("refused") => End::Refused,
+                    Some("expired") => End::Expired,
+                    Some("final") => End::Final,
+                    _ => End::Lost,
+                };
+                actions = it.ended(now, why);
+            }
+            _ => actions = it.tick(now),
+        }
+        names(actions)
     }
 
     /// See [`Connection::deadline`].

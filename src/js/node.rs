@@ -106,11 +106,10 @@ impl CoreNode {
         })
     }
 
-    /// Goes on where the earlier page has ended, with a ticket for each of its performs.
+    /// Goes on where the earlier page has ended, with consecutive tickets for its performs.
     #[wasm_bindgen(js_name = goOn)]
-    pub fn go_on(&self, bytes: &[u8], tickets: Vec<f64>) {
-        let tickets = tickets.into_iter().map(|ticket| ticket as u64);
-        self.0.with_client(|client, _| client.go_on(bytes, tickets));
+    pub fn go_on(&self, bytes: &[u8], first_ticket: f64) {
+        self.0.with_client(|client, _| client.go_on(bytes, first_ticket as u64..));
     }
 
     /// Every record of [`Hooks::keep`] up to this one is durable.

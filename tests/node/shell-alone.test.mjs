@@ -23,7 +23,7 @@ const coreClass = () =>
   class Core {
     /** Connects once. */
     static connection() {
-      return new Proxy({}, { get: (_, name) => () => (name === 'start' ? ['connect'] : undefined) })
+      return new Proxy({}, { get: () => (event) => (event === 'start' ? ['connect'] : undefined) })
     }
 
     calls = []

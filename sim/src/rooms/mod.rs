@@ -39,12 +39,12 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 use self::conditions::Conditions;
 use self::links::{Frame, Link, Side};
-use self::pages::{Frozen, Page, User};
+use self::pages::{Page, User};
 use self::queue::Queue;
 use self::relay::{FIRST_SOCKET, Relay};
 pub use self::stats::{Report, Stats};
 use self::storage::Work;
-use crate::clock::{Clock, Micros};
+use crate::clock::{Clock, Frozen, Micros};
 use crate::conditions::Faults;
 use crate::disk::{Disk, Write};
 use crate::history::{Asked, History, Op};

@@ -2,15 +2,6 @@
 
 use super::*;
 
-/// How much of a page is frozen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Frozen {
-    No,
-    /// Timers do not fire, but messages arrive.
-    Timers,
-    Everything,
-}
-
 /// Who a guest is, as the relay knows.
 #[derive(Clone, Debug)]
 pub(super) struct User {

@@ -1,11 +1,6 @@
 //! How a run ended.
 
-use crate::plan::{self, numbers};
-
-/// How a run ended.
-pub type Report = plan::Report<Stats>;
-
-numbers! {
+crate::plan::numbers! {
     /// Performs and reads.
     ops: "performs and reads",
     /// Entries in the room's log.

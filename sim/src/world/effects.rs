@@ -131,7 +131,7 @@ impl World {
                 h.vote.unwrap_or(0)
             )),
             persist.snapshot.as_ref().map_or(String::new(), |s| format!(" snapshot {}", s.last)),
-            Entries(&persist.entries),
+            persist.entries.iter().map(|entry| format!(" {entry}")).collect::<String>(),
         );
         self.processes[process].disk.start(Write::Raft(persist));
         self.write(process);

@@ -8,7 +8,6 @@ mod healed;
 mod network;
 mod processes;
 mod stats;
-mod trace;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,8 +25,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 pub(crate) use self::hand::Start;
 pub use self::stats::{Report, Stats};
-use self::trace::Entries;
-use crate::clock::{Clock, Micros};
+use crate::clock::{Clock, Frozen, Micros};
 use crate::conditions::{Conditions, Fault};
 use crate::disk::{Disk, Identity, Write};
 use crate::history::{Asked, History, Op};
@@ -77,15 +75,6 @@ enum Event {
     Exit { process: usize, start: u32 },
     Restart { process: usize },
     Thaw { process: usize, start: u32 },
-}
-
-/// How much of a process is frozen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Frozen {
-    No,
-    /// Timers do not fire, but messages and the results of writes arrive.
-    Timers,
-    Everything,
 }
 
 /// A process's place in a cluster that has formed.
@@ -398,16 +387,10 @@ impl World {
         };
         if let Some(process) = receiver {
             let timer = matches!(event, Event::Timer { .. });
-            match self.processes[process].frozen {
-                Frozen::Everything => {
-                    self.processes[process].stash.push(event);
-                    return Ok(());
-                }
-                Frozen::Timers if timer => {
-                    self.processes[process].stash.push(event);
-                    return Ok(());
-                }
-                _ => {}
+            let p = &mut self.processes[process];
+            if p.frozen == Frozen::Everything || p.frozen == Frozen::Timers && timer {
+                p.stash.push(event);
+                return Ok(());
             }
         }
         match event {

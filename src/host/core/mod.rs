@@ -381,10 +381,10 @@ impl<S: Clone + PartialEq> Host<S> {
                 self.visible = visible;
                 self.client.set_leaving(!visible);
                 self.feed_own(now, node::Input::Visible(visible), out);
-                self.cluster(now, Event::Visible(visible));
+                self.cluster(now, Event::Elastic(elastic::Input::Visible(visible)));
             }
-            Input::Suspend => self.cluster(now, Event::Suspend),
-            Input::Destroy => self.cluster(now, Event::Destroy),
+            Input::Suspend => self.cluster(now, Event::Elastic(elastic::Input::Suspend)),
+            Input::Destroy => self.cluster(now, Event::Elastic(elastic::Input::Destroy)),
             Input::Returned(_) => unreachable!("it never waits"),
         }
     }

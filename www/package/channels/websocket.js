@@ -107,11 +107,11 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   /**
    * Tells the core what has happened, does what it wants, and sets the timer.
    * @param {'start' | 'got_token' | 'opened' | 'heard' | 'said' | 'woke' | 'ended' | 'tick'} event
-   * @param {any[]} details
+   * @param {boolean | string} [detail]
    */
-  const tell = (event, ...details) => {
+  const tell = (event, detail) => {
     if (isClosed) return
-    for (const action of line[event](performance.now(), ...details) ?? []) act[action]()
+    for (const action of line.handle(event, performance.now(), detail) ?? []) act[action]()
     const deadline = line.deadline()
     // A timer that fires too early does no harm, and most messages only put the deadline off.
     if (deadline === undefined || deadline >= due) return

@@ -16,7 +16,7 @@ export { recover } from './recovery.js'
  *   add: (left: Left) => number,
  *   fail: (code: string, message: string) => void,
  *   finish: (queue: Queue) => Promise<boolean>,
- * }} Host `add` returns a ticket for a perform; `finish` runs a guest that does what another page has left, and returns
+ * }} Host `add` returns the next ticket for a perform; `finish` runs a guest that does what another page has left, and returns
  *   whether it is done.
  */
 
@@ -78,7 +78,8 @@ export class Offline {
     if (this.#isClosed) queue?.release()
     else {
       this.#queue = queue
-      core.goOn(bytes, Float64Array.from(this.#left(core, bytes), add))
+      const [firstTicket = 0] = this.#left(core, bytes).map(add)
+      core.goOn(bytes, firstTicket)
       if (!taken) this.#timer = setInterval(() => this.#finishOthers(host), INTERVAL)
       if (!taken) this.#firstScan = this.#finishOthers(host)
     }

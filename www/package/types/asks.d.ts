@@ -74,8 +74,8 @@ export interface Core {
   /** The next step in taking over stored queues (`src/client/takeover.rs`). A number is the index of the queue to lock. */
   takeOver(event: 'listed' | 'busy' | 'locked' | 'drained' | 'failed', count?: number, previous?: number):
     number | 'adopt' | 'create' | 'drain' | 'remove' | 'stop' | 'wait'
-  /** Goes on where it has ended, with a ticket for each of its performs. */
-  goOn(bytes: Uint8Array, tickets: Float64Array): void
+  /** Goes on where it has ended, with consecutive tickets for its performs. */
+  goOn(bytes: Uint8Array, firstTicket: number): void
   /** What waits is stored up to this record. */
   kept(number: number): void
 }
