@@ -4,7 +4,8 @@
 //! understands that; earlier releases do not. With `{"max": N}` the relay says how many bytes a message may
 //! have. `{"pieces": N}` precedes a message that comes in N pieces: proxies have limits of their own, and
 //! a browser hands out whole messages only, so a large one on a slow line looks like a dead line. With `{}`
-//! a client asks whether the relay is still there, which answers with the first notice.
+//! a client asks whether the relay is still there, which answers with the first notice. In a room that notice
+//! also has the relay's clock as `now`. With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
 //!
 //! **The limit comes first.** A guest is told it before it enters, so it makes nothing larger
 //! (`Config::max_frame`), and whoever performs too much learns it before anything is sent.
@@ -19,7 +20,7 @@ use futures_util::stream::{SplitSink, SplitStream};
 use futures_util::{SinkExt as _, Stream, StreamExt as _};
 use serde::Deserialize;
 use tokio::sync::{Notify, mpsc, watch};
-use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until, timeout_at};
+use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
 
 use crate::Relay;
 use crate::queue::{CloseReason, OutQueue, lock};
@@ -29,6 +30,8 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(3);
 /// A connection is not silent while it reads a large frame at this speed, in bytes per second: its
 /// answer to a ping comes behind the frame.
 const SLOWEST: f64 = 16_384.0;
+/// A socket counts as silent when a ping has had no answer for this long.
+const PONG_TIMEOUT: Duration = Duration::from_secs(3);
 /// The largest piece of a message, in bytes. Messages of this size are large.
 const PIECE: usize = 64 << 10;
 
@@ -39,6 +42,24 @@ pub(crate) trait Visit: Sync {
 
     /// Handles a message. Nothing more is read until that is done.
     fn handle(&self, message: Bytes) -> impl Future<Output = Result<(), CloseReason>> + Send;
+
+    /// The first notice, which also answers the client's `{}`.
+    fn greeting(&self) -> String {
+        format!("{{\"max\":{}}}", self.max())
+    }
+
+    /// The socket has become silent, or was heard again.
+    fn set_silent(&self, _is_silent: bool) {}
+
+    /// Resolves when the client should renew its token.
+    fn renewal_due(&self) -> impl Future<Output = ()> + Send {
+        std::future::pending()
+    }
+
+    /// The client has sent a new token.
+    fn renew(&self, _token: &str) -> impl Future<Output = Result<(), CloseReason>> + Send {
+        async { Ok(()) }
+    }
 }
 
 /// Why serving ended: the relay's reason to close the socket, or none if the client closed it.
@@ -73,7 +94,7 @@ pub(crate) async fn serve(
         reason = queue.closed() => Some(reason),
         () = stopped(&mut stopping) => Some(CloseReason::GoingAway),
         end = line.receive(&mut stream, visit) => end.err().flatten(),
-        _ = line.write(&mut sink, frames) => None,
+        _ = line.write(&mut sink, frames, visit) => None,
         () = line.life.ended() => Some(CloseReason::Idle),
     };
     // The queue may have been closed after the first line above has looked.
@@ -132,6 +153,7 @@ pub(crate) async fn stopped(stopping: &mut watch::Receiver<bool>) {
 struct Notice {
     /// In how many pieces the next message comes.
     pieces: Option<usize>,
+    token: Option<String>,
 }
 
 /// A message that comes in pieces.
@@ -162,7 +184,14 @@ impl Line<'_> {
     ) -> Result<Infallible, End> {
         let mut begun: Option<Pieces> = None;
         loop {
-            let message = next(stream, self.max).await?;
+            let patience = self.relay.options.ping_interval + PONG_TIMEOUT;
+            let message = match timeout(patience, next(stream, self.max)).await {
+                Ok(message) => message?,
+                Err(_) => {
+                    visit.set_silent(true);
+                    next(stream, self.max).await.inspect(|_| visit.set_silent(false))?
+                }
+            };
             self.life.extend(Duration::ZERO);
             let bytes = match message {
                 Message::Binary(bytes) => bytes,
@@ -170,9 +199,10 @@ impl Line<'_> {
                     let why = "text is not understood: send binary frames";
                     let notice = self.notices.then(|| serde_json::from_str::<Notice>(&text).ok());
                     let notice = notice.flatten().ok_or(Some(CloseReason::BadFrame(why)))?;
-                    match notice.pieces {
-                        Some(left) => begun = Some(Pieces { left, bytes: Vec::new() }),
-                        None => self.asked.notify_one(),
+                    match (notice.pieces, notice.token) {
+                        (Some(left), _) => begun = Some(Pieces { left, bytes: Vec::new() }),
+                        (_, Some(token)) => visit.renew(&token).await?,
+                        _ => self.asked.notify_one(),
                     }
                     continue;
                 }
@@ -203,6 +233,7 @@ impl Line<'_> {
         &self,
         sink: &mut SplitSink<WebSocket, Message>,
         mut frames: mpsc::UnboundedReceiver<Bytes>,
+        visit: &impl Visit,
     ) -> Result<(), axum::Error> {
         let mut pings = interval(self.relay.options.ping_interval);
         pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
@@ -211,7 +242,11 @@ impl Line<'_> {
             let mut next = tokio::select! {
                 biased;
                 () = self.asked.notified() => {
-                    sink.feed(Message::text(format!("{{\"max\":{}}}", self.max))).await?;
+                    sink.feed(Message::text(visit.greeting())).await?;
+                    None
+                }
+                () = visit.renewal_due(), if self.notices => {
+                    sink.feed(Message::text(r#"{"renew":true}"#)).await?;
                     None
                 }
                 _ = pings.tick() => {

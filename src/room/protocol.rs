@@ -221,7 +221,7 @@ pub enum FromRelay {
         guest: GuestId,
         /// The number of this connection.
         connection: ConnectionId,
-        /// The guest may perform methods. Otherwise nothing that it sends reaches other guests.
+        /// The guest may perform methods. Otherwise only its presence reaches other guests.
         may_write: bool,
         /// The log has another history than the guest, or ends before the guest's position: the
         /// guest forgets what it has, and gets everything from the beginning.

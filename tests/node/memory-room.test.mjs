@@ -1,29 +1,14 @@
 // In-memory rooms. The first suite also runs on a real relay, so both must behave alike.
 import assert from 'node:assert/strict'
-import { createHmac } from 'node:crypto'
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import os from 'node:os'
-import path from 'node:path'
-import { after, afterEach, describe, it } from 'node:test'
+import { afterEach, describe, it } from 'node:test'
 import WebSocket from 'ws'
-import { closeAll, imported as conflux, startRelay, until } from './support.mjs'
+import { closeAll, imported as conflux, until } from './support.mjs'
+import { relayWithTokens, sign } from './tokens.mjs'
 
-const key = 'k'.repeat(40)
-const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-memory-room-'))
-await writeFile(path.join(folder, 'key'), key)
-const relay = await startRelay({ args: ['--auth-key', path.join(folder, 'key'), '--judges', 'role'] })
-after(async () => {
-  await relay.stop()
-  await rm(folder, { recursive: true })
-})
-
-const sign = (claims) => {
-  const text = [{ alg: 'HS256' }, { exp: Date.now() / 1000 + 600, ...claims }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
-  return `${text}.${createHmac('sha256', key).update(text).digest('base64url')}`
-}
+const url = await relayWithTokens()
 const channels = {
   memory: (room, role, claims) => ({ name: 'memory', room, role, claims }),
-  relay: (room, role, claims) => ({ name: 'websocket', url: relay.url, WebSocket, room, token: sign({ room, role, sub: 'user', ...claims }) }),
+  relay: (room, role, claims) => ({ name: 'websocket', url, WebSocket, room, token: sign({ room, role, ...claims }) }),
 }
 const nodes = []
 const open = (channel, judge) => {
@@ -45,7 +30,7 @@ for (const [name, channel] of Object.entries(channels)) {
     it('runs methods on the judge, with the claims of the performer', async () => {
       const ann = open(channel('claims', 'write', { sub: 'a', name: 'Ann', team: ['red'] }), 'ann')
       open(channel('claims', 'judge'), 'server')
-      assert.deepEqual(await ann.perform('who'), { judge: 'server', name: 'Ann', claims: { team: ['red'] } })
+      assert.deepEqual(await ann.perform('who'), { judge: 'server', name: 'Ann', claims: { sub: 'a', team: ['red'] } })
     })
 
     it('lets a reader read, but not perform', async () => {

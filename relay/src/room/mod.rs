@@ -10,7 +10,7 @@
 //! Files, lower ones first:
 //!
 //! - `hello`: the first message of a connection, and the guest's id
-//! - `public`, `keys`, `tokens`: who may enter a room, and what for
+//! - `public`, `keys`, `tokens`, `expiry`: who may enter a room, what for, and how long
 //! - `occupancy`: whether a room has users
 //! - `lines`, `bus`: messages between relays
 //! - `logs`: the logs of all rooms, and who may use them
@@ -31,6 +31,7 @@ mod bus;
 mod calls;
 mod contents;
 mod events;
+mod expiry;
 mod forget;
 mod hello;
 mod keys;

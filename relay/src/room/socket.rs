@@ -1,22 +1,21 @@
 //! Serves a guest's socket, from its first message until it is closed.
 
-use std::convert::Infallible;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 use axum::body::Bytes;
 use axum::extract::ws::{Message, WebSocket};
 use conflux::presence::EVERYONE;
 use conflux::room::service::{Input, Received, Visitor};
 use conflux::room::{ConnectionId, GuestId};
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
 use super::events::Event;
+use super::expiry::Expiry;
 use super::hello::Hello;
 use super::registry::Entrance;
 use super::tokens::Access;
 use crate::Relay;
-use crate::metrics::Metrics;
 use crate::options::Limits;
 use crate::queue::{CloseReason, Outbox};
 use crate::rates::Rates;
@@ -29,8 +28,7 @@ const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 /// A guest that may enter.
 struct Guest {
     visitor: Visitor,
-    /// How long it may stay.
-    life: Option<Duration>,
+    access: Access,
     /// It understands notices.
     notices: bool,
 }
@@ -98,24 +96,33 @@ async fn greet(relay: &Relay, socket: &mut WebSocket, room: &str) -> Result<Gues
         None => Access::open(),
     };
     let visitor = access.visitor(hello.guest(&access.subject), false);
-    Ok(Guest { visitor, life: access.life, notices: hello.notices })
+    Ok(Guest { visitor, access, notices: hello.notices })
 }
 
 /// A guest that has entered. Tells the room's task when this ends, however that happens.
-struct Presence {
+struct Connection<'a> {
+    relay: &'a Relay,
+    room: &'a str,
+    access: Access,
+    expiry: Expiry,
     entrance: Entrance,
     connection: ConnectionId,
     guest: GuestId,
     limits: Limits,
     rates: Rates,
-    metrics: Arc<Metrics>,
 }
 
-impl Drop for Presence {
-    fn drop(&mut self) {
-        self.metrics.guests.dec();
+impl Connection<'_> {
+    fn report(&self, input: Input) {
         // Fails if the room has ended.
-        let _ = self.entrance.events.send(Input::Disconnected(self.connection).into());
+        let _ = self.entrance.events.send(input.into());
+    }
+}
+
+impl Drop for Connection<'_> {
+    fn drop(&mut self) {
+        self.relay.metrics.guests.dec();
+        self.report(Input::Disconnected(self.connection));
     }
 }
 
@@ -125,7 +132,7 @@ async fn take_part(
     permit: &Permit,
     socket: WebSocket,
     room: &str,
-    Guest { visitor, life, notices }: Guest,
+    Guest { visitor, access, notices }: Guest,
 ) -> (WebSocket, End) {
     let limits = relay.options.limits;
     let (outbox, frames) = Outbox::new(limits.max_queue, permit.serial());
@@ -136,26 +143,50 @@ async fn take_part(
         Err(reason) => return (socket, Some(reason)),
     };
     let rates = Rates::new(&limits);
-    let metrics = relay.metrics.clone();
-    metrics.guests.inc();
-    let presence = Presence { entrance, connection, guest, limits, rates, metrics };
+    relay.metrics.guests.inc();
+    let expiry = Expiry::new(access.life);
+    let it = Connection { relay, room, access, expiry, entrance, connection, guest, limits, rates };
+    let expire = async {
+        it.expiry.wait().await;
+        // The room then closes the queue.
+        it.report(Input::Expired(connection));
+        std::future::pending().await
+    };
     tokio::select! {
-        end = socket::serve(relay, socket, &presence, frames, &queue, notices) => end,
-        never = expire(&presence, life) => match never {},
+        end = socket::serve(relay, socket, &it, frames, &queue, notices) => end,
+        never = expire => never,
     }
 }
 
-/// Tells the room's task when the guest's token expires. The task then closes the queue.
-async fn expire(presence: &Presence, life: Option<Duration>) -> Infallible {
-    if let Some(life) = life {
-        sleep(life).await;
-        // Fails if the room has ended.
-        let _ = presence.entrance.events.send(Input::Expired(presence.connection).into());
+impl Visit for Connection<'_> {
+    fn greeting(&self) -> String {
+        let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs_f64() * 1e3;
+        serde_json::json!({ "max": self.max(), "now": now }).to_string()
     }
-    std::future::pending().await
-}
 
-impl Visit for Presence {
+    fn set_silent(&self, is_silent: bool) {
+        self.report(Input::Silent(self.connection, is_silent));
+    }
+
+    async fn renewal_due(&self) {
+        self.expiry.due.notified().await;
+    }
+
+    async fn renew(&self, token: &str) -> Result<(), CloseReason> {
+        self.rates.admit(token.len()).await;
+        // After a bad token the current one stays valid, and the client is asked again.
+        let checked = self.relay.tokens.as_ref().map(|it| it.check(Some(token), self.room));
+        let Some(Ok(Access { subject, role, name, claims, life, .. })) = checked else {
+            return Ok(());
+        };
+        if subject != self.access.subject || role != self.access.role {
+            return Err(CloseReason::AccessChanged);
+        }
+        self.expiry.reset(life);
+        self.report(Input::Renewed(self.connection, name.as_str().into(), claims.as_str().into()));
+        Ok(())
+    }
+
     fn max(&self) -> usize {
         self.limits.max_message
     }

@@ -29,6 +29,7 @@ pub(crate) struct Access {
     pub(super) name: String,
     /// The subject and the claims that the relay does not know, as JSON.
     pub(super) claims: String,
+    pub(super) role: Option<String>,
     pub(crate) may_write: bool,
     pub(super) may_judge: bool,
     /// After which time the token expires, if it does.
@@ -158,7 +159,8 @@ impl Tokens {
         if text("room").as_deref() != Some(room) {
             return Err(CloseReason::Forbidden("the token's claim `room` is another room".into()));
         }
-        let (may_write, may_judge) = match text("role").as_deref() {
+        let role = text("role");
+        let (may_write, may_judge) = match role.as_deref() {
             Some("read") => (false, false),
             Some("write") => (true, self.judges == Judges::All),
             Some("judge") => (true, true),
@@ -173,7 +175,7 @@ impl Tokens {
         let name = text("name").unwrap_or_default();
         claims.insert("sub".into(), subject.clone().into());
         let claims = Value::Object(claims).to_string();
-        Ok(Access { subject, name, claims, may_write, may_judge, life: Some(life) })
+        Ok(Access { subject, name, claims, role, may_write, may_judge, life: Some(life) })
     }
 }
 

@@ -7,13 +7,14 @@ use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 use super::close::CloseReason;
-use super::frames::{Frames, Received};
+use super::frames::{Frames, Received, is_presence};
 use super::messages::{ToBranch, ToRoom};
 use super::replay::{Replay, Stage};
 use super::types::{Effect, SocketId, StopReason};
 use super::visitor::{Visitor, connection_id};
+use crate::presence::EVERYONE;
 use crate::raft::Blob;
-use crate::room::protocol::{ConnectionId, Index, ToKeeper, ToRelay};
+use crate::room::protocol::{ConnectionId, FromRelay, Index, ToKeeper, ToRelay};
 
 /// How many messages for the keeper may wait until their guest is up to date.
 const MAX_EARLY: usize = 1_000;
@@ -25,6 +26,8 @@ struct Guest {
     /// Higher for a socket that was requested later.
     order: usize,
     phase: Phase,
+    /// It has broadcast its presence.
+    is_present: bool,
 }
 
 #[derive(Debug)]
@@ -83,13 +86,41 @@ impl Branch {
             self.handle_disconnect(other.socket);
         }
         self.to_owner.push(ToRoom::Arrived(visitor.clone()));
-        self.guests.insert(socket, Guest { visitor, socket, order, phase: Phase::Arrived });
+        self.guests.insert(
+            socket,
+            Guest { visitor, socket, order, phase: Phase::Arrived, is_present: false },
+        );
     }
 
     pub(super) fn handle_disconnect(&mut self, socket: SocketId) {
         let connection = self.renumbered.remove(&socket).unwrap_or(socket);
         if self.guests.remove(&connection).is_some() {
             self.to_owner.push(ToRoom::Left(connection));
+        }
+    }
+
+    /// A silent guest leaves presence long before its connection times out, which must tolerate slow
+    /// networks. It reappears when it is heard again.
+    pub(super) fn handle_silence(&mut self, socket: SocketId, is_silent: bool) {
+        let connection = self.connection(socket);
+        let present = self.guests.get(&connection).filter(|guest| guest.is_present);
+        let Some(guest) = present.map(|it| it.visitor.guest) else { return };
+        if is_silent {
+            let frame = self.frames.one(0, FromRelay::Left { guest });
+            self.to_owner.push(ToRoom::Frame { connection, to: EVERYONE, frame });
+        } else {
+            let frame = self.frames.ask_presence(guest, self.rng.next_u32());
+            self.send(connection, frame);
+        }
+    }
+
+    pub(super) fn handle_renewal(&mut self, socket: SocketId, name: Blob, claims: Blob) {
+        let Some(Guest { visitor, .. }) = self.guests.get_mut(&self.connection(socket)) else {
+            return;
+        };
+        if (&name, &claims) != (&visitor.name, &visitor.claims) {
+            (visitor.name, visitor.claims) = (name, claims);
+            self.to_owner.push(ToRoom::Arrived(visitor.clone()));
         }
     }
 
@@ -108,10 +139,11 @@ impl Branch {
             }
             Received::Frame(to, frame) => {
                 let connection = self.connection(socket);
-                let Some(Guest { visitor, phase, .. }) = self.guests.get(&connection) else {
-                    return;
-                };
-                if visitor.may_write && !matches!(phase, Phase::Arrived | Phase::Expired) {
+                let Some(guest) = self.guests.get_mut(&connection) else { return };
+                // Dropping a reader's other frames is what keeps it from performing.
+                let is_allowed = guest.visitor.may_write || is_presence(&frame);
+                if is_allowed && !matches!(guest.phase, Phase::Arrived | Phase::Expired) {
+                    guest.is_present |= to == EVERYONE;
                     self.to_owner.push(ToRoom::Frame { connection, to, frame });
                 }
             }

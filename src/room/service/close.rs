@@ -31,6 +31,8 @@ pub enum CloseReason {
     Forbidden(Cow<'static, str>),
     /// The guest's token has expired.
     Expired,
+    /// The guest's new token has another subject or role.
+    AccessChanged,
     /// There is no place for another connection. The text says which limit is reached.
     Full(String),
     /// The socket's room has stopped, because its log does not work. The text names the room and
@@ -72,6 +74,7 @@ impl CloseReason {
             Self::TooSlow => (4408, "this connection reads too slowly"),
             Self::Replaced => (4409, "another client has taken this id"),
             Self::Renewed => (1001, "this client has a newer connection"),
+            Self::AccessChanged => (1001, "the token has another user or role: reconnect"),
             Self::Idle => (4410, "nothing was heard of this connection"),
             Self::TooLarge(max) => {
                 return (1009, format!("a message may have {max} bytes at most").into());

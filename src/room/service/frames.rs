@@ -1,11 +1,13 @@
 //! Encodes the relay's frames and decodes those of guests.
 
+use crate::presence::{self, EVERYONE};
 use crate::raft::Blob;
 use crate::room::protocol::{FromRelay, GuestId, ToRelay};
 use crate::wire::{self, FrameWriter, Header, WireError, hash64};
 
-/// The variant index of `host::transport::Message::Relay`, which this layer cannot import.
+/// Variant indexes of `host::transport::Message`, which this layer cannot import.
 const RELAY_MESSAGE: u32 = 3;
+const PRESENCE_MESSAGE: u32 = 4;
 
 /// Writes the frames of one room.
 #[derive(Clone, Copy, Debug)]
@@ -20,12 +22,30 @@ impl Frames {
 
     /// A frame with one message for a guest; for everyone if `to` is 0.
     pub(super) fn one(self, to: GuestId, message: FromRelay) -> Blob {
-        let header = Header { cluster: self.cluster, set: 0, from: 0, to, version: 0 };
+        self.write(0, to, &(RELAY_MESSAGE, message))
+    }
+
+    /// Makes a guest broadcast its presence again: it answers the sender, which here is everyone.
+    pub(super) fn ask_presence(self, to: GuestId, count: u32) -> Blob {
+        let ask =
+            presence::Message { id: String::new(), count, asks: true, value: Blob::default() };
+        self.write(EVERYONE, to, &(PRESENCE_MESSAGE, ask))
+    }
+
+    fn write(self, from: GuestId, to: GuestId, message: &impl serde::Serialize) -> Blob {
+        let header = Header { cluster: self.cluster, set: 0, from, to, version: 0 };
         let mut writer = FrameWriter::new(header);
-        writer.push(&(RELAY_MESSAGE, message));
+        writer.push(message);
         // One message is never divided.
         writer.finish().swap_remove(0).into()
     }
+}
+
+/// Whether a frame consists entirely of presence, and is no larger than a client makes it.
+pub(super) fn is_presence(frame: &Blob) -> bool {
+    let messages =
+        wire::read_within::<(u32, presence::Message)>(frame.as_slice(), 2 * wire::TARGET_FRAME);
+    messages.is_ok_and(|(_, all)| all.iter().all(|(kind, _)| *kind == PRESENCE_MESSAGE))
 }
 
 /// What a guest has sent.

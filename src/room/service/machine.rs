@@ -80,6 +80,10 @@ impl Service {
         match (input, &mut self.owner) {
             (Input::Connected(visitor, order), _) => branch.handle_connect(visitor, order),
             (Input::Received(socket, received), _) => branch.handle_received(socket, received),
+            (Input::Silent(socket, is_silent), _) => branch.handle_silence(socket, is_silent),
+            (Input::Renewed(socket, name, claims), _) => {
+                branch.handle_renewal(socket, name, claims)
+            }
             (Input::Expired(socket), _) => branch.handle_expiry(socket),
             (Input::Disconnected(socket), _) => branch.handle_disconnect(socket),
             (Input::Replayed(replay), _) => branch.handle_replayed(replay),

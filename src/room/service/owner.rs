@@ -122,6 +122,7 @@ impl Owner {
     pub(super) fn handle_branch(&mut self, now: Time, relay: Option<RelayId>, message: ToRoom) {
         self.now = now;
         match message {
+            ToRoom::Arrived(it) if self.members.contains_key(&it.connection) => self.update(it),
             ToRoom::Arrived(visitor) => self.admit(relay, visitor, false),
             ToRoom::Enter { connection, from, has_read } => self.enter(connection, from, has_read),
             ToRoom::Reached { connection, index } => {
@@ -195,6 +196,15 @@ impl Owner {
         let introduced = BTreeSet::new();
         let member = Member { visitor, relay, introduced, is_present, replay: None };
         self.members.insert(connection, member);
+    }
+
+    /// A guest has new claims. The judge receives them before the guest's next frame.
+    fn update(&mut self, visitor: Visitor) {
+        self.notify(visitor.connection, visitor.introduction());
+        for member in self.members.values_mut() {
+            member.introduced.remove(&visitor.connection);
+        }
+        self.members.entry(visitor.connection).and_modify(|member| member.visitor = visitor);
     }
 
     fn remove(&mut self, connection: ConnectionId) -> Option<Member> {

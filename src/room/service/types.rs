@@ -41,6 +41,10 @@ pub enum Input {
     Connected(Visitor, usize),
     /// A guest has sent a frame.
     Received(SocketId, Received),
+    /// A socket has become silent (`true`), or was heard again.
+    Silent(SocketId, bool),
+    /// A guest has renewed its token, and has this name and these claims now.
+    Renewed(SocketId, Blob, Blob),
     /// A guest's token has expired.
     Expired(SocketId),
     /// A socket has closed, whichever side closed it.

@@ -11,10 +11,11 @@ use std::error::Error;
 use std::fmt::{Debug, Write as _};
 
 use conflux::host::transport::Message;
+use conflux::node::Packet;
 use conflux::presence::EVERYONE;
 use conflux::room::service::Visitor;
 use conflux::room::{Chunk, Content, Fitness, FromRelay, Position, Stored, ToKeeper, ToRelay};
-use conflux::wire;
+use conflux::{presence, store, wire};
 
 use self::relays::Relays;
 use crate::common::golden::run_scripts;
@@ -42,6 +43,8 @@ enum Command {
     Chunk(String, u64, u32, u32),
     /// The guest sends a frame to another guest, or to `all`.
     Send(String, String),
+    /// The same with real messages: a list of `presence` and `perform`.
+    Frame(String, String, String),
     Expire(String),
     Disconnect(String),
     /// The guest stops reading, which stalls its replay.
@@ -89,6 +92,20 @@ fn letter(guest: u64) -> char {
     guest as u8 as char
 }
 
+fn frame_of(kinds: &str) -> Vec<u8> {
+    let presence =
+        presence::Message { id: String::new(), count: 1, asks: false, value: "1".into() };
+    let requests = vec![store::Request { method: "add".into(), args: "[]".into() }];
+    let session = store::SessionRef { id: 1, nonce: 1 };
+    let body = store::Body::Perform { session, ack: 1, first: 1, requests };
+    let perform = Message::Node(Packet::Store(store::Message { term: 1, body }));
+    let presence = Message::Presence(presence);
+    let mut writer =
+        wire::FrameWriter::new(wire::Header { cluster: 0, set: 0, from: 0, to: 0, version: 1 });
+    kinds.split(' ').for_each(|it| writer.push(if it == "perform" { &perform } else { &presence }));
+    writer.finish().remove(0)
+}
+
 impl Runner {
     fn position(&self, index: u64) -> Position {
         Position::new(index, self.epochs.range(..=index).next_back().map_or(0, |(_, it)| *it))
@@ -110,7 +127,9 @@ impl Runner {
         let Ok((_, mut messages)) = wire::read(frame) else {
             return String::from_utf8_lossy(frame).into();
         };
-        let Message::Relay(message) = messages.remove(0) else { panic!("not from the relay") };
+        let Message::Relay(message) = messages.remove(0) else {
+            return format!("{} messages", messages.len() + 1);
+        };
         match message {
             FromRelay::Welcome { may_write, anew, .. } => {
                 format!("Welcome write={may_write} reset={anew}")
@@ -195,7 +214,14 @@ impl goldenscript::Runner for Runner {
                 self.request(name, ToRelay::Chunk(chunk));
             }
             Command::Send(name, to) => {
-                self.relays.forward(self.sockets[name], guest(to), format!("frame from {name}"));
+                self.relays.forward(
+                    self.sockets[name],
+                    guest(to),
+                    format!("frame from {name}").into(),
+                );
+            }
+            Command::Frame(name, to, kinds) => {
+                self.relays.forward(self.sockets[name], guest(to), frame_of(kinds))
             }
             Command::Expire(name) => self.relays.expire(self.sockets[name]),
             Command::Disconnect(name) => self.relays.disconnect(self.sockets[name]),
@@ -212,5 +238,5 @@ impl goldenscript::Runner for Runner {
 
 #[test]
 fn golden_room_scripts() {
-    run_scripts("../golden/room", 12, Runner::default);
+    run_scripts("../golden/room", 13, Runner::default);
 }

@@ -46,8 +46,8 @@ impl Relays {
         self.input(socket, Input::Received(socket, Received::Messages(vec![message])));
     }
 
-    pub(super) fn forward(&mut self, socket: u64, to: u64, text: String) {
-        self.input(socket, Input::Received(socket, Received::Frame(to, text.as_str().into())));
+    pub(super) fn forward(&mut self, socket: u64, to: u64, frame: Vec<u8>) {
+        self.input(socket, Input::Received(socket, Received::Frame(to, frame.into())));
     }
 
     pub(super) fn expire(&mut self, socket: u64) {

@@ -57,6 +57,9 @@ export class Context {
   /** The highest `pending` that `status()` has returned since a drop was last emitted. */
   shownPending = 0
   isNearLimit = false
+  /** `this.now` of the method that is running. @type {number | undefined} */
+  methodTime
+  now = () => this.channel?.now?.() ?? Date.now()
   destroying = false
   isEmitting = false
   emitted = { leaderId: null, members: [], status: '' }

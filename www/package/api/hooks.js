@@ -16,7 +16,10 @@ const parsed = (/** @type {string | undefined} */ json) => json !== undefined &&
 export const createHooks = (context) => {
   const machine = context.machine
   return {
-    judge: (name, args) => machine.judge(context.node, name, args),
+    judge: (name, args) => {
+      context.methodTime = undefined
+      return machine.judge(context.node, name, args)
+    },
     reduce: (state, action) => machine.reduce(state, JSON.parse(action)),
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
     save: (state) => machine.save(state),

@@ -121,6 +121,11 @@ class Conflux {
     return this.#context.core.performer?.()?.[3] ?? null
   }
 
+  /** A method's `this` is the node, so one getter serves `this.now` and `node.now()`. */
+  get now() {
+    return this.performId ? (this.#context.methodTime ??= this.#context.now()) : this.#context.now
+  }
+
   get optimistic() {
     return this.#context.core.performer?.()?.[4] ?? false
   }

@@ -2,6 +2,7 @@
 // the timer and the words for the user. What the relay says in text is described in relay/src/socket.rs.
 import { bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { fail } from '../common/errors.js'
+import { RelayClock } from './clock.js'
 import { Tokens } from './tokens.js'
 
 /** @import { Channel, Platform, Receive, Relation, Report } from '../common/channel.js' */
@@ -76,6 +77,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   const client = Math.floor(Math.random() * 1e15)
   const secret = isRoom && (core.secret?.() ?? drawSecret())
   const tokens = new Tokens(token)
+  const clock = new RelayClock()
   /** @type {any} */
   let line
   let [node, address] = ['', '']
@@ -167,6 +169,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       lose('the connection was silent')
     },
     ask() {
+      clock.asked()
       if (understands) socket.send('{}')
       // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes it for granted.
       else if (!isRoom) socket.send(seal(node, new Uint8Array(1)))
@@ -209,6 +212,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     const enter = (/** @type {string} */ secret) => {
       // Storage may have taken so long that this connection is over.
       if (mine !== socket || mine.readyState !== 1) return
+      clock.asked(true)
       mine.send(JSON.stringify({ secret, ...(pass && { token: pass }), notices: true }))
       tell('opened')
       changed()
@@ -229,6 +233,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
       if (notice) return heed(notice)
       tell('heard', false)
+      if (isRoom && understands && clock.isStale) act.ask()
       const frame = bytes(data)
       if (left > 0) {
         pieces.push(frame)
@@ -248,8 +253,17 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     }
   }
 
-  /** The relay says something in text. @param {{ max?: number, pieces?: number }} notice */
-  const heed = ({ max, pieces: count }) => {
+  /** Sends a new token on an open connection. @param {WebSocket} asker */
+  const renewToken = async (asker) => {
+    const next = await /** @type {() => unknown} */ (token)()
+    if (asker.readyState === 1 && typeof next === 'string') asker.send(JSON.stringify({ token: next }))
+  }
+
+  /** The relay says something in text. @param {{ max?: number, pieces?: number, now?: number, renew?: boolean }} notice */
+  const heed = ({ max, pieces: count, now, renew }) => {
+    if (now) clock.answered(now)
+    // If this fails, the relay asks again.
+    if (renew && tokens.canChange) renewToken(socket).catch(() => {})
     tell('heard', true)
     understands = true
     if (max && isRoom) core.limit(max)
@@ -314,6 +328,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   return {
     check,
+    now: () => clock.now(isOpen()),
     get connected() {
       return isOpen()
     },

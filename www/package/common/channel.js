@@ -15,6 +15,7 @@ import { fail } from './errors.js'
  * @property {(frame: Uint8Array) => void} broadcast
  * @property {() => void} disconnect The last call. The shell sees to it that none follows.
  * @property {() => void} [check] Throws what `connect` would throw because the platform lacks something.
+ * @property {() => number} [now] The relay's clock.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
  * @property {string} [token] The token of the current or next connection.
@@ -72,6 +73,7 @@ export const deferred = (channel) => {
   let args
   let isOpen = false
   return {
+    now: channel.now,
     get connected() {
       return isOpen && channel.connected
     },
