@@ -286,6 +286,8 @@ impl CoreNode {
         set(&object, "present", status.present as f64);
         set(&object, "pending", status.waiting as f64);
         set(&object, "connected", self.0.is_connected() && !core.is_cut_off());
+        set(&object, "hasState", core.has_state());
+        set(&object, "migrationError", core.migration_error().map_or(JsValue::NULL, JsValue::from));
         set(&object, "paused", paused);
         set(&object, "isolated", isolated);
         let matched = js_sys::Object::new();

@@ -556,6 +556,13 @@ impl<S: Clone + PartialEq> Node<S> {
         if let Some(step) = self.store.follow(order) {
             return step;
         }
+        if let Some(Below::Guest(guest)) = &self.below
+            && !guest.is_catching_up()
+            && !order.is_leader()
+            && let Some(step) = self.store.migrate_locally(order)
+        {
+            return step;
+        }
         if let Some(client) = client {
             client.stand(self.store.standing());
             client.settle_applied(self.store.applied());

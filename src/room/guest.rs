@@ -177,6 +177,11 @@ impl Guest {
         self.connection.is_some()
     }
 
+    /// Whether the relay is still sending what this guest has missed.
+    pub fn is_catching_up(&self) -> bool {
+        self.is_connected() && !self.is_current
+    }
+
     /// What to send to the relay, in this order.
     #[must_use]
     pub fn take_requests(&mut self) -> Vec<ToRelay> {

@@ -58,6 +58,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// Replaces the state by a good one.
     pub(super) fn load_state(&mut self, last: Position, meta: Meta, state: S) {
+        self.releases.new_state(true);
         self.forget_checked();
         self.checks.health = Health::Sound;
         self.replaced = Some(last.index);
@@ -105,6 +106,11 @@ impl<S: Clone + PartialEq> Store<S> {
             Command::Action { .. } | Command::Found { .. } | Command::Upgrade { .. }
                 if relation != Relation::Current =>
             {
+                if let (Command::Action { action, .. }, Some(replay)) =
+                    (command, &mut self.releases.replay)
+                {
+                    replay.actions.push(action);
+                }
                 return None;
             }
             Command::Action { session, action, .. } => {

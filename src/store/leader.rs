@@ -4,7 +4,6 @@
 use super::check::Poll;
 use super::judge::Judge;
 use super::openings::Openings;
-use super::release::Replay;
 use super::sessions::{Command, SessionRef};
 use crate::raft::{Blob, NodeId, Payload, Term, Time};
 
@@ -25,8 +24,6 @@ pub(super) struct Leader<S> {
     pub(super) poll: Poll,
     /// The member to which leadership is to be handed.
     pub(super) successor: Option<NodeId>,
-    /// The state of an older version, while it is being computed.
-    pub(super) replay: Option<Replay<S>>,
 }
 
 impl<S> Leader<S> {
@@ -41,7 +38,6 @@ impl<S> Leader<S> {
             close_requests: Vec::new(),
             poll: Poll::default(),
             successor: None,
-            replay: None,
         }
     }
 }

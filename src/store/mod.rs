@@ -56,6 +56,7 @@
 //!   that do not
 //! - `fetch`, `mend`: replace a wrong state by another node's
 //! - `release`, `upgrade`: nodes whose code is newer or older than the state
+//! - `replay`, `display`: migrates without a node of the old version, for everyone or only for display
 //! - `standing`: whether anything can be settled with the state
 //! - `replica`: the state behind each entry
 //! - `sessions`: the replicated table of sessions, and the commands in the log
@@ -66,6 +67,7 @@
 
 mod check;
 mod config;
+mod display;
 mod divergence;
 mod fetch;
 mod follow;
@@ -224,7 +226,7 @@ pub struct Store<S> {
     config: Config,
     /// The first state of this node, which it shows as long as it has no state of its version.
     initial: S,
-    releases: Releases,
+    releases: Releases<S>,
     leader: Option<Leader<S>>,
     replica: Replica<S>,
     ongoing: OngoingCall,

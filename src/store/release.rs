@@ -23,7 +23,7 @@
 
 use super::machine::Failure;
 use super::sessions::Command;
-use crate::raft::{Blob, Time};
+use crate::raft::{Blob, Index, Time};
 
 /// How the version of a node relates to the version of a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -71,9 +71,24 @@ impl<S> Replay<S> {
     }
 }
 
+/// A state that was migrated only for display ([`super::display`]).
+#[derive(Debug)]
+pub(super) struct Local<S> {
+    pub(super) state: Option<S>,
+    /// The last change that was handled.
+    pub(super) at: Index,
+    /// The current replay computes this state, and not one to propose.
+    pub(super) is_active: bool,
+    pub(super) failure: Option<Failure>,
+}
+
 /// What a node knows of the releases of the application.
 #[derive(Debug)]
-pub(super) struct Releases {
+pub(super) struct Releases<S> {
+    pub(super) replay: Option<Replay<S>>,
+    pub(super) local: Local<S>,
+    /// A state of this version has been loaded.
+    pub(super) has_loaded: bool,
     /// Why this node cannot make the old version's state its own. It does not try again.
     pub(super) failed: Option<Failure>,
     /// When to offer or to seek again. `None` when there is no need to.
@@ -82,14 +97,23 @@ pub(super) struct Releases {
     pub(super) told: bool,
 }
 
-impl Releases {
+impl<S> Releases<S> {
     pub(super) fn new() -> Self {
-        Self { failed: None, send_at: None, told: false }
+        let local = Local { state: None, at: 0, is_active: false, failure: None };
+        Self { replay: None, local, has_loaded: false, failed: None, send_at: None, told: false }
     }
 
     /// The term or the leader changed.
     pub(super) fn new_leader(&mut self) {
-        self.send_at = None;
+        (self.send_at, self.replay, self.local.is_active) = (None, None, false);
+    }
+
+    /// The committed state was replaced; by one of this version if `is_own`.
+    pub(super) fn new_state(&mut self, is_own: bool) {
+        (self.replay, self.local.failure) = (None, None);
+        if is_own {
+            (self.has_loaded, self.local.state) = (true, None);
+        }
     }
 }
 

@@ -18,12 +18,9 @@ use crate::raft::{Blob, Payload};
 impl<S: Clone + PartialEq> Store<S> {
     /// Begins with the last state of the older version `from`.
     pub(super) fn begin_replay(&mut self, order: &dyn Order, from: u32) -> Step<S> {
-        let found = self.last_state(order);
-        let (Some((state, actions)), Some(leader)) = (found, &mut self.leader) else {
-            return Step::Idle;
-        };
+        let Some((state, actions)) = self.last_state(order) else { return Step::Idle };
         let way = Way::MigrateFirst { old: None, has_effect: false };
-        leader.replay = Some(Replay { actions, reduced: 0, state: None, way });
+        self.releases.replay = Some(Replay { actions, reduced: 0, state: None, way });
         self.ongoing = OngoingCall::LoadingOld(from);
         Step::Call(Call::LoadOld(state))
     }
@@ -58,7 +55,7 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     fn replay(&mut self) -> Option<&mut Replay<S>> {
-        self.leader.as_mut()?.replay.as_mut()
+        self.releases.replay.as_mut()
     }
 
     /// The older version's last state was loaded, and `migrate` follows.
@@ -72,16 +69,20 @@ impl<S: Clone + PartialEq> Store<S> {
     pub(super) fn reduce_migrated(&mut self, state: &Blob) -> Option<Step<S>> {
         let replay = self.replay()?;
         if replay.state.is_some() || replay.actions.is_empty() {
-            self.leader.as_mut()?.replay = None;
+            self.releases.replay = None;
             return None;
         }
+        Some(self.load_migrated(state.clone()))
+    }
+
+    pub(super) fn load_migrated(&mut self, state: Blob) -> Step<S> {
         self.ongoing = OngoingCall::Replaying;
-        Some(Step::Call(Call::Load(state.clone())))
+        Step::Call(Call::Load(state))
     }
 
     /// A state was loaded or reduced.
     pub(super) fn replayed(&mut self, result: Result<S, Failure>) -> Step<S> {
-        let Some(replay) = self.replay() else { return Step::Idle };
+        let Some(replay) = &mut self.releases.replay else { return Step::Idle };
         match (result, std::mem::replace(&mut replay.way, Way::Done)) {
             (Ok(state), mut way) => {
                 let before = replay.state.replace(state);
@@ -90,24 +91,28 @@ impl<S: Clone + PartialEq> Store<S> {
                 }
                 replay.way = way;
             }
-            (Err(failure), Way::MigrateFirst { old, .. }) => replay.reduce_first(old, Err(failure)),
+            (Err(failure), Way::MigrateFirst { old, .. }) => {
+                // If the other order fails too, this is the best state to show.
+                let local = &mut self.releases.local;
+                if local.is_active && local.state.is_none() {
+                    local.state = replay.state.take();
+                }
+                replay.reduce_first(old, Err(failure));
+            }
             (Err(_), Way::ReduceFirst(Ok(state))) => {
                 (replay.state, replay.reduced) = (Some(state), replay.actions.len());
             }
             (Err(failure), way) => {
                 let first = if let Way::ReduceFirst(Err(first)) = way { first } else { failure };
-                if let Some(leader) = &mut self.leader {
-                    leader.replay = None;
-                }
                 self.migration_failed("the reducer failed on an older action", &first);
             }
         }
         Step::Idle
     }
 
-    /// The next action; at the end, the state is to be proposed.
+    /// The next action; at the end, the state is to be proposed or shown.
     pub(super) fn replay_next(&mut self, from: u32) -> Step<S> {
-        let Some(replay) = self.replay() else { return Step::Idle };
+        let Some(replay) = &mut self.releases.replay else { return Step::Idle };
         let Some(state) = replay.state.clone() else { return Step::Idle };
         if let Some(action) = replay.actions.get(replay.reduced).cloned() {
             replay.reduced += 1;
@@ -116,7 +121,7 @@ impl<S: Clone + PartialEq> Store<S> {
             return Step::Call(Call::Reduce { state, action, proposed });
         }
         match &mut replay.way {
-            Way::MigrateFirst { old, has_effect: false } => {
+            Way::MigrateFirst { old, has_effect: false } if replay.reduced > 0 => {
                 let old = old.take();
                 replay.reduce_first(old, Ok(state));
                 self.replay_next(from)
@@ -124,6 +129,14 @@ impl<S: Clone + PartialEq> Store<S> {
             Way::ReduceFirst(_) => {
                 replay.way = Way::Done;
                 self.run_migrate(state, from)
+            }
+            way if self.releases.local.is_active => {
+                // Only a state that was migrated first can take further actions.
+                if matches!(way, Way::Done) {
+                    self.releases.replay = None;
+                }
+                self.releases.local.state = Some(state);
+                Step::Idle
             }
             Way::MigrateFirst { .. } | Way::Done => {
                 self.ongoing = OngoingCall::Migrating(from);

@@ -18,7 +18,7 @@ use crate::raft::{Index, NodeId, Time};
 const ATTEMPTS: usize = 5;
 
 impl<S: Clone + PartialEq> Store<S> {
-    fn relation_to(&self, release: Option<u32>) -> Relation {
+    pub(super) fn relation_to(&self, release: Option<u32>) -> Relation {
         match release {
             _ if self.config.version == CARETAKER => Relation::Outdated,
             Some(release) if release < self.config.version => Relation::Ahead,
@@ -95,6 +95,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// A state of this version is the committed one now.
     pub(super) fn release_changed(&mut self, release: u32) {
+        self.releases.new_state(release == self.config.version);
         if self.relation() == Relation::Outdated {
             self.become_outdated(release);
         }
@@ -183,7 +184,7 @@ impl<S: Clone + PartialEq> Store<S> {
         else {
             return Step::Idle;
         };
-        if self.leader.as_ref().is_some_and(|leader| leader.replay.is_some()) {
+        if self.releases.replay.is_some() {
             return self.replay_next(from);
         }
         let fetch = self.fetch.take().filter(|fetch| fetch.purpose == Purpose::Upgrade);
@@ -232,6 +233,7 @@ impl<S: Clone + PartialEq> Store<S> {
         result: Result<Vec<u8>, Failure>,
     ) -> Step<S> {
         match result {
+            Ok(state) if self.releases.local.is_active => self.load_migrated(state.into()),
             // This node may have been deposed meanwhile.
             Ok(_) if !order.takes_proposals() || self.replica.meta.release != Some(from) => {
                 Step::Idle
@@ -251,6 +253,11 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     pub(super) fn migration_failed(&mut self, why: &str, failure: &Failure) {
+        self.releases.replay = None;
+        if self.releases.local.is_active {
+            self.releases.local.failure = Some(failure.clone());
+            return;
+        }
         let message = format!(
             "{why}, so the cluster stays at its version, and this node cannot take part: {}",
             failure.message
@@ -272,16 +279,9 @@ impl<S: Clone + PartialEq> Store<S> {
         }
     }
 
-    /// The state to show while the one that this node has is of an older version.
-    pub(super) fn shown<'a>(&'a self, state: &'a S, release: Option<u32>) -> &'a S {
-        match self.relation_to(release) {
-            Relation::Ahead => &self.initial,
-            _ => state,
-        }
-    }
-
     /// A snapshot or a state of another version arrived. It is not loaded.
     pub(super) fn skip_state(&mut self, last: Index, meta: Meta) {
+        self.releases.new_state(false);
         self.forget_checked();
         self.checks.health = Health::Sound;
         let (release, state) = (meta.release, self.replica.committed.clone());

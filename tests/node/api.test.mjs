@@ -350,13 +350,13 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         const [node] = cluster(conflux, 1)
         const own = Object.getOwnPropertyNames(Object.getPrototypeOf(node)).filter((name) => name !== '__v_skip').toSorted()
         assert.deepEqual(own, [
-          'close', 'constructor', 'destroy', 'getProvisionalState', 'getState', 'on', 'optimistic', 'perform', 'performId', 'performer', 'presence',
+          'close', 'constructor', 'destroy', 'getProvisionalState', 'getState', 'now', 'on', 'optimistic', 'perform', 'performId', 'performer', 'presence',
           'read', 'ready', 'settled', 'simulate', 'status', 'subscribe',
         ])
         assert.deepEqual(Object.keys(node), [])
         assert.deepEqual(Object.keys(node.status()).toSorted(), [
-          'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'hidden', 'id', 'isolated', 'lastApplied',
-          'lastIndex', 'leaderId', 'learners', 'matchIndex', 'members', 'paused', 'pending', 'phase', 'present', 'reason', 'role',
+          'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'hasState', 'hidden', 'id', 'isolated', 'lastApplied',
+          'lastIndex', 'leaderId', 'learners', 'matchIndex', 'members', 'migrationError', 'paused', 'pending', 'phase', 'present', 'reason', 'role',
           'running', 'snapshotIndex', 'term',
         ])
         await node.close()

@@ -77,7 +77,7 @@ pub struct Host<S> {
     incarnation: u64,
     phase: Phase,
     /// What the user knows of the status: how many nodes or hosts are there, and the phase.
-    told: (usize, Phase),
+    told: (usize, Phase, bool, bool),
     /// The time of the last [`Host::look_after`].
     looked_after: Time,
     /// The tab is visible.
@@ -145,7 +145,7 @@ impl<S: Clone + PartialEq> Host<S> {
             own: None,
             client,
             phase: Phase::Forming,
-            told: (cluster.present(), Phase::Forming),
+            told: (cluster.present(), Phase::Forming, false, false),
             looked_after: 0,
             cluster,
             visible,
@@ -236,7 +236,12 @@ impl<S: Clone + PartialEq> Host<S> {
     /// Does what can wait for a millisecond while user code is called.
     fn look_after(&mut self, now: Time, out: &mut Output<S>) {
         self.looked_after = now;
-        let status = (self.cluster.present(), self.phase());
+        let status = (
+            self.cluster.present(),
+            self.phase(),
+            self.has_state(),
+            self.migration_error().is_some(),
+        );
         if std::mem::replace(&mut self.told, status) != status {
             out.notices.push(Notice::Status);
         }

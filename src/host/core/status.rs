@@ -66,6 +66,16 @@ impl<S: Clone + PartialEq> Host<S> {
         self.shown().map_or(&self.seen.1, |node| node.store().provisional())
     }
 
+    /// Whether the user sees a shared state, and not just the initial one.
+    pub fn has_state(&self) -> bool {
+        self.shown().map_or(self.seen.0 > 0, |node| node.store().has_state())
+    }
+
+    /// Why an older version's state cannot be migrated for display.
+    pub fn migration_error(&self) -> Option<&str> {
+        Some(&self.own()?.store().local_failure()?.message)
+    }
+
     /// The node whose state the user sees: the own node. `None` when that is behind what the user
     /// has seen already, unless it calls the user's code: a reducer sees the state that it gets.
     fn shown(&self) -> Option<&Node<S>> {

@@ -298,6 +298,10 @@ export interface Status {
   present: number
   /** The number of this node's pending performs and reads, excluding `ready`. */
   pending: number
+  /** `false` while `getState()` returns the initial state because the shared state, or a stored copy of it, has not loaded. */
+  hasState: boolean
+  /** In a room that still has an older version: why this node cannot migrate the state for display. */
+  migrationError: string | null
   /** Whether the channel is connected. Detecting a dead connection takes up to 15 seconds. */
   connected: boolean
   /** Why the channel is disconnected, if known, as a message for developers. */
@@ -379,7 +383,7 @@ export interface PresenceChange<Value = any> {
 export interface Presence {
   /**
    * Publishes this node's value; `null` clears it. The value is removed when the node closes or its tab dies. After a
-   * lost connection it expires within 30 s, or immediately in a room.
+   * lost connection it expires within 30 s, or within 20 s in a room.
    *
    * Updates are throttled to 30 per second, and the latest wins. Throws `NOT_JSON` if the value is not
    * JSON-serializable, and `TOO_LARGE` if its JSON exceeds 16,384 characters.
@@ -520,6 +524,11 @@ export interface Node<State, M extends Methods = Methods> {
    * ignore nested performs, so methods must have no side effects.
    */
   readonly optimistic: boolean
+  /**
+   * The shared time, in ms since 1970. In a room it is the relay's clock, to within half a round trip. Before the first
+   * connection, with an older relay and in clusters, it is the local clock. Inside a method, read `this.now` instead.
+   */
+  readonly now: () => number
   /** Ephemeral per-node data, such as cursors. */
   readonly presence: Presence
   /** This node's view of itself and of the cluster. */
@@ -599,6 +608,8 @@ export interface Node<State, M extends Methods = Methods> {
 /** What methods have as `this`: the node that runs them. */
 interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
   readonly performId: string
+  /** The shared time of this run, in ms since 1970. Do not call it: the function type only keeps `this` assignable to `Node`. */
+  readonly now: number & (() => number)
 }
 
 // The arguments may be omitted if the method can be called without any.

@@ -1,0 +1,93 @@
+// A guest with a newer app version shows the room's state, migrated locally, until a judge upgrades the room.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { imported as conflux, until } from './support.mjs'
+
+const methods = { add: (text) => text }
+const v1 = { methods, reduce: (state = [], text) => (text ? [...state, text] : state) }
+const v2 = (by) => ({
+  version: 2,
+  methods,
+  migrate: (texts) => ({ by, texts }),
+  reduce: (state = { by: 'nobody', texts: [] }, text) => {
+    if (text === 'unknown') throw new Error('no such action')
+    return text ? { ...state, texts: [...state.texts, text] } : state
+  },
+})
+const join = (t, role, options) => {
+  const node = conflux({ channel: { name: 'memory', room: t.name, role }, ...options })
+  t.after(() => node.close())
+  return node
+}
+const oldRoom = async (t, ...texts) => {
+  const judge = join(t, 'judge', v1)
+  await Promise.all([judge.ready, ...texts.map((text) => judge.perform('add', [text]))])
+  return judge
+}
+const event = (node, check) => new Promise((resolve) => node.on('status', (status) => check(status) && resolve()))
+
+it("a reader follows the old room, until the room's own migration replaces its state", async (t) => {
+  const old = await oldRoom(t, 'a')
+  const migrate = t.mock.fn(v2('reader').migrate)
+  const reader = join(t, 'read', { ...v2(), migrate })
+  assert.equal(reader.status().hasState, false)
+  await event(reader, ({ hasState }) => hasState)
+  assert.deepEqual(reader.getState(), { by: 'reader', texts: ['a'] })
+  await Promise.all([new Promise((resolve) => reader.subscribe(resolve)), old.perform('add', ['b'])])
+  assert.deepEqual([reader.getState().texts, migrate.mock.callCount(), old.status().phase], [['a', 'b'], 1, 'member'])
+  await join(t, 'judge', v2('judge')).perform('add', ['c'])
+  await reader.read()
+  assert.deepEqual(reader.getState(), { by: 'judge', texts: ['a', 'b', 'c'] })
+})
+
+it('optimistic performs run on the local state, and commit after the upgrade', async (t) => {
+  await oldRoom(t, 'a')
+  const writer = join(t, 'write', { ...v2('writer'), optimistic: true })
+  await event(writer, ({ hasState }) => hasState)
+  const pending = writer.perform('add', ['b'])
+  assert.deepEqual(writer.getProvisionalState(), { by: 'writer', texts: ['a', 'b'] })
+  join(t, 'judge', v2('judge'))
+  await pending
+  assert.deepEqual(writer.getState(), { by: 'judge', texts: ['a', 'b'] })
+})
+
+it('a reducer that handles old actions only on the old state gets that state', async (t) => {
+  const old = await oldRoom(t)
+  const reader = join(t, 'read', { ...v2('reader'), reduce: (state = { texts: [] }, text) => (Array.isArray(state) ? [...state, text] : state) })
+  await event(reader, ({ hasState }) => hasState)
+  for (const text of ['a', 'b']) await Promise.all([old.perform('add', [text]), until([reader], () => reader.getState().texts.includes(text))])
+  assert.deepEqual(reader.getState(), { by: 'reader', texts: ['a', 'b'] })
+})
+
+it('the last state stays if an old action fails, and the status says why', async (t) => {
+  const old = await oldRoom(t, 'a')
+  const early = join(t, 'read', v2('reader'))
+  await event(early, ({ hasState }) => hasState)
+  await Promise.all([event(early, ({ migrationError }) => migrationError), old.perform('add', ['unknown']), old.perform('add', ['b'])])
+  const late = join(t, 'read', v2('reader'))
+  await event(late, ({ migrationError }) => migrationError)
+  for (const reader of [early, late]) {
+    assert.match(reader.status().migrationError, /no such action/)
+    assert.deepEqual([reader.getState().texts, reader.status().hasState], [['a'], true])
+  }
+  join(t, 'judge', { ...v2('judge'), reduce: (state = {}, text) => (text ? { ...state, texts: [...state.texts, text] } : state) })
+  await early.read()
+  assert.deepEqual([early.getState().texts, early.status().migrationError], [['a', 'unknown', 'b'], null])
+})
+
+it('a page without `migrate` has no state, and still works after the upgrade', async (t) => {
+  await oldRoom(t, 'a')
+  const writer = join(t, 'write', { ...v2(), migrate: undefined })
+  await event(writer, ({ migrationError }) => migrationError)
+  assert.equal(writer.status().hasState, false)
+  join(t, 'judge', v2('judge'))
+  await writer.perform('add', ['b'])
+  assert.deepEqual([writer.getState().texts, writer.status().hasState], [['a', 'b'], true])
+})
+
+it('a cluster node has a state once the cluster has formed', async (t) => {
+  const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, ...v1 })
+  t.after(() => node.close())
+  assert.equal(node.status().hasState, false)
+  await event(node, ({ hasState }) => hasState)
+})
