@@ -340,6 +340,8 @@ impl Guest {
                     self.commit_up_to(end.index);
                 }
             }
+            // The host has discarded the log with which it entered, because the user has changed.
+            FromRelay::Judge { epoch: 1.., .. } if self.commit == 0 => self.restart(true),
             FromRelay::Judge { epoch, judge } => {
                 self.is_current = true;
                 if epoch == self.epoch {
