@@ -25,6 +25,7 @@ export class RoomCopy {
     this.#core = core
     this.#storage = new IndexedDbRecords(name, durability ?? 'relaxed', () => {
       // Another page deletes the copy, because its user has logged out.
+      this.#storage.close()
       this.close()
       core.broken('DESTROYED', 'the copy of this room was deleted in another tab: reload the page to enter the room again')
     })
@@ -69,6 +70,11 @@ export class RoomCopy {
 
   async close() {
     this.#end.abort()
+    // The last write holds up to a second of actions, which the next page may need offline.
+    await new Promise((resolve) => {
+      this.#written.then(resolve, resolve)
+      setTimeout(resolve, LONGEST_READ)
+    })
     this.#release?.()
     // A write that failed is not tried again: it would bring back what is deleted.
     this.#storage.close()
