@@ -95,7 +95,7 @@ fn letter(guest: u64) -> char {
 fn frame_of(kinds: &str) -> Vec<u8> {
     let presence =
         presence::Message { id: String::new(), count: 1, asks: false, value: "1".into() };
-    let requests = vec![store::Request { method: "add".into(), args: "[]".into() }];
+    let requests = vec![store::Request { method: Some("add".into()), args: "[]".into() }];
     let session = store::SessionRef { id: 1, nonce: 1 };
     let body = store::Body::Perform { session, ack: 1, first: 1, requests };
     let perform = Message::Node(Packet::Store(store::Message { term: 1, body }));
