@@ -815,6 +815,18 @@ describe('locks', () => {
     assert.deepEqual(world.locks.names(), [])
   })
 
+  it('are not stolen by a page that is frozen, not even when it resumes', async () => {
+    const [one, other] = [open(), open()]
+    await one.ask('try', 1, 'a')
+    const asked = other.ask('steal', 1, 'a')
+    other.page.freeze('all')
+    await asked
+    await world.pass(2_000)
+    other.page.thaw()
+    await settle()
+    assert.deepEqual([one.heard(), world.locks.heldBy(one.page)], [[], [lock]])
+  })
+
   it('that were let go can be stolen back', async () => {
     const [one, other] = [open(), open()]
     await one.ask('try', 1, 'a')

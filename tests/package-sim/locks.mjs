@@ -12,6 +12,7 @@ export class Locks {
   /** A page's `navigator.locks`. */
   of(page) {
     return {
+      query: () => new page.global.Promise((resolve) => page.task('lock', this.#delay(), () => resolve({ held: this.names().map((name) => ({ name })) }))),
       request: (name, options, callback) => {
         page.effect()
         return new page.global.Promise((resolve, reject) => this.#request({ page, name, options, callback, resolve, reject }))

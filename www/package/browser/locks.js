@@ -2,6 +2,9 @@
 
 /** @import { Answers } from '../types/asks.js' */
 
+/** A later answer from the lock manager means that this page was frozen, in ms. */
+const MAX_DELAY = 1_500
+
 export class Locks {
   #cluster
   #answer
@@ -29,7 +32,19 @@ export class Locks {
    */
   ask(how, generation, node) {
     this.#generation = generation
-    if (how === 'steal' && this.#held.has(node)) return
+    if (how !== 'steal') return this.#request(how, generation, node)
+    // A frozen page still gets its worker's timers, and sees all other pages as silent. It must not steal from the live ones,
+    // so first wait for an answer from the lock manager, which a frozen page does not get.
+    const [asked, waiting] = [performance.now(), this.#waiting.get(node)]
+    const steal = () => {
+      const isWanted = generation === this.#generation && waiting === this.#waiting.get(node) && !this.#held.has(node)
+      if (isWanted && performance.now() < asked + MAX_DELAY) this.#request(how, generation, node)
+    }
+    navigator.locks.query().then(steal, steal)
+  }
+
+  /** @param {'try' | 'await' | 'steal'} how @param {number} generation @param {string} node */
+  #request(how, generation, node) {
     this.#waiting.get(node)?.abort()
     const controller = new AbortController()
     /** @type {LockOptions} */
