@@ -91,3 +91,13 @@ it('a cluster node has a state once the cluster has formed', async (t) => {
   assert.equal(node.status().hasState, false)
   await event(node, ({ hasState }) => hasState)
 })
+
+it('a new nested field without a new version logs a warning', async (t) => {
+  const warn = t.mock.method(console, 'warn', () => {})
+  const open = (settings) => join(t, 'write', { methods, reduce: (state = { settings }) => state }).ready
+  await open({ theme: 'dark' })
+  await open({ theme: 'light' })
+  assert.equal(warn.mock.callCount(), 0)
+  await open({ theme: 'dark', language: 'en' })
+  assert.match(warn.mock.calls[0].arguments[0], /lacks a field/)
+})

@@ -1,6 +1,7 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
+import { lacksField } from '../storage/owner.js'
 import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
 import { retire } from './shutdown.js'
 
@@ -23,7 +24,15 @@ export const createHooks = (context) => {
     reduce: (state, action) => machine.reduce(state, JSON.parse(action)),
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
     save: (state) => machine.save(state),
-    load: (json, old) => machine.load(json, old),
+    load: (json, old) => {
+      const { first } = machine
+      const state = machine.load(json, old)
+      // Elastic clusters compare initial states instead, which is exact: here the reducer may have deleted the field.
+      if (!old && !context.tabs && lacksField(first?.state, state)) {
+        console.warn('conflux: the state lacks a field of the initial state: if the field is new, raise `version` and give `migrate`')
+      }
+      return state
+    },
     migrate: (state, from) => machine.migrate(state, from),
     diverged: (index, action, code, message) => emit(context, 'divergence', { index, code, message, ...parsed(action) }),
     committed: () => notifySubscribers(context),

@@ -24,6 +24,10 @@ const fieldsOf = (value) =>
 /** @type {(mine?: Fields, theirs?: Fields) => unknown} */
 const addsField = (mine, theirs) => mine && theirs && Object.keys(mine).some((name) => !(name in theirs) || addsField(mine[name], theirs[name]))
 
+/** Whether a loaded state lacks a field of the initial state. @type {(first: any, state: any) => boolean} */
+export const lacksField = (first, state) =>
+  kindOf(state) === 'an object' && Object.keys(fieldsOf(first) ?? {}).some((name) => !(name in state) || lacksField(first[name], state[name]))
+
 /**
  * @param {string[]} methods
  * @param {number} version
