@@ -8,6 +8,7 @@ export class RelayClock {
   #offset = NaN
   /** The relay's time minus `Date.now()`. */
   #skew = 0
+  #roundTrip = 0
   #askedAt = 0
   #isWaiting = false
 
@@ -24,8 +25,9 @@ export class RelayClock {
   /** @param {number} time The relay's time at some moment since the question. */
   answered(time) {
     const [least, most] = [time - performance.now(), time - this.#askedAt]
-    // An estimate that fits stays, so the clock does not jitter and a slow answer cannot spoil it.
-    if (!(this.#offset >= least && this.#offset <= most)) this.#offset = (least + most) / 2
+    // The fastest answer gives the best estimate, until a later one contradicts it.
+    const fits = this.#offset >= least && this.#offset <= most
+    if (!fits || most - least < this.#roundTrip) [this.#offset, this.#roundTrip] = [(least + most) / 2, most - least]
     this.#skew = performance.now() + this.#offset - Date.now()
     this.#isWaiting = false
   }
