@@ -65,6 +65,16 @@ it('source folders import only lower layers', () => {
   assert.ok(edges.has('api > channels'), 'the imports are found')
 })
 
+it('only three source files use the IndexedDB API, apart from feature detection', () => {
+  const sources = new URL('../../www/package/', import.meta.url)
+  const detection = /typeof indexedDB|!globalThis\.indexedDB.*/g
+  // `Database.run` hands out object stores, and `done` takes a request.
+  const api = /\bindexedDB\b|\bIDB[A-Z]|[oO]bjectStore|\.run\('read(only|write)'|\bdone\b.*database\.js/
+  const users = readdirSync(sources, { recursive: true })
+    .filter((name) => /\.c?js$/.test(name) && api.test(readFileSync(new URL(name, sources), 'utf8').replace(detection, '')))
+  assert.deepEqual(users.sort(), ['database.js', 'indexeddb.js', 'nodes.js'].map((name) => path.join('storage', name)))
+})
+
 it('each framework binding adds less than 3 KB to a bundle', (t) => {
   for (const name of ['react', 'vue', 'svelte', 'solid']) {
     const entryPoints = [path.join(packageDir, `${name}.js`)]

@@ -3,9 +3,9 @@
 //
 // The generation grows each time that the page releases everything: results of an earlier generation are ignored.
 import { fail } from '../common/errors.js'
-import { OVER, describe, done, within } from '../storage/database.js'
+import { OVER, databaseNames, deleteDatabase, describe } from '../storage/database.js'
 import { Locks } from './locks.js'
-import { NodeStore } from '../storage/nodes.js'
+import { NodeStore, isNode } from '../storage/nodes.js'
 import { explain } from '../storage/owner.js'
 import { keepData } from './page.js'
 import { Registry } from '../storage/registry.js'
@@ -57,7 +57,7 @@ export class Tabs {
   })
 
   /**
-   * @param {{ cluster: string, durability?: IDBTransactionDurability, persistentStorage?: boolean, app?: App }} options
+   * @param {{ cluster: string, durability?: 'strict' | 'relaxed', persistentStorage?: boolean, app?: App }} options
    * @param {Core} core
    * @param {Report} report
    */
@@ -294,8 +294,7 @@ export class Tabs {
     const left = await this.#registry.left()
     const cluster = await this.#registry.read(false)
     const begin = `${this.#name}:`
-    const all = (await indexedDB.databases?.()) ?? []
-    const found = all.flatMap(({ name }) => (name?.startsWith(begin) ? [name.slice(begin.length)] : []))
+    const found = await databaseNames(begin)
     const unused = new Set([...left, ...found.filter((node) => /^[0-9a-z]{8}$/.test(node))])
     for (const node of cluster?.nodes ?? []) unused.delete(node)
     for (const node of unused) {
@@ -304,9 +303,7 @@ export class Tabs {
         const now = lock && (await this.#registry.read(false))
         // It may have been registered since.
         if (!now || now.nodes.includes(node)) return
-        if (left.includes(node) || (await isNode(begin + node))) {
-          await within(done(indexedDB.deleteDatabase(begin + node)), () => {})
-        }
+        if (left.includes(node) || (await isNode(begin + node))) await deleteDatabase(begin + node)
         if (left.includes(node)) await this.#registry.left([node])
       })
     }
@@ -373,15 +370,4 @@ export class Tabs {
     store.database.remove()
     return (await this.#registry.read(false)) === undefined
   }
-}
-
-/** Whether this database is there and has what a node's has. */
-const isNode = async (/** @type {string} */ name) => {
-  const request = indexedDB.open(name)
-  // It is not there, and must not be made.
-  request.onupgradeneeded = () => request.transaction?.abort()
-  const db = await within(done(request), () => {}).catch(() => undefined)
-  const stores = [...(db?.objectStoreNames ?? [])]
-  db?.close()
-  return ['log', 'meta'].every((store) => stores.includes(store)) && stores.length === 2
 }

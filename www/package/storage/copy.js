@@ -16,7 +16,7 @@ export class RoomCopy {
   #written = Promise.resolve()
 
   /**
-   * @param {{ channel: { url: string, room: string }, durability?: IDBTransactionDurability }} options
+   * @param {{ channel: { url: string, room: string }, durability?: 'strict' | 'relaxed' }} options
    * @param {Core} core
    * @param {() => boolean} isConnected
    */

@@ -28,7 +28,7 @@ export const done = (request) =>
  * because those in which the page stands still do not count.
  * @template T
  * @param {Promise<T>} answer
- * @param {() => void} blocked Called when it takes long: perhaps a page that stands still is in the way.
+ * @param {() => void} [blocked] Called when it takes long: perhaps a page that stands still is in the way.
  * @returns {Promise<T>}
  */
 export const within = (answer, blocked) =>
@@ -39,7 +39,7 @@ export const within = (answer, blocked) =>
     answer.then(resolve, reject).finally(() => clearTimeout(timer))
     const tick = () => {
       seconds += 1
-      if (seconds === BLOCKED_AFTER) blocked()
+      if (seconds === BLOCKED_AFTER) blocked?.()
       if (seconds < LONGEST) timer = setTimeout(tick, 1000)
       else reject(new DOMException(`storage has not answered for ${LONGEST} seconds`, 'TimeoutError'))
     }
@@ -49,7 +49,16 @@ export const within = (answer, blocked) =>
 /** Thrown by what was under way when this page let go of the database. Nobody waits for it. */
 export const OVER = new Error('storage is closed')
 
-/** One database, which is opened on first use and again after its connection is lost. */
+/** The names of the databases that start with `prefix`, without that prefix. */
+export const databaseNames = async (/** @type {string} */ prefix) =>
+  ((await indexedDB.databases?.()) ?? []).flatMap(({ name }) => (name?.startsWith(prefix) ? [name.slice(prefix.length)] : []))
+
+export const deleteDatabase = (/** @type {string} */ name) => within(done(indexedDB.deleteDatabase(name)))
+
+/** The keys of a group of records, which have the form `[group, number]`. */
+const range = (/** @type {string | undefined} */ group) => group && IDBKeyRange.bound([group], [group, []])
+
+/** One database, opened on first use and after a lost connection. Only `run` reaches stores other than the first. */
 export class Database {
   #name
   #stores
@@ -69,11 +78,10 @@ export class Database {
 
   /**
    * @param {string} name
-   * @param {string[]} stores
    * @param {IDBTransactionDurability} durability
-   * @param {() => void} blocked See `within`.
+   * @param {() => void} [blocked] See `within`.
    */
-  constructor(name, stores, durability, blocked) {
+  constructor(name, durability = 'strict', stores = ['records'], blocked = undefined) {
     this.#name = name
     this.#stores = stores
     this.#durability = durability
@@ -140,14 +148,43 @@ export class Database {
     }, tries)
   }
 
-  /** Runs one read request on the first store. @param {(store: IDBObjectStore) => IDBRequest} query @returns {Promise<any[]>} */
-  read(query) {
-    return this.run('readonly', ([store]) => query(store)).then(([result]) => result)
+  /** Lists each part of one group or all, in key order. @type {(parts: ('keys' | 'values')[], group?: string) => Promise<any[][]>} */
+  read(parts, group) {
+    return this.run('readonly', ([store]) => parts.map((part) => store[part === 'keys' ? 'getAllKeys' : 'getAll'](range(group))))
   }
 
-  /** Writes to the first store. */
-  write(/** @type {(store: IDBObjectStore) => void} */ change) {
-    return this.run('readwrite', ([store]) => change(store))
+  /**
+   * Atomically deletes the group `clear` (everything if `true`) and stores a record. Both are optional.
+   * @param {{ clear?: string | boolean, key?: number | [string, number], value?: Uint8Array }} change
+   */
+  write({ clear, key, value }) {
+    return this.run('readwrite', ([store]) => {
+      if (clear === true) store.clear()
+      else if (clear) store.delete(/** @type {IDBKeyRange} */ (range(clear)))
+      if (value) store.put(value, key)
+    })
+  }
+
+  /**
+   * Lets `edit` replace the values of `keys`, and returns its result. Most calls change nothing and only read, which cannot
+   * block other pages. Otherwise `edit` runs again in a write transaction, because the values may have changed in between.
+   * @type {<T>(keys: readonly string[], edit: (stored: any) => T) => Promise<T>}
+   */
+  async edit(keys, edit) {
+    const read = (/** @type {IDBObjectStore[]} */ [store]) => keys.map((key) => store.get(key))
+    let isChanged = false
+    const update = (/** @type {any[]} */ values, /** @type {IDBObjectStore[]} */ [store]) => {
+      const stored = Object.fromEntries(keys.map((key, at) => [key, values[at]]))
+      const result = edit(stored)
+      for (const key of keys.filter((key, at) => JSON.stringify(stored[key]) !== JSON.stringify(values[at]))) {
+        isChanged = true
+        if (stored[key] === undefined) store?.delete(key)
+        else store?.put(stored[key], key)
+      }
+      return result
+    }
+    const dryRun = update(await this.run('readonly', read), [])
+    return isChanged ? this.run('readwrite', read, { update }) : dryRun
   }
 
   /**

@@ -18,28 +18,25 @@ export class IndexedDbRecords {
    * @param {() => void} [onDeleted] Called when another page deletes the database.
    */
   constructor(name, durability, onDeleted) {
-    this.#database = new Database(name, ['records'], durability, () => {})
+    this.#database = new Database(name, durability)
     this.#database.onLost = (deletes) => {
       if (deletes && !this.#database.isOver) onDeleted?.()
     }
   }
 
   async read() {
-    const records = await this.#database.read((store) => store.getAll())
+    const [records] = await this.#database.read(['values'])
     return records.length ? joined(records) : undefined
   }
 
   /** @param {Uint8Array} bytes */
   append(bytes) {
-    return this.#database.write((store) => store.put(bytes, ++this.#last))
+    return this.#database.write({ key: ++this.#last, value: bytes })
   }
 
   /** @param {Uint8Array} bytes */
   replace(bytes) {
-    return this.#database.write((store) => {
-      store.clear()
-      store.put(bytes, ++this.#last)
-    })
+    return this.#database.write({ clear: true, key: ++this.#last, value: bytes })
   }
 
   close() {

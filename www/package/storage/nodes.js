@@ -1,7 +1,7 @@
 // A node's database: its record (incarnation and epoch), term and vote, snapshot and log.
 //
 // The `epoch` grows each time that a tab takes the node over: writes of an earlier owner fail.
-import { Database } from './database.js'
+import { Database, done, within } from './database.js'
 
 /** @import { StoredNode } from '../types/asks.js' */
 /** @typedef {{ generation: number, epoch: number, seq: number, hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch */
@@ -25,6 +25,16 @@ const readAll = (/** @type {IDBObjectStore[]} */ [meta, log]) =>
 
 const nextKey = (/** @type {number[]} */ keys) => (keys.at(-1) ?? 0) + 1
 
+/** Whether this database exists and has a node's stores. Never creates it. */
+export const isNode = async (/** @type {string} */ name) => {
+  const request = indexedDB.open(name)
+  request.onupgradeneeded = () => request.transaction?.abort()
+  const db = await within(done(request)).catch(() => undefined)
+  const stores = [...(db?.objectStoreNames ?? [])]
+  db?.close()
+  return ['log', 'meta'].every((store) => stores.includes(store)) && stores.length === 2
+}
+
 export class NodeStore {
   /** The batches that wait for the transaction that runs. @type {Batch[]} */
   queue = []
@@ -44,7 +54,7 @@ export class NodeStore {
    * @param {() => void} blocked
    */
   constructor(name, durability, blocked) {
-    this.database = new Database(name, ['meta', 'log'], durability, blocked)
+    this.database = new Database(name, durability, ['meta', 'log'], blocked)
     this.database.onConnect = () => {
       this.#seen = false
     }

@@ -21,10 +21,6 @@ export class Queue {
     this.#release = release
   }
 
-  get #all() {
-    return IDBKeyRange.bound([this.secret], [this.secret, []])
-  }
-
   /**
    * Appends a record. With `begins` it replaces all others.
    * @param {number} number
@@ -32,10 +28,7 @@ export class Queue {
    * @param {Uint8Array} bytes
    */
   write(number, begins, bytes) {
-    return this.#database.write((store) => {
-      if (begins) store.delete(this.#all)
-      store.put(bytes, [this.secret, number])
-    })
+    return this.#database.write({ clear: begins && this.secret, key: [this.secret, number], value: bytes })
   }
 
   /** Lets go of the log: another page may take it. */
@@ -45,7 +38,7 @@ export class Queue {
 
   /** Deletes the log: nothing waits any more. */
   async remove() {
-    await this.#database.run('readwrite', ([store]) => store.delete(this.#all))
+    await this.#database.write({ clear: this.secret })
     this.release()
   }
 }
@@ -59,7 +52,7 @@ export class Queues {
   constructor({ channel: { url, room }, offline }) {
     this.#name = `conflux:queue:${url}:${room}:${offline}`
     // A record must be on the disk before what it says is sent, or a power failure would make a perform run twice.
-    this.#database = new Database(this.#name, ['records'], 'strict', () => {})
+    this.#database = new Database(this.#name, 'strict')
     try {
       // A colon makes the name ambiguous, and unsent.js must know whose queues these are.
       if (offline !== true && `${room}${offline}`.includes(':')) localStorage.setItem(this.#name, JSON.stringify([room, offline]))
@@ -87,7 +80,7 @@ export class Queues {
 
   /** The secrets of all stored queues, and the index of this tab's previous one, or -1. */
   async list() {
-    const keys = await this.#database.read((store) => store.getAllKeys())
+    const [keys] = await this.#database.read(['keys'])
     const secrets = [...new Set(keys.map(([secret]) => secret))]
     return { secrets, previous: secrets.indexOf(globalThis.sessionStorage?.[this.#name]) }
   }
@@ -96,7 +89,7 @@ export class Queues {
   async take(/** @type {string} */ secret) {
     const release = await this.#lock(secret)
     if (!release) return undefined
-    const records = await this.#database.read((store) => store.getAll(IDBKeyRange.bound([secret], [secret, []])))
+    const [records] = await this.#database.read(['values'], secret)
     return new Queue(this.#database, secret, new Uint8Array(await new Blob(records).arrayBuffer()), release)
   }
 
@@ -114,6 +107,6 @@ export class Queues {
 
   /** Deletes all of them. */
   async remove() {
-    await this.#database.run('readwrite', ([store]) => store.clear())
+    await this.#database.write({ clear: true })
   }
 }

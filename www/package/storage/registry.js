@@ -21,37 +21,12 @@ export class Registry {
    * @param {() => void} blocked
    */
   constructor(name, blocked) {
-    this.#database = new Database(name, ['registry'], 'strict', blocked)
+    this.#database = new Database(name, 'strict', ['registry'], blocked)
   }
 
-  /**
-   * Lets `edit` replace fields of the registry, and returns its result. Most calls change nothing and only read, which cannot
-   * block other pages. Otherwise `edit` runs again in a write transaction, because the registry may have changed in between.
-   * @template T
-   * @param {(stored: Stored) => T} edit
-   * @returns {Promise<T>}
-   */
-  async #run(edit) {
-    const read = (/** @type {IDBObjectStore[]} */ [store]) => KEYS.map((key) => store.get(key))
-    const plan = (/** @type {any[]} */ values) => {
-      const stored = Object.fromEntries(KEYS.map((key, at) => [key, values[at]]))
-      const result = edit(stored)
-      return { result, changes: Object.entries(stored).filter(([, value], at) => JSON.stringify(value) !== JSON.stringify(values[at])) }
-    }
-    const update = (/** @type {any[]} */ values, /** @type {IDBObjectStore[]} */ [store]) => {
-      const { result, changes } = plan(values)
-      for (const [key, value] of changes) {
-        if (value === undefined) store.delete(key)
-        else store.put(value, key)
-      }
-      return result
-    }
-    try {
-      const { result, changes } = plan(await this.#database.run('readonly', read))
-      return changes.length > 0 ? await this.#database.run('readwrite', read, { update }) : result
-    } finally {
-      if (this.#isClosed) this.#database.close()
-    }
+  /** See `Database.edit`. @type {<T>(edit: (stored: Stored) => T) => Promise<T>} */
+  #run(edit) {
+    return this.#database.edit(KEYS, edit).finally(() => this.#isClosed && this.#database.close())
   }
 
   /**

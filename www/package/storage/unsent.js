@@ -1,5 +1,5 @@
 // Finds a user's stored offline queues (queue.js) without locking or changing them.
-import { Database } from './database.js'
+import { Database, databaseNames } from './database.js'
 
 /**
  * The rooms of a relay for which this user has a queue database.
@@ -8,18 +8,17 @@ import { Database } from './database.js'
  */
 export const queueDatabases = async (url, user) => {
   const [prefix, suffix] = [`conflux:queue:${url}:`, `:${user}`]
-  const names = (await indexedDB.databases()).map(({ name = '' }) => name).sort()
-  return names
-    .filter((name) => name.startsWith(prefix) && name.endsWith(suffix))
-    .map((name) => ({ name, room: name.slice(prefix.length, -suffix.length) }))
+  return (await databaseNames(prefix)).sort()
+    .filter((rest) => rest.endsWith(suffix))
+    .map((rest) => ({ name: prefix + rest, room: rest.slice(0, -suffix.length) }))
     // With a colon in either part, the name could also be another user's.
     .filter(({ name, room }) => room && (!`${room}${user}`.includes(':') || localStorage.getItem(name) === JSON.stringify([room, user])))
 }
 
 /** Returns the bytes of each queue in a database. */
 export const readQueues = async (/** @type {string} */ name) => {
-  const database = new Database(name, ['records'], 'strict', () => {})
-  const [keys, records] = await database.run('readonly', ([store]) => [store.getAllKeys(), store.getAll()]).finally(() => database.end())
+  const database = new Database(name)
+  const [keys, records] = await database.read(['keys', 'values']).finally(() => database.end())
   /** @type {Record<string, BlobPart[]>} */
   const queues = {}
   for (const [i, [secret]] of keys.entries()) (queues[secret] ??= []).push(records[i])
