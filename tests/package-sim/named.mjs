@@ -43,7 +43,7 @@ export const NAMED = [
   },
   {
     name: 'freeze-not-listened-to',
-    seed: 3,
+    seed: 5,
     why: 'a page that is about to be frozen keeps its locks, and the others wait for seconds',
     file: 'page.js',
     from: "      [document, 'freeze', suspend],\n",
@@ -59,7 +59,7 @@ export const NAMED = [
   },
   {
     name: 'resume-not-listened-to',
-    seed: 52,
+    seed: 29,
     why: 'a page that was frozen never starts again',
     file: 'page.js',
     from: "      [document, 'resume', () => core.resume()],\n",
@@ -67,7 +67,7 @@ export const NAMED = [
   },
   {
     name: 'pageshow-not-listened-to',
-    seed: 29,
+    seed: 11,
     why: 'a page that comes back from the back/forward cache never starts again',
     file: 'page.js',
     from: "      [globalThis, 'pageshow', comeBack],\n",
@@ -145,7 +145,7 @@ export const NAMED = [
   },
   {
     name: 'node-sought-at-former-host',
-    seed: 29,
+    seed: 57,
     why: 'frames for a node that another page has taken over go to the port of its dead host',
     file: 'channels.js',
     from: '    for (const { ids } of pages) if (!ids.has(from)) ids.delete(id)\n',
@@ -153,7 +153,7 @@ export const NAMED = [
   },
   {
     name: 'frozen-page-gets-all',
-    seed: 12,
+    seed: 5,
     why: 'frames gather at the port of a page that stands still',
     file: 'channels.js',
     from: 'if (page.isAsked || !page.ids.has(to)) continue',
@@ -192,7 +192,7 @@ export const NAMED = [
   },
   {
     name: 'database-opened-after-release',
-    seed: 37,
+    seed: 9,
     why: 'a page that may be frozen holds a database that others want to delete',
     file: 'database.js',
     from: '    this.isOver = true\n',
