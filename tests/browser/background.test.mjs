@@ -156,3 +156,51 @@ it("another user's node stops the previous user's background nodes", async () =>
     return background.listUnsent(conflux, { url, user: 'kim' })
   }), [{ room: 'hers', pending: 1 }])
 })
+
+for (const [failure, method] of [['a write', 'put'], ['the scan', 'getAllKeys']]) {
+  it(`after ${failure} has failed, a background node reports its performs, and does not yield`, async () => {
+    assert.deepEqual(await page.evaluate(async (method) => {
+      const [original, { reportError }] = [IDBObjectStore.prototype[method], globalThis]
+      globalThis.reportError = () => {}
+      IDBObjectStore.prototype[method] = () => {
+        throw new DOMException('full', 'QuotaExceededError')
+      }
+      const options = { offline: 'una', storage: 'memory' }
+      const refused = []
+      const abandon = (word, timeout) => {
+        const node = create(method, options)
+        node.on('error', () => {})
+        node.on('refused', ({ args, error }) => refused.push(error.code, ...args))
+        node.perform('add', [word], () => {})
+        return background.closeInBackground(node, { timeout })
+      }
+      line.isDown = true
+      await abandon('a', 0)
+      line.isDown = false
+      await Promise.all([abandon('b'), abandon('c')])
+      IDBObjectStore.prototype[method] = original
+      globalThis.reportError = reportError
+      return [refused, await read(method)]
+    }, method), [['OUTCOME_UNKNOWN', 'a'], ['b', 'c']])
+  })
+}
+
+it('a member of a fixed cluster does not wait for another member in the background', async () => {
+  assert.deepEqual(await page.evaluate(async () => {
+    const member = (id) => create('', { id, clusterSize: 3, channel: { name: 'memory', channel: 'members' } })
+    const old = member('a')
+    const done = old.perform('add', ['a']).catch((error) => error.code)
+    background.closeInBackground(old)
+    const nodes = [...'abc'].map(member)
+    return done.finally(() => Promise.all(nodes.map((node) => node.close())))
+  }), 'a')
+})
+
+it('invalid options leave the offline queue unlocked', async () => {
+  assert.deepEqual(await page.evaluate(async () => {
+    await leave('invalid', 'ivy', 'a')
+    const isRejected = await Promise.resolve().then(() => create('invalid', { offline: 'ivy', version: -1 })).then(() => false, () => true)
+    await background.closeInBackground(create('invalid', { offline: 'ivy' }))
+    return [isRejected, await read('invalid')]
+  }), [true, ['a']])
+})

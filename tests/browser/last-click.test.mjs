@@ -1,4 +1,5 @@
 // A page performs and goes away at once. `CONFLUX_ROUNDS=20` repeats each click 20 times.
+/* global stored */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { ROUNDS, openPage, openSite } from './support.mjs'
@@ -25,6 +26,8 @@ const prepare = (page, options) =>
     const { default: conflux } = await import('/conflux-wasm/browser.js')
     if (options.channel.token === 'never') options.channel.token = () => new Promise(() => {})
     globalThis.refused = []
+    globalThis.options = options
+    globalThis.stored = () => Object.keys(localStorage).filter((key) => key.startsWith('conflux:outbox:')).length
     const slow = (word) => {
       for (const end = performance.now() + 15; performance.now() < end;);
       return word
@@ -56,7 +59,7 @@ const clickAndClose = async (opener, options, before, script) => {
 }
 
 const expectState = async (page, words) => {
-  await page.waitForFunction(`node.getState().length >= ${words.length} && localStorage.length === 0 && node.status().pending === 0`)
+  await page.waitForFunction(`node.getState().length >= ${words.length} && stored() === 0 && node.status().pending === 0`)
   assert.deepEqual(await page.evaluate('node.read().then(() => [node.getState(), refused])'), [words, []])
 }
 
@@ -110,7 +113,7 @@ const leaveUnsent = async (context, options, before = '') => {
 }
 const refusals = async (page) => {
   await page.waitForFunction('refused.length > 0')
-  return page.evaluate('node.read().then(() => [refused, node.getState(), localStorage.length])')
+  return page.evaluate('node.read().then(() => [refused, node.getState(), stored()])')
 }
 
 it('completes a stored perform once when several pages are open', async (t) => {
@@ -133,8 +136,8 @@ it('deletes the stored copy before the page itself sends', async (t) => {
   const counts = await page.evaluate(async () => {
     const done = globalThis.start().perform('append', ['a'])
     await null
-    const before = localStorage.length
-    return new Promise((resolve) => globalThis.node.on('provisional', (state) => state.length > 0 && resolve([before, localStorage.length]))).finally(() => done)
+    const before = stored()
+    return new Promise((resolve) => globalThis.node.on('provisional', (state) => state.length > 0 && resolve([before, stored()]))).finally(() => done)
   })
   assert.deepEqual(counts, [1, 0])
 })
@@ -162,9 +165,71 @@ it('deletes stored performs on destroy() and logout()', async (t) => {
   for (const script of ['start().destroy()', "import('/conflux-wasm/background.js').then(({ logout }) => logout())"]) {
     await leaveUnsent(context, room('logout'))
     const page = await open(context, room('logout'), script)
-    assert.equal(await page.evaluate('localStorage.length'), 0)
+    assert.equal(await page.evaluate('stored()'), 0)
   }
 })
+
+const PAUSED = 'start().simulate({ paused: true })'
+const append = (word) => `node.perform('append', ['${word}'], () => {})`
+const HIDE = "dispatchEvent(new Event('pagehide'))"
+
+it('does not store performs again after a logout', async (t) => {
+  const page = await open(await newContext(t), room('again'), "import('/conflux-wasm/background.js').then((it) => void (globalThis.logout = it.logout))")
+  for (const script of ['logout()', 'await 0; logout()', 'await 0; localStorage.clear()']) {
+    assert.equal(await page.evaluate(`(async () => { ${PAUSED}; ${append('a')}; ${script}; ${HIDE}; return stored() })()`), 0, script)
+  }
+  await page.evaluate('node.simulate({ paused: false })')
+  await expectState(page, ['a'])
+})
+
+it('keeps a record under its first user', async (t) => {
+  const page = await open(await newContext(t), room('pinned'), '0')
+  const { user, performs } = await page.evaluate(`(async () => {
+    let sub = 'ann'
+    options.channel.token = () => new Promise(() => {})
+    start()[Symbol.for('conflux.context')].outbox.token = () => 'e30.' + btoa(JSON.stringify({ sub }))
+    await ${append('a')}
+    sub = 'bob'
+    await ${append('b')}
+    ${HIDE}
+    return JSON.parse(Object.values(localStorage)[0])
+  })()`)
+  assert.deepEqual([user, performs.map(({ json }) => json)], ['ann', ['["a"]']])
+})
+
+it('completes records oldest first, and leaves those of a newer version', async (t) => {
+  const context = await newContext(t)
+  const gone = await open(context, room('order'), 'let time = Date.now(); void (Date.now = () => time++)')
+  await gone.evaluate(`options.version = 2; ${PAUSED}; ${append('newer')}`)
+  for (const word of 'abcd') await gone.evaluate(`options.version = 1; ${PAUSED}; ${append(word)}`)
+  await gone.close()
+  const page = await open(context, room('order'), 'Promise.all([start().ready, start().ready])')
+  await page.waitForFunction('node.getState().length >= 4')
+  assert.deepEqual(await page.evaluate('[node.getState(), stored()]'), [[...'abcd'], 1])
+})
+
+it('refuses a stored value when a third page has sent a newer one', async (t) => {
+  const context = await newContext(t)
+  const old = await open(context, room('third'), `${PAUSED}; void node.perform('append', ['a'], { latest: 1 })`)
+  const page = await open(context, room('third'), "start().perform('append', ['b'], { latest: 1 }).then(() => node.close()).then(() => start().ready)")
+  await old.close()
+  assert.deepEqual(await refusals(page), [[['NOT_SENT', 'a']], ['b'], 0])
+})
+
+for (const kind of ['room', 'elastic']) {
+  it(`${kind}: a page without its lock does not repeat what another page has completed`, async (t) => {
+    const context = await newContext(t)
+    const page = await open(context, KINDS[kind]('twice'))
+    const suspended = await open(context, KINDS[kind]('twice'), `
+      const request = navigator.locks.request.bind(navigator.locks)
+      navigator.locks.request = (name, ...rest) => name.includes('outbox') ? Promise.reject(new Error('no lock')) : request(name, ...rest)
+      ${PAUSED}; void (globalThis.outcome = node.perform('append', ['a']).catch((error) => error.code))`)
+    await expectState(page, ['a'])
+    assert.equal(await suspended.evaluate(`${HIDE}; node.simulate({ paused: false }); outcome`), 'OUTCOME_UNKNOWN')
+    await suspended.evaluate("node.close().then(() => start().perform('append', ['b']))")
+    await expectState(page, ['a', 'b'])
+  })
+}
 
 it('stores offline typing as one perform, in order with the others', async (t) => {
   const options = KINDS.offline('typing')

@@ -3,7 +3,7 @@ import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 import { lacksField } from '../storage/owner.js'
 import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
-import { retire } from './shutdown.js'
+import { abandon, retire } from './shutdown.js'
 
 /** @import { Callback, Context } from './context.js' */
 
@@ -65,7 +65,7 @@ export const createHooks = (context) => {
       context.tickets.settle(ticket, error)
     },
     notice: (kind, code, message) => {
-      if (kind === 'begun') return context.outbox?.end()
+      if (kind === 'begun') return context.outbox?.end() && abandon(context)
       if (kind === 'closed') retire(context)
       notice(context, kind, code, message)
     },

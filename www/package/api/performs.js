@@ -34,7 +34,7 @@ export const submit = (context, ticket, name, args, { timeout, optimistic, lates
   tickets.performs.set(ticket, { name, args: list })
   if (series) tickets.join(ticket, series, replaced)
   context.outbox?.delete(replaced)
-  context.outbox?.add(ticket, { name, json, latest, expires: Date.now() + Math.min(timeout ?? Infinity, MAX_UNSENT_AGE) })
+  context.outbox?.add(ticket, { name, json, latest, time: Date.now(), expires: Date.now() + Math.min(timeout ?? Infinity, MAX_UNSENT_AGE) })
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)

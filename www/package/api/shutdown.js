@@ -44,13 +44,13 @@ export const stop = (context, error, status) => {
 
 /**
  * Stops a node whose core has crashed: releases its resources so that others take over, and emits the error.
- * @type {(context: Context, hooks: object, channel: object) => void}
+ * @type {(context: Context, hooks: object, channel: object, reason?: Error & { code: string }) => void}
  */
-export const crash = (context, hooks, channel) => {
+export const crash = (context, hooks, channel, reason) => {
   if (context.error) return
   // The stack may be too full for all that follows; later it is not.
-  queueMicrotask(() => crash(context, hooks, channel))
-  const error = crashed(context.instance.cause)
+  queueMicrotask(() => crash(context, hooks, channel, reason))
+  const error = reason ?? crashed(context.instance.cause)
   // If user code entered the core, then what called that code is still running, and must not do any more harm.
   mute(hooks)
   mute(channel)
@@ -65,6 +65,15 @@ export const crash = (context, hooks, channel) => {
     if (context.closing) context.core.close()
   })
   context.error = error
+}
+
+/**
+ * Stops a node that is about to send performs that another page has taken over. The core cannot withdraw them.
+ * @type {(context: Context) => void}
+ */
+export const abandon = (context) => {
+  context.core.simulate(true, true)
+  context.instance.ends.get(context.node)(fail('OUTCOME_UNKNOWN', 'another page has taken the unsent performs: reload the page'))
 }
 
 /**

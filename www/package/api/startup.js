@@ -157,7 +157,7 @@ const startCore = (context, checked, transport) => {
     get: (_, name) => (guarded[name] ??= guard(context, (...args) => context.rawCore?.[name](...args), (...args) => context.core[name]?.(...args))),
   })
   context.status = core.status()
-  context.instance.ends.set(context.node, () => crash(context, hooks, transport))
+  context.instance.ends.set(context.node, (/** @type {any} */ error) => crash(context, hooks, transport, error))
 }
 
 /**

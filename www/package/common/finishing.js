@@ -17,8 +17,8 @@ export const jobs = () => (/** @type {any} */ (globalThis)[Symbol.for('conflux.j
 /** A node's internal state (api/context.js); `undefined` for a mock or a wrapper. */
 export const contextOf = (/** @type {any} */ node) => node?.[Symbol.for('conflux.context')]
 
-/** Identifies a room or cluster. */
-const address = (/** @type {any} */ options) => JSON.stringify([options.cluster, options.channel])
+/** Identifies a room, an elastic cluster or one member of a fixed cluster. */
+const address = (/** @type {any} */ options) => JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
 
 /**
  * Closes a node once `done` resolves, or after `timeout` ms. A new node of the same room or cluster waits for that, which
@@ -26,18 +26,18 @@ const address = (/** @type {any} */ options) => JSON.stringify([options.cluster,
  * @param {any} node
  * @param {Promise<unknown>} done
  * @param {number} timeout
- * @param {() => void} [onClose] Called just before closing.
+ * @param {() => void} [onLoss] Called just before closing, unless the pending performs are stored.
  * @returns {Promise<void>}
  */
-export const finish = (node, done, timeout, onClose) => {
+export const finish = (node, done, timeout, onLoss) => {
   const { options, offline } = contextOf(node)
   /** @type {(value?: unknown) => void} */
   let end = () => {}
   const closed = new Promise((resolve) => (end = resolve)).then(async () => {
     clearTimeout(timer)
     // Performs are stored only once the queue is open.
-    await offline?.then((/** @type {any} */ queue) => queue.stored(), () => {})
-    onClose?.()
+    const isStored = await offline?.then((/** @type {any} */ queue) => queue.stored(), () => {})
+    if (!isStored) onLoss?.()
     await node.close()
     jobs().delete(job)
   })

@@ -7,9 +7,8 @@ import { contextOf, finish, jobs } from './finishing.js'
 /** The longest delay that `setTimeout` supports. */
 const MAX_TIMEOUT = 2 ** 31 - 1
 
-/** Emits `refused` for each pending perform that is not stored. */
-const reportPending = (/** @type {any} */ { offline, options, tickets, listeners }) => {
-  if (offline) return
+/** Emits `refused` for each pending perform. */
+const reportPending = (/** @type {any} */ { options, tickets, listeners }) => {
   for (const { name, args } of [...tickets.performs.values()]) {
     const error = fail('OUTCOME_UNKNOWN', `\`${name}\` was still pending when its background node closed, and may be lost`)
     if (listeners.refused.size === 0) console.warn(`conflux: ${error.message}`, args)

@@ -38,6 +38,8 @@ export class Offline {
   #gone
   /** @type {Promise<void> | undefined} */
   #firstScan
+  /** The newest write. @type {Promise<unknown> | undefined} */
+  #writing
   #isClosed = false
   #isFinishing = false
   /** The secret with which this node enters its room. @type {Promise<string>} */
@@ -136,7 +138,7 @@ export class Offline {
    */
   async write(number, begins, bytes) {
     try {
-      await this.#queue?.write(number, begins, bytes)
+      await (this.#writing = this.#queue?.write(number, begins, bytes))
     } catch (error) {
       if (this.#isClosed) return
       const queue = this.#queue
@@ -158,10 +160,12 @@ export class Offline {
     await this.#firstScan
   }
 
-  /** Resolves when the queue is open and the core has had a turn to write to it. Closing does not abort those writes. */
+  /** Waits until the queue is open and the core's writes have ended. Returns whether the pending performs are stored. */
   async stored() {
     await this.secret
     await new Promise((resolve) => setTimeout(resolve))
+    await this.#writing?.catch(() => {})
+    return this.#queue !== undefined
   }
 
   /**
@@ -172,8 +176,9 @@ export class Offline {
    */
   yieldTo(next, node, end) {
     const { offline, channel: { url, room } } = this.#options
+    const handOver = async () => (await this.stored()) && end()
     if (next.offline && next.offline !== offline) end()
-    else if (next.channel?.url === url && next.channel.room === room) setTimeout(end, node.status().connected ? HANDOVER : 0)
+    else if (next.channel?.url === url && next.channel.room === room) setTimeout(handOver, node.status().connected ? HANDOVER : 0)
   }
 
   /** The node has closed. What still waits is for another page. */

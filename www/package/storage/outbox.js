@@ -1,17 +1,24 @@
 // Stores the performs that a page makes before it can send anything. recovery.js completes them in the next page.
 // They go to localStorage, because a page that closes at once has no time to open IndexedDB.
 import { drawSecret } from '../common/channel.js'
+import { jobs } from '../common/finishing.js'
 
-/** @typedef {{ name: string, json: string, expires: number, latest?: string | number }} OutboxPerform */
+/** @typedef {{ name: string, json: string, time: number, expires: number, latest?: string | number }} OutboxPerform */
 /** @typedef {{ user: string | null, version: number, performs: OutboxPerform[] }} OutboxRecord */
 
 export class Outbox {
-  /** By ticket. Unset once the node has begun to send. @type {Map<number, OutboxPerform> | undefined} */
+  /** By ticket. Unset once nothing may be stored any more. @type {Map<number, OutboxPerform> | undefined} */
   #performs = new Map()
   #key
   /** Releases the lock that tells other pages that this one is alive. @type {((value?: unknown) => void) | undefined} */
   #release
   #isDirty = false
+  #isStored = false
+  #logouts = jobs().logouts
+  /** The first known user. @type {string | null} */
+  #owner = null
+  /** The last result of `keys()`, which is called whenever a record appears or disappears. @type {string[]} */
+  #others = []
 
   /**
    * @param {any} options The node's options.
@@ -38,7 +45,15 @@ export class Outbox {
 
   /** The storage keys of this cluster's other pages. */
   keys() {
-    return Object.keys(localStorage).filter((key) => key.startsWith(this.prefix) && key !== this.#key)
+    return (this.#others = Object.keys(localStorage).filter((key) => key.startsWith(this.prefix) && key !== this.#key))
+  }
+
+  /**
+   * The storage key of a timestamp: when another page took a record or, with `perform`, this user last used its `latest` key.
+   * @param {string} key @param {OutboxPerform} [perform]
+   */
+  mark(key, perform) {
+    return `conflux:mark:${JSON.stringify([key, perform && [this.user, perform.name, perform.latest]])}`
   }
 
   clear() {
@@ -47,7 +62,20 @@ export class Outbox {
 
   /** @param {number} ticket @param {OutboxPerform} perform */
   add(ticket, perform) {
-    if (this.#performs?.set(ticket, perform)) this.#schedule()
+    if (this.#performs && (this.#owner ??= this.user) === this.user) {
+      this.#performs.set(ticket, perform)
+      this.#schedule()
+    }
+    this.#supersede(perform)
+  }
+
+  /** Keeps other pages from recovering an older value. */
+  #supersede = (/** @type {OutboxPerform} */ perform) => {
+    try {
+      if (perform.latest !== undefined) for (const key of this.#others) localStorage[this.mark(key, perform)] = perform.time
+    } catch {
+      // Over quota. Only this page knows of its newer value.
+    }
   }
 
   /** @param {number} ticket */
@@ -55,10 +83,13 @@ export class Outbox {
     if (this.#performs?.delete(ticket)) this.#schedule()
   }
 
-  /** Must be called before the first perform is sent, or the next page could repeat it. */
+  /** Must be called before the first perform is sent, or the next page could repeat it. Truthy if one already took the record. */
   end() {
+    // The user may have been unknown until now.
+    this.#performs?.forEach(this.#supersede)
     this.#performs = undefined
     this.#write()
+    return localStorage[this.mark(this.#key)]
   }
 
   /** Writes after the core's turn, so that a page that can send stores nothing. */
@@ -69,6 +100,9 @@ export class Outbox {
 
   #write = () => {
     this.#isDirty = false
+    // A record that was taken or deleted must not come back.
+    if (this.#logouts !== jobs().logouts || (this.#isStored && !localStorage[this.#key])) this.#performs = undefined
+    this.#isStored = false
     const performs = [...this.#performs?.values() ?? []]
     try {
       if (performs.length === 0) {
@@ -79,11 +113,14 @@ export class Outbox {
       }
       if (!this.#release) {
         const released = new Promise((resolve) => (this.#release = resolve))
-        navigator.locks.request(this.#key, () => released).catch(() => {})
+        const lock = () => navigator.locks.request(this.#key, () => released)
+        // Chromium rejects a request that is answered during `window.open()`.
+        lock().catch(lock).catch(() => {})
         // The token may have arrived by then.
         addEventListener('pagehide', this.#write)
       }
-      localStorage.setItem(this.#key, JSON.stringify({ user: this.user, version: this.options.version ?? 1, performs }))
+      localStorage.setItem(this.#key, JSON.stringify({ user: this.#owner ??= this.user, version: this.options.version ?? 1, performs }))
+      this.#isStored = true
     } catch (error) {
       // Over quota. The previous record may list performs that have been rejected since.
       localStorage.removeItem(this.#key)

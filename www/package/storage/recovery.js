@@ -15,18 +15,21 @@ import { fail } from '../common/errors.js'
 const PROPAGATION = 200
 /** How long a page that is connecting or offline waits before it checks again, in ms. */
 const POLL = 250
+/** How long marks are kept for suspended pages, in ms. */
+const MARK_AGE = 30 * 86_400_000
 
-/** The keys that each node is already waiting for. @type {WeakMap<Outbox, Set<string>>} */
-const watched = new WeakMap()
+/** @type {WeakSet<Outbox>} */
+const watching = new WeakSet()
 
 const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms))
 
 /** @type {(key: string) => OutboxRecord | null} */
 const read = (key) => JSON.parse(localStorage.getItem(key) ?? 'null')
 
-/** @type {(host: Host, record: OutboxRecord) => void} */
-const complete = ({ node, refuse, hasPerformed }, { user, version, performs }) => {
-  for (const { name, json, expires, latest } of performs) {
+/** @type {(host: Host, key: string, record: OutboxRecord) => Promise<unknown>} */
+const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, performs }) =>
+  Promise.all(performs.map(async (perform) => {
+    const { name, json, time, expires, latest } = perform
     // The arguments of an unknown user may be private.
     const args = user === null ? [] : JSON.parse(json)
     const reject = (/** @type {Error} */ error) => refuse({ name, args, version, error })
@@ -34,45 +37,63 @@ const complete = ({ node, refuse, hasPerformed }, { user, version, performs }) =
     const timeout = expires - Date.now()
     if (user === null) drop('its user is unknown')
     else if (timeout <= 0) drop('it has expired')
-    else if (hasPerformed(name, latest)) drop('this page has its own value for its `latest` key')
-    else node.perform(name, args, { timeout }).catch(reject)
+    else if (hasPerformed(name, latest) || localStorage[outbox.mark(key, perform)] >= time) drop('another page has its own value for its `latest` key')
+    else await node.perform(name, args, { timeout }).catch(reject)
+  }))
+
+/** The keys and records that this node may take, oldest first. Those of a newer app version are left for that version. */
+const candidates = (/** @type {Outbox} */ outbox) => outbox.keys()
+  .flatMap((key) => {
+    const record = read(key)
+    return record && record.version <= (outbox.options.version ?? 1) && [null, outbox.user].includes(record.user) ? { key, ...record } : []
+  })
+  .sort((a, b) => a.performs[0].time - b.performs[0].time)
+
+const canSend = (/** @type {any} */ node) => node.status().phase === 'member' && node.status().leaderId !== null
+
+/**
+ * Runs `task` if the lock is free. Waiting for it would keep this page out of the back/forward cache.
+ * @type {(name: string, task: () => Promise<void>) => Promise<unknown>}
+ */
+const tryLock = (name, task) => navigator.locks.request(name, { ifAvailable: true }, (lock) => lock && task())
+
+/** Completes the records whose pages are gone, one at a time. */
+const takeAll = async (/** @type {Host} */ host) => {
+  const { node, outbox } = host
+  for (const { key } of candidates(outbox)) {
+    let isConnected = true
+    await tryLock(key, async () => {
+      await sleep(PROPAGATION)
+      const { pending = [] } = await navigator.locks.query()
+      const record = candidates(outbox).find((record) => record.key === key)
+      isConnected = canSend(node)
+      // Only the record's own page ever waits for the lock.
+      if (!record || !isConnected || pending.some(({ name }) => name === key)) return
+      localStorage.removeItem(key)
+      // Its page may only be suspended. The mark is smaller than the record, so it fits.
+      localStorage[outbox.mark(key)] = Date.now()
+      await complete(host, key, record)
+    })
+    if (!isConnected) return
   }
 }
 
-/**
- * Takes a record if its page is gone and this node can send. Returns whether to try again.
- * @type {(host: Host, key: string) => Promise<boolean>}
- */
-const attempt = async (host, key) => {
+/** Watches the cluster's records until none is left for this node, or it has stopped. */
+export const recover = async (/** @type {Host} */ host) => {
   const { node, outbox } = host
-  const record = read(key)
-  if (!record || !['forming', 'member'].includes(node.status().phase)) return false
-  const canSend = () => node.status().phase === 'member' && node.status().leaderId !== null
-  if (!canSend()) return true
-  if (record.user !== null && record.user !== outbox.user) return false
-  // Waiting for the lock would keep this page out of the back/forward cache. Failures are retried, because Chromium
-  // rejects a request that is answered during `window.open()`.
-  return navigator.locks.request(key, { ifAvailable: true }, async (lock) => {
-    if (!lock) return true
-    await sleep(PROPAGATION)
-    const { pending = [] } = await navigator.locks.query()
-    // Only the record's own page ever waits for the lock.
-    if (!canSend() || pending.some(({ name }) => name === key)) return true
-    const current = read(key)
-    if (current?.user !== record.user) return true
-    localStorage.removeItem(key)
-    complete(host, current)
-    return false
-  }).catch(() => true)
-}
-
-/** Watches each of the cluster's records until it is gone, or this node has stopped. */
-export const recover = (/** @type {Host} */ host) => {
-  const keys = watched.get(host.outbox) ?? new Set()
-  watched.set(host.outbox, keys)
-  return Promise.all(host.outbox.keys().filter((key) => !keys.has(key)).map(async (key) => {
-    keys.add(key)
-    while (await attempt(host, key)) await sleep(POLL)
-    keys.delete(key)
-  }))
+  if (watching.has(outbox)) return
+  watching.add(outbox)
+  try {
+    for (const key of Object.keys(localStorage)) {
+      if (key.startsWith('conflux:mark:') && localStorage[key] < Date.now() - MARK_AGE) localStorage.removeItem(key)
+    }
+    // The user may be unknown until the node can send.
+    while (['forming', 'member'].includes(node.status().phase) && (canSend(node) ? candidates(outbox) : outbox.keys()).length > 0) {
+      // One page at a time keeps the order. Failures are retried: Chromium rejects a request that is answered during `window.open()`.
+      if (canSend(node)) await tryLock(outbox.prefix, () => takeAll(host)).catch(() => {})
+      await sleep(POLL)
+    }
+  } finally {
+    watching.delete(outbox)
+  }
 }
