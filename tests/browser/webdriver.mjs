@@ -84,6 +84,18 @@ class Page {
     return this.#command('POST', '/back', {})
   }
 
+  async click(selector) {
+    const element = await this.#command('POST', '/element', { using: 'css selector', value: selector })
+    await this.#command('POST', `/element/${Object.values(element)[0]}/click`, {})
+  }
+
+  keyboard = {
+    type: (text) => {
+      const actions = [...text].flatMap((value) => [{ type: 'keyDown', value }, { type: 'keyUp', value }])
+      return this.#command('POST', '/actions', { actions: [{ type: 'key', id: 'keyboard', actions }] })
+    },
+  }
+
   async bringToFront() {
     await this.#command('GET', '/title')
   }

@@ -16,6 +16,7 @@ export const startBalancer = async (relays) => {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return {
     port: server.address().port,
+    close: () => server.close(),
     /** Drops every `nth` connection. */
     drop: (nth) => [...clients].forEach((client, index) => index % nth === 0 && client.destroy()),
   }
