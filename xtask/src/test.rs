@@ -130,6 +130,7 @@ fn other_engines(built: &Built) -> Result<()> {
         ("firefox", "browser/elastic.test.mjs"),
         ("firefox", "browser/lab.test.mjs"),
         ("firefox", "browser/restrictions.test.mjs"),
+        ("firefox", "browser/user.test.mjs"),
         ("webkit", "browser/elastic.test.mjs"),
         ("chromium", "engines/angular.test.mjs"),
         ("chromium", "engines/chromium.test.mjs"),

@@ -65,6 +65,9 @@ export const watchPage = (core, suspends) => {
       [globalThis, 'pagehide', leave],
       [globalThis, 'pageshow', comeBack],
     )
+  } else {
+    // Firefox closes WebSockets inside `location.assign()`, before the microtask that would send the same click's perform.
+    listeners.push([globalThis, 'beforeunload', () => core.turn(false)])
   }
   const unlisten = listen(listeners)
   return {
