@@ -32,6 +32,8 @@ export class Ledger {
   ops = []
   /** Databases that stay, because the page that had asked for their deletion died before that was begun. */
   #dropped = new Set()
+  /** By page, the incarnation that it last found in the registry. */
+  #lastRead = new Map()
 
   constructor(world, cluster) {
     this.world = world
@@ -47,6 +49,7 @@ export class Ledger {
   /** A transaction was committed. */
   committed(database, back) {
     const { page } = back
+    if (database.name === this.cluster && this.current) this.#lastRead.set(page, this.current)
     if (!back.isWrite) return
     if (database.name === this.cluster) return this.#registry(page, database.stores.get('registry').get('cluster'))
     const node = database.name.slice(this.cluster.length + 1)
@@ -123,7 +126,10 @@ export class Ledger {
 
   /** The incarnation of a page's own node. */
   of(page) {
-    return this.nodes.get(page.node.status().id)
+    const { id } = page.node.status()
+    // A new node follows the leader before its record is stored. It belongs to the cluster that its page has found.
+    if (id && !this.nodes.has(id)) this.nodes.set(id, this.#lastRead.get(page))
+    return this.nodes.get(id)
   }
 
   /** A page reports a committed action. */

@@ -13,6 +13,7 @@ const FAILED = {
   5500131: 'a page that had asked twice whose its cluster is kept a channel for ever',
   7001847: 'a page that ended its cluster while storage failed had a timer that fired without end',
   // In these, only the simulator was wrong.
+  140: 'a new node may report commits before its record is stored',
   1352: 'a page that dies as soon as it has registered its node has told nobody',
   7002782: 'a page that was just thawed may still say that it has a node which another page has taken over',
   7008780: 'news that got lost are missed also after the faults have stopped',
