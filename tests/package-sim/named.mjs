@@ -27,8 +27,8 @@ export const NAMED = [
   },
   {
     name: 'fences-lost-with-snapshot',
-    seed: 132,
-    why: 'a former owner of the node can write again once the next one has made a snapshot',
+    seed: 1266,
+    why: 'a former owner of the node can write again once a snapshot or a deletion has cleared the log',
     file: 'nodes.js',
     from: '    for (const key of this.#fences) log.put(key, key)\n',
     to: '',
@@ -169,7 +169,7 @@ export const NAMED = [
   },
   {
     name: 'other-database-not-noticed',
-    seed: 7,
+    seed: 5442,
     why: 'a node writes into a database that was made again in the meantime',
     file: 'nodes.js',
     from: "      if (!this.#seen) throw new DOMException('', 'AbortError')\n",
