@@ -33,7 +33,10 @@ impl Client {
         if self.session.is_some() || order.log().term(applied) != Some(term) {
             return;
         }
-        if let Some(early) = self.early.take_if(|early| early.term < term) {
+        // A room's epoch can also go down, when a backup is restored.
+        let is_over =
+            |it: &mut Early| it.term < term || it.term > term && order.vouches_for_senders();
+        if let Some(early) = self.early.take_if(is_over) {
             if early.is_in_doubt {
                 self.handle_session_lost();
             }
