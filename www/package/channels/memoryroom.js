@@ -6,7 +6,8 @@ import { describe, invalid } from '../common/options.js'
 
 /** @type {Map<string, Room>} */
 const rooms = new Map()
-let lastId = 0
+/** Ids start at 2, because a host treats 1 as its own node (`GUEST` in src/host/room.rs). */
+let lastId = 1
 
 class Room {
   /** @type {Set<Guest>} */
