@@ -72,9 +72,9 @@ class Conflux {
 
   /** @param {Callback} [callback] */
   read(callback) {
-    const [ticket, promise] = this.#context.tickets.add(callback)
-    this.#context.core.read(ticket)
-    return promise
+    // The core first: if a full stack makes it throw, no promise is left to reject unhandled.
+    this.#context.core.read(this.#context.tickets.next)
+    return this.#context.tickets.add(callback)[1]
   }
 
   async settled() {

@@ -17,7 +17,8 @@ export class Tickets {
   #series = new Map()
   /** For each pending `latest` perform: its series and the tickets that it has replaced. @type {Map<number, [Series, number[]]>} */
   #joined = new Map()
-  #next = 1
+  /** The ticket that `add` returns next. */
+  next = 1
   /** @type {((value?: unknown) => void)[]} */
   #onIdle = []
   /** The method and arguments of each pending perform. @type {Map<number, object>} */
@@ -35,7 +36,7 @@ export class Tickets {
    * @returns {[number, Promise<unknown> | undefined]}
    */
   add(callback) {
-    const ticket = this.#next++
+    const ticket = this.next++
     if (typeof callback === 'function') {
       const tell = /** @type {(...args: unknown[]) => void} */ (callback)
       this.#waiting.set(ticket, (error, value) => {
