@@ -12,7 +12,7 @@ const SHARED = {
   './shell.js': 'createConflux',
   './platform.js': 'browser',
   './errors.js': 'cannotLoad, fail, report',
-  './channel.js': 'drawSecret',
+  './channel.js': 'drawSecret, joined',
   './database.js': 'Database',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */

@@ -66,8 +66,14 @@ export const watchPage = (core, suspends) => {
       [globalThis, 'pageshow', comeBack],
     )
   } else {
-    // Firefox closes WebSockets inside `location.assign()`, before the microtask that would send the same click's perform.
-    listeners.push([globalThis, 'beforeunload', () => core.turn(false)])
+    const flush = () => {
+      // Firefox closes WebSockets inside `location.assign()`, before the microtask that would send the same click's perform.
+      core.turn(false)
+      // Hiding writes the room's copy, and WebKit drops writes that start later. The user may still choose to stay.
+      core.visible(false)
+      core.visible(!document.hidden)
+    }
+    listeners.push([globalThis, 'beforeunload', flush])
   }
   const unlisten = listen(listeners)
   return {

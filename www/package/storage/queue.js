@@ -1,6 +1,6 @@
 // Performs that outlive their page. Each page of a room has a log of what waits, under a secret by which the relay knows it.
 // When the page is gone, another one takes the log, and goes on as the same guest. What is in the log is the core's.
-import { drawSecret } from '../common/channel.js'
+import { drawSecret, joined } from '../common/channel.js'
 import { Database } from './database.js'
 
 /** The log of one page, which belongs to whoever has its lock. */
@@ -90,7 +90,7 @@ export class Queues {
     const release = await this.#lock(secret)
     if (!release) return undefined
     const [records] = await this.#database.read(['values'], secret)
-    return new Queue(this.#database, secret, new Uint8Array(await new Blob(records).arrayBuffer()), release)
+    return new Queue(this.#database, secret, joined(records), release)
   }
 
   /** Makes `taken`, or else a new queue, this tab's own. */

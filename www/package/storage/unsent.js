@@ -1,4 +1,5 @@
 // Finds a user's stored offline queues (queue.js) without locking or changing them.
+import { joined } from '../common/channel.js'
 import { Database, databaseNames } from './database.js'
 
 /**
@@ -19,10 +20,10 @@ export const queueDatabases = async (url, user) => {
 export const readQueues = async (/** @type {string} */ name) => {
   const database = new Database(name)
   const [keys, records] = await database.read(['keys', 'values']).finally(() => database.end())
-  /** @type {Record<string, BlobPart[]>} */
+  /** @type {Record<string, Uint8Array[]>} */
   const queues = {}
   for (const [i, [secret]] of keys.entries()) (queues[secret] ??= []).push(records[i])
-  return Promise.all(Object.values(queues).map(async (parts) => new Uint8Array(await new Blob(parts).arrayBuffer())))
+  return Object.values(queues).map(joined)
 }
 
 /** Whether a live node holds one of the database's queues. */
