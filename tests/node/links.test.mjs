@@ -11,7 +11,8 @@ const pages = ['README.md', 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'www/examples/
 const anchors = async (page) => {
   const text = (await readFile(page, 'utf8')).replace(/^```[\s\S]*?^```/gm, '')
   const headings = [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading]) => heading.toLowerCase())
-  return headings.map((heading) => heading.replace(/[^\p{L}\p{N}_ -]/gu, '').replaceAll(' ', '-'))
+  const ids = [...text.matchAll(/<a id="([^"]+)">/g)].map(([, id]) => id)
+  return [...headings, ...ids].map((heading) => heading.replace(/[^\p{L}\p{N}_ -]/gu, '').replaceAll(' ', '-'))
 }
 
 for (const page of pages) {

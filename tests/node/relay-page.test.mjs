@@ -59,7 +59,7 @@ describe('docs/relay*.md', () => {
     for (const [, name] of text.matchAll(/--([a-z][a-z-]+)/g)) {
       if (!ofOthers.includes(name)) assert.ok(help.includes(`--${name} `) || help.includes(`--${name}\n`), name)
     }
-    const source = await readFile('relay/src/queue.rs', 'utf8')
+    const source = await readFile('src/room/service/close.rs', 'utf8')
     const codes = (text, pattern) => [...new Set([...text.matchAll(pattern)].map(([, code]) => code))].sort()
     assert.deepEqual(codes(text, /^\| (\d{4})/gm), codes(source.split('#[cfg(test)]')[0], /\((\d{4}), /g))
   })

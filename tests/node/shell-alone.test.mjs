@@ -160,7 +160,7 @@ describe('options', () => {
       assert.deepEqual(warnings.splice(0), expected)
     }
     const { hooks } = make({ reduce: push }).core
-    hooks.reduce(hooks.load(`{"items":["${'x'.repeat(10_000)}"]}`, false), '1')
+    hooks.reduce(hooks.load(`{"items":["${'x'.repeat(10_000)}"],"length":1}`, false), '1')
     let saved = 0
     const serialize = (state) => (saved++, state)
     const grow = (state, size) => (size === null ? '' : 'x'.repeat(size))
