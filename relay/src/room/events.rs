@@ -6,12 +6,12 @@ use tokio::sync::OwnedSemaphorePermit;
 
 use crate::queue::Outbox;
 
-/// What happens to a room.
+/// What happens to a room. Large values are boxed, because even an idle room's queue has 32 slots.
 pub(super) enum Event {
     /// A guest has connected.
-    Arrived(Visitor, Outbox),
+    Arrived(Box<Visitor>, Outbox),
     /// An input for the service. The permit accounts for its memory while it waits.
-    Input(Input, Option<OwnedSemaphorePermit>),
+    Input(Box<Input>, Option<OwnedSemaphorePermit>),
     /// The room's size, in bytes.
     Size(u64),
     /// The room's log does not work.
@@ -20,6 +20,6 @@ pub(super) enum Event {
 
 impl From<Input> for Event {
     fn from(input: Input) -> Self {
-        Self::Input(input, None)
+        Self::Input(Box::new(input), None)
     }
 }

@@ -73,7 +73,7 @@ impl Registry {
         let mut rooms = lock(&self.rooms);
         let entrance = self.open(&mut rooms, room, &who)?;
         // This is done under the lock, so that no room ends while a guest is on its way.
-        let _ = entrance.events.send(Event::Arrived(who, outbox));
+        let _ = entrance.events.send(Event::Arrived(who.into(), outbox));
         Ok(entrance)
     }
 
@@ -162,8 +162,10 @@ impl Registry {
         while let Ok(event) = arriving.try_recv() {
             match event {
                 Event::Arrived(_, outbox) => outbox.queue().close(why.clone()),
-                Event::Input(Input::FromBranch(relay, ToRoom::Arrived(_)), _) => {
-                    if let Some(logs) = self.logs.opened() {
+                Event::Input(input, _) => {
+                    if let Input::FromBranch(relay, ToRoom::Arrived(_)) = *input
+                        && let Some(logs) = self.logs.opened()
+                    {
                         let close = ToBranch::CloseAll(why.clone());
                         logs.send(relay, Content::ToBranch(name.to_string(), close));
                     }

@@ -204,7 +204,7 @@ impl Visit for Connection<'_> {
         let size = bytes.len().min(self.limits.max_queue).min(u32::MAX as usize) as u32;
         // Both fail if the room has ended. Then the queue is closed, too.
         if let Ok(permit) = self.entrance.memory.clone().acquire_many_owned(size).await {
-            let said = Event::Input(Input::Received(self.connection, what), Some(permit));
+            let said = Event::Input(Input::Received(self.connection, what).into(), Some(permit));
             let _ = self.entrance.events.send(said);
         }
         Ok(())

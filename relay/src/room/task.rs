@@ -190,15 +190,15 @@ impl Room {
             Event::Arrived(visitor, outbox) => {
                 let order = outbox.serial;
                 self.sockets.insert(visitor.connection, (outbox, JoinSet::new()));
-                self.handle(Input::Connected(visitor, order));
+                self.handle(Input::Connected(*visitor, order));
             }
             Event::Input(input, _permit) => {
-                if let Input::Disconnected(socket) = input {
+                if let Input::Disconnected(socket) = *input {
                     self.sockets.remove(&socket);
-                } else if let Input::Log(Response::SnapshotStored(Some(_), _)) = input {
+                } else if let Input::Log(Response::SnapshotStored(Some(_), _)) = *input {
                     tokio::spawn(self.query(|it| it.log.size(&it.room).map(Event::Size)));
                 }
-                self.handle(input);
+                self.handle(*input);
             }
             Event::Size(size) => self.size = size,
             Event::Failed(error) => self.end = Some(End::Failed(error)),
