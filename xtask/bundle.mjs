@@ -44,6 +44,7 @@ export const bundle = async (folder) => {
     build({ ...common, stdin: { contents, resolveDir: folder }, outfile: 'conflux.js', external: ['./offline.js'], ...compact }),
     build({ ...common, entryPoints: ENTRIES, outdir: '.', external: ['./conflux_bg.inline.js'], plugins: [useShared] }),
     build({ ...common, entryPoints: STANDALONE, outdir: '.' }),
+    build({ ...common, entryPoints: ['server.js'], outdir: '.', platform: 'node', external: ['./node.cjs'] }),
   ])
   const inputs = results.flatMap(({ metafile }) => Object.keys(metafile.inputs)).filter((name) => name !== '<stdin>')
   for (const name of new Set([...inputs, ...NODE_ONLY])) rmSync(path.join(folder, name))

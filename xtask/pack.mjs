@@ -20,14 +20,14 @@ const linked = minifyLinkNames(readFileSync(inside('conflux_bg.wasm')), readFile
 writeFileSync(inside('conflux_bg.wasm'), linked.wasm)
 writeFileSync(inside('conflux.js'), linked.script)
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
-for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redux', 'zustand', 'undo', 'effects']) {
+for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redux', 'zustand', 'undo', 'effects', 'server']) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
     outfile: inside(`${name}.cjs`),
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    external: ['react'],
+    external: ['react', './node.cjs'],
   })
 }
 // Timers must neither keep a test runner waiting nor stand still when a test replaces the global ones.

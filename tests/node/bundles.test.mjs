@@ -38,13 +38,14 @@ it('entries that create nodes share one copy of each module', () => {
 
 /** The folders that each source folder may import, besides itself, `common` and `types`. */
 const LAYERS = {
-  entries: ['api', 'browser', 'channels', 'storage'],
+  entries: ['api', 'browser', 'channels', 'server', 'storage'],
   api: ['channels', 'storage'],
   browser: ['storage'],
   channels: [],
   storage: [],
   bindings: [],
   addons: [],
+  server: [],
   common: [],
 }
 

@@ -60,7 +60,7 @@ pub(crate) use self::logs::{Logs, Opened, Storage};
 pub(crate) use self::recovery::{Recovered, recover};
 pub(crate) use self::registry::Registry;
 pub(crate) use self::socket::serve;
-pub(crate) use self::tokens::{Access, Tokens};
+pub(crate) use self::tokens::{Access, Scope, Tokens};
 
 /// A random number, which nobody can foresee.
 pub(crate) fn random() -> u64 {

@@ -20,8 +20,17 @@ use crate::queue::CloseReason;
 /// Connections with a token end at latest after this time. Timers are not made for centuries.
 const MAX_LIFE: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
+/// The rooms for which a token is valid. Neither kind has wildcards.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Scope {
+    /// The claim `room`: exactly this room.
+    Room(String),
+    /// The claim `roomPrefix`: every room whose name starts with this.
+    Prefix(String),
+}
+
 /// What a guest may do.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Access {
     /// Whom the token names; empty without a token.
     pub(crate) subject: String,
@@ -34,6 +43,8 @@ pub(crate) struct Access {
     pub(super) may_judge: bool,
     /// After which time the token expires, if it does.
     pub(crate) life: Option<Duration>,
+    /// The token's `iat`, in seconds since 1970.
+    pub(crate) issued: Option<f64>,
 }
 
 /// Checks tokens.
@@ -52,15 +63,37 @@ struct Header {
     crit: Option<Value>,
 }
 
+impl Scope {
+    /// Removes the scope from a token's claims. Next to `room`, `roomPrefix` is the app's own claim.
+    fn take(claims: &mut Map<String, Value>) -> Option<Self> {
+        match claims.remove("room") {
+            Some(room) => Some(Self::Room(room.as_str()?.into())),
+            None => Some(Self::Prefix(claims.remove("roomPrefix")?.as_str()?.into())),
+        }
+    }
+
+    pub(crate) fn covers(&self, room: &str) -> bool {
+        match self {
+            Self::Room(name) => room == name,
+            Self::Prefix(prefix) => room.starts_with(prefix),
+        }
+    }
+}
+
 impl Access {
     /// What everybody may do if the relay checks no tokens.
     pub(crate) fn open() -> Self {
         Self { may_write: true, may_judge: true, ..Self::default() }
     }
 
+    /// Whether a verified token has the role `judge`. Other guests may be allowed to judge, too.
+    pub(crate) fn is_judge(&self) -> bool {
+        self.role.as_deref() == Some("judge")
+    }
+
     /// The same without the claims that differ between a user's tokens.
     pub(super) fn shared(&self) -> Self {
-        let mut shared = self.clone();
+        let mut shared = Self { issued: None, ..self.clone() };
         if let Ok(mut claims) = serde_json::from_str::<Map<_, _>>(&self.claims) {
             claims.retain(|name, _| !["iat", "nbf", "jti"].contains(&name.as_str()));
             shared.claims = Value::Object(claims).to_string();
@@ -148,17 +181,27 @@ impl Tokens {
 
     /// What the owner of a token may do in a room.
     pub(crate) fn check(&self, token: Option<&str>, room: &str) -> Result<Access, CloseReason> {
+        let why = match self.verify(token)? {
+            (scope, access) if scope.covers(room) => return Ok(access),
+            (Scope::Room(_), _) => "the token's claim `room` is another room",
+            (Scope::Prefix(_), _) => "the room's name does not start with the token's `roomPrefix`",
+        };
+        Err(CloseReason::Forbidden(why.into()))
+    }
+
+    /// The rooms that a token covers, and what its owner may do there.
+    pub(crate) fn verify(&self, token: Option<&str>) -> Result<(Scope, Access), CloseReason> {
         let missing = "this relay needs a token: give the channel a `token`";
         let token = token.ok_or(CloseReason::Unauthorized(missing))?;
         let (mut claims, life) = self.current(token)?;
         claims.remove("exp");
+        let why = "the token needs a string as its claim `room` or `roomPrefix`";
+        let scope = Scope::take(&mut claims).ok_or_else(|| CloseReason::Forbidden(why.into()))?;
+        let issued = claims.get("iat").and_then(Value::as_f64).map(seconds);
         let mut text = |name| match claims.remove(name) {
             Some(Value::String(text)) => Some(text),
             _ => None,
         };
-        if text("room").as_deref() != Some(room) {
-            return Err(CloseReason::Forbidden("the token's claim `room` is another room".into()));
-        }
         let role = text("role");
         let (may_write, may_judge) = match role.as_deref() {
             Some("read") => (false, false),
@@ -175,7 +218,8 @@ impl Tokens {
         let name = text("name").unwrap_or_default();
         claims.insert("sub".into(), subject.clone().into());
         let claims = Value::Object(claims).to_string();
-        Ok(Access { subject, name, claims, role, may_write, may_judge, life: Some(life) })
+        let life = Some(life);
+        Ok((scope, Access { subject, name, claims, role, may_write, may_judge, life, issued }))
     }
 }
 

@@ -1,0 +1,3 @@
+import type * as api from './server.js' with { 'resolution-mode': 'import' }
+
+export declare const signToken: typeof api.signToken
