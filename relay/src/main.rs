@@ -40,7 +40,7 @@ use crate::cluster_leases::Leases;
 use crate::health::Health;
 use crate::metrics::Metrics;
 use crate::options::{Judges, LogFormat, Options};
-use crate::room::{Agents, Bus, Forgetting, Logs, Registry, Storage, Tokens, forget};
+use crate::room::{Agents, Bus, Forgetting, Logs, Registry, Revocations, Storage, Tokens, forget};
 use crate::rooms::Rooms;
 
 /// How long the relay waits for its sockets to close when it shuts down.
@@ -59,6 +59,7 @@ struct Relay {
     metrics: Arc<Metrics>,
     /// `None` if rooms are open.
     tokens: Option<Tokens>,
+    revocations: Arc<Revocations>,
     /// Becomes true when the relay shuts down.
     stopping: watch::Receiver<bool>,
 }
@@ -188,6 +189,7 @@ impl Relay {
             options,
             rooms,
             leases: Leases::default(),
+            revocations: Revocations::new(registry.clone()),
             registry,
             agents,
             running: api::Running::default(),

@@ -61,7 +61,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       assert.ok(files.every((name) => /^[\w.]+$/.test(name)))
       assert.deepEqual(files.toSorted(), [
         'LICENSE', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'memoryroom.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
-        'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'package.json',
+        'index.d.ts', 'inline.d.ts', 'inline.js', 'node.cjs', 'node.d.cts', 'node.js', 'openapi.json', 'package.json',
         'react.cjs', 'react.d.cts', 'react.d.ts', 'react.js', 'redux.cjs', 'redux.d.cts', 'redux.d.ts', 'redux.js',
         'background.cjs', 'background.d.cts', 'background.d.ts', 'background.js', 'background.js.map',
         'server.cjs', 'server.d.cts', 'server.d.ts', 'server.js', 'server.js.map',
@@ -125,7 +125,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       assert.deepEqual(JSON.parse(out), pinned)
       const { exports } = JSON.parse(await readFile(path.join(folder, 'node_modules/conflux-wasm/package.json'), 'utf8'))
       const entries = Object.keys(pinned).map((entry) => entry.replace('conflux-wasm', '.'))
-      assert.deepEqual(Object.keys(exports), [...entries, './conflux_bg.wasm', './package.json'])
+      assert.deepEqual(Object.keys(exports), [...entries, './conflux_bg.wasm', './openapi.json', './package.json'])
     })
 
     it('names the version of redis that the channel needs if an older one is installed', async () => {

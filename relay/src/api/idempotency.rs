@@ -16,7 +16,7 @@ use tokio::time::Instant;
 use super::body::Perform;
 use crate::Relay;
 use crate::queue::lock;
-use crate::room::{Access, Answer, Call, Key, Progress, Recovered, recover};
+use crate::room::{Answer, Call, Grant, Key, Progress, Recovered, recover};
 
 /// The keys for which this relay is answering a request, with their fingerprints.
 #[derive(Default)]
@@ -46,11 +46,11 @@ fn unknown() -> Answer {
 pub(super) async fn perform(
     relay: Arc<Relay>,
     room: String,
-    access: Access,
+    grant: Grant,
     key: &[u8],
     perform: Perform,
 ) -> Answer {
-    let id = hash(&[room.as_bytes(), access.subject.as_bytes(), key]);
+    let id = hash(&[room.as_bytes(), grant.access.subject.as_bytes(), key]);
     let fingerprint = hash(&[perform.method.as_bytes(), perform.canonical_args().as_bytes()]);
     {
         let mut running = lock(&relay.running.0);
@@ -62,7 +62,7 @@ pub(super) async fn perform(
     // The task continues if the client disconnects.
     let answered = tokio::spawn(async move {
         let key = Key { id: id.clone(), fingerprint, stored: None };
-        let answer = resolve(&relay, &room, &access, key, perform).await;
+        let answer = resolve(&relay, &room, &grant, key, perform).await;
         lock(&relay.running.0).remove(&id);
         answer.unwrap_or_else(Answer::storage_failed)
     });
@@ -73,7 +73,7 @@ pub(super) async fn perform(
 async fn resolve(
     relay: &Relay,
     room: &str,
-    access: &Access,
+    grant: &Grant,
     mut key: Key,
     Perform { method, args, timeout }: Perform,
 ) -> Result<Answer, String> {
@@ -89,7 +89,7 @@ async fn resolve(
             Progress::Unknown => return Ok(unknown()),
             Progress::Sent(attempt) if untraceable == Some(attempt) => return Ok(unknown()),
             Progress::Sent(attempt) => {
-                match recover(registry, room, access, attempt, deadline).await? {
+                match recover(registry, room, &grant.access, attempt, deadline).await? {
                     Recovered::NoEffect => {}
                     Recovered::Pending => return Ok(Answer::timeout()),
                     // Its agent may have stored the answer, and acknowledged it, in the meantime.
@@ -106,8 +106,8 @@ async fn resolve(
             }
         }
         let (method, args, key) = (method.clone(), args.clone(), Some(key.clone()));
-        let call = Call { method, args, deadline, key };
-        if let Some(answer) = relay.agents.perform(room, access, call).await {
+        let call = Call { method, args, deadline, key, grant: grant.clone() };
+        if let Some(answer) = relay.agents.perform(room, &grant.access, call).await {
             return Ok(answer);
         }
     }

@@ -9,7 +9,8 @@ use conflux::room::{Outcome, Position, Stored};
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
 use super::{
-    Append, ArchiveError, Error, Log, Reading, Snapshot, Swap, deletion, requests, tables,
+    Append, ArchiveError, Error, Log, Reading, Snapshot, Swap, deletion, requests, revocations,
+    tables,
 };
 use crate::repeats;
 
@@ -133,6 +134,23 @@ impl<D: Database> Log for DatabaseLog<D> {
             self.export_to(room, path)?;
         }
         Ok(deletion::delete(&self.0, room, Some(since)).map_err(|problem| problem.of(room))?)
+    }
+
+    fn list(
+        &self,
+        first: &str,
+        after: &str,
+        limit: usize,
+    ) -> Result<Vec<(String, Position)>, Error> {
+        self.read_room("", |sql| tables::list(sql, first, after, limit))
+    }
+
+    fn add_revocation(&self, text: &str) -> Result<(), Error> {
+        self.write_room("", |sql| revocations::add(sql, text))
+    }
+
+    fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error> {
+        self.read_room("", |sql| revocations::read(sql, from))
     }
 
     fn request(&self, id: &str) -> Result<Option<String>, Error> {

@@ -1,6 +1,6 @@
 //! Logs that end with the process, for tests and for rooms that nobody needs to keep.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::path::Path;
 use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
@@ -21,9 +21,10 @@ fn now() -> u64 {
 /// Logs in memory.
 #[derive(Debug, Default)]
 pub struct MemoryLog {
-    rooms: Mutex<HashMap<String, Room>>,
+    rooms: Mutex<BTreeMap<String, Room>>,
     /// When each idempotency key was written, and its text.
     requests: Mutex<HashMap<String, (u64, String)>>,
+    revocations: Mutex<Vec<String>>,
 }
 
 #[derive(Debug, Default)]
@@ -34,7 +35,7 @@ struct Room {
 }
 
 impl MemoryLog {
-    fn rooms(&self) -> MutexGuard<'_, HashMap<String, Room>> {
+    fn rooms(&self) -> MutexGuard<'_, BTreeMap<String, Room>> {
         self.rooms.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -111,6 +112,29 @@ impl Log for MemoryLog {
         let mut rooms = self.rooms();
         let is_unused = rooms.get(room).is_some_and(|room| room.used < since);
         Ok(is_unused && rooms.remove(room).is_some())
+    }
+
+    fn list(
+        &self,
+        first: &str,
+        after: &str,
+        limit: usize,
+    ) -> Result<Vec<(String, Position)>, Error> {
+        let rooms = self.rooms();
+        let ends = rooms
+            .range(first.max(after).to_string()..)
+            .map(|(name, room)| (name.clone(), room.log.end()));
+        Ok(ends.filter(|(name, end)| name != after && end.index > 0).take(limit).collect())
+    }
+
+    fn add_revocation(&self, text: &str) -> Result<(), Error> {
+        self.revocations.lock().unwrap_or_else(PoisonError::into_inner).push(text.into());
+        Ok(())
+    }
+
+    fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error> {
+        let all = self.revocations.lock().unwrap_or_else(PoisonError::into_inner);
+        Ok((from..).zip(all.iter().skip(from as usize).cloned()).collect())
     }
 
     fn request(&self, id: &str) -> Result<Option<String>, Error> {

@@ -19,6 +19,7 @@
 //! - `memory`: logs that end with the process
 //! - `sql`: what a log needs of a database
 //! - `values`, `tables`, `requests`: what is stored in one, and what a transaction does with it
+//! - `revocations`: the list of revoked tokens
 //! - `deletion`: deletes a room in small transactions
 //! - `files`: file system helpers
 //! - `database`: logs in a database
@@ -40,6 +41,7 @@ mod memory;
 mod postgres;
 mod redb;
 mod requests;
+mod revocations;
 mod sql;
 mod sqlite;
 mod tables;

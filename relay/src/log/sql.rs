@@ -77,6 +77,9 @@ impl Cell {
 
 /// A transaction.
 pub trait Transaction {
+    /// The clause that compares a text column by its bytes, whatever collation its table has.
+    const BYTE_ORDER: &str;
+
     /// Executes a statement. Returns how many rows it has changed.
     fn execute(&mut self, statement: &str, values: &[Value<'_>]) -> Result<u64, Problem>;
 

@@ -265,6 +265,8 @@ impl Database for Sqlite {
 }
 
 impl sql::Transaction for rusqlite::Transaction<'_> {
+    const BYTE_ORDER: &'static str = "COLLATE BINARY";
+
     fn execute(&mut self, statement: &str, values: &[Value<'_>]) -> Result<u64, Problem> {
         let mut statement = self.prepare_cached(statement)?;
         Ok(statement.execute(rusqlite::params_from_iter(values))? as u64)

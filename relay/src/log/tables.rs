@@ -463,6 +463,27 @@ pub(super) fn names(sql: &mut impl Transaction) -> Result<Vec<String>, Problem> 
     found.into_iter().map(|[name]| name.text()).collect()
 }
 
+/// A page of rooms: see [`super::Log::list`].
+pub(super) fn list<T: Transaction>(
+    sql: &mut T,
+    first: &str,
+    after: &str,
+    limit: usize,
+) -> Result<Vec<(String, Position)>, Problem> {
+    let order = T::BYTE_ORDER;
+    let found = sql.rows(
+        &format!(
+            "SELECT name, end_index, end_epoch FROM conflux_rooms
+             WHERE name {order} >= $1 AND name <> $2 ORDER BY name {order} LIMIT $3"
+        ),
+        &[Value::Text(first.max(after)), Value::Text(after), Value::Number(limit as u64)],
+    )?;
+    let rooms = found.into_iter().map(|[name, index, epoch]| {
+        Ok((name.text()?, Position::new(index.number()?, epoch.number()?)))
+    });
+    rooms.collect()
+}
+
 /// Makes sure that the tables have a format that this relay knows.
 pub(super) fn check_format(sql: &mut impl Transaction) -> Result<(), Problem> {
     let format = noted(sql, "format")?;

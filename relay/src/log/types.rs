@@ -200,6 +200,30 @@ pub trait Log: Send + Sync {
     /// When the room cannot be archived or deleted. Then it is still there.
     fn forget(&self, room: &str, since: u64, archive: Option<&Path>) -> Result<bool, ArchiveError>;
 
+    /// Up to `limit` rooms and their ends, in byte order. Their names are at least `first` and greater
+    /// than `after`.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn list(
+        &self,
+        first: &str,
+        after: &str,
+        limit: usize,
+    ) -> Result<Vec<(String, Position)>, Error>;
+
+    /// Appends to the list of revocations.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn add_revocation(&self, text: &str) -> Result<(), Error>;
+
+    /// The revocations with their numbers, in order, starting at number `from`.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error>;
+
     /// The text under an idempotency key.
     ///
     /// # Errors

@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::contents::json;
+use crate::queue::CloseReason;
 
 /// After these errors a perform has had no effect, and may succeed later.
 const RETRIABLE: [&str; 2] = ["UNKNOWN_METHOD", "BUSY"];
@@ -76,6 +77,17 @@ impl From<Outcome> for Answer {
             Outcome::Failed(Failure { code, message }) => {
                 Self::error(if code == "OUTCOME_UNKNOWN" { 504 } else { 422 }, &code, message)
             }
+        }
+    }
+}
+
+/// Why authorization has failed.
+impl From<CloseReason> for Answer {
+    fn from(reason: CloseReason) -> Self {
+        match reason {
+            CloseReason::Forbidden(why) => Self::error(403, "FORBIDDEN", why),
+            CloseReason::Stopped(why) => Self::storage_failed(why),
+            _ => Self::error(401, "UNAUTHORIZED", reason.code_and_reason().1),
         }
     }
 }

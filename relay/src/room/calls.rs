@@ -10,6 +10,7 @@ use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use super::answers::{Answer, Attempt, Key};
+use super::grant::Grant;
 
 /// What somebody performs.
 pub(crate) struct Call {
@@ -18,6 +19,7 @@ pub(crate) struct Call {
     pub(crate) args: String,
     pub(crate) deadline: Instant,
     pub(crate) key: Option<Key>,
+    pub(crate) grant: Grant,
 }
 
 /// Gets the answer, or `None` if another request has taken the call's key over.
@@ -66,7 +68,7 @@ impl Calls {
     pub(super) fn start(&mut self, client: &mut Client, now: u64) -> bool {
         let mut has_started = false;
         for (&ticket, Entry { call, phase, .. }) in &mut self.entries {
-            if matches!(phase, Phase::Held) {
+            if matches!(phase, Phase::Held) && call.grant.check().is_ok() {
                 (*phase, has_started) = (Phase::Performing, true);
                 let (method, args) = (mem::take(&mut call.method), mem::take(&mut call.args));
                 let args = args.into_bytes().into();
@@ -100,6 +102,10 @@ impl Calls {
     pub(super) fn expire(&mut self, client: &mut Client, no_judge: &str) {
         let (now, mut answers) = (Instant::now(), Vec::new());
         for (&ticket, Entry { call, caller, phase }) in &mut self.entries {
+            if let (Phase::Held, Err(revoked)) = (&phase, call.grant.check()) {
+                answers.push((ticket, revoked.into()));
+                continue;
+            }
             match phase {
                 _ if call.deadline > now => {}
                 Phase::Held => answers.push((ticket, Answer::error(503, "NO_JUDGE", no_judge))),

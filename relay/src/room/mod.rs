@@ -17,6 +17,7 @@
 //! - `storage`: one room's log
 //! - `events`, `task`: runs a room's service
 //! - `registry`: which rooms are in use
+//! - `revocations`, `grant`: revoked tokens, and the authorization of sockets and requests
 //! - `post`: passes messages between relays on
 //! - `link`: the connection of a guest inside the relay
 //! - `contents`, `listen`: what a room's log says, for programs that read it by HTTP
@@ -33,6 +34,7 @@ mod contents;
 mod events;
 mod expiry;
 mod forget;
+mod grant;
 mod hello;
 mod keys;
 mod lines;
@@ -44,6 +46,7 @@ mod post;
 mod public;
 mod recovery;
 mod registry;
+mod revocations;
 mod socket;
 mod storage;
 mod task;
@@ -53,14 +56,16 @@ pub(crate) use self::agent::Agents;
 pub(crate) use self::answers::{Answer, Key, Progress};
 pub(crate) use self::bus::Bus;
 pub(crate) use self::calls::Call;
-pub(crate) use self::contents::{Follower, News};
+pub(crate) use self::contents::{Follower, News, cursor};
 pub(crate) use self::forget::{Forgetting, forget};
+pub(crate) use self::grant::{Grant, authorize};
 pub(crate) use self::listen::listen;
 pub(crate) use self::logs::{Logs, Opened, Storage};
 pub(crate) use self::recovery::{Recovered, recover};
 pub(crate) use self::registry::Registry;
+pub(crate) use self::revocations::Revocations;
 pub(crate) use self::socket::serve;
-pub(crate) use self::tokens::{Access, Scope, Tokens};
+pub(crate) use self::tokens::{Scope, Tokens};
 
 /// A random number, which nobody can foresee.
 pub(crate) fn random() -> u64 {

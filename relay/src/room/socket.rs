@@ -8,13 +8,15 @@ use axum::extract::ws::{Message, WebSocket};
 use conflux::presence::EVERYONE;
 use conflux::room::service::{Input, Received, Visitor};
 use conflux::room::{ConnectionId, GuestId};
+use tokio::sync::watch;
 use tokio::time::timeout;
 
 use super::events::Event;
 use super::expiry::Expiry;
+use super::grant::{Grant, authorize, latest_revoked};
 use super::hello::Hello;
 use super::registry::Entrance;
-use super::tokens::Access;
+use super::tokens::{Access, Scope};
 use crate::Relay;
 use crate::options::Limits;
 use crate::queue::{CloseReason, Outbox};
@@ -28,7 +30,7 @@ const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 /// A guest that may enter.
 struct Guest {
     visitor: Visitor,
-    access: Access,
+    grant: Grant,
     /// It understands notices.
     notices: bool,
 }
@@ -91,19 +93,16 @@ async fn greet(relay: &Relay, socket: &mut WebSocket, room: &str) -> Result<Gues
         }
         () = stopped(&mut stopping) => return Err(Some(CloseReason::GoingAway)),
     };
-    let access = match &relay.tokens {
-        Some(tokens) => tokens.check(hello.token.as_deref(), room).map_err(Some)?,
-        None => Access::open(),
-    };
-    let visitor = access.visitor(hello.guest(&access.subject), false);
-    Ok(Guest { visitor, access, notices: hello.notices })
+    let grant = authorize(relay, hello.token.as_deref(), Some(Scope::Room(room.into()))).await?;
+    let visitor = grant.access.visitor(hello.guest(&grant.access.subject), false);
+    Ok(Guest { visitor, grant, notices: hello.notices })
 }
 
 /// A guest that has entered. Tells the room's task when this ends, however that happens.
 struct Connection<'a> {
     relay: &'a Relay,
     room: &'a str,
-    access: Access,
+    grant: watch::Sender<Grant>,
     expiry: Expiry,
     entrance: Entrance,
     connection: ConnectionId,
@@ -132,7 +131,7 @@ async fn take_part(
     permit: &Permit,
     socket: WebSocket,
     room: &str,
-    Guest { visitor, access, notices }: Guest,
+    Guest { visitor, grant, notices }: Guest,
 ) -> (WebSocket, End) {
     let limits = relay.options.limits;
     let (outbox, frames) = Outbox::new(limits.max_queue, permit.serial());
@@ -144,17 +143,22 @@ async fn take_part(
     };
     let rates = Rates::new(&limits);
     relay.metrics.guests.inc();
-    let expiry = Expiry::new(access.life);
-    let it = Connection { relay, room, access, expiry, entrance, connection, guest, limits, rates };
+    let (expiry, grant) = (Expiry::new(grant.access.life), watch::Sender::new(grant));
+    let it = Connection { relay, room, grant, expiry, entrance, connection, guest, limits, rates };
     let expire = async {
         it.expiry.wait().await;
         // The room then closes the queue.
         it.report(Input::Expired(connection));
         std::future::pending().await
     };
+    let revoke = async {
+        queue.close(latest_revoked(&it.grant).await);
+        std::future::pending().await
+    };
     tokio::select! {
         end = socket::serve(relay, socket, &it, frames, &queue, notices) => end,
         never = expire => never,
+        never = revoke => never,
     }
 }
 
@@ -175,11 +179,11 @@ impl Visit for Connection<'_> {
     async fn renew(&self, token: &str) -> Result<(), CloseReason> {
         self.rates.admit(token.len()).await;
         // After a bad token the current one stays valid, and the client is asked again.
-        let checked = self.relay.tokens.as_ref().map(|it| it.check(Some(token), self.room));
-        let Some(Ok(Access { subject, role, name, claims, life, .. })) = checked else {
-            return Ok(());
-        };
-        if subject != self.access.subject || role != self.access.role {
+        let checked = authorize(self.relay, Some(token), Some(Scope::Room(self.room.into()))).await;
+        let (Ok(grant), Some(_)) = (checked, &self.relay.tokens) else { return Ok(()) };
+        let Access { subject, role, name, claims, life, .. } = grant.access.clone();
+        let old = self.grant.send_replace(grant).access;
+        if subject != old.subject || role != old.role {
             return Err(CloseReason::AccessChanged);
         }
         self.expiry.reset(life);

@@ -179,16 +179,6 @@ impl Tokens {
         Ok((claims, left))
     }
 
-    /// What the owner of a token may do in a room.
-    pub(crate) fn check(&self, token: Option<&str>, room: &str) -> Result<Access, CloseReason> {
-        let why = match self.verify(token)? {
-            (scope, access) if scope.covers(room) => return Ok(access),
-            (Scope::Room(_), _) => "the token's claim `room` is another room",
-            (Scope::Prefix(_), _) => "the room's name does not start with the token's `roomPrefix`",
-        };
-        Err(CloseReason::Forbidden(why.into()))
-    }
-
     /// The rooms that a token covers, and what its owner may do there.
     pub(crate) fn verify(&self, token: Option<&str>) -> Result<(Scope, Access), CloseReason> {
         let missing = "this relay needs a token: give the channel a `token`";

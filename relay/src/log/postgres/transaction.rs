@@ -34,6 +34,8 @@ impl Transaction<'_> {
 }
 
 impl sql::Transaction for Transaction<'_> {
+    const BYTE_ORDER: &'static str = "COLLATE \"C\"";
+
     fn execute(&mut self, statement: &str, values: &[Value<'_>]) -> Result<u64, Problem> {
         Ok(self.0.execute_typed(statement, &with_types(&own(values)))?)
     }

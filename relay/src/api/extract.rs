@@ -1,0 +1,79 @@
+//! Reads the parts of a request that several routes need: the token, the room and the body.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest as _, FromRequestParts, Path, Request};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, StatusCode, header};
+use conflux::wire::relay::MAX_ID;
+use tokio::time::timeout;
+
+use crate::Relay;
+use crate::origin::{check_host, check_origin};
+use crate::room::{Answer, Grant, Scope, authorize};
+
+/// How long a client may take to send a body.
+const BODY_TIMEOUT: Duration = Duration::from_secs(300);
+
+pub(super) fn invalid(why: impl ToString) -> Answer {
+    Answer::error(400, "INVALID_ARGUMENT", why)
+}
+
+/// The room that a request names, and what its sender may do there.
+pub(super) struct Admitted(pub(super) String, pub(super) Grant);
+
+impl FromRequestParts<Arc<Relay>> for Admitted {
+    type Rejection = Answer;
+
+    async fn from_request_parts(parts: &mut Parts, relay: &Arc<Relay>) -> Result<Self, Answer> {
+        let Path(room) = Path::<String>::from_request_parts(parts, relay).await.map_err(invalid)?;
+        if !(1..=MAX_ID).contains(&room.len()) {
+            let length = room.len();
+            return Err(invalid(format!("a room's name needs 1 to {MAX_ID} bytes, got {length}")));
+        }
+        let grant = grant(relay, &parts.headers, Some(Scope::Room(room.clone()))).await?;
+        Ok(Self(room, grant))
+    }
+}
+
+/// The grant for all rooms that the request's token covers.
+impl FromRequestParts<Arc<Relay>> for Grant {
+    type Rejection = Answer;
+
+    async fn from_request_parts(parts: &mut Parts, relay: &Arc<Relay>) -> Result<Self, Answer> {
+        grant(relay, &parts.headers, None).await
+    }
+}
+
+async fn grant(relay: &Relay, headers: &HeaderMap, wanted: Option<Scope>) -> Result<Grant, Answer> {
+    let needs = |flags| Answer::error(403, "FORBIDDEN", format!("start the relay with {flags}"));
+    let allowed = &relay.options.allow_origin;
+    check_origin(headers, allowed).map_err(|origin| needs(format!("--allow-origin {origin}")))?;
+    let value = headers.get(header::AUTHORIZATION).and_then(|it| it.to_str().ok()?.split_once(' '));
+    let bearer = value.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer"));
+    if relay.tokens.is_none() {
+        let unknown = |host| needs(format!("--auth-key, or with --allow-origin http://{host}"));
+        check_host(headers, allowed).map_err(unknown)?;
+    } else if bearer.is_none() {
+        let why = "this relay needs a token: send the header `Authorization: Bearer TOKEN`";
+        return Err(Answer::error(401, "UNAUTHORIZED", why));
+    }
+    Ok(authorize(relay, bearer.map(|(_, token)| token.trim()), wanted).await?)
+}
+
+/// Receives the body, unless the token is revoked in the meantime.
+pub(super) async fn body(relay: &Relay, grant: &Grant, request: Request) -> Result<Bytes, Answer> {
+    let body = tokio::select! {
+        biased;
+        reason = grant.revoked() => return Err(reason.into()),
+        body = timeout(BODY_TIMEOUT, Bytes::from_request(request, &())) => body,
+    };
+    body.map_err(|_| invalid("the body did not arrive in time"))?.map_err(|why| {
+        let max = relay.options.limits.max_message;
+        let limit = format!("the body has more than {max} bytes: see --max-message");
+        let is_large = why.status() == StatusCode::PAYLOAD_TOO_LARGE;
+        if is_large { Answer::error(413, "TOO_LARGE", limit) } else { invalid(why) }
+    })
+}

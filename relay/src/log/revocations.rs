@@ -1,0 +1,33 @@
+//! The append-only list of revocations.
+//!
+//! They are rows of `conflux_about`, which older relays ignore. A new table would stop the upgrade of
+//! a relay whose database user may not create tables.
+
+use super::sql::{Problem, Transaction, Value};
+
+/// The start of a row's key. The revocation's text follows it.
+fn key(number: u64) -> String {
+    format!("revoked {number:016x} ")
+}
+
+pub(super) fn add(sql: &mut impl Transaction, text: &str) -> Result<(), Problem> {
+    // The lock on the counter makes revocations commit in order, so a reader cannot skip one.
+    let counter = sql.row(
+        "INSERT INTO conflux_about AS stored (what, value) VALUES ('revocations', 0)
+         ON CONFLICT (what) DO UPDATE SET value = stored.value + 1 RETURNING value",
+        &[],
+    )?;
+    let number = counter.map_or(Ok(0), |[number]| number.number())?;
+    super::tables::note(sql, &(key(number) + text), number)
+}
+
+pub(super) fn read<T: Transaction>(sql: &mut T, from: u64) -> Result<Vec<(u64, String)>, Problem> {
+    let what = format!("what {}", T::BYTE_ORDER);
+    let statement = format!(
+        "SELECT value, what FROM conflux_about WHERE {what} >= $1 AND {what} < $2 ORDER BY {what}"
+    );
+    let (first, end) = (key(from), key(u64::MAX));
+    let rows = sql.rows(&statement, &[Value::Text(&first), Value::Text(&end)])?;
+    let text = |key: String| key.get(first.len()..).unwrap_or_default().to_string();
+    rows.into_iter().map(|[number, key]| Ok((number.number()?, text(key.text()?)))).collect()
+}
