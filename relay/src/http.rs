@@ -36,7 +36,7 @@ struct JoinQuery {
 
 /// Everything that the relay answers.
 pub(crate) fn app(relay: Arc<Relay>) -> Router {
-    let site = Site::new(&relay.options);
+    let site = Site::new(&relay.options, relay.tokens.as_ref().map(|it| it.keyring.clone()));
     // The demo is rebuilt often, so a browser must ask each time whether a file has changed.
     let fresh = SetResponseHeaderLayer::overriding(
         header::CACHE_CONTROL,
@@ -170,7 +170,7 @@ fn admit(
         return Ok(Entrance::Room { permit, room, refused });
     };
     origin.map_err(|why| (StatusCode::FORBIDDEN, why))?;
-    if relay.options.auth_key.is_some() && !relay.options.allow_clusters {
+    if relay.tokens.is_some() && !relay.options.allow_clusters {
         let why = "this relay is for rooms with tokens: start it with --allow-clusters for others";
         return Err((StatusCode::FORBIDDEN, why.into()));
     }

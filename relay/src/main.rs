@@ -155,10 +155,7 @@ async fn shutdown_signal() {
 
 impl Relay {
     fn new(options: Options, stopping: watch::Receiver<bool>) -> anyhow::Result<Arc<Self>> {
-        let leeway = Duration::from_secs(options.leeway.into());
-        let tokens = options.auth_key.as_ref();
-        let tokens = tokens.map(|path| Tokens::open(path, options.judges, leeway));
-        let tokens = tokens.transpose()?;
+        let tokens = Tokens::open(&options)?;
         if tokens.is_none() {
             ensure!(options.judges == Judges::All, "--judges role needs tokens: give --auth-key");
             tracing::warn!("rooms are open: whoever knows a room's name can enter; see --auth-key");

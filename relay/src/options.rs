@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Error, ensure};
+use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum, value_parser};
 use conflux_relay::log::PostgresLog;
 use ipnet::IpNet;
@@ -95,13 +96,22 @@ pub(crate) struct Options {
     #[arg(long = "allow-origin", help_heading = "Access", value_name = "ORIGIN")]
     #[arg(value_delimiter = ',')]
     pub(crate) allow_origin: Vec<Allowed>,
-    /// Let only guests with a token (JWT) into rooms, and verify tokens with the key in this file:
-    /// a secret of at least 32 bytes for HS256, or an Ed25519 public key (PEM, DER, JWK, SSH) for EdDSA.
+    /// Require a token (JWT) for rooms, and verify it with the key in this file: a secret of at least
+    /// 32 bytes (HS256), a public key (EdDSA, RS256, ES256) or a JWKS. May be repeated. A file is
+    /// reloaded when it changes.
     ///
-    /// A token has the claims `room`, `sub` (who the guest is), `role` (`read`, `write` or `judge`)
-    /// and `exp`, and may have `name`. `sub` and all others reach the room's methods.
+    /// A token has the claims `room` or `roomPrefix`, `sub` (who the guest is), `role` (`read`, `write`
+    /// or `judge`) and `exp`, and may have `name`. `sub` and all others reach the room's methods.
     #[arg(long, help_heading = "Access", value_name = "FILE")]
-    pub(crate) auth_key: Option<PathBuf>,
+    pub(crate) auth_key: Vec<PathBuf>,
+    /// Accept only tokens whose claim `aud` is or lists this value. May be repeated.
+    #[arg(long, help_heading = "Access", value_name = "AUDIENCE", requires = "auth_key")]
+    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    pub(crate) auth_audience: Vec<String>,
+    /// Accept only tokens whose claim `iss` is this value. May be repeated.
+    #[arg(long, help_heading = "Access", value_name = "ISSUER", requires = "auth_key")]
+    #[arg(value_parser = NonEmptyStringValueParser::new())]
+    pub(crate) auth_issuer: Vec<String>,
     /// Accept tokens so long before `nbf` and after `exp`, in seconds, because clocks differ.
     #[arg(long, help_heading = "Access", value_name = "SECONDS", default_value_t = 60)]
     pub(crate) leeway: u32,

@@ -5,7 +5,8 @@
 //! have. `{"pieces": N}` precedes a message that comes in N pieces: proxies have limits of their own, and
 //! a browser hands out whole messages only, so a large one on a slow line looks like a dead line. With `{}`
 //! a client asks whether the relay is still there, which answers with the first notice. In a room that notice
-//! also has the relay's clock as `now`. With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
+//! also has the relay's clock as `now`, and the guest's role as `access`.
+//! With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
 //!
 //! **The limit comes first.** A guest is told it before it enters, so it makes nothing larger
 //! (`Config::max_frame`), and whoever performs too much learns it before anything is sent.

@@ -355,7 +355,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         ])
         assert.deepEqual(Object.keys(node), [])
         assert.deepEqual(Object.keys(node.status()).toSorted(), [
-          'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'hasState', 'hidden', 'id', 'isolated', 'lastApplied',
+          'access', 'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'hasState', 'hidden', 'id', 'isolated', 'lastApplied',
           'lastIndex', 'leaderId', 'learners', 'matchIndex', 'members', 'migrationError', 'paused', 'pending', 'phase', 'present', 'reason', 'role',
           'running', 'snapshotIndex', 'term',
         ])

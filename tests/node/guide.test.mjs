@@ -90,17 +90,18 @@ describe('the guide', () => {
     const relay = await startRelay({ args: [...options.replace('relay.key', file).split(' '), '--memory'] })
     const url = `ws://${relay.address}/ws`
 
-    await writeFile(path.join(folder, 'tokens.mjs'), snippet('Sign tokens'))
-    assert.equal(snippet('Sign tokens'), await readFile('www/examples/game/tokens.mjs', 'utf8'))
-    const { sign } = await import(pathToFileURL(path.join(folder, 'tokens.mjs')).href)
-    const key = (await readFile(file, 'utf8')).trim()
+    const sign = (user, role) => {
+      const code = snippet('Sign tokens').replace(/import { user }.*/, `const user = '${user}'`).replace("'write'", `'${role}'`)
+      return run(`token-${user}.mjs`, `${code}console.log(token)`)
+    }
+    const tokens = { ann: await sign('ann', 'write'), eve: await sign('eve', 'write'), bob: await sign('bob', 'read') }
     const code = snippet('Run the judge').replace('ws://127.0.0.1:8080/ws', url)
     await writeFile(path.join(folder, 'judge.mjs'), code)
     const startJudge = () => spawn(process.execPath, ['--experimental-websocket', '--no-warnings', 'judge.mjs'], { cwd: folder })
 
     const page = snippet('Connect the page').replace("'wss://example.org/ws'", 'url, WebSocket')
-    const enter = (user, methods = {}, more = {}) => {
-      const fetch = async () => new Response(sign(key, { room: 'board', sub: user, role: 'write', user, ...more }))
+    const enter = (user, methods = {}) => {
+      const fetch = async () => new Response(tokens[user])
       const code = page.replace('methods: {}', 'methods')
       return new Function('conflux', 'url', 'WebSocket', 'fetch', 'methods', 'reduce', `${code}; return node`)(conflux, url, WebSocket, fetch, methods, reduce)
     }
@@ -114,7 +115,7 @@ describe('the guide', () => {
     await ann.perform('add', ['hello'])
     await eve.perform('add', ['ann: I owe you money'])
     await assert.rejects(eve.perform('add', [{}]), { message: 'Write something' })
-    const reader = enter('bob', {}, { role: 'read' })
+    const reader = enter('bob')
     await assert.rejects(reader.perform('add', ['me too']), { code: 'FORBIDDEN' })
     judges.push(startJudge())
     judges[0].kill()

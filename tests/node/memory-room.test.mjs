@@ -33,6 +33,14 @@ for (const [name, channel] of Object.entries(channels)) {
       assert.deepEqual(await ann.perform('who'), { judge: 'server', name: 'Ann', claims: { sub: 'a', team: ['red'] } })
     })
 
+    it('shows the role in status().access, and converts a numeric sub', async () => {
+      const roles = ['judge', 'write', 'read']
+      const guests = roles.map((role, sub) => open(channel('access', role, { sub })))
+      await Promise.all(guests.map((node) => node.ready))
+      assert.deepEqual(guests.map((node) => node.status().access), roles)
+      assert.deepEqual((await guests[1].perform('who')).claims, { sub: '1' })
+    })
+
     it('lets a reader read, but not perform', async () => {
       const [judge, reader] = ['judge', 'read'].map((role) => open(channel('reader', role)))
       await judge.perform('add', ['a'])

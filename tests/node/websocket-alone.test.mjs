@@ -94,7 +94,7 @@ const NOTICE = '{"max":1000000}'
 const start = ({ isRoom = false, platform = {}, ask = () => new Promise(() => {}), ...more } = {}) => {
   const own = { received: [], changes: 0, reports: [], ends: [], limits: [] }
   const report = (code, message, isEnd) => (isEnd ? own.ends : own.reports).push([code, message])
-  const core = { connection: (hasTokens) => CoreNode.connection(hasTokens), ask, limit: (max) => own.limits.push(max) }
+  const core = { connection: (hasTokens) => CoreNode.connection(hasTokens), ask, limit: (max) => own.limits.push(max), access: (access) => (own.access = access) }
   own.channel = websocket({ url: 'ws://relay/ws', WebSocket: Socket, ...more }, platform, report, isRoom, core)
   own.channel.connect(isRoom ? '' : 'me & you', (data) => own.received.push([...data]), () => own.changes++, 'a room')
   return own
@@ -421,11 +421,33 @@ describe('a room whose tokens come from a function', () => {
     assert.match(reports[0][1], /^`channel.token` has no token for this node: it gave "<!doctype html><title>502"; /)
   })
 
-  it('never shows the relay a token again that it has refused, and goes on with another one', async () => {
+  for (const [close, code] of [[4401, 'UNAUTHORIZED'], [4403, 'FORBIDDEN'], [4419, 'UNAUTHORIZED']]) {
+    it(`retries a token that is refused with ${close} after growing pauses, and reports it once`, async () => {
+      const asked = []
+      const own = await enter(() => asked.push(now) && 'cached')
+      sockets[0].open().say('{"max":1000000,"access":"write"}')
+      if (close === 4419) {
+        sockets[0].fall(close, 'expired')
+        await turn()
+        assert.deepEqual([own.access, own.reports], ['write', []], 'one expiry is routine')
+        sockets[1].open()
+      }
+      while (sockets.length < 9) {
+        const [count, refusedAt] = [sockets.length, now]
+        sockets.at(-1).fall(close, 'no')
+        while (sockets.length === count) await pass(1_000)
+        const [pause, most] = [asked.at(-1) - refusedAt, 1_000 * 2 ** (count - 1)]
+        assert.ok(pause >= most / 8 && pause <= most, `${pause} ms after ${count} refusals`)
+        assert.equal(shown(sockets.at(-1).open()), 'cached')
+      }
+      assert.deepEqual([own.access, own.ends, own.reports.map(([code]) => code)], [null, [], [code]])
+    })
+  }
+
+  it('goes on with another token after a refusal', async () => {
     let token = 'old'
     const { reports, ends, channel } = await enter(() => token)
     sockets[0].open().fall(4401, 'wrong')
-    await pass(60_000)
     assert.deepEqual([sockets.length, ends, reports.map(([code]) => code)], [1, [], ['UNAUTHORIZED']])
     token = 'new'
     while (sockets.length < 2) await pass(1_000)

@@ -1,14 +1,12 @@
 // Key files as people save them.
 import assert from 'node:assert/strict'
-import crypto from 'node:crypto'
 import { it } from 'node:test'
-import { sign } from '../../www/examples/game/tokens.mjs'
+import { pairs, rawToken, token } from './signing.mjs'
 import { folderWith, relay, secret } from './support.mjs'
 
-const claims = { room: 'r', sub: 'ann', role: 'judge' }
+const sign = (key) => rawToken(key, { alg: 'HS256' })
 const withKey = (t, content, name = 'key') => relay(t, ['--memory', '--auth-key', name], { cwd: folderWith({ [name]: content }) })
 const statusOf = async (server, token) => (await server.request('/api/rooms/r', { headers: { authorization: `Bearer ${token}` } })).status
-const unsigned = (alg, more) => [{ alg }, { ...claims, ...more }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
 
 const forms = (key) => {
   const [pem, der] = ['pem', 'der'].map((format) => key.export({ type: 'spki', format }))
@@ -35,19 +33,17 @@ const forms = (key) => {
   }
 }
 
-for (const [type, options] of [['ed25519'], ['rsa', { modulusLength: 2048 }], ['ec', { namedCurve: 'P-256' }]]) {
-  it(`parses or refuses a public ${type} key in every form`, async (t) => {
-    const { publicKey, privateKey } = crypto.generateKeyPairSync(type, options)
+for (const [alg, { publicKey, privateKey }] of Object.entries(pairs)) {
+  it(`parses or refuses a public ${alg} key in every form`, async (t) => {
     for (const [form, content] of Object.entries(forms(publicKey))) {
-      if (type !== 'ed25519' || !['pem', 'der', 'json', 'base64'].includes(form)) {
+      if (!['pem', 'der', 'json', 'base64'].includes(form)) {
         await assert.rejects(withKey(t, content), /the key key cannot be used/, form)
         continue
       }
       const server = await withKey(t, content)
-      await server.logged(/verified with an Ed25519 public key/)
-      const text = unsigned('EdDSA', { exp: Date.now() / 1000 + 600 })
-      assert.equal(await statusOf(server, `${text}.${crypto.sign(null, Buffer.from(text), privateKey).toString('base64url')}`), 200, form)
-      assert.equal(await statusOf(server, sign(content, claims)), 401, form)
+      await server.logged(new RegExp(`public key \\(${alg}\\)`))
+      assert.equal(await statusOf(server, token(privateKey)), 200, form)
+      assert.equal(await statusOf(server, sign(content)), 401, form)
     }
   })
 }
@@ -61,7 +57,7 @@ it('refuses other public material', async (t) => {
     [ssh, /an SSH key/],
     [`example.org ssh-ed25519 ${ssh}`, /an SSH key/],
     [`---- BEGIN SSH2 PUBLIC KEY ----\n${ssh}\n---- END SSH2 PUBLIC KEY ----`, /an SSH key/],
-    [sign(secret, claims), /a token/],
+    [sign(secret), /a token/],
   ]) await assert.rejects(withKey(t, content), kind)
   await assert.rejects(withKey(t, secret, 'key.pub'), /its name says that it is public/)
 })
@@ -79,6 +75,6 @@ it('keeps every secret working, and warns about what looks unintended', async (t
     await server.logged(/verified with a shared secret \(HS256\)/)
     assert.equal(/the key file contains (.*?),/.exec(server.log)?.[1], warning)
     assert.ok(!server.log.includes(secret))
-    assert.equal(await statusOf(server, sign(content, claims)), 200)
+    assert.equal(await statusOf(server, sign(content)), 200)
   }
 })

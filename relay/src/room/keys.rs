@@ -1,126 +1,76 @@
-//! The key with which the signatures of tokens are verified, in any form in which tools save it.
+//! Reads a key file, in any form in which tools save keys.
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Context as _, Result, ensure};
 use base64::Engine as _;
-use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
-use ed25519_dalek::pkcs8::DecodePublicKey as _;
-use ed25519_dalek::{Signature, VerifyingKey};
-use hmac::{Hmac, KeyInit as _, Mac as _};
-use serde::Deserialize;
-use sha2::Sha256;
+use base64::engine::general_purpose::STANDARD;
 
-use super::public;
+use super::jwks;
+use super::verifier::Key;
 
-/// The shortest secret for HS256, in bytes (RFC 7518, 3.2).
-const MIN_SECRET: usize = 32;
-
-/// It also decides which algorithm a token may name.
-pub(super) enum Key {
-    Secret(Hmac<Sha256>),
-    Public(VerifyingKey),
+/// How a file holds its keys. The later the form, the more easily other content passes for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Form {
+    /// PEM, DER, JWK, JWKS or SSH.
+    Structured,
+    /// The whole file is a secret: binary, or a single word.
+    Secret,
+    /// The whole file is a secret, and contains spaces or several lines.
+    Phrase,
 }
 
-/// A key as a JSON Web Key (RFC 7517): `k` is a secret, and `x` a public key.
-#[derive(Deserialize)]
-#[serde(tag = "kty")]
-enum Jwk {
-    #[serde(rename = "oct")]
-    Secret { k: String },
-    #[serde(rename = "OKP")]
-    Public { crv: String, x: String },
+pub(super) struct KeyFile {
+    pub(super) form: Form,
+    pub(super) keys: Vec<Key>,
 }
 
-impl Key {
-    /// Reads what a file has: a public key of Ed25519 in PEM, as a line of SSH or as a JWK, or else a
-    /// secret. A public key that cannot be used is an error: everybody who knows it could sign with it
-    /// if it were taken for a secret.
+impl KeyFile {
+    /// Whatever is in no key format is a secret. An unusable public key is an error, because
+    /// everyone who knows it could sign with it if it were taken for a secret.
     pub(super) fn read(bytes: &[u8]) -> Result<Self> {
         let text = text(bytes);
         let text = text.as_deref().unwrap_or_default().trim();
-        if let Some(begin) = text.find("-----BEGIN") {
-            let why = "it must be the public key of an Ed25519 pair, as `openssl pkey -pubout` \
-                       writes it";
-            let pem = text[begin..].lines().map(str::trim).collect::<Vec<_>>().join("\n");
-            let key = VerifyingKey::from_public_key_pem(&pem).ok().context(why)?;
-            return Ok(Self::Public(key));
-        }
         if text.starts_with('{') {
-            let why = "of the keys in JSON it can be a JWK with `kty` \"oct\" or \"OKP\"";
-            return match serde_json::from_str(text).context(why)? {
-                Jwk::Public { crv, x } if crv == "Ed25519" => Self::public(&decode(&x)?),
-                Jwk::Public { crv, .. } => bail!("its curve is {crv}, and must be Ed25519"),
-                Jwk::Secret { k } => Self::secret(&decode(&k)?),
-            };
+            return Ok(Self { form: Form::Structured, keys: jwks::read(text)? });
         }
-        // An algorithm, the key, and a comment.
-        if let [algorithm, key, ..] = text.split_whitespace().collect::<Vec<_>>()[..]
-            && key.starts_with("AAAA")
-        {
-            ensure!(algorithm == "ssh-ed25519", "it is for {algorithm}, and must be for Ed25519");
-            let key = STANDARD.decode(key).context("its second word is no Base64")?;
-            // Before it come its length and the algorithm's name with its length.
-            return Self::public(key.get(19..).unwrap_or_default());
+        if let Some(key) = public_key(bytes, text)? {
+            return Ok(Self { form: Form::Structured, keys: vec![key] });
         }
-        let der = STANDARD.decode(text.split_whitespace().collect::<String>()).unwrap_or_default();
-        let parse = |der: &[u8]| VerifyingKey::from_public_key_der(der).ok();
-        if let Some(key) = parse(bytes).or_else(|| parse(&der)) {
-            return Ok(Self::Public(key));
-        }
-        let key = Self::secret(if text.is_empty() { bytes.trim_ascii() } else { text.as_bytes() })?;
+        let key = Key::secret(if text.is_empty() { bytes.trim_ascii() } else { text.as_bytes() })?;
         if let Some(extra) = decoration(text) {
             tracing::warn!(
                 "the key file contains {extra}, and the whole file counts as the secret: if tokens \
                  are refused, leave only the secret in it"
             );
         }
-        Ok(key)
+        let form = if text.contains(char::is_whitespace) { Form::Phrase } else { Form::Secret };
+        Ok(Self { form, keys: vec![key] })
     }
+}
 
-    /// What kind of key this is, for the log.
-    pub(super) fn kind(&self) -> &'static str {
-        match self {
-            Self::Secret(_) => "a shared secret (HS256)",
-            Self::Public(_) => "an Ed25519 public key (EdDSA)",
-        }
+/// Reads PEM, a line of SSH, or DER, which may be in Base64.
+fn public_key(bytes: &[u8], text: &str) -> Result<Option<Key>> {
+    if let Some(begin) = text.find("-----BEGIN") {
+        let why = "it must be one Ed25519, RSA or P-256 public key, as `openssl pkey -pubout` \
+                   writes it";
+        let pem = text[begin..].lines().map(str::trim).collect::<Vec<_>>().join("\n");
+        let (label, der) = p256::pkcs8::Document::from_pem(&pem).ok().context(why)?;
+        ensure!(label.ends_with("PUBLIC KEY"), why);
+        return Key::from_der(der.as_bytes()).context(why)?.map(Some);
     }
-
-    fn public(bytes: &[u8]) -> Result<Self> {
-        let why = "it is no public key of Ed25519, which has 32 bytes";
-        Ok(Self::Public(VerifyingKey::try_from(bytes).ok().context(why)?))
+    // An algorithm, the key, and a comment.
+    if let [algorithm, key, ..] = text.split_whitespace().collect::<Vec<_>>()[..]
+        && key.starts_with("AAAA")
+    {
+        ensure!(
+            algorithm == "ssh-ed25519",
+            "it is for {algorithm}, and an SSH key must be for Ed25519: convert it to PEM"
+        );
+        let key = STANDARD.decode(key).context("its second word is not Base64")?;
+        // Before it come its length and the algorithm's name with its length.
+        return Key::ed25519(key.get(19..).unwrap_or_default()).map(Some);
     }
-
-    fn secret(bytes: &[u8]) -> Result<Self> {
-        if let Some(kind) = public::recognise(bytes) {
-            bail!(
-                "it contains {kind}, which cannot serve as a secret: anyone who knows it could sign \
-                 tokens. Use a file with only an Ed25519 public key (PEM, DER, JWK or SSH), or \
-                 create a secret with `openssl rand -hex 32`"
-            );
-        }
-        let length = bytes.len();
-        ensure!(length >= MIN_SECRET, "a secret needs {MIN_SECRET} bytes, this has {length}");
-        Ok(Self::Secret(Hmac::new_from_slice(bytes)?))
-    }
-
-    /// The algorithms that a token may name. `Ed25519` is the newer name of `EdDSA` (RFC 9864).
-    pub(super) fn algorithms(&self) -> &'static [&'static str] {
-        match self {
-            Self::Secret(_) => &["HS256"],
-            Self::Public(_) => &["EdDSA", "Ed25519"],
-        }
-    }
-
-    /// Whether this is the key's signature of the message.
-    pub(super) fn has_signed(&self, message: &[u8], signature: &[u8]) -> bool {
-        match self {
-            // The comparison takes the same time wherever the two differ.
-            Self::Secret(hmac) => {
-                hmac.clone().chain_update(message).verify_slice(signature).is_ok()
-            }
-            Self::Public(key) => Signature::from_slice(signature)
-                .is_ok_and(|signature| key.verify_strict(message, &signature).is_ok()),
-        }
-    }
+    let der = STANDARD.decode(text.split_whitespace().collect::<String>()).unwrap_or_default();
+    Key::from_der(bytes).or_else(|| Key::from_der(&der)).transpose()
 }
 
 /// What a secret's file contains that its author probably did not mean as part of the secret.
@@ -135,10 +85,6 @@ fn decoration(text: &str) -> Option<&'static str> {
     } else {
         text.contains('\n').then_some("several lines")
     }
-}
-
-fn decode(text: &str) -> Result<Vec<u8>> {
-    URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')).context("its value is no Base64")
 }
 
 /// The text of a file, without a byte-order mark. Windows also saves text as UTF-16. A secret may be
@@ -160,6 +106,10 @@ fn text(bytes: &[u8]) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+    use hmac::{Hmac, KeyInit as _, Mac as _};
+    use sha2::Sha256;
+
     use super::*;
 
     const PEM: &str = "-----BEGIN PUBLIC KEY-----\n\
@@ -169,6 +119,9 @@ mod tests {
                        AAAAC3NzaC1lZDI1NTE5AAAAINdamAGCsQq31Uv+08lkBzoO4XLz2qYjJa8CGmj3B1Ea me@home";
     const JWK: &str =
         r#"{"kty":"OKP","crv":"Ed25519","x":"11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"}"#;
+    /// That key's signature of an empty message.
+    const SIGNATURE: &str =
+        "5VZDAMNgrHKQhuLMgG6CioSHfx645dl02HPgZSJJAVVfuIIVkKM7rMYeOXAc-bRr0lv18FlbviRlUUFDjnoQCw";
 
     fn utf16(text: &str) -> Vec<u8> {
         "\u{feff}".encode_utf16().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect()
@@ -180,10 +133,8 @@ mod tests {
         for text in [PEM, SSH, JWK, &pem_with_text, &format!("\u{feff}{SSH}"), &format!("\n{PEM}")]
         {
             for bytes in [text.as_bytes().to_vec(), utf16(text.trim_start_matches('\u{feff}'))] {
-                let Ok(Key::Public(key)) = Key::read(&bytes) else {
-                    panic!("no public key: {text}")
-                };
-                assert_eq!(key.as_bytes()[..4], [0xd7, 0x5a, 0x98, 0x01]);
+                let file = KeyFile::read(&bytes).expect(text);
+                assert!(file.keys[0].has_signed("", SIGNATURE), "{text}");
             }
         }
     }
@@ -202,8 +153,9 @@ mod tests {
             (jwk.as_bytes().to_vec(), secret.as_bytes()),
             (binary.clone(), &binary),
         ] {
-            let key = Key::read(&file).expect("a secret");
-            assert!(key.has_signed(b"", &signature(wanted).into_bytes()), "{file:?}");
+            let keys = KeyFile::read(&file).expect("a secret").keys;
+            let signature = URL_SAFE_NO_PAD.encode(signature(wanted).into_bytes());
+            assert!(keys[0].has_signed("", &signature), "{file:?}");
         }
     }
 
@@ -213,9 +165,9 @@ mod tests {
         let private = PEM.replace("PUBLIC", "PRIVATE");
         let p256 =
             r#"{"kty":"EC","crv":"P-256","x":"f83OJ3D2xF1Bg8vub9tLe1gHMzV76e8Tus9uPHvRVEU"}"#;
-        let set = format!(r#"{{"keys":[{JWK}]}}"#);
+        let set = format!(r#"{{"keys":[{JWK},{p256}]}}"#);
         for text in [&rsa, &private, p256, &set, &JWK.replace("Ed25519", "X25519"), &SSH[..40]] {
-            assert!(Key::read(text.as_bytes()).is_err(), "{text}");
+            assert!(KeyFile::read(text.as_bytes()).is_err(), "{text}");
         }
     }
 }

@@ -10,7 +10,8 @@
 //! Files, lower ones first:
 //!
 //! - `hello`: the first message of a connection, and the guest's id
-//! - `public`, `keys`, `tokens`, `expiry`: who may enter a room, what for, and how long
+//! - `public`, `verifier`, `jwks`, `keys`, `keyring`: the keys that verify tokens
+//! - `jwt`, `tokens`, `expiry`: who may enter a room, what for, and how long
 //! - `occupancy`: whether a room has users
 //! - `lines`, `bus`: messages between relays
 //! - `logs`: the logs of all rooms, and who may use them
@@ -36,6 +37,9 @@ mod expiry;
 mod forget;
 mod grant;
 mod hello;
+mod jwks;
+mod jwt;
+mod keyring;
 mod keys;
 mod lines;
 mod link;
@@ -51,6 +55,7 @@ mod socket;
 mod storage;
 mod task;
 mod tokens;
+mod verifier;
 
 pub(crate) use self::agent::Agents;
 pub(crate) use self::answers::{Answer, Key, Progress};
@@ -59,6 +64,7 @@ pub(crate) use self::calls::Call;
 pub(crate) use self::contents::{Follower, News, cursor};
 pub(crate) use self::forget::{Forgetting, forget};
 pub(crate) use self::grant::{Grant, authorize};
+pub(crate) use self::keyring::Keyring;
 pub(crate) use self::listen::listen;
 pub(crate) use self::logs::{Logs, Opened, Storage};
 pub(crate) use self::recovery::{Recovered, recover};

@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD_NO_PAD;
 
 /// What occurs anywhere in such material, and how an error names it.
-const PATTERNS: [(&[u8], &str); 18] = [
+const PATTERNS: [(&[u8], &str); 21] = [
     (b"\x30\x05\x06\x03\x2b\x65", "a key or certificate in DER"),
     (b"\x2a\x86\x48\x86\xf7\x0d\x01", "an RSA key or certificate"),
     (b"\x02\x03\x01\x00\x01", "an RSA key"),
@@ -25,6 +25,9 @@ const PATTERNS: [(&[u8], &str); 18] = [
     (b"\"kty\"", "a JWK"),
     (b"\"alg\":", "a token"),
     (b"did:key:", "a DID"),
+    (b"</html>", "a web page"),
+    (b"</HTML>", "a web page"),
+    (b"<?xml ", "an XML document"),
 ];
 
 /// How a word of such material begins.

@@ -165,7 +165,9 @@ async fn take_part(
 impl Visit for Connection<'_> {
     fn greeting(&self) -> String {
         let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs_f64() * 1e3;
-        serde_json::json!({ "max": self.max(), "now": now }).to_string()
+        let grant = self.grant.borrow();
+        let access = grant.access.role.as_deref().unwrap_or("write");
+        serde_json::json!({ "max": self.max(), "now": now, "access": access }).to_string()
     }
 
     fn set_silent(&self, is_silent: bool) {

@@ -1,20 +1,17 @@
 //! Who may enter a room: the tokens (JWT) that guests bring.
 
-use std::path::Path;
+use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use anyhow::Context as _;
-use base64::Engine as _;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use conflux::raft::Blob;
 use conflux::room::GuestId;
 use conflux::room::service::{Visitor, connection_id};
-use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use super::keys::Key;
+use super::jwt::verified_claims;
+use super::keyring::Keyring;
 use super::random;
-use crate::options::Judges;
+use crate::options::{Judges, Options};
 use crate::queue::CloseReason;
 
 /// Connections with a token end at latest after this time. Timers are not made for centuries.
@@ -49,18 +46,14 @@ pub(crate) struct Access {
 
 /// Checks tokens.
 pub(crate) struct Tokens {
-    key: Key,
+    pub(crate) keyring: Arc<Keyring>,
+    /// The accepted values of `aud`. Empty if it is not checked.
+    audiences: Vec<String>,
+    /// The same for `iss`.
+    issuers: Vec<String>,
     judges: Judges,
     /// How long tokens are accepted before `nbf` and after `exp`, because clocks differ.
     leeway: Duration,
-}
-
-/// How a token is signed.
-#[derive(Deserialize)]
-struct Header {
-    alg: String,
-    /// What a reader must understand. This one understands nothing of that.
-    crit: Option<Value>,
 }
 
 impl Scope {
@@ -115,45 +108,34 @@ impl Access {
 }
 
 impl Tokens {
-    /// Reads the key with which tokens are verified.
-    pub(crate) fn open(path: &Path, judges: Judges, leeway: Duration) -> anyhow::Result<Self> {
-        let bytes = std::fs::read(path);
-        let bytes = bytes.with_context(|| format!("cannot read the key {}", path.display()))?;
-        let key = Key::read(&bytes);
-        let key = key.with_context(|| format!("the key {} cannot be used", path.display()))?;
-        // A bare public key looks like any 32 random bytes. Only the file's name gives it away.
-        anyhow::ensure!(
-            matches!(key, Key::Public(_)) || path.extension().is_none_or(|it| it != "pub"),
-            "the key {} cannot be used: its name says that it is public, but it would be read as a \
-             secret. Save a public key as PEM or JWK, or rename the file if it is a secret",
-            path.display()
-        );
-        tracing::info!("tokens are verified with {} from {}", key.kind(), path.display());
-        Ok(Self { key, judges, leeway })
+    /// Loads the keys. Returns `None` if the relay has none.
+    pub(crate) fn open(options: &Options) -> anyhow::Result<Option<Self>> {
+        if options.auth_key.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(Self {
+            keyring: Keyring::open(&options.auth_key)?,
+            audiences: options.auth_audience.clone(),
+            issuers: options.auth_issuer.clone(),
+            judges: options.judges,
+            leeway: Duration::from_secs(options.leeway.into()),
+        }))
     }
 
-    /// The claims of a token that the key has signed, or why they do not count.
-    ///
-    /// No library for this: those that there are know neither the algorithm's newer name nor claims with
-    /// half an emoji, which a page writes when it shortens a name.
+    /// The claims of a token that is correctly signed and meant for this relay.
     fn claims(&self, token: &str) -> Result<Map<String, Value>, String> {
-        let decode = |part| URL_SAFE_NO_PAD.decode(part).ok();
-        let parts = token.rsplit_once('.').and_then(|(message, signature)| {
-            let (header, claims) = message.split_once('.')?;
-            Some((message, decode(header)?, decode(claims)?, decode(signature)?))
-        });
-        let (message, header, claims, signature) = parts.ok_or("it is no JWT")?;
-        let header: Header =
-            serde_json::from_slice(&header).map_err(|error| format!("its header: {error}"))?;
-        let algorithms = self.key.algorithms();
-        if !algorithms.contains(&header.alg.as_str()) || header.crit.is_some() {
-            return Err(format!("its `alg` is {:?}, and must be {algorithms:?}", header.alg));
+        let claims = verified_claims(token, &self.keyring)?;
+        for (name, accepted) in [("aud", &self.audiences), ("iss", &self.issuers)] {
+            let claim = claims.get(name).unwrap_or(&Value::Null);
+            let matches = |wanted: &String| match claim {
+                Value::Array(list) if name == "aud" => list.iter().any(|value| value == wanted),
+                value => value == wanted,
+            };
+            if !accepted.is_empty() && !accepted.iter().any(matches) {
+                return Err(format!("its `{name}` is {claim}, and must be one of {accepted:?}"));
+            }
         }
-        if !self.key.has_signed(message.as_bytes(), &signature) {
-            return Err("another key has signed it".into());
-        }
-        let claims = whole_characters(&String::from_utf8_lossy(&claims));
-        serde_json::from_str(&claims).map_err(|error| format!("its claims: {error}"))
+        Ok(claims)
     }
 
     /// The claims of a token that counts now, and for how long it does.
@@ -190,6 +172,8 @@ impl Tokens {
         let issued = claims.get("iat").and_then(Value::as_f64).map(seconds);
         let mut text = |name| match claims.remove(name) {
             Some(Value::String(text)) => Some(text),
+            // Only integers: rounding could give two users the same id.
+            Some(Value::Number(id)) if name == "sub" && !id.is_f64() => Some(id.to_string()),
             _ => None,
         };
         let role = text("role");
@@ -216,48 +200,4 @@ impl Tokens {
 /// A token's time in seconds. From 10¹² on (the year 33658), it can only be milliseconds.
 fn seconds(time: f64) -> f64 {
     if time >= 1e12 { time / 1e3 } else { time }
-}
-
-/// JSON in which each escape of half a character, which Rust's text cannot have, is one of U+FFFD.
-fn whole_characters(json: &str) -> String {
-    let unit = |at: usize| {
-        let escape = json.get(at..at + 6)?.strip_prefix("\\u")?;
-        u16::from_str_radix(escape, 16).ok()
-    };
-    let mut whole = String::with_capacity(json.len());
-    let mut at = 0;
-    while let Some(next) = json[at..].find('\\').map(|next| at + next) {
-        whole += &json[at..next];
-        let (text, length) = match (unit(next), unit(next + 6)) {
-            (Some(0xd800..0xdc00), Some(0xdc00..0xe000)) => (&json[next..next + 12], 12),
-            (Some(0xd800..0xe000), _) => ("\\ufffd", 6),
-            // An escaped backslash must not begin the next escape.
-            _ => {
-                let escaped = json[next + 1..].chars().next().map_or(0, char::len_utf8);
-                (&json[next..next + 1 + escaped], 1 + escaped)
-            }
-        };
-        whole += text;
-        at = next + length;
-    }
-    whole + &json[at..]
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_half_characters_are_replaced() {
-        for (json, whole) in [
-            (r#""\ud83d\ude00 \n \\ud83d é""#, r#""\ud83d\ude00 \n \\ud83d é""#),
-            (r#""a\ud83d""#, r#""a\ufffd""#),
-            (r#""\ude00\ud83d\ud83d\ude00""#, r#""\ufffd\ufffd\ud83d\ude00""#),
-            (r#""\ud83d\u00e9""#, r#""\ufffd\u00e9""#),
-            (r#"""#, r#"""#),
-            ("\\", "\\"),
-        ] {
-            assert_eq!(whole_characters(json), whole);
-        }
-    }
 }

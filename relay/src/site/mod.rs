@@ -16,6 +16,7 @@ use tower_http::services::ServeDir;
 
 use self::private::Private;
 use crate::options::Options;
+use crate::room::Keyring;
 
 /// The static file server.
 pub(crate) struct Site {
@@ -28,12 +29,12 @@ pub(crate) struct Site {
 }
 
 impl Site {
-    pub(crate) fn new(options: &Options) -> Arc<Self> {
+    pub(crate) fn new(options: &Options, keyring: Option<Arc<Keyring>>) -> Arc<Self> {
         let root = options.static_dir.clone();
         if !root.is_dir() {
             tracing::info!("no files to serve: {} is not a folder (--static-dir)", root.display());
         }
-        let (dotfiles, private) = (options.serve_dotfiles, Private::new(options));
+        let (dotfiles, private) = (options.serve_dotfiles, Private::new(options, keyring));
         Arc::new(Self { root, dotfiles, private, hasher: RandomState::new() })
     }
 

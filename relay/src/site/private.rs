@@ -6,11 +6,13 @@
 use std::fs::{self, File};
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use conflux_relay::log::FileId;
 
 use crate::folder::{FILE, LOCK, OLD_FILE};
 use crate::options::Options;
+use crate::room::Keyring;
 
 /// How many bytes of a file are inspected. SQLite's first page, with the schema, fits.
 const HEAD: usize = 8 << 10;
@@ -25,20 +27,19 @@ pub(super) struct Private {
     root: PathBuf,
     folders: Vec<PathBuf>,
     files: Vec<PathBuf>,
-    /// The content of the key file.
-    key: Option<Vec<u8>>,
+    /// Recognises copies of the key files.
+    keyring: Option<Arc<Keyring>>,
 }
 
 impl Private {
-    pub(super) fn new(options: &Options) -> Self {
+    pub(super) fn new(options: &Options, keyring: Option<Arc<Keyring>>) -> Self {
         let Options { static_dir, data, archive, auth_key, .. } = options;
         let database = ["", "-wal", "-shm"].map(|suffix| data.join(format!("{FILE}{suffix}")));
         Self {
             root: static_dir.clone(),
             folders: archive.iter().chain([data]).cloned().collect(),
             files: database.into_iter().chain(auth_key.clone()).collect(),
-            // Reading a pipe, such as `<(vault read …)`, for a second time would block.
-            key: auth_key.as_ref().filter(|it| it.is_file()).and_then(|it| fs::read(it).ok()),
+            keyring,
         }
     }
 
@@ -62,7 +63,7 @@ impl Private {
         // Keys of video streams are shorter, and Keynote presentations are longer.
         let has_key_size = (32..HEAD).contains(&head.len());
         Ok((has_key_size && names.iter().any(|name| name.ends_with(".key")))
-            || self.key.as_ref().is_some_and(|key| key.trim_ascii() == head.trim_ascii())
+            || self.keyring.as_ref().is_some_and(|keyring| keyring.has_loaded(&head))
             || has_private_content(&head))
     }
 }

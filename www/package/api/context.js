@@ -56,6 +56,8 @@ export class Context {
   error
   /** The highest `pending` that `status()` has returned since a drop was last emitted. */
   shownPending = 0
+  /** The role that the room has granted. @type {string | null} */
+  access = null
   isNearLimit = false
   /** `this.now` of the method that is running. @type {number | undefined} */
   methodTime

@@ -151,7 +151,7 @@ class Conflux {
   /** Returns the same object until something changes, because React and others compare references. */
   status() {
     const core = this.#context.core.status()
-    const status = { ...core, reason: core.connected ? null : (this.#context.channel?.reason ?? null) }
+    const status = { ...core, access: this.#context.access, reason: core.connected ? null : (this.#context.channel?.reason ?? null) }
     // `ready` waits for the cluster, and not for anything that the user has done.
     if (status.pending > 0 && this.#context.tickets.waits(this.#readyTicket)) status.pending -= 1
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)

@@ -3,7 +3,7 @@ import { CHANNELS } from '../channels/channels.js'
 import { deferred } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, invalid, isMissing } from '../common/options.js'
-import { notice } from './events.js'
+import { emitStatus, notice } from './events.js'
 import { guard } from './guard.js'
 import { mute } from './shutdown.js'
 
@@ -48,6 +48,11 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
     connection: (hasTokens) => createConnection(context, hasTokens),
     ask: () => context.node.read(),
     limit: (max) => context.core.limit?.(max),
+    access(access) {
+      if (access === context.access) return
+      context.access = access
+      emitStatus(context)
+    },
     outdated: () => notice(context, 'outdated', 'Infinity'),
     secret: () => context.offline?.then((offline) => offline.secret),
   })

@@ -1,8 +1,8 @@
 // Rooms inside one Node.js process, for tests. They run the same service as the relay (src/js/memory_room.rs).
 import { describe, invalid } from '../common/options.js'
 
-/** @import { Channel, Receive } from '../common/channel.js' */
-/** @typedef {{ id: number, role: string, name: string, claims: string, receive: Receive, changed: () => void, socket?: number }} Guest */
+/** @import { Channel, Receive, Relation } from '../common/channel.js' */
+/** @typedef {{ id: number, role: string, name: string, claims: string, receive: Receive, changed: () => void, admitted: () => void, socket?: number }} Guest */
 
 /** @type {Map<string, Room>} */
 const rooms = new Map()
@@ -59,6 +59,7 @@ class Room {
     const role = guest.role === 'write' && !this.#hasJudge ? 'judge' : guest.role
     this.core.connect(guest.socket, guest.id, role, guest.name, guest.claims)
     guest.changed()
+    guest.admitted()
   }
 }
 
@@ -67,8 +68,9 @@ const identify = (claims) => {
   if (claims === undefined) return { name: '', claims: '' }
   if (describe(claims) !== 'an object') throw invalid(`\`channel.claims\` must be an object, and is ${describe(claims)}`)
   if ('role' in claims) throw invalid('`channel.claims` has a `role`: pass it as `channel.role`')
+  const sub = Number.isInteger(claims.sub) ? String(claims.sub) : claims.sub
   try {
-    return { name: typeof claims.name === 'string' ? claims.name : '', claims: JSON.stringify({ ...claims, name: undefined, room: undefined, exp: undefined }) }
+    return { name: typeof claims.name === 'string' ? claims.name : '', claims: JSON.stringify({ ...claims, sub, name: undefined, room: undefined, exp: undefined }) }
   } catch (error) {
     throw invalid(`\`channel.claims\` must be JSON: ${error}`)
   }
@@ -76,13 +78,13 @@ const identify = (claims) => {
 
 /**
  * Connects a node to an in-memory room, which is deleted when its last node closes.
- * @type {(options: { room: unknown, role?: string, claims?: unknown }, CoreRoom: any) => Channel}
+ * @type {(options: { room: unknown, role?: string, claims?: unknown }, CoreRoom: any, core: Relation) => Channel}
  */
-export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom) => {
+export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, core) => {
   if (typeof name !== 'string' || name === '') throw invalid(`\`channel.room\` must be a non-empty string, and is ${describe(name)}`)
   if (!['read', 'write', 'judge'].includes(role)) throw invalid(`\`channel.role\` must be "read", "write" or "judge", and is ${describe(role)}`)
   /** @type {Guest} */
-  const guest = { id: ++lastId, role, ...identify(claims), receive() {}, changed() {} }
+  const guest = { id: ++lastId, role, ...identify(claims), receive() {}, changed() {}, admitted: () => core.access(role) }
   let key = ''
   /** @type {Room} */
   let room

@@ -7,10 +7,6 @@ const LONGEST_ANSWER = 60_000
 
 export class Tokens {
   #own
-  /** The token of this connection or the next one. @type {string | undefined} */
-  #last
-  /** The relay has refused the last token, so it must not see it again. */
-  #isRefused = false
   /** Ends the wait for an answer. @type {ReturnType<typeof setTimeout> | undefined} */
   #late
 
@@ -38,9 +34,6 @@ export class Tokens {
       const token = answer === '' || answer === null ? undefined : answer
       // A page of the login server, say, or a line break at the end.
       if (token !== undefined && (typeof token !== 'string' || !/^[!-~]+$/.test(token))) throw new Error(`it gave ${describe(token)}`)
-      if (this.#isRefused && token === this.#last) throw new Error(token ? 'it gave the token again that was refused' : 'it gave nothing')
-      this.#last = token
-      this.#isRefused = false
       return token
     } finally {
       this.end()
@@ -50,10 +43,5 @@ export class Tokens {
   /** Nobody waits for an answer any more: a process may end. */
   end() {
     clearTimeout(this.#late)
-  }
-
-  /** The relay does not take the last token, or not any more. */
-  refused() {
-    this.#isRefused = true
   }
 }

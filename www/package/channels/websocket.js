@@ -85,6 +85,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   let socket
   /** The token for the next connection. */
   let pass = typeof token === 'string' ? token : undefined
+  /** The relay has refused a token, and accepted none since. */
+  let wasRefused = false
   /** Tells the relay that this client was connected before. */
   let back = ''
   /** The relay understands notices. */
@@ -227,6 +229,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     mine.onmessage = (/** @type {{ data: any }} */ { data }) => {
       if (isClosed) return
       reason = undefined
+      wasRefused = false
       reported.delete('token')
       const notice = typeof data === 'string' && parse(data)
       // The relay sends notices even while the room does not work.
@@ -259,8 +262,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     if (asker.readyState === 1 && typeof next === 'string') asker.send(JSON.stringify({ token: next }))
   }
 
-  /** The relay says something in text. @param {{ max?: number, pieces?: number, now?: number, renew?: boolean }} notice */
-  const heed = ({ max, pieces: count, now, renew }) => {
+  /** The relay says something in text. @param {{ max?: number, pieces?: number, now?: number, renew?: boolean, access?: string }} notice */
+  const heed = ({ max, pieces: count, now, renew, access }) => {
     if (now) clock.answered(now)
     // If this fails, the relay asks again.
     if (renew && tokens.canChange) renewToken(socket).catch(() => {})
@@ -268,6 +271,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     understands = true
     if (max && isRoom) core.limit(max)
     if (count) [pieces, left] = [[], count]
+    if (access) core.access(access)
   }
 
   /** The relay, or somebody before it, has closed the connection. @param {number} code @param {string} why */
@@ -284,12 +288,15 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     const refusal = REFUSALS[code]
     if (refusal) {
       const message = `the relay does not let this node into the room: ${why}`
+      // A single expired token is routine: the function is simply asked for the next one.
+      const isRoutine = code === EXPIRED && tokens.canChange && !wasRefused
+      wasRefused = true
+      if (!isRoutine) core.access(null)
       if (!tokens.canChange) {
         tell('ended', 'final')
         return report(refusal, message, true)
       }
-      tokens.refused()
-      if (code !== EXPIRED) withoutToken(refusal, message)
+      if (!isRoutine) withoutToken(code === EXPIRED ? 'UNAUTHORIZED' : refusal, message)
       return tell('ended', code === EXPIRED ? 'expired' : 'refused')
     }
     // Relays of earlier releases name their limit only now. What was refused must not be sent again.

@@ -32,6 +32,7 @@ import { fail } from './errors.js'
  * @property {(hasTokens: boolean) => any} connection Makes what decides about a connection: see src/connection.rs.
  * @property {() => Promise<unknown>} ask Makes the relay of a room answer.
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
+ * @property {(role: string | null) => void} access The room has granted this role, or refused the token.
  * @property {() => void} outdated The relay does not speak this node's version of Conflux.
  * @property {() => Promise<string> | undefined} secret The secret of a guest whose performs outlive its page.
  */

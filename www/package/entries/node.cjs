@@ -30,7 +30,7 @@ const load = () => {
 const conflux = createConflux(() => load().CoreNode, {
   require,
   channels: { redis },
-  memoryRoom: (options) => memoryRoom(options, load().CoreRoom),
+  memoryRoom: (options, _platform, _report, _isRoom, core) => memoryRoom(options, load().CoreRoom, core),
   missing: () => 'a browser, and this is none',
   isServer: () => true,
   opened,

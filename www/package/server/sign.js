@@ -41,6 +41,11 @@ const check = (options) => {
   if ((room === undefined) === (roomPrefix === undefined)) throw invalid('exactly one of `room` and `roomPrefix` is required')
   const reserved = RESERVED.find((name) => Object.hasOwn(claims, name))
   if (reserved) throw invalid(`\`claims\` must not contain \`${reserved}\`, which signToken() sets from its options`)
+  try {
+    JSON.stringify(claims)
+  } catch (error) {
+    throw invalid(`\`claims\` must be JSON: ${error}`)
+  }
 }
 
 const encode = (/** @type {object} */ part) => Buffer.from(JSON.stringify(part)).toString('base64url')

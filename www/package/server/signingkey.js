@@ -1,5 +1,5 @@
 // Reads the key that signs tokens. Errors never quote it, because they end up in logs.
-import { KeyObject, createPrivateKey, createSecretKey } from 'node:crypto'
+import { KeyObject, createPrivateKey, createPublicKey, createSecretKey } from 'node:crypto'
 import { invalid } from '../common/options.js'
 
 /** @typedef {{ key: KeyObject, kid?: string }} NamedKey */
@@ -7,6 +7,8 @@ import { invalid } from '../common/options.js'
 /** The shortest secret for HS256, in bytes (RFC 7518, 3.2). */
 const MIN_SECRET = 32
 const PUBLIC = 'it is a public key, which only verifies; pass the private key'
+/** @type {Record<string, (options: any) => KeyObject>} */
+const DER_READERS = { spki: createPublicKey, pkcs1: createPublicKey, pkcs8: createPrivateKey, sec1: createPrivateKey }
 
 /** A key file's text, decoded and trimmed as in relay/src/room/keys.rs. Empty for a binary file. @param {Buffer} bytes */
 const textOf = (bytes) => {
@@ -41,6 +43,16 @@ const fromJwk = (jwk, kid) => {
   return { key: createPrivateKey({ key: jwk, format: 'jwk' }), kid: jwk.kid }
 }
 
+/** A key in DER would otherwise pass for a binary secret. @param {Buffer} key */
+const isDer = (key) =>
+  key[0] === 0x30 && Object.entries(DER_READERS).some(([type, create]) => {
+    try {
+      return create({ key, format: 'der', type })
+    } catch {
+      return false
+    }
+  })
+
 /** @param {Buffer} bytes @param {string} [kid] @returns {NamedKey} */
 const fromFile = (bytes, kid) => {
   const text = textOf(bytes)
@@ -48,6 +60,7 @@ const fromFile = (bytes, kid) => {
   if (text.includes('PRIVATE KEY-----')) return { key: createPrivateKey(text) }
   if (/-----BEGIN|^\S+\s+AAAA/.test(text)) throw new Error(PUBLIC)
   if (text) return { key: createSecretKey(text, 'utf8') }
+  if (isDer(bytes)) throw new Error('it is in DER; pass the private key as PEM')
   return { key: createSecretKey(bytes.toString('latin1').replace(/^[ \t\n\f\r]+|[ \t\n\f\r]+$/g, ''), 'latin1') }
 }
 

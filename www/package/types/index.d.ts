@@ -306,6 +306,11 @@ export interface Status {
   connected: boolean
   /** Why the channel is disconnected, if known, as a message for developers. */
   reason: string | null
+  /**
+   * The role that the room has granted: the token's, or `write` on a relay without tokens. It is kept during an outage.
+   * `null` before the first connection, while the token is refused, outside rooms, and with an older relay.
+   */
+  access: 'read' | 'write' | 'judge' | null
   /** Set by `simulate`. */
   paused: boolean
   /** Set by `simulate`. */
