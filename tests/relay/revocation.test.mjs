@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import http from 'node:http'
+import { createRequire } from 'node:module'
 import { it } from 'node:test'
-import { until } from '../node/support.mjs'
+import { packageDir, snippets, until } from '../node/support.mjs'
 import { call, enter, judge, judgeToken, revoke, secured, sign } from './backend.mjs'
 import { pgDump, postgres, redis } from './servers.mjs'
-import { eventually, join, numbers } from './support.mjs'
+import { eventually, join, numbers, run, secret } from './support.mjs'
 
+const { signToken } = createRequire(`${packageDir}/package.json`)('conflux-wasm/server')
 const now = () => Date.now() / 1000
 const user = (sub, claims) => sign({ sub, roomPrefix: '', ...claims })
 const read = async (server, token, room) => (await call(server, 'GET /api/rooms/{room}', { token, room })).status
@@ -139,6 +141,18 @@ it('a revocation', async (t) => {
     token = user('page')
     await pending
     assert.deepEqual(renewing.getState(), ['private', 'later'])
+  })
+
+  await t.test('with the documented command demotes a connected page', async (t) => {
+    const [{ code }] = await snippets('docs/revocation.md', 'sh')
+    let role = 'write'
+    const page = join(t, server, { room: 'doc-1', token: () => signToken({ key: secret, room: 'doc-1', sub: 'ada', role }) })
+    await Promise.all([judge(t, server, 'doc-1'), page.perform('append', [1])])
+    role = 'read'
+    const env = { PATH: process.env.PATH, JUDGE_TOKEN: judgeToken() }
+    await Promise.all([nextError(page), run('sh', ['-c', code.replace('localhost:8080', server.address)], { env })])
+    await page.read()
+    await assert.rejects(page.perform('append', [2]), { code: 'FORBIDDEN' })
   })
 
   await t.test('of the judge hands the room to another one', async (t) => {
