@@ -15,12 +15,12 @@ use crate::folder;
 use crate::input::{self, at_least};
 use crate::origin::Allowed;
 
-/// The WebSocket relay of Conflux.
+/// The Conflux relay: a WebSocket server for rooms and fixed clusters.
 ///
-/// Guests of a room connect to ws://HOST:PORT/ws?room=NAME. The relay keeps the room's log.
+/// Room guests connect to ws://HOST:PORT/ws?room=NAME. The relay stores each room's log.
 ///
-/// Nodes of a cluster connect to ws://HOST:PORT/ws?room=NAME&id=ID and send binary frames to each
-/// other. The relay passes these on and stores nothing.
+/// Cluster nodes connect to ws://HOST:PORT/ws?room=NAME&id=ID. The relay forwards their messages
+/// without storing them.
 #[derive(Clone, Debug, Parser)]
 #[command(version)]
 pub(crate) struct Options {
@@ -30,7 +30,7 @@ pub(crate) struct Options {
     /// The address to listen on.
     #[arg(long, default_value = "127.0.0.1")]
     pub(crate) host: IpAddr,
-    /// The port to listen on; 0 for any that is free.
+    /// The port to listen on; 0 picks a free one.
     #[arg(long, default_value_t = 8080)]
     pub(crate) port: u16,
     /// The folder to serve at /. Keys, rooms, backups and exports in it are never served.
@@ -40,7 +40,7 @@ pub(crate) struct Options {
     #[arg(long)]
     pub(crate) serve_dotfiles: bool,
 
-    /// The folder for the logs of rooms. It is created when the first room is used.
+    /// The folder that stores rooms. Created on first use.
     #[arg(
         long,
         global = true,
@@ -49,12 +49,12 @@ pub(crate) struct Options {
         default_value = "conflux-data"
     )]
     pub(crate) data: PathBuf,
-    /// Keep the logs of rooms in memory only: when the relay ends, they are lost.
+    /// Store rooms in memory only. They are lost when the relay exits.
     #[arg(long, help_heading = "Rooms", overrides_with = "data")]
     pub(crate) memory: bool,
 
-    /// Keep the rooms in this PostgreSQL database instead, such as postgres://user:password@host/name.
-    /// Several relays can share one.
+    /// Store rooms in PostgreSQL, such as postgres://user:password@host/name. Several relays can
+    /// share a database.
     #[arg(
         long,
         env = "CONFLUX_DATABASE",
@@ -64,12 +64,11 @@ pub(crate) struct Options {
         value_name = "ADDRESS"
     )]
     pub(crate) database: Option<String>,
-    /// How many connections this relay opens to the database at most.
+    /// Maximum number of database connections.
     #[arg(long, help_heading = "Rooms", value_name = "COUNT")]
     #[arg(default_value_t = PostgresLog::CONNECTIONS, value_parser = at_least::<usize, 2>)]
     pub(crate) database_connections: usize,
-    /// Where relays that share a database reach each other: a Redis or Valkey server, such as
-    /// redis://host.
+    /// The Redis or Valkey server that connects relays sharing a database, such as redis://host.
     #[arg(
         long,
         env = "CONFLUX_BUS",
@@ -78,10 +77,10 @@ pub(crate) struct Options {
         value_name = "ADDRESS"
     )]
     pub(crate) bus: Option<String>,
-    /// Delete rooms that nobody has entered for so many days. By default they stay.
+    /// Delete rooms that nobody has joined for this many days. By default, rooms never expire.
     #[arg(long, help_heading = "Rooms", value_name = "DAYS", value_parser = value_parser!(u32).range(1..))]
     pub(crate) forget_after: Option<u32>,
-    /// Before a room is deleted, write it to a file in this folder: see `room import`.
+    /// Export expired rooms to this folder before deleting them. Restore them with `room import`.
     #[arg(
         long,
         help_heading = "Rooms",
@@ -91,7 +90,7 @@ pub(crate) struct Options {
     )]
     pub(crate) archive: Option<PathBuf>,
 
-    /// A page's origin that may connect, such as https://example.org, besides the relay's own.
+    /// Allow pages from this origin, such as https://example.org, in addition to the relay's own.
     /// Takes a comma-separated list, or may be repeated; `*` allows all.
     #[arg(long = "allow-origin", help_heading = "Access", value_name = "ORIGIN")]
     #[arg(value_delimiter = ',')]
@@ -112,16 +111,15 @@ pub(crate) struct Options {
     #[arg(long, help_heading = "Access", value_name = "ISSUER", requires = "auth_key")]
     #[arg(value_parser = NonEmptyStringValueParser::new())]
     pub(crate) auth_issuer: Vec<String>,
-    /// Accept tokens so long before `nbf` and after `exp`, in seconds, because clocks differ.
+    /// Allowed clock skew: accept tokens this long before `nbf` and after `exp`.
     #[arg(long, help_heading = "Access", value_name = "SECONDS", default_value_t = 60)]
     pub(crate) leeway: u32,
-    /// Which guests may judge, that is run the methods of the room's application: all that may
-    /// write, or only those whose token has the role `judge`.
+    /// Which guests may become the judge, which runs a room's methods.
     #[arg(long, help_heading = "Access", value_enum, ignore_case = true, default_value = "all")]
     pub(crate) judges: Judges,
 
-    /// With --auth-key, also pass on the messages of fixed clusters. Their nodes have no tokens, so
-    /// anybody can use the relay for a cluster.
+    /// Allow fixed clusters even with --auth-key. Cluster nodes are not authenticated, so anyone
+    /// can connect as one.
     #[arg(long, help_heading = "Access")]
     pub(crate) allow_clusters: bool,
 
@@ -131,7 +129,7 @@ pub(crate) struct Options {
     #[arg(value_delimiter = ',', value_parser = input::network)]
     pub(crate) proxy: Vec<IpNet>,
 
-    /// How the relay writes what happens, to the standard error output.
+    /// The format of the log on stderr.
     #[arg(
         long,
         help_heading = "Operation",
@@ -143,20 +141,19 @@ pub(crate) struct Options {
 
     #[command(flatten)]
     pub(crate) limits: Limits,
-    /// How many WebSockets there may be, and how many other connections.
+    /// Maximum number of WebSockets. The same limit applies separately to HTTP connections.
     #[arg(long, help_heading = "Limits", default_value_t = 1000)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_connections: usize,
-    /// How many connections there may be from one address. Programs on the relay's own machine have
-    /// no limit.
+    /// Maximum number of connections per IP address. Loopback addresses are exempt.
     #[arg(long, help_heading = "Limits", default_value_t = 200)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_per_address: usize,
-    /// How often to ping a socket, in seconds.
+    /// The interval between WebSocket pings.
     #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value = "15")]
     #[arg(value_parser = input::seconds)]
     pub(crate) ping_interval: Duration,
-    /// After how long a silence, pongs included, a socket is disconnected, in seconds.
+    /// Disconnect a socket that sends nothing, not even a pong, for this long.
     #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value = "45")]
     #[arg(value_parser = input::seconds)]
     pub(crate) idle_timeout: Duration,
@@ -194,33 +191,33 @@ impl Options {
     }
 }
 
-/// Which guests may judge, that is run the methods of the room's application.
+/// Which guests may become the judge, which runs a room's methods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Judges {
-    /// All who may write.
+    /// Any guest with write access.
     All,
-    /// Those whose token has the role `judge`.
+    /// Only guests whose token has the role `judge`.
     Role,
 }
 
-/// How the relay writes what happens.
+/// The format of the log on stderr.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum LogFormat {
-    /// Lines for people.
+    /// Human-readable text.
     Text,
-    /// An object in each line, for programs.
+    /// One JSON object per line.
     Json,
 }
 
 /// What the program does instead of serving.
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Lists, exports, imports or deletes the rooms in --data, also while the relay runs.
+    /// List, export, import or delete rooms. Works while the relay is running.
     #[command(subcommand)]
     Room(RoomCommand),
-    /// Copies the rooms in --data into another folder, as they are at one time, while the relay goes on.
+    /// Write a consistent copy of --data to a new folder. Works while the relay is running.
     Backup {
-        /// The folder. It can be a relay's --data.
+        /// The destination. To restore the backup, pass it as --data.
         folder: PathBuf,
     },
 }
@@ -228,24 +225,24 @@ pub(crate) enum Command {
 /// What to do with rooms.
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum RoomCommand {
-    /// Lists the rooms: the index of the last entry, that of the newest snapshot, bytes, name.
+    /// Print each room's last entry index, latest snapshot index, size in bytes and name.
     List,
-    /// Writes a room to a new file.
+    /// Export a room to a new file.
     Export {
         /// The room's name.
         room: String,
-        /// The file.
+        /// The path of the export file.
         file: PathBuf,
     },
-    /// Brings an exported room back.
+    /// Import a room from an export file.
     Import {
-        /// The file.
+        /// The path of the export file.
         file: PathBuf,
-        /// Another name for the room.
+        /// Import the room under this name.
         #[arg(long, value_name = "NAME")]
         name: Option<String>,
     },
-    /// Deletes a room, for ever.
+    /// Delete a room permanently.
     Delete {
         /// The room's name.
         room: String,
@@ -256,40 +253,40 @@ pub(crate) enum RoomCommand {
 #[derive(Clone, Copy, Debug, Args)]
 #[command(next_help_heading = "Limits")]
 pub(crate) struct Limits {
-    /// How many bytes a guest's message may have.
+    /// Maximum size of a guest's message or an HTTP request body.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
     #[arg(value_parser = at_least::<usize, 16>)]
     pub(crate) max_message: usize,
-    /// How many bytes may wait for a socket before it is disconnected as too slow.
+    /// Maximum size of a socket's send queue. Slower clients are disconnected.
     #[arg(long, value_name = "BYTES", default_value_t = 8 << 20)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_queue: usize,
-    /// How many bytes of proposed entries may wait for a room's log before the judge is disconnected
-    /// as too fast. Judges wait by themselves at 16 MiB.
+    /// Maximum size of a room's entries waiting to be stored. A judge that exceeds it is
+    /// disconnected; judges throttle themselves at 16 MiB.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_ahead: usize,
-    /// How many messages a guest may send per second. Further ones wait.
+    /// Maximum messages per second from one guest. Excess messages are delayed.
     #[arg(long, value_name = "COUNT", default_value = "5000")]
     pub(crate) message_rate: NonZeroU32,
-    /// How many bytes a guest may send per second. Further ones wait.
+    /// Maximum bytes per second from one guest. Excess messages are delayed.
     #[arg(long, value_name = "BYTES", default_value = "33554432")]
     pub(crate) byte_rate: NonZeroU32,
-    /// How many guests a room may have.
+    /// Maximum number of guests per room.
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_guests: usize,
-    /// How many bytes a room may have on the disk, or in memory: its last actions and two snapshots
-    /// of its state. A room with more stops until this is raised.
+    /// Maximum stored size of a room: its recent actions and two snapshots. A larger room stops
+    /// until you raise the limit.
     #[arg(long, value_name = "BYTES", default_value_t = 1 << 30)]
     #[arg(value_parser = at_least::<u64, 1>)]
     pub(crate) max_room: u64,
-    /// How many rooms may be in use at a time.
+    /// Maximum number of active rooms.
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_rooms: usize,
-    /// The newest version of an application that may judge. The newest version upgrades a room for
-    /// ever, so without this a page from your tests could do that to a room that is in use.
+    /// The highest app version that may judge. Upgrades are permanent, so this keeps a test build
+    /// from upgrading a production room.
     #[arg(long, value_name = "VERSION")]
     pub(crate) max_version: Option<u32>,
 }
