@@ -1,5 +1,6 @@
 // What users do. Each action calls `expect` with the work that must survive it (see oracle.mjs).
 import assert from 'node:assert/strict'
+import { engine } from '../browser/support.mjs'
 
 const click = async ({ user, step, expect }) => {
   expect({ item: `item${step}` })
@@ -30,7 +31,8 @@ export const ACTIONS = {
     expect({ item: `item${step}`, isLastClick: true })
     await user.page.click('#leave')
     await user.until("location.pathname === '/blank.html' && document.readyState === 'complete'")
-    await user.page.evaluate('void setTimeout(() => history.back())')
+    // WebKit's driver never answers a script that races with a navigation of which it does not know.
+    await (engine === 'webkit' ? user.page.goBack() : user.page.evaluate('void setTimeout(() => history.back())'))
   },
   async popup({ user, step, expect }) {
     await user.reconnectIfNeeded()

@@ -132,6 +132,7 @@ fn other_engines(built: &Built) -> Result<()> {
         ("firefox", "browser/restrictions.test.mjs"),
         ("firefox", "browser/user.test.mjs"),
         ("webkit", "browser/elastic.test.mjs"),
+        ("webkit", "browser/user.test.mjs"),
         ("chromium", "engines/angular.test.mjs"),
         ("chromium", "engines/chromium.test.mjs"),
         ("chromium", "engines/rooms.test.mjs"),
