@@ -415,7 +415,7 @@ describe('storage', () => {
     await later.evaluate('tab.first()')
     const databases = await later.evaluate('indexedDB.databases()')
     const { id } = await later.evaluate('tab.status()')
-    assert.deepEqual(databases.map((database) => database.name).filter((other) => !other.endsWith(id)), [
+    assert.deepEqual(databases.map((database) => database.name).filter((other) => other.startsWith('conflux:') && !other.endsWith(id)), [
       `conflux:${name}`,
     ])
     assert.equal((await later.evaluate('tab.state()')).length, 1)
@@ -439,7 +439,7 @@ describe('storage', () => {
     assert.deepEqual(await pages[1].evaluate('tab.state()'), [])
     await Promise.all(pages.map((page) => page.close()))
     const { id } = await next.evaluate('tab.first().then(() => tab.status())')
-    const names = () => next.evaluate('indexedDB.databases().then((all) => all.map(({ name }) => name).sort())')
+    const names = () => next.evaluate("indexedDB.databases().then((all) => all.map(({ name }) => name).filter((name) => name.startsWith('conflux:')).sort())")
     while ((await names()).length > 2) await new Promise((resolve) => setTimeout(resolve, 200))
     assert.deepEqual(await names(), [`conflux:${name}`, `conflux:${name}:${id}`])
   })

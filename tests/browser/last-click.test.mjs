@@ -216,20 +216,64 @@ it('refuses a stored value when a third page has sent a newer one', async (t) =>
   assert.deepEqual(await refusals(page), [[['NOT_SENT', 'a']], ['b'], 0])
 })
 
-for (const kind of ['room', 'elastic']) {
-  it(`${kind}: a page without its lock does not repeat what another page has completed`, async (t) => {
-    const context = await newContext(t)
-    const page = await open(context, KINDS[kind]('twice'))
-    const suspended = await open(context, KINDS[kind]('twice'), `
-      const request = navigator.locks.request.bind(navigator.locks)
-      navigator.locks.request = (name, ...rest) => name.includes('outbox') ? Promise.reject(new Error('no lock')) : request(name, ...rest)
-      ${PAUSED}; void (globalThis.outcome = node.perform('append', ['a']).catch((error) => error.code))`)
+/** From now on, the page sees no other page's changes to localStorage. */
+const STALE = `Object.defineProperty(globalThis, 'localStorage', { value: Object.setPrototypeOf({ ...localStorage }, {
+  getItem(key) { return this[key] ?? null }, setItem(key, value) { this[key] = value }, removeItem(key) { delete this[key] }, key() {} }) }) && 0`
+const replaceLock = (script) => `
+  const request = navigator.locks.request.bind(navigator.locks)
+  navigator.locks.request = (name, ...rest) => name.includes('outbox') ? ${script} : request(name, ...rest)`
+/** Scripts for before the perform, and for after the takeover. */
+const LOCKS = {
+  denied: [replaceLock("Promise.reject(new Error('no lock'))"), '0'],
+  late: [replaceLock('new Promise(() => (globalThis.grant = rest[0]))'), 'void grant()'],
+  lost: [replaceLock('rest[0]()'), "dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }))"],
+}
+for (const [kind, lock] of [['room', 'denied'], ['room', 'late'], ['elastic', 'lost']]) {
+  it(`${kind}: a page with a ${lock} lock and stale storage does not repeat what another page has completed`, async (t) => {
+    const [context, options] = [await newContext(t), KINDS[kind](lock)]
+    const page = await open(context, options)
+    const suspended = await open(context, options, `${LOCKS[lock][0]}
+      ${PAUSED}; globalThis.outcome = node.perform('append', ['a']).catch((error) => error.code); queueMicrotask(() => ${STALE})`)
     await expectState(page, ['a'])
-    assert.equal(await suspended.evaluate(`${HIDE}; node.simulate({ paused: false }); outcome`), 'OUTCOME_UNKNOWN')
+    await suspended.evaluate(LOCKS[lock][1])
+    assert.equal(await suspended.evaluate('node.simulate({ paused: false }); outcome'), 'OUTCOME_UNKNOWN')
     await suspended.evaluate("node.close().then(() => start().perform('append', ['b']))")
     await expectState(page, ['a', 'b'])
   })
 }
+
+it('offline: a page without its lock sends what nobody has taken', async (t) => {
+  await expectState(await open(await newContext(t), KINDS.offline('untaken'), `${LOCKS.denied[0]}; start().perform('append', ['a'])`), ['a'])
+})
+
+/** Shortens the interval at which a page polls the records. */
+const IMPATIENT = 'const delay = setTimeout; globalThis.setTimeout = (task, ms) => delay(task, ms === 250 ? 0 : ms)'
+
+for (const [lock, script] of [['with', ''], ['without', LOCKS.denied[0]]]) {
+  it(`a page with stale storage does not repeat what the owner has sent ${lock} its lock`, async (t) => {
+    const context = await newContext(t)
+    const owner = await open(context, room(lock), `${script}; ${PAUSED}; void (globalThis.outcome = node.perform('append', ['a']))`)
+    const page = await open(context, room(lock), '0')
+    await page.waitForFunction('stored() === 1')
+    await page.evaluate(STALE)
+    await owner.evaluate('node.simulate({ paused: false }); outcome')
+    await page.evaluate(`${IMPATIENT}; start().ready`)
+    assert.deepEqual(await refusals(page), [[['OUTCOME_UNKNOWN', 'a']], ['a'], 0])
+  })
+}
+
+it('a page that freezes while recovering blocks nobody, and repeats nothing when it resumes', async (t) => {
+  const context = await newContext(t)
+  await leaveUnsent(context, room('frozen'))
+  const freeze = replaceLock('request(name, rest[0], (lock) => new Promise(() => (globalThis.resume = () => rest[1](lock))))')
+  const frozen = await open(context, room('frozen'), `${freeze}; start().ready`)
+  await frozen.waitForFunction('Boolean(globalThis.resume)')
+  await frozen.evaluate(`navigator.locks.request = () => new Promise(() => {}); ${STALE}`)
+  const page = await open(context, room('frozen'), `${IMPATIENT}; start().ready`)
+  await expectState(page, ['a'])
+  await frozen.evaluate('resume()')
+  await expectState(page, ['a'])
+})
 
 it('stores offline typing as one perform, in order with the others', async (t) => {
   const options = KINDS.offline('typing')
@@ -241,6 +285,8 @@ it('stores offline typing as one perform, in order with the others', async (t) =
     return globalThis.node.status().pending
   })
   assert.equal(pending, 2)
+  // The loop types faster than IndexedDB writes, and a reload aborts transactions that have not started.
+  await page.evaluate("node[Symbol.for('conflux.context')].offline.then((queue) => queue.stored())")
   await page.reload()
   await prepare(page, options)
   await page.evaluate('start().ready')

@@ -31,7 +31,7 @@ describe('rooms', () => {
   const untilStored = async (wanted) => {
     const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
     for (let text = ''; !text.includes(wanted); ) {
-      const [{ name }] = await indexedDB.databases()
+      const { name } = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:'))
       const database = await done(indexedDB.open(name))
       const records = await done(database.transaction('records').objectStore('records').getAll())
       database.close()
@@ -89,7 +89,7 @@ describe('rooms', () => {
     await first.close()
     const other = await openPage(context, `${site.origin}/blank.html`)
     await other.evaluate(async () => {
-      const [{ name }] = await indexedDB.databases()
+      const { name } = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:'))
       const database = await new Promise((resolve) => Object.assign(indexedDB.open(name), { onsuccess: ({ target }) => resolve(target.result) }))
       const store = database.transaction('records', 'readwrite').objectStore('records')
       const hold = () => globalThis.released || Object.assign(store.count(), { onsuccess: hold })

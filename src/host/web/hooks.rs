@@ -113,6 +113,10 @@ extern "C" {
         json: &str,
         more: bool,
     ) -> Result<(), JsValue>;
+    /// The first perform is about to leave, so the shell deletes its copy of the unsent ones. If it
+    /// returns `true`, it is still checking that no other page sends them, and starts a turn later.
+    #[wasm_bindgen(method, catch, js_name = mustWait)]
+    pub fn must_wait(this: &Hooks) -> Result<bool, JsValue>;
     /// Reports something to the user: an event of this kind, and for an error its code and message.
     #[wasm_bindgen(method, catch)]
     pub fn notice(this: &Hooks, kind: &str, code: &str, message: &str) -> Result<(), JsValue>;

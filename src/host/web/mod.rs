@@ -105,7 +105,7 @@ pub struct WebHost {
     paused: Cell<bool>,
     isolated: Cell<bool>,
     closing: Cell<bool>,
-    /// The shell knows that the client [has begun](Client::has_begun).
+    /// The client [has begun](Client::has_begun), and the shell lets it send.
     has_begun: Cell<bool>,
     /// The page is hidden, so its timers are slow.
     hidden: Cell<bool>,
@@ -322,7 +322,7 @@ impl WebHost {
 
     /// Handles everything in the inbox, and sends the frames and carries out the effects of that.
     fn pump(&self) {
-        if self.paused.get() || self.pumping.replace(true) {
+        if self.paused.get() || self.is_held() || self.pumping.replace(true) {
             return;
         }
         self.turn_ends.set(now() + LONGEST_TURN);
@@ -450,10 +450,19 @@ impl WebHost {
         }
     }
 
+    /// Whether nothing may leave yet. See [`Hooks::must_wait`].
+    fn is_held(&self) -> bool {
+        if self.has_begun.get() || !self.core().client().has_begun() {
+            return false;
+        }
+        let must_wait = self.hooks.must_wait().unwrap_or(false);
+        self.has_begun.set(!must_wait);
+        must_wait
+    }
+
     fn flush(&self) {
-        // The shell deletes its copy of the unsent performs before any of them leaves.
-        if self.core().client().has_begun() && !self.has_begun.replace(true) {
-            let _ = self.hooks.notice("begun", "", "");
+        if self.is_held() {
+            return;
         }
         let frames = self.core.borrow_mut().take_frames();
         let effects = std::mem::take(&mut *self.effects.borrow_mut());
@@ -561,7 +570,7 @@ impl WebHost {
     pub fn suspend(&self) {
         self.inbox.borrow_mut().push(Input::Suspend);
         self.pump();
-        while self.postponed.borrow().is_some() && !self.paused.get() {
+        while self.postponed.borrow().is_some() && !self.paused.get() && !self.is_held() {
             self.pump();
         }
         // A message to a page in the back/forward cache makes the browser evict the page.

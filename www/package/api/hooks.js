@@ -64,8 +64,8 @@ export const createHooks = (context) => {
       if (machine.thrown?.message === message) error.cause = machine.thrown
       context.tickets.settle(ticket, error)
     },
+    mustWait: () => context.outbox?.end((isTaken) => (isTaken ? abandon(context) : context.core.turn?.(true))),
     notice: (kind, code, message) => {
-      if (kind === 'begun') return context.outbox?.end() && abandon(context)
       if (kind === 'closed') retire(context)
       notice(context, kind, code, message)
     },

@@ -72,8 +72,9 @@ export const crash = (context, hooks, channel, reason) => {
  * @type {(context: Context) => void}
  */
 export const abandon = (context) => {
-  context.core.simulate(true, true)
-  context.instance.ends.get(context.node)(fail('OUTCOME_UNKNOWN', 'another page has taken the unsent performs: reload the page'))
+  // The node may have stopped while it waited.
+  context.core.simulate?.(true, true)
+  context.instance.ends.get(context.node)?.(fail('OUTCOME_UNKNOWN', 'another page has taken the unsent performs: reload the page'))
 }
 
 /**

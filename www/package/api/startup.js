@@ -202,6 +202,7 @@ const resumeOffline = (context, options) => {
     core: context.core,
     add,
     fail: reporter(context),
+    claiming: () => context.outbox?.claiming,
     // Another guest, who is the one that has left it.
     finish: async (/** @type {unknown} */ queue) => {
       const other = context.spawn({ ...options, storage: 'memory' }, queue)

@@ -15,9 +15,10 @@ export { recover } from './recovery.js'
  *   core: Core,
  *   add: (left: Left) => number,
  *   fail: (code: string, message: string) => void,
+ *   claiming?: () => Promise<void> | undefined,
  *   finish: (queue: Queue) => Promise<boolean>,
  * }} Host `add` returns the next ticket for a perform; `finish` runs a guest that does what another page has left, and returns
- *   whether it is done.
+ *   whether it is done; `claiming` is what delays the core's first write (outbox.js).
  */
 
 /** How often a page looks whether another one has left something, in ms. */
@@ -164,6 +165,7 @@ export class Offline {
   async stored() {
     await this.secret
     await new Promise((resolve) => setTimeout(resolve))
+    await this.#host?.claiming?.()
     await this.#writing?.catch(() => {})
     return this.#queue !== undefined
   }

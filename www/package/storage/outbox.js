@@ -1,19 +1,21 @@
 // Stores the performs that a page makes before it can send anything. recovery.js completes them in the next page.
 // They go to localStorage, because a page that closes at once has no time to open IndexedDB.
-import { drawSecret } from '../common/channel.js'
 import { jobs } from '../common/finishing.js'
+import { Lease, claim, claims } from './lease.js'
 
 /** @typedef {{ name: string, json: string, time: number, expires: number, latest?: string | number }} OutboxPerform */
 /** @typedef {{ user: string | null, version: number, performs: OutboxPerform[] }} OutboxRecord */
 
 export class Outbox {
-  /** By ticket. Unset once nothing may be stored any more. @type {Map<number, OutboxPerform> | undefined} */
+  /** By ticket. Unset once the node can send. @type {Map<number, OutboxPerform> | undefined} */
   #performs = new Map()
-  #key
-  /** Releases the lock that tells other pages that this one is alive. @type {((value?: unknown) => void) | undefined} */
-  #release
+  /** Set while other pages may know a record of this one. @type {Lease | undefined} */
+  #lease
+  /** Set if the first send had to wait for a claim. @type {Promise<void> | undefined} */
+  claiming
   #isDirty = false
   #isStored = false
+  #isDeleted = false
   #logouts = jobs().logouts
   /** The first known user. @type {string | null} */
   #owner = null
@@ -29,7 +31,6 @@ export class Outbox {
     this.options = options
     this.token = token
     this.prefix = `conflux:outbox:${JSON.stringify([cluster, channel.channel, channel.url, channel.room])}`
-    this.#key = this.prefix + drawSecret()
   }
 
   /** The `offline` name or the token's `sub`. Empty in an app without users; `null` if unknown. @returns {string | null} */
@@ -45,7 +46,7 @@ export class Outbox {
 
   /** The storage keys of this cluster's other pages. */
   keys() {
-    return (this.#others = Object.keys(localStorage).filter((key) => key.startsWith(this.prefix) && key !== this.#key))
+    return (this.#others = Object.keys(localStorage).filter((key) => key.startsWith(this.prefix) && key !== this.#lease?.key))
   }
 
   /**
@@ -58,6 +59,7 @@ export class Outbox {
 
   clear() {
     for (const key of this.keys()) localStorage.removeItem(key)
+    if (globalThis.indexedDB) claims(this.prefix).remove()
   }
 
   /** @param {number} ticket @param {OutboxPerform} perform */
@@ -83,13 +85,43 @@ export class Outbox {
     if (this.#performs?.delete(ticket)) this.#schedule()
   }
 
-  /** Must be called before the first perform is sent, or the next page could repeat it. Truthy if one already took the record. */
-  end() {
-    // The user may have been unknown until now.
-    this.#performs?.forEach(this.#supersede)
-    this.#performs = undefined
+  /**
+   * Must be called before the first perform is sent, or another page could repeat it. Returns `true` if the node must wait
+   * for `resume`, which says whether another page has taken the record.
+   * @param {(isTaken: boolean) => void} resume
+   */
+  end(resume) {
+    const lease = this.#lease
+    const finish = () => {
+      // The user may have been unknown until now.
+      this.#performs?.forEach(this.#supersede)
+      this.#performs = undefined
+      this.#remove()
+    }
+    if (!lease) return finish()
+    if (this.claiming) return true
+    // Also with an exclusive lease, because other pages may still see the record when the lock is released.
+    const claimed = claim(this.prefix, lease.key).catch(() => true).finally(lease.release)
+    if (lease.isExclusive) return finish()
+    this.claiming = claimed.then((isFirst) => {
+      finish()
+      // The mark remains if IndexedDB has failed or was deleted.
+      resume(!isFirst || this.mark(lease.key) in localStorage)
+    })
+    return true
+  }
+
+  #remove() {
+    if (this.#lease) localStorage.removeItem(this.#lease.key)
+    this.#lease = undefined
+    removeEventListener('pagehide', this.#hide)
+  }
+
+  #hide = (/** @type {PageTransitionEvent} */ { persisted }) => {
+    // A page in the back/forward cache may lose its lock without notice.
+    if (persisted && this.#lease) this.#lease.isExclusive = false
+    // The token may have arrived since the last write.
     this.#write()
-    return localStorage[this.mark(this.#key)]
   }
 
   /** Writes after the core's turn, so that a page that can send stores nothing. */
@@ -101,29 +133,23 @@ export class Outbox {
   #write = () => {
     this.#isDirty = false
     // A record that was taken or deleted must not come back.
-    if (this.#logouts !== jobs().logouts || (this.#isStored && !localStorage[this.#key])) this.#performs = undefined
-    this.#isStored = false
-    const performs = [...this.#performs?.values() ?? []]
+    if (this.#logouts !== jobs().logouts || (this.#lease && this.#isStored && !localStorage[this.#lease.key])) this.#isDeleted = true
+    if (!this.#performs?.size) {
+      this.#lease?.release()
+      return this.#remove()
+    }
+    // The lease stays, because `end` must find out which of the two happened.
+    if (this.#isDeleted) return this.#lease && localStorage.removeItem(this.#lease.key)
+    const { key } = this.#lease ??= new Lease(this.prefix)
+    addEventListener('pagehide', this.#hide)
     try {
-      if (performs.length === 0) {
-        if (this.#release) localStorage.removeItem(this.#key)
-        removeEventListener('pagehide', this.#write)
-        this.#release = void this.#release?.()
-        return
-      }
-      if (!this.#release) {
-        const released = new Promise((resolve) => (this.#release = resolve))
-        const lock = () => navigator.locks.request(this.#key, () => released)
-        // Chromium rejects a request that is answered during `window.open()`.
-        lock().catch(lock).catch(() => {})
-        // The token may have arrived by then.
-        addEventListener('pagehide', this.#write)
-      }
-      localStorage.setItem(this.#key, JSON.stringify({ user: this.#owner ??= this.user, version: this.options.version ?? 1, performs }))
+      const performs = [...this.#performs.values()]
+      localStorage.setItem(key, JSON.stringify({ user: this.#owner ??= this.user, version: this.options.version ?? 1, performs }))
       this.#isStored = true
     } catch (error) {
       // Over quota. The previous record may list performs that have been rejected since.
-      localStorage.removeItem(this.#key)
+      localStorage.removeItem(key)
+      this.#isStored = false
       console.warn(`conflux: cannot store unsent performs: ${error}`)
     }
   }

@@ -1,5 +1,6 @@
 // Completes or drops the performs that a closed page stored before it could send (outbox.js). Loaded on demand.
 import { fail } from '../common/errors.js'
+import { GRACE, MAX_AGE, claim } from './lease.js'
 
 /** @import { Outbox, OutboxRecord } from './outbox.js' */
 /**
@@ -11,12 +12,8 @@ import { fail } from '../common/errors.js'
  * }} Host
  */
 
-/** Locks and localStorage reach other pages independently. This lets the slower one catch up, in ms. */
-const PROPAGATION = 200
-/** How long a page that is connecting or offline waits before it checks again, in ms. */
-const POLL = 250
-/** How long marks are kept for suspended pages, in ms. */
-const MARK_AGE = 30 * 86_400_000
+/** How many polls a page waits for another one that is recovering, and may be frozen. A claim gets twice as many. */
+const PATIENCE = 12
 
 /** @type {WeakSet<Outbox>} */
 const watching = new WeakSet()
@@ -26,8 +23,8 @@ const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(
 /** @type {(key: string) => OutboxRecord | null} */
 const read = (key) => JSON.parse(localStorage.getItem(key) ?? 'null')
 
-/** @type {(host: Host, key: string, record: OutboxRecord) => Promise<unknown>} */
-const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, performs }) =>
+/** @type {(host: Host, key: string, record: OutboxRecord, isFirst: boolean) => Promise<unknown>} */
+const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, performs }, isFirst) =>
   Promise.all(performs.map(async (perform) => {
     const { name, json, time, expires, latest } = perform
     // The arguments of an unknown user may be private.
@@ -35,7 +32,8 @@ const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, 
     const reject = (/** @type {Error} */ error) => refuse({ name, args, version, error })
     const drop = (/** @type {string} */ why) => reject(fail('NOT_SENT', `the page closed before it could send \`${name}\`, and ${why}`))
     const timeout = expires - Date.now()
-    if (user === null) drop('its user is unknown')
+    if (!isFirst) reject(fail('OUTCOME_UNKNOWN', `cannot tell whether another page has sent \`${name}\`: it may have taken effect`))
+    else if (user === null) drop('its user is unknown')
     else if (timeout <= 0) drop('it has expired')
     else if (hasPerformed(name, latest) || localStorage[outbox.mark(key, perform)] >= time) drop('another page has its own value for its `latest` key')
     else await node.perform(name, args, { timeout }).catch(reject)
@@ -52,30 +50,36 @@ const candidates = (/** @type {Outbox} */ outbox) => outbox.keys()
 const canSend = (/** @type {any} */ node) => node.status().phase === 'member' && node.status().leaderId !== null
 
 /**
- * Runs `task` if the lock is free. Waiting for it would keep this page out of the back/forward cache.
- * @type {(name: string, task: () => Promise<void>) => Promise<unknown>}
+ * Completes a record, unless another page has claimed it. If that page does not remove it in time, its performs are reported.
+ * @type {(host: Host, key: string, isOverdue: boolean) => Promise<void>}
  */
-const tryLock = (name, task) => navigator.locks.request(name, { ifAvailable: true }, (lock) => lock && task())
+const take = async (host, key, isOverdue) => {
+  const { outbox } = host
+  const isFirst = await claim(outbox.prefix, key).catch(() => false)
+  const record = candidates(outbox).find((record) => record.key === key)
+  if (!record || !(isFirst || isOverdue)) return
+  localStorage.removeItem(key)
+  // Its page may only be suspended. The mark is smaller than the record, so it fits.
+  if (isFirst) localStorage[outbox.mark(key)] = Date.now()
+  await complete(host, key, record, isFirst)
+}
 
-/** Completes the records whose pages are gone, one at a time. */
-const takeAll = async (/** @type {Host} */ host) => {
+/**
+ * Takes the records whose locks were free at the previous poll too. `before` and the result count those polls, by key.
+ * @type {(host: Host, before: Map<string, number>) => Promise<Map<string, number>>}
+ */
+const poll = async (host, before) => {
   const { node, outbox } = host
-  for (const { key } of candidates(outbox)) {
-    let isConnected = true
-    await tryLock(key, async () => {
-      await sleep(PROPAGATION)
-      const { pending = [] } = await navigator.locks.query()
-      const record = candidates(outbox).find((record) => record.key === key)
-      isConnected = canSend(node)
-      // Only the record's own page ever waits for the lock.
-      if (!record || !isConnected || pending.some(({ name }) => name === key)) return
-      localStorage.removeItem(key)
-      // Its page may only be suspended. The mark is smaller than the record, so it fits.
-      localStorage[outbox.mark(key)] = Date.now()
-      await complete(host, key, record)
-    })
-    if (!isConnected) return
+  const keys = candidates(outbox).map(({ key }) => key)
+  const { held = [] } = await navigator.locks.query()
+  const orphans = keys.filter((key) => !held.some(({ name }) => name === key))
+  const takeAll = async () => {
+    for (const key of orphans) if (before.has(key) && canSend(node)) await take(host, key, (before.get(key) ?? 0) >= 2 * PATIENCE)
   }
+  // This lock only keeps the order. Waiting for it would keep this page out of the back/forward cache.
+  const options = (before.get(orphans[0]) ?? 0) >= PATIENCE ? { steal: true } : { ifAvailable: true }
+  if (before.has(orphans[0])) await navigator.locks.request(outbox.prefix, options, (lock) => lock && takeAll())
+  return new Map(orphans.map((key) => [key, (before.get(key) ?? 0) + 1]))
 }
 
 /** Watches the cluster's records until none is left for this node, or it has stopped. */
@@ -85,13 +89,14 @@ export const recover = async (/** @type {Host} */ host) => {
   watching.add(outbox)
   try {
     for (const key of Object.keys(localStorage)) {
-      if (key.startsWith('conflux:mark:') && localStorage[key] < Date.now() - MARK_AGE) localStorage.removeItem(key)
+      if (key.startsWith('conflux:mark:') && localStorage[key] < Date.now() - MAX_AGE) localStorage.removeItem(key)
     }
+    let polls = new Map()
     // The user may be unknown until the node can send.
     while (['forming', 'member'].includes(node.status().phase) && (canSend(node) ? candidates(outbox) : outbox.keys()).length > 0) {
-      // One page at a time keeps the order. Failures are retried: Chromium rejects a request that is answered during `window.open()`.
-      if (canSend(node)) await tryLock(outbox.prefix, () => takeAll(host)).catch(() => {})
-      await sleep(POLL)
+      // A failure restarts the count: the lock was stolen, or Chromium rejected a request during `window.open()`.
+      if (canSend(node)) polls = await poll(host, polls).catch(() => new Map())
+      await sleep(GRACE)
     }
   } finally {
     watching.delete(outbox)
