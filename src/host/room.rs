@@ -163,9 +163,12 @@ impl Cluster for RoomCluster {
         _: NodeId,
         _: u64,
         _: u32,
-        persist: Persist,
+        mut persist: Persist,
         _: HardState,
     ) -> Option<Effect> {
+        // A copy is unreadable if an entry has a later epoch than the stored one.
+        let newest = persist.entries.last().map(|it| HardState { term: it.at.term, vote: None });
+        persist.hard = persist.hard.or(newest);
         let (seq, begins) = (persist.seq, persist.reset);
         let owner = begins.then(|| self.name.clone().into_bytes());
         Some(Effect::Record { seq, begins, bytes: file::record(seq, 0, owner, &persist) })

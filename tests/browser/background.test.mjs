@@ -47,6 +47,29 @@ const openTab = async () => {
 }
 const page = await openTab()
 
+it('going back to a document offline shows its last state, also after a change of judge', async () => {
+  assert.deepEqual(await page.evaluate(async () => {
+    const judge = create('copied', { storage: 'memory' })
+    await judge.perform('add', ['a'])
+    const node = create('copied', { offline: 'eve' })
+    await node.perform('add', ['b'])
+    // Writes the first record of the copy.
+    dispatchEvent(new Event('beforeunload'))
+    await judge.close()
+    await node.perform('add', ['c'])
+    node.simulate({ isolated: true })
+    node.perform('add', ['d'], () => {})
+    background.closeInBackground(node)
+    line.isDown = true
+    const next = create('copied', { offline: 'eve' })
+    while (next.status().pending === 0) await new Promise((resolve) => setTimeout(resolve, 5))
+    const state = next.getState()
+    line.isDown = false
+    await next.destroy()
+    return state
+  }), ['a', 'b', 'c'])
+})
+
 it('settled() waits for accepted and rejected performs, and close() still does not', async () => {
   assert.deepEqual(await page.evaluate(async () => {
     const node = create('settled')

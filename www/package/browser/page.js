@@ -50,6 +50,11 @@ export const watchPage = (core, suspends) => {
   timers.set(id, () => core.turn(true))
   /** @type {Listeners} */
   const listeners = [[document, 'visibilitychange', () => core.visible(!document.hidden)]]
+  // A room writes its copy at once when the page is hidden.
+  const writeCopy = () => {
+    core.visible(false)
+    core.visible(!document.hidden)
+  }
   if (suspends) {
     const suspend = () => core.suspend()
     // After `pagehide` a visible page is told that it is hidden, and applications save their work in both events. Only then
@@ -69,14 +74,14 @@ export const watchPage = (core, suspends) => {
     const flush = () => {
       // Firefox closes WebSockets inside `location.assign()`, before the microtask that would send the same click's perform.
       core.turn(false)
-      // Hiding writes the room's copy, and WebKit drops writes that start later. The user may still choose to stay.
-      core.visible(false)
-      core.visible(!document.hidden)
+      // WebKit drops writes that start later.
+      writeCopy()
     }
     listeners.push([globalThis, 'beforeunload', flush])
   }
   const unlisten = listen(listeners)
   return {
+    writeCopy,
     wake: (/** @type {number} */ ms) => wake(id, ms),
     end() {
       unlisten()

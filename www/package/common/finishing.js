@@ -30,7 +30,7 @@ const address = (/** @type {any} */ options) => JSON.stringify([options.cluster,
  * @returns {Promise<void>}
  */
 export const finish = (node, done, timeout, onLoss) => {
-  const { options, offline } = contextOf(node)
+  const { options, offline, files, page } = contextOf(node)
   /** @type {(value?: unknown) => void} */
   let end = () => {}
   const closed = new Promise((resolve) => (end = resolve)).then(async () => {
@@ -49,7 +49,10 @@ export const finish = (node, done, timeout, onLoss) => {
     closed,
     blocks(next) {
       offline?.then((/** @type {any} */ queue) => queue.yieldTo(next, node, end), end)
-      return address(next) === address(options) && closed
+      if (address(next) !== address(options)) return false
+      // The new node reads the room's copy now, before this one closes.
+      if (files) page?.writeCopy?.()
+      return closed
     },
   }
   jobs().add(job)
