@@ -16,7 +16,10 @@ const parsed = (/** @type {string | undefined} */ json) => json !== undefined &&
  */
 export const createHooks = (context) => {
   const machine = context.machine
-  return {
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let timer
+  /** @type {Record<string, Callback>} */
+  const hooks = {
     judge: (name, args) => {
       context.methodTime = undefined
       return machine.judge(context.node, name, args)
@@ -74,6 +77,10 @@ export const createHooks = (context) => {
     record: (...record) => context.files.write(...record),
     keep: (...record) => context.offline?.then((offline) => offline.write(...record)),
     wake: (ms) => context.page?.wake(ms),
+    timer: (ms) => {
+      clearTimeout(timer)
+      if (ms >= 0) timer = setTimeout(() => hooks.turn(true), ms)
+    },
     turn: (due, late) => {
       const turn = () => {
         context.core?.turn?.(due)
@@ -85,4 +92,5 @@ export const createHooks = (context) => {
       else queueMicrotask(turn)
     },
   }
+  return hooks
 }
