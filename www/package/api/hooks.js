@@ -16,10 +16,7 @@ const parsed = (/** @type {string | undefined} */ json) => json !== undefined &&
  */
 export const createHooks = (context) => {
   const machine = context.machine
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer
-  /** @type {Record<string, Callback>} */
-  const hooks = {
+  return {
     judge: (name, args) => {
       context.methodTime = undefined
       return machine.judge(context.node, name, args)
@@ -77,10 +74,6 @@ export const createHooks = (context) => {
     record: (...record) => context.files.write(...record),
     keep: (...record) => context.offline?.then((offline) => offline.write(...record)),
     wake: (ms) => context.page?.wake(ms),
-    timer: (ms) => {
-      clearTimeout(timer)
-      if (ms >= 0) timer = setTimeout(() => hooks.turn(true), ms)
-    },
     turn: (due, late) => {
       const turn = () => {
         context.core?.turn?.(due)
@@ -92,5 +85,4 @@ export const createHooks = (context) => {
       else queueMicrotask(turn)
     },
   }
-  return hooks
 }
