@@ -15,6 +15,7 @@ use tower_http::set_header::SetResponseHeaderLayer;
 
 use crate::origin::check_origin;
 use crate::queue::CloseReason;
+use crate::room::{Admission, services};
 use crate::rooms::{Node, Permit};
 use crate::site::Site;
 use crate::{Relay, addresses, api, room, rooms};
@@ -32,6 +33,8 @@ struct JoinQuery {
     back: Option<String>,
     /// Present if a node understands notices. Guests say so in their first message.
     notices: Option<String>,
+    /// See [`Admission::is_service`].
+    service: Option<String>,
 }
 
 /// Everything that the relay answers.
@@ -44,6 +47,7 @@ pub(crate) fn app(relay: Arc<Relay>) -> Router {
     );
     Router::new()
         .route("/ws", get(enter))
+        .route("/ws/judges", get(announcements))
         .route("/healthz", get(health))
         .route("/readyz", get(ready))
         .route("/metrics", get(metrics))
@@ -95,9 +99,11 @@ async fn enter(
     let Ok(upgrade) = upgrade else {
         let (status, why) = match answer {
             Err(refusal) => refusal,
-            Ok(Entrance::Room { refused: Some(why), .. }) => {
-                (StatusCode::FORBIDDEN, why.code_and_reason().1.into())
-            }
+            Ok(Entrance::Room {
+                admission:
+                    Admission { refused: Some(why), .. } | Admission { over_limit: Some(why), .. },
+                ..
+            }) => (StatusCode::FORBIDDEN, why.code_and_reason().1.into()),
             Ok(_) => (StatusCode::OK, "nothing speaks against a WebSocket".into()),
         };
         // Whoever may not connect may still know why.
@@ -110,13 +116,13 @@ async fn enter(
             relay.metrics.refused(status.as_u16());
             (status, why).into_response()
         }
-        Ok(Entrance::Room { permit, room, refused }) => {
+        Ok(Entrance::Room { permit, room, admission }) => {
             let max = relay.options.limits.max_message;
             upgrade
                 .read_buffer_size(READ_BUFFER)
                 .max_message_size(max)
                 .max_frame_size(max)
-                .on_upgrade(move |socket| room::serve(relay, permit, socket, room, refused))
+                .on_upgrade(move |socket| room::serve(relay, permit, socket, room, admission))
         }
         Ok(Entrance::Cluster { permit, node }) => {
             let connection = relay.rooms.enter(&permit, node);
@@ -128,10 +134,25 @@ async fn enter(
     }
 }
 
+/// Handles a service's request for the WebSocket on which rooms are announced.
+async fn announcements(
+    State(relay): State<Arc<Relay>>,
+    headers: HeaderMap,
+    upgrade: WebSocketUpgrade,
+) -> Result<Response, (StatusCode, &'static str)> {
+    check_origin(&headers, &relay.options.allow_origin)
+        .map_err(|_| (StatusCode::FORBIDDEN, "this origin is not allowed"))?;
+    let permit =
+        relay.rooms.reserve().ok_or((StatusCode::SERVICE_UNAVAILABLE, "the relay is full"))?;
+    let upgrade =
+        upgrade.max_message_size(services::MAX_MESSAGE).max_frame_size(services::MAX_MESSAGE);
+    Ok(upgrade.on_upgrade(|socket| services::serve(relay, permit, socket)))
+}
+
 /// Where a request leads.
 enum Entrance {
-    /// To a room. `refused` is told in a close frame.
-    Room { permit: Permit, room: String, refused: Option<CloseReason> },
+    /// To a room.
+    Room { permit: Permit, room: String, admission: Admission },
     /// To a cluster.
     Cluster { permit: Permit, node: Node },
 }
@@ -166,8 +187,9 @@ fn admit(
     let full = format!("your address has {max} connections: see --max-per-address");
     let Some(id) = id else {
         let refused = origin.err().map(|why| CloseReason::Forbidden(why.into()));
-        let refused = refused.or(is_full.then_some(CloseReason::Full(full)));
-        return Ok(Entrance::Room { permit, room, refused });
+        let over_limit = is_full.then_some(CloseReason::Full(full));
+        let admission = Admission { refused, over_limit, is_service: query.service.is_some() };
+        return Ok(Entrance::Room { permit, room, admission });
     };
     origin.map_err(|why| (StatusCode::FORBIDDEN, why))?;
     if relay.tokens.is_some() && !relay.options.allow_clusters {

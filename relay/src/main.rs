@@ -39,7 +39,7 @@ use crate::addresses::Addresses;
 use crate::cluster_leases::Leases;
 use crate::health::Health;
 use crate::metrics::Metrics;
-use crate::options::{Judges, LogFormat, Options};
+use crate::options::{Judges, Limits, LogFormat, Options};
 use crate::room::{Agents, Bus, Forgetting, Logs, Registry, Revocations, Storage, Tokens, forget};
 use crate::rooms::Rooms;
 
@@ -55,6 +55,7 @@ struct Relay {
     /// Perform for programs that ask by HTTP.
     agents: Agents,
     running: api::Running,
+    turns: api::Turns,
     addresses: Arc<Addresses>,
     metrics: Arc<Metrics>,
     /// `None` if rooms are open.
@@ -177,7 +178,11 @@ impl Relay {
         let metrics = Arc::new(Metrics::default());
         let health = Arc::new(Health::new(metrics.clone(), bus.is_some()));
         let logs = Logs::new(storage, id, bus, health);
-        let registry = Registry::new(logs, options.limits, metrics.clone(), stopping.clone());
+        let limits = Limits { on_demand: options.judges == Judges::Role, ..options.limits };
+        let registry = Registry::new(logs, limits, metrics.clone(), stopping.clone());
+        if limits.on_demand {
+            tokio::spawn(room::services::dispatch(registry.clone()));
+        }
         if let Some(messages) = messages {
             tokio::spawn(messages.pass_on(registry.clone()));
         }
@@ -190,6 +195,7 @@ impl Relay {
             registry,
             agents,
             running: api::Running::default(),
+            turns: api::Turns::default(),
             addresses,
             metrics,
             tokens,

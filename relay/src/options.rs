@@ -253,6 +253,12 @@ pub(crate) enum RoomCommand {
 #[derive(Clone, Copy, Debug, Args)]
 #[command(next_help_heading = "Limits")]
 pub(crate) struct Limits {
+    /// Set by `--judges role`.
+    #[arg(skip)]
+    pub(crate) on_demand: bool,
+    /// Set for each room: a service seeds it.
+    #[arg(skip)]
+    pub(crate) is_seeded: bool,
     /// Maximum size of a guest's message or an HTTP request body.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
     #[arg(value_parser = at_least::<usize, 16>)]

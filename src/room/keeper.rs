@@ -76,6 +76,8 @@ struct Judge {
     connection: ConnectionId,
     /// When it was asked for a sign of life that has not come.
     pinged: Option<Time>,
+    /// A guest has waited for it since it was last heard.
+    is_awaited: bool,
 }
 
 /// A question for the log's end that has no answer yet.
@@ -123,6 +125,8 @@ pub struct Keeper {
     questions: Vec<Question>,
     /// The log is being asked for its end, which was here before.
     asking: Option<Position>,
+    /// See [`Keeper::await_first_state`].
+    lacks_first_state: bool,
     out: Output,
 }
 
@@ -140,6 +144,7 @@ impl Keeper {
             queue: Vec::new(),
             questions: Vec::new(),
             asking: None,
+            lacks_first_state: false,
             out: Output::default(),
         }
     }
@@ -157,6 +162,30 @@ impl Keeper {
     /// The connection of the judge, if somebody judges.
     pub fn judge(&self) -> Option<ConnectionId> {
         self.judge.map(|judge| judge.connection)
+    }
+
+    /// Whether the judge has not answered a ping, nor said anything since.
+    pub fn is_judge_silent(&self) -> bool {
+        self.judge().and_then(|it| self.guests.get(&it)).is_some_and(|guest| guest.silent)
+    }
+
+    /// Whether any guest can judge and relies on its state.
+    pub fn has_sound_candidate(&self) -> bool {
+        self.guests.iter().any(|(_, guest)| guest.fit().is_some_and(|fit| fit.sound))
+    }
+
+    /// Pings the judge unless it is heard soon, even if no connected guest could replace it.
+    pub fn await_judge(&mut self) {
+        if let Some(judge) = &mut self.judge {
+            judge.is_awaited = true;
+        }
+    }
+
+    /// A judge will load this room's first state from elsewhere. Until it is in the log, only guests
+    /// that may judge can read, or the others would take their initial state for the room's.
+    pub fn await_first_state(&mut self) {
+        // The first record appoints a judge.
+        self.lacks_first_state = self.end.index <= 1;
     }
 
     /// A guest has connected. It cannot judge before it says so ([`ToKeeper::Fitness`]).
@@ -190,7 +219,7 @@ impl Keeper {
         let Some(guest) = self.guests.get_mut(&connection) else { return Output::default() };
         (guest.heard, guest.silent) = (now, false);
         if let Some(judge) = self.judge.as_mut().filter(|judge| judge.connection == connection) {
-            judge.pinged = None;
+            (judge.pinged, judge.is_awaited) = (None, false);
         }
         match message {
             ToKeeper::Fitness(fitness) => guest.fitness = fitness.filter(|_| guest.may_judge),
@@ -283,7 +312,7 @@ impl Keeper {
     /// Time has passed.
     pub fn handle_tick(&mut self, now: Time) -> Output {
         if self.ping_at().is_some_and(|at| now >= at)
-            && let Some(Judge { connection, pinged }) = &mut self.judge
+            && let Some(Judge { connection, pinged, .. }) = &mut self.judge
         {
             if pinged.is_none() {
                 *pinged = Some(now);
@@ -295,11 +324,14 @@ impl Keeper {
         self.proceed(now)
     }
 
-    /// When the judge is asked for a sign of life, or given up. Never if nobody could replace it.
+    /// When the judge is asked for a sign of life, or given up. Never if nobody could replace it
+    /// and nobody waits for it.
     fn ping_at(&self) -> Option<Time> {
-        let Judge { connection, pinged } = self.judge?;
+        let Judge { connection, pinged, is_awaited } = self.judge?;
         let guest = self.guests.get(&connection).filter(|guest| !guest.silent)?;
-        self.best(|other| other != connection)?;
+        if !is_awaited {
+            self.best(|other| other != connection)?;
+        }
         Some(pinged.map_or(guest.heard + PING_AFTER, |at| at + PING_TIMEOUT))
     }
 
@@ -334,7 +366,9 @@ impl Keeper {
             self.queue.clear();
             // It may have disconnected meanwhile.
             let is_here = self.guests.contains_key(&connection);
-            self.judge = is_here.then_some(Judge { connection, pinged: None });
+            self.judge = is_here.then_some(Judge { connection, pinged: None, is_awaited: false });
+        } else {
+            self.lacks_first_state = false;
         }
         self.out.records.push(stored);
     }
@@ -385,7 +419,11 @@ impl Keeper {
         let end = self.end;
         // In another epoch the rest of what was proposed has been dropped.
         let is_due = |it: &Question| it.behind.index <= end.index || it.behind.epoch < end.epoch;
-        for question in self.questions.iter_mut().filter(|question| is_due(question)) {
+        let may_read = |it: &Question| {
+            !self.lacks_first_state
+                || self.guests.get(&it.connection).is_some_and(|it| it.may_judge)
+        };
+        for question in self.questions.iter_mut().filter(|it| is_due(it) && may_read(it)) {
             question.asked = true;
             self.asking = Some(end);
         }

@@ -67,6 +67,14 @@ pub trait Machine {
     /// When the state contains something that cannot be serialized.
     fn save(&mut self, state: &Self::State) -> Result<Vec<u8>, Failure>;
 
+    /// The bytes of a cluster's first state, which need not be this node's initial `state`.
+    ///
+    /// # Errors
+    /// As for [`Machine::save`].
+    fn save_first(&mut self, state: &Self::State) -> Result<Vec<u8>, Failure> {
+        self.save(state)
+    }
+
     /// The state from the bytes that [`Machine::save`] returned.
     ///
     /// # Errors
@@ -154,6 +162,8 @@ pub enum Call<S> {
     },
     /// [`Machine::save`].
     Save(S),
+    /// [`Machine::save_first`].
+    SaveFirst(S),
     /// [`Machine::load`].
     Load(Blob),
     /// [`Machine::load_old`].
@@ -176,7 +186,7 @@ pub enum Return<S> {
     State(Result<S, Failure>),
     /// A judgement: from `Judge`.
     Judged(Result<Option<Blob>, Failure>),
-    /// Bytes: from `Save` and `Migrate`.
+    /// Bytes: from `Save`, `SaveFirst` and `Migrate`.
     Saved(Result<Vec<u8>, Failure>),
     /// Nothing: from `Committed`.
     Done,
@@ -197,6 +207,7 @@ impl<S> Call<S> {
                 }))
             }
             Self::Save(state) => Return::Saved(machine.save(&state)),
+            Self::SaveFirst(state) => Return::Saved(machine.save_first(&state)),
             Self::Migrate { state, from } => Return::Saved(machine.migrate(&state, from)),
             Self::Load(bytes) => Return::State(machine.load(bytes.as_slice())),
             Self::LoadOld(bytes) => Return::State(machine.load_old(bytes.as_slice())),

@@ -109,7 +109,7 @@ impl<S: Clone + PartialEq> Store<S> {
             return None;
         }
         self.ongoing = OngoingCall::Founding;
-        Some(Call::Save(self.replica.tip.clone()))
+        Some(Call::SaveFirst(self.replica.tip.clone()))
     }
 
     /// The first state of the cluster was saved.

@@ -94,6 +94,12 @@ const PROVOKED = {
     DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
     BAD_ENTRY: 'tests/core/node.rs: a_reducer_that_fails_on_a_committed_action',
   },
+  'Errors of serveRooms': {
+    HOOK_FAILED: 'tests/relay/services.test.mjs: failing method or hook',
+    FORBIDDEN: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
+    UNAUTHORIZED: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
+    OUTDATED: 'tests/relay/services.test.mjs: prefers the newest app version',
+  },
 }
 
 /** Words in the sources that look like codes and that no user gets as a code. */

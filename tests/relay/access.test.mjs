@@ -31,12 +31,14 @@ const TABLE = {
   'GET /api/rooms':                 '401  401   401    401    403   403    403  403   403    200  200   200    403',
   'GET /api/rooms/{room}':          '401  401   401    401    403   403    200  200   200    200  200   200    200',
   'GET /api/rooms/{room}/info':     '401  401   401    401    403   403    200  200   200    200  200   200    200',
+  'GET /api/rooms/{room}/state':    '401  401   401    401    403   403    200  200   200    200  200   200    200',
   'GET /api/rooms/{room}/actions':  '401  401   401    401    403   403    200  200   200    200  200   200    200',
   'POST /api/rooms/{room}/perform': '401  401   401    401    403   403    403  200   200    403  200   200    200',
   'POST /api/revocations':          '401  401   401    401    403   403    403  403   200    403  403   200    403',
   'room socket':                    '4401 4401  4419   4401   4403  4403   open open  open   open open  open   open',
   'perform on a socket':            'no   no    no     no     no    no     no   yes   yes    no   yes   yes    yes',
   'token renewal':                  'no   no    no     no     no    no     yes  yes   yes    yes  yes   yes    no',
+  'announcement socket':            '4401 4401  4419   4401   4403  4403   4403 4403  open   4403 4403  open   4403',
   'cluster socket':                 '403  403   403    403    403   403    403  403   403    403  403   403    open',
 }
 
@@ -57,6 +59,7 @@ const SOCKETS = {
     socket.send({ token: credential ?? '' })
     return { open: 'no', 1001: 'yes' }[await socket.probe()]
   },
+  'announcement socket': async (t, server, credential) => (await connect(t, server, '/ws/judges', { token: credential, room: 'doc-1' })).outcome,
   'cluster socket': async (t, server, credential) => (await connect(t, server, '/ws?room=doc-1&id=a&notices=1', { token: credential })).outcome,
 }
 

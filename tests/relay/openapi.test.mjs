@@ -36,7 +36,7 @@ it('describes the outcomes of a perform, events and storage failures', async (t)
   conforms(schemas.Action, JSON.parse(action.exec(events)[1]))
 
   rmSync(`${server.cwd}/conflux-data/rooms.sqlite`)
-  for (const path of ['/healthz', '/readyz', '/api/rooms', '/api/rooms/{room}', '/api/rooms/{room}/info', '/api/rooms/{room}/actions']) {
+  for (const path of ['/healthz', '/readyz', '/api/rooms', '/api/rooms/{room}', '/api/rooms/{room}/info', '/api/rooms/{room}/state', '/api/rooms/{room}/actions']) {
     assert.equal((await call(server, `GET ${path}`, { token })).status, 503, path)
   }
   assert.equal((await call(server, 'POST /api/revocations', { token, body: { sub: 'ada' } })).code, 'STORAGE_FAILED')

@@ -5,6 +5,7 @@ mod extract;
 mod idempotency;
 mod listing;
 mod revoke;
+mod state;
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -23,11 +24,13 @@ use tokio::time::Instant;
 use self::body::Perform;
 use self::extract::{Admitted, invalid};
 pub(crate) use self::idempotency::Running;
+pub(crate) use self::state::Turns;
 use crate::Relay;
 use crate::room::{Answer, Call, Follower, News, listen};
 
 const ROUTES: &str = "use GET /api/rooms, GET /api/rooms/NAME, GET /api/rooms/NAME/info, \
-                      GET /api/rooms/NAME/actions, POST /api/rooms/NAME/perform or \
+                      GET /api/rooms/NAME/state, GET /api/rooms/NAME/actions, \
+                      POST /api/rooms/NAME/perform or \
                       POST /api/revocations, and write a / in NAME as %2F";
 
 /// All routes below `/api`. A body may have `max_body` bytes.
@@ -43,6 +46,7 @@ pub(crate) fn routes(max_body: usize) -> Router<Arc<Relay>> {
         ("rooms", get(listing::list)),
         ("rooms/{room}", get(read)),
         ("rooms/{room}/info", get(listing::info)),
+        ("rooms/{room}/state", get(state::state)),
         ("rooms/{room}/actions", get(actions)),
         ("rooms/{room}/perform", post(perform)),
     ] {

@@ -9,8 +9,8 @@ use conflux::room::{Outcome, Position, Stored};
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
 use super::{
-    Append, ArchiveError, Error, Log, Reading, Snapshot, Swap, deletion, requests, revocations,
-    tables,
+    Append, ArchiveError, Error, Log, Reading, Snapshot, Swap, deletion, mirrored, requests,
+    revocations, tables,
 };
 use crate::repeats;
 
@@ -151,6 +151,19 @@ impl<D: Database> Log for DatabaseLog<D> {
 
     fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error> {
         self.read_room("", |sql| revocations::read(sql, from))
+    }
+
+    fn set_mirrored(&self, rooms: &[(String, u64)]) -> Result<(), Error> {
+        self.write_room("", |sql| mirrored::set(sql, rooms))
+    }
+
+    fn mirrored(
+        &self,
+        first: &str,
+        after: &str,
+        limit: usize,
+    ) -> Result<Vec<(String, bool)>, Error> {
+        self.read_room("", |sql| mirrored::list(sql, first, after, limit))
     }
 
     fn request(&self, id: &str) -> Result<Option<String>, Error> {

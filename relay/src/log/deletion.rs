@@ -6,6 +6,7 @@
 use std::thread::sleep;
 use std::time::Duration;
 
+use super::mirrored;
 use super::sql::{Database, Problem, Transaction, Value};
 use super::tables::{self, DELETING};
 
@@ -32,6 +33,7 @@ pub(super) fn delete(
         }
         let existed = had_row || !tables::records(sql, name, 0, 0)?.is_empty();
         sql.execute("DELETE FROM conflux_snapshots WHERE room = $1", &[Value::Text(name)])?;
+        mirrored::delete(sql, name)?;
         tables::note(sql, &format!("{DELETING}{name}"), 0)?;
         Ok((existed, step(sql, name)?))
     })?;
@@ -43,7 +45,8 @@ pub(super) fn delete(
 
 /// Finishes the deletions that were interrupted.
 pub(super) fn resume(database: &impl Database) -> Result<(), Problem> {
-    for [note] in database.read(|sql| sql.rows("SELECT what FROM conflux_about", &[]))? {
+    let query = format!("SELECT what FROM conflux_about WHERE what LIKE '{DELETING}%'");
+    for [note] in database.read(|sql| sql.rows(&query, &[]))? {
         if let Some(name) = note.text()?.strip_prefix(DELETING) {
             finish(database, name)?;
         }

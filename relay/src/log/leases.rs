@@ -29,6 +29,18 @@ impl PostgresLog {
         lived.map_err(|why| why.to_string())
     }
 
+    /// The other relays that are running.
+    ///
+    /// # Errors
+    /// When the database does not answer.
+    pub fn peers(&self, relay: u64) -> Result<Vec<u64>, String> {
+        let peers = self.0.read(|sql| {
+            let query = "SELECT id FROM conflux_relays WHERE id <> $1 AND until > now()";
+            sql.rows(query, &[Value::Number(relay)])?.into_iter().map(|[id]| id.number()).collect()
+        });
+        peers.map_err(|why| why.to_string())
+    }
+
     /// Records whether this relay reaches the bus. Returns how many seconds ago any relay last did,
     /// or `None` if none has within a day.
     ///

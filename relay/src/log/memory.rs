@@ -32,6 +32,8 @@ struct Room {
     log: service::MemoryLog,
     /// When somebody has entered it, in seconds since 1970.
     used: u64,
+    /// The index up to which it is mirrored.
+    mirrored: u64,
 }
 
 impl MemoryLog {
@@ -135,6 +137,26 @@ impl Log for MemoryLog {
     fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error> {
         let all = self.revocations.lock().unwrap_or_else(PoisonError::into_inner);
         Ok((from..).zip(all.iter().skip(from as usize).cloned()).collect())
+    }
+
+    fn set_mirrored(&self, rooms: &[(String, u64)]) -> Result<(), Error> {
+        for (name, index) in rooms {
+            self.rooms().entry(name.clone()).and_modify(|room| room.mirrored = *index);
+        }
+        Ok(())
+    }
+
+    fn mirrored(
+        &self,
+        first: &str,
+        after: &str,
+        limit: usize,
+    ) -> Result<Vec<(String, bool)>, Error> {
+        let check = |(name, end): (String, Position)| {
+            let is_mirrored = self.rooms().get(&name).is_some_and(|it| it.mirrored == end.index);
+            (name, is_mirrored)
+        };
+        Ok(self.list(first, after, limit)?.into_iter().map(check).collect())
     }
 
     fn request(&self, id: &str) -> Result<Option<String>, Error> {

@@ -38,6 +38,7 @@ mod deletion;
 mod files;
 mod leases;
 mod memory;
+mod mirrored;
 mod postgres;
 mod redb;
 mod requests;

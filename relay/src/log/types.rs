@@ -224,6 +224,23 @@ pub trait Log: Send + Sync {
     /// As for [`Log::append`].
     fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error>;
 
+    /// Records for each room that it is mirrored, if its log ends at this index.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn set_mirrored(&self, rooms: &[(String, u64)]) -> Result<(), Error>;
+
+    /// The same rooms as [`Log::list`], and whether each is mirrored up to the end of its log.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn mirrored(
+        &self,
+        first: &str,
+        after: &str,
+        limit: usize,
+    ) -> Result<Vec<(String, bool)>, Error>;
+
     /// The text under an idempotency key.
     ///
     /// # Errors

@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use conflux::room::service::{RelayId, ToBranch, ToRoom};
 use serde::{Deserialize, Serialize};
 
+use super::announcements::Gossip;
 use super::random;
 
 /// How often a relay says that it lives, in ms.
@@ -27,6 +28,8 @@ pub(super) enum Content {
     ToRoom(String, ToRoom),
     /// For the other relay's branch of a room.
     ToBranch(String, ToBranch),
+    /// About services. It has no number, so older relays can drop it without seeing a gap.
+    Gossip(Gossip),
 }
 
 /// A message between two relays.
@@ -87,6 +90,9 @@ impl Lines {
     /// The next message to another relay.
     pub(super) fn send(&mut self, now: u64, to: RelayId, content: Content) -> Envelope {
         let from = self.id;
+        if matches!(content, Content::Gossip(_)) {
+            return Envelope { from, line: 0, number: 0, content };
+        }
         let (line, number) = &mut self.peer(now, to).own;
         *number += 1;
         Envelope { from, line: *line, number: *number - 1, content }
@@ -95,6 +101,9 @@ impl Lines {
     /// Another relay has sent this.
     pub(super) fn receive(&mut self, now: u64, envelope: Envelope) -> Received {
         let Envelope { from, line, number, content } = envelope;
+        if matches!(content, Content::Gossip(_)) {
+            return Received { content: Some(content), ..Received::default() };
+        }
         let peer = self.peer(now, from);
         peer.heard_at = now;
         let is_alive = matches!(content, Content::Alive);

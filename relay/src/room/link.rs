@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use conflux::host::transport::Message;
 use conflux::node::Packet;
-use conflux::room::service::{Input, Received};
+use conflux::room::service::{Input, Received, Visitor};
 use conflux::room::{ConnectionId, GuestId, ToRelay};
 use conflux::wire::{self, FrameWriter, Header, hash64};
 use tokio::sync::mpsc;
@@ -31,7 +31,7 @@ impl Link {
         (access, guest): (&Access, GuestId),
         max_queue: usize,
     ) -> Result<Self, CloseReason> {
-        let visitor = access.visitor(guest, true);
+        let visitor = Visitor { may_judge: false, ..access.visitor(guest, true) };
         let (outbox, frames) = Outbox::new(max_queue, 0);
         let (connection, queue) = (visitor.connection, outbox.queue().clone());
         let entrance = registry.enter(room, visitor, outbox)?;
@@ -68,7 +68,9 @@ impl Link {
                 frame = self.frames.recv() => frame.ok_or(CloseReason::Reopened)?,
             };
             self.queue.written(frame.len());
-            if let Ok((header, messages)) = wire::read_within(&frame, usize::MAX) {
+            if let Ok((header, mut messages)) = wire::read_within(&frame, usize::MAX) {
+                // A guest must not speak for the relay.
+                messages.retain(|it| header.from == 0 || !matches!(it, Message::Relay(_)));
                 return Ok((header.from, messages));
             }
         }

@@ -157,7 +157,7 @@ pub(crate) struct Logs {
     storage: Storage,
     /// This relay's number, and its end of the bus, if there is one.
     id: RelayId,
-    bus: Option<Bus>,
+    pub(super) bus: Option<Bus>,
     opened: OnceCell<Arc<Opened>>,
     pub(super) health: Arc<Health>,
 }
@@ -196,6 +196,13 @@ impl Logs {
     /// Whether other relays can use the same logs.
     pub(crate) fn are_shared(&self) -> bool {
         matches!(self.storage, Storage::Database { .. })
+    }
+
+    /// The other running relays on the bus, if the database answers.
+    pub(super) async fn peers(&self) -> Option<Vec<RelayId>> {
+        self.bus.as_ref()?;
+        let Sharing { id, database, .. } = self.open().await.ok()?.sharing.clone()?;
+        spawn_blocking(move || database.peers(id)).await.ok()?.ok()
     }
 
     /// The logs, if they are open.

@@ -13,7 +13,8 @@
 //! - `public`, `verifier`, `jwks`, `keys`, `keyring`: the keys that verify tokens
 //! - `jwt`, `tokens`, `expiry`: who may enter a room, what for, and how long
 //! - `occupancy`: whether a room has users
-//! - `lines`, `bus`: messages between relays
+//! - `announcements`, `lines`, `bus`: messages between relays
+//! - `dispatcher`: chooses a service for each room that needs a judge
 //! - `logs`: the logs of all rooms, and who may use them
 //! - `storage`: one room's log
 //! - `events`, `task`: runs a room's service
@@ -24,14 +25,18 @@
 //! - `contents`, `listen`: what a room's log says, for programs that read it by HTTP
 //! - `answers`, `calls`, `agent`: guests inside the relay that perform for HTTP requests
 //! - `recovery`: finds the outcome of such a perform for a retry
+//! - `probe`: waits for a judge, and fetches its state
+//! - `mirrors`, `services`: rooms that a service has not mirrored, and its socket
 //! - `forget`: forgets rooms that nobody has entered for long
 //! - `socket`: serves a guest's socket
 
 mod agent;
+mod announcements;
 mod answers;
 mod bus;
 mod calls;
 mod contents;
+mod dispatcher;
 mod events;
 mod expiry;
 mod forget;
@@ -45,12 +50,15 @@ mod lines;
 mod link;
 mod listen;
 mod logs;
+mod mirrors;
 mod occupancy;
 mod post;
+mod probe;
 mod public;
 mod recovery;
 mod registry;
 mod revocations;
+pub(crate) mod services;
 mod socket;
 mod storage;
 mod task;
@@ -67,10 +75,11 @@ pub(crate) use self::grant::{Grant, authorize};
 pub(crate) use self::keyring::Keyring;
 pub(crate) use self::listen::listen;
 pub(crate) use self::logs::{Logs, Opened, Storage};
+pub(crate) use self::probe::{Current, Probe};
 pub(crate) use self::recovery::{Recovered, recover};
 pub(crate) use self::registry::Registry;
 pub(crate) use self::revocations::Revocations;
-pub(crate) use self::socket::serve;
+pub(crate) use self::socket::{Admission, serve};
 pub(crate) use self::tokens::{Scope, Tokens};
 
 /// A random number, which nobody can foresee.

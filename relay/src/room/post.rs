@@ -15,7 +15,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval, sleep, timeout};
 use super::bus::Messages;
 use super::lines::{ALIVE_EVERY, Content, Envelope, Lines};
 use super::registry::Registry;
-use crate::queue::CloseReason;
+use crate::queue::{CloseReason, lock};
 
 /// The first and the longest pause between two attempts to reach the bus.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(100), Duration::from_secs(2));
@@ -170,6 +170,7 @@ impl Messages {
     ) {
         match content {
             Content::Alive | Content::Broken(_) => {}
+            Content::Gossip(gossip) => lock(&registry.dispatcher).receive(from, gossip),
             Content::ToBranch(room, message) => {
                 registry.deliver(&room, Input::FromOwner(from, message));
             }

@@ -9,6 +9,7 @@ use conflux_relay::repeats;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::task::spawn_blocking;
 
+use super::dispatcher::{Dispatcher, RoomDemand};
 use super::events::Event;
 use super::lines::Content;
 use super::logs::{Logs, Opened};
@@ -32,6 +33,7 @@ pub(super) struct Entrance {
 pub(crate) struct Registry {
     rooms: Mutex<HashMap<Arc<str>, Entrance>>,
     pub(crate) logs: Logs,
+    pub(super) dispatcher: Mutex<Dispatcher>,
     limits: Limits,
     metrics: Arc<Metrics>,
     stopping: watch::Receiver<bool>,
@@ -45,7 +47,8 @@ impl Registry {
         metrics: Arc<Metrics>,
         stopping: watch::Receiver<bool>,
     ) -> Arc<Self> {
-        Arc::new(Self { rooms: Mutex::default(), logs, limits, metrics, stopping })
+        let dispatcher = Mutex::new(Dispatcher::new(logs.bus.clone()));
+        Arc::new(Self { rooms: Mutex::default(), logs, dispatcher, limits, metrics, stopping })
     }
 
     /// How many rooms are in use.
@@ -199,13 +202,15 @@ impl Registry {
     ) -> Result<(), String> {
         let (mut stopping, mut given_up) = (self.stopping.clone(), logs.given_up());
         let owner = logs.keeper(name, claim).await?;
-        let (limits, metrics) = (self.limits, self.metrics.clone());
+        let is_seeded = lock(&self.dispatcher).is_seeded(name);
+        let (limits, metrics) = (Limits { is_seeded, ..self.limits }, self.metrics.clone());
         let room =
             Room::open(name.clone(), owner, logs.clone(), events, limits, metrics, occupancy);
         let mut room = room.await.map_err(|error| advice(name, &error))?;
+        let mut demand = RoomDemand::new(&self.dispatcher, name);
         loop {
             let end = tokio::select! {
-                end = room.run(arriving, &mut stopping) => end,
+                end = room.run(arriving, &mut stopping, &mut demand) => end,
                 () = changed(&mut given_up), if owner.is_none() => {
                     match logs.keeper(name, claim).await {
                         Ok(None) => continue,

@@ -26,6 +26,18 @@ use crate::socket::{self, End, Visit, stopped};
 
 /// How long a guest may take to say who it is.
 const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
+/// The same for a guest whose address is over its limit.
+const SHORT_HELLO_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// What is known of a guest before its first message. A refusal is sent in a close frame, because
+/// pages cannot see why a request for a WebSocket fails.
+pub(crate) struct Admission {
+    pub(crate) refused: Option<CloseReason>,
+    /// The refusal for an address over its limit, from which the `judge` role is exempt.
+    pub(crate) over_limit: Option<CloseReason>,
+    /// It claims to judge on demand. With the `judge` role, it then takes no user's place.
+    pub(crate) is_service: bool,
+}
 
 /// A guest that may enter.
 struct Guest {
@@ -36,20 +48,23 @@ struct Guest {
 }
 
 /// Serves a socket until the guest closes it or the relay has a reason to.
-///
-/// `refused` is why the guest may not enter, if that is known already. It is told in a close frame,
-/// because pages cannot see why a request for a WebSocket fails.
 pub(crate) async fn serve(
     relay: Arc<Relay>,
-    permit: Permit,
+    mut permit: Permit,
     mut socket: WebSocket,
     room: String,
-    refused: Option<CloseReason>,
+    Admission { refused, over_limit, is_service }: Admission,
 ) {
-    let guest = match refused {
-        Some(reason) => Err(Some(reason)),
-        None => greet(&relay, &mut socket, &room).await,
+    let mut greeting = async || greet(&relay, &mut socket, &room, is_service).await;
+    let guest = match (refused, over_limit) {
+        (None, None) => greeting().await,
+        (None, Some(reason)) if relay.tokens.is_some() => {
+            let guest = timeout(SHORT_HELLO_TIMEOUT, greeting()).await.ok().and_then(Result::ok);
+            guest.filter(|it| it.grant.access.is_judge()).ok_or(Some(reason))
+        }
+        (Some(reason), _) | (_, Some(reason)) => Err(Some(reason)),
     };
+    permit.place.take_if(|_| guest.as_ref().is_ok_and(|it| it.grant.access.is_judge()));
     let end = match guest {
         Ok(guest) => {
             let (id, connection) = (guest.visitor.guest, guest.visitor.connection);
@@ -72,7 +87,12 @@ pub(crate) async fn serve(
 }
 
 /// Waits for the first message, which says who the guest is.
-async fn greet(relay: &Relay, socket: &mut WebSocket, room: &str) -> Result<Guest, End> {
+async fn greet(
+    relay: &Relay,
+    socket: &mut WebSocket,
+    room: &str,
+    is_service: bool,
+) -> Result<Guest, End> {
     let mut stopping = relay.stopping.clone();
     let first = async {
         loop {
@@ -94,7 +114,8 @@ async fn greet(relay: &Relay, socket: &mut WebSocket, room: &str) -> Result<Gues
         () = stopped(&mut stopping) => return Err(Some(CloseReason::GoingAway)),
     };
     let grant = authorize(relay, hello.token.as_deref(), Some(Scope::Room(room.into()))).await?;
-    let visitor = grant.access.visitor(hello.guest(&grant.access.subject), false);
+    let is_service = is_service && grant.access.is_judge();
+    let visitor = grant.access.visitor(hello.guest(&grant.access.subject), is_service);
     Ok(Guest { visitor, grant, notices: hello.notices })
 }
 

@@ -15,6 +15,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until};
 
+use super::dispatcher::RoomDemand;
 use super::events::Event;
 use super::lines::Content;
 use super::logs::Opened;
@@ -83,6 +84,8 @@ impl Room {
             max_version: limits.max_version.unwrap_or(u32::MAX),
             // A guest receives all recent records at once.
             recent_bytes: Config::default().recent_bytes.min(limits.max_queue / 4),
+            on_demand: limits.on_demand,
+            is_seeded: limits.is_seeded,
             ..Config::default()
         };
         let log = RoomLog { log: logs.log.clone(), room };
@@ -118,8 +121,10 @@ impl Room {
         &mut self,
         events: &mut mpsc::UnboundedReceiver<Event>,
         stopping: &mut watch::Receiver<bool>,
+        demand: &mut RoomDemand<'_>,
     ) -> End {
         loop {
+            demand.set(self.service.demand());
             if let Some(end) = self.take_end() {
                 return end;
             }

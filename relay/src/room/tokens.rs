@@ -18,7 +18,7 @@ use crate::queue::CloseReason;
 const MAX_LIFE: Duration = Duration::from_secs(365 * 24 * 60 * 60);
 
 /// The rooms for which a token is valid. Neither kind has wildcards.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(crate) enum Scope {
     /// The claim `room`: exactly this room.
     Room(String),

@@ -14,9 +14,9 @@ extern "C" {
     /// Runs the reducer on a state and an action in JSON. Returns the new state.
     #[wasm_bindgen(method, catch)]
     pub fn reduce(this: &Hooks, state: &JsValue, action: &str) -> Result<JsValue, JsValue>;
-    /// Serializes a state to JSON.
+    /// Serializes a state to JSON. `first`: it becomes the cluster's first state.
     #[wasm_bindgen(method, catch)]
-    pub fn save(this: &Hooks, state: &JsValue) -> Result<String, JsValue>;
+    pub fn save(this: &Hooks, state: &JsValue, first: bool) -> Result<String, JsValue>;
     /// Checks whether a state is what JSON carries.
     #[wasm_bindgen(method, catch)]
     pub fn check(this: &Hooks, state: &JsValue) -> Result<(), JsValue>;

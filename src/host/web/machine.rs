@@ -47,7 +47,13 @@ impl Machine for JsMachine<'_> {
     }
 
     fn save(&mut self, state: &JsValue) -> Result<Vec<u8>, Failure> {
-        let saved = self.hooks.save(state).map_err(|error| failure(&error, "CANNOT_SAVE"))?;
+        let saved =
+            self.hooks.save(state, false).map_err(|error| failure(&error, "CANNOT_SAVE"))?;
+        Ok(saved.into_bytes())
+    }
+
+    fn save_first(&mut self, state: &JsValue) -> Result<Vec<u8>, Failure> {
+        let saved = self.hooks.save(state, true).map_err(|error| failure(&error, "CANNOT_SAVE"))?;
         Ok(saved.into_bytes())
     }
 

@@ -7,7 +7,7 @@ use super::close::CloseReason;
 use super::frames::Frames;
 use super::messages::{RelayId, ToBranch, ToRoom};
 use super::owner::Owner;
-use super::types::{Config, Effect, Input, StopReason};
+use super::types::{Config, Demand, Effect, Input, StopReason};
 use super::visitor::Visitor;
 use crate::raft::Time;
 use crate::room::protocol::{GuestId, Position};
@@ -63,6 +63,11 @@ impl Service {
     /// The current judge; `None` also if another relay owns the room.
     pub fn judge(&self) -> Option<GuestId> {
         self.local()?.judge()
+    }
+
+    /// What the room needs from servers; `None` also if another relay owns it.
+    pub fn demand(&self) -> Option<Demand> {
+        self.local()?.demand()
     }
 
     /// Whether all guests only serve HTTP requests; `None` without guests.

@@ -39,5 +39,5 @@ pub use self::log::{MemoryLog, Reader, Request, Response, Snapshot};
 pub use self::machine::Service;
 pub use self::messages::{RelayId, ToBranch, ToRoom};
 pub use self::replay::Replay;
-pub use self::types::{Config, Effect, Input, SocketId, StopReason};
+pub use self::types::{Config, Demand, Effect, Input, SocketId, StopReason};
 pub use self::visitor::{Visitor, connection_id};

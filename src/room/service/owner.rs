@@ -9,7 +9,7 @@ use super::log::{Request, Response};
 use super::messages::{RelayId, ToBranch, ToRoom};
 use super::recent::Recent;
 use super::snapshots::Snapshots;
-use super::types::{Config, Effect, Input, StopReason};
+use super::types::{Config, Demand, Effect, Input, StopReason};
 use super::visitor::Visitor;
 use crate::presence::EVERYONE;
 use crate::raft::{Blob, Time};
@@ -52,6 +52,8 @@ pub(super) struct Owner {
     author: Option<ConnectionId>,
     /// The guests believe that somebody judges.
     judge_is_known: bool,
+    /// The other guests were told that nobody judges, because the judge is silent.
+    judge_is_silent: bool,
     /// Connections to close once it is certain who judges instead of them.
     expired: Vec<ConnectionId>,
     /// Messages for this relay's own branch.
@@ -67,11 +69,15 @@ impl Owner {
         newest: Option<Position>,
         seed: u64,
     ) -> Self {
+        let mut keeper = Keeper::new(end, 0, seed);
+        if config.is_seeded {
+            keeper.await_first_state();
+        }
         Self {
             frames,
             config,
             now: 0,
-            keeper: Keeper::new(end, 0, seed),
+            keeper,
             is_appending: false,
             members: BTreeMap::new(),
             connections: BTreeMap::new(),
@@ -80,6 +86,7 @@ impl Owner {
             snapshots: Snapshots::new(newest, seed),
             author: None,
             judge_is_known: false,
+            judge_is_silent: false,
             expired: Vec::new(),
             to_branch: Vec::new(),
             effects: Vec::new(),
@@ -93,6 +100,17 @@ impl Owner {
 
     pub(super) fn judge(&self) -> Option<GuestId> {
         Some(self.members.get(&self.keeper.judge()?)?.visitor.guest)
+    }
+
+    pub(super) fn demand(&self) -> Option<Demand> {
+        if !self.config.on_demand || self.members.is_empty() {
+            None
+        } else if self.members.values().all(|member| member.visitor.may_judge) {
+            Some(Demand::Release)
+        } else {
+            let is_new = self.keeper.end().index == 0;
+            (!self.keeper.has_sound_candidate()).then_some(Demand::Judge { is_new })
+        }
     }
 
     pub(super) fn deadline(&self) -> Option<Time> {
@@ -185,7 +203,9 @@ impl Owner {
             self.close(other, CloseReason::Renewed);
             self.leave(other);
         }
-        let max = self.config.max_guests;
+        // A full room still needs its service.
+        let is_service = visitor.is_for_requests() && visitor.may_judge;
+        let max = if is_service { usize::MAX } else { self.config.max_guests };
         let is_alike = |it: &&Member| it.visitor.is_for_requests() == visitor.is_for_requests();
         if self.members.len() >= max && self.members.values().filter(is_alike).count() >= max {
             let reason = CloseReason::Full(format!("this room has {max} guests: see --max-guests"));
@@ -258,8 +278,13 @@ impl Owner {
         let Some(connection) = self.connections.get(&to).copied() else { return };
         let Some(receiver) = self.members.get_mut(&connection) else { return };
         let relay = receiver.relay;
-        if self.keeper.judge() == Some(connection) && receiver.introduced.insert(from) {
-            self.notify(connection, introduction);
+        if self.keeper.judge() == Some(connection) {
+            if receiver.introduced.insert(from) {
+                self.notify(connection, introduction);
+            }
+            if self.config.on_demand {
+                self.keeper.await_judge();
+            }
         }
         self.send(relay, ToBranch::Frame { to: connection, frame });
     }
@@ -286,6 +311,11 @@ impl Owner {
         output.records.into_iter().for_each(|stored| self.publish(stored));
         for (connection, message) in output.messages {
             self.notify(connection, FromRelay::Keeper(message));
+        }
+        let is_silent = self.config.on_demand && self.keeper.is_judge_silent();
+        if mem::replace(&mut self.judge_is_silent, is_silent) != is_silent {
+            // The judge keeps its epoch: it may only be running a slow method.
+            self.send_to_followers(self.keeper.judge(), self.judge_frame(0));
         }
         if self.keeper.judge().is_none() {
             // The pending append may appoint a judge.
@@ -338,7 +368,8 @@ impl Owner {
 
     fn judge_frame(&self, to: GuestId) -> Blob {
         let epoch = self.keeper.end().epoch;
-        self.frames.one(to, FromRelay::Judge { epoch, judge: self.judge() })
+        let judge = self.judge().filter(|_| !self.judge_is_silent);
+        self.frames.one(to, FromRelay::Judge { epoch, judge })
     }
 
     fn notify(&mut self, to: ConnectionId, message: FromRelay) {

@@ -25,13 +25,37 @@ pub struct Config {
     pub recent_bytes: usize,
     /// About how many bytes of records one step of a replay reads.
     pub replay_bytes: usize,
+    /// Judges are servers that can join on demand. See [`Demand`].
+    pub on_demand: bool,
+    /// Such a server supplies the room's first state.
+    pub is_seeded: bool,
 }
 
 impl Default for Config {
     fn default() -> Self {
         let (max_guests, max_ahead, max_version) = (usize::MAX, usize::MAX, u32::MAX);
-        Self { max_guests, max_ahead, max_version, recent_bytes: 1 << 20, replay_bytes: 256 << 10 }
+        Self {
+            max_guests,
+            max_ahead,
+            max_version,
+            recent_bytes: 1 << 20,
+            replay_bytes: 256 << 10,
+            on_demand: false,
+            is_seeded: false,
+        }
     }
+}
+
+/// What a room needs from the servers that judge on demand.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Demand {
+    /// It has users or HTTP requests, but no working judge.
+    Judge {
+        /// Its log is empty.
+        is_new: bool,
+    },
+    /// Only servers are left in it.
+    Release,
 }
 
 /// Something that happens to a room.

@@ -32,7 +32,7 @@ pub struct Visitor {
 }
 
 impl Visitor {
-    /// Whether this is a guest inside the relay, which serves HTTP requests.
+    /// Whether this is no user: it serves HTTP requests, or judges on demand.
     pub fn is_for_requests(&self) -> bool {
         self.connection < FIRST_USER
     }

@@ -295,7 +295,7 @@ impl Cluster {
                 if matches!(call, Call::Reduce { .. }) {
                     self.now += self.reducing_takes;
                 }
-                if matches!(call, Call::Save(_)) {
+                if matches!(call, Call::Save(_) | Call::SaveFirst(_)) {
                     self.now += self.saving_takes;
                     self.saves.push((self.now, id));
                 }

@@ -1,2 +1,3 @@
-// What the OIDC example imports from the app.
+// What the docs' servers import from the app.
+export declare const userOf: (request: unknown) => Promise<string | undefined>
 export declare const roleOf: (sub: string, room: string) => Promise<'read' | 'write' | undefined>

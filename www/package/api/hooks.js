@@ -23,7 +23,7 @@ export const createHooks = (context) => {
     },
     reduce: (state, action) => machine.reduce(state, JSON.parse(action)),
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
-    save: (state) => machine.save(state),
+    save: (state, isFirst) => (isFirst ? machine.found(state) : machine.save(state)),
     load: (json, old) => {
       const { first } = machine
       const state = machine.load(json, old)

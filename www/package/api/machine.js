@@ -34,8 +34,9 @@ export class Machine {
   /** The names of `undefined` properties that have had their warning. @type {Set<unknown>} */
   #dropped = new Set()
   /**
-   * What the package's own bindings add: `start` gets the new node, and the others may throw to refuse a loaded state or a call of a method.
-   * @type {{ start?(node: any): void, load?(state: unknown): void, call?(node: any, name: string, args: unknown[]): void }}
+   * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's first state, and the others may
+   * throw to refuse a loaded state or a call of a method.
+   * @type {{ start?(node: any): void, found?(): unknown, load?(state: unknown): void, call?(node: any, name: string, args: unknown[]): void }}
    */
   hooks
   /** The local first state and its JSON, until the cluster's is there. @type {{ state: unknown, json: string } | undefined} */
@@ -170,6 +171,13 @@ export class Machine {
   /** @param {unknown} state @returns {string} */
   save(state) {
     return this.#serializer.save(state)
+  }
+
+  /** Serializes a cluster's first state. @param {unknown} state */
+  found(state) {
+    const seed = this.hooks.found?.()
+    if (seed) this.#serializer.check(seed)
+    return this.save(seed ?? state)
   }
 
   /** @param {string} json @param {boolean} isOld whether an older version of the application has saved it */

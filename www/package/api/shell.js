@@ -152,6 +152,7 @@ class Conflux {
   status() {
     const core = this.#context.core.status()
     const status = { ...core, access: this.#context.access, reason: core.connected ? null : (this.#context.channel?.reason ?? null) }
+    status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     // `ready` waits for the cluster, and not for anything that the user has done.
     if (status.pending > 0 && this.#context.tickets.waits(this.#readyTicket)) status.pending -= 1
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)

@@ -23,7 +23,7 @@ const DENIED = 'the browser denies storage to this page: are cookies blocked?'
 const NOWHERE = {
   id: '', phase: 'forming', role: 'follower', term: 0, leaderId: null, commitIndex: 0, lastApplied: 0, lastIndex: 0, snapshotIndex: 0,
   members: [], learners: [], adopted: [], hidden: [], running: [], clusterSize: 0, present: 0, pending: 0, connected: false, access: null, reason: null, paused: false,
-  hasState: false, migrationError: null, isolated: false, matchIndex: {}, counters: { framesSent: 0, framesReceived: 0, badFrames: 0, foreignFrames: 0, invalidMessages: 0 },
+  hasState: false, waitingForJudge: false, migrationError: null, isolated: false, matchIndex: {}, counters: { framesSent: 0, framesReceived: 0, badFrames: 0, foreignFrames: 0, invalidMessages: 0 },
 }
 
 /**

@@ -300,6 +300,8 @@ export interface Status {
   pending: number
   /** `false` while `getState()` returns the initial state because the shared state, or a stored copy of it, has not loaded. */
   hasState: boolean
+  /** In a room: the relay is connected, but no judge is available, so performs stay pending. */
+  waitingForJudge: boolean
   /** In a room that still has an older version: why this node cannot migrate the state for display. */
   migrationError: string | null
   /** Whether the channel is connected. Detecting a dead connection takes up to 15 seconds. */

@@ -1,3 +1,5 @@
+import type { ConfluxError, Inferred, InferredOptions, Methods, Node } from './index.js'
+
 /**
  * The contents of the relay's secret file (HS256), or a private key as PEM, JWK or `KeyObject`: Ed25519 (EdDSA), RSA (RS256)
  * or P-256 (ES256). Whitespace around a secret is ignored, as in the relay.
@@ -31,3 +33,55 @@ export type TokenOptions = TokenSettings & ({ room: string; roomPrefix?: undefin
 
 /** Signs a room token (a JWT), with `iat` set to the current time. Throws `INVALID_OPTIONS` for a bad option or key. */
 export declare function signToken(options: TokenOptions): string
+
+/** What every hook of `serveRooms` receives. */
+export interface HookContext {
+  /** The room's name. */
+  room: string
+  /** Aborted after `hookTimeout`. */
+  signal: AbortSignal
+}
+
+/** The options of `serveRooms`, apart from those that it passes to each room's node. */
+export interface ServiceOptions<State, M extends Methods> extends Pick<TokenSettings, 'kid' | 'audience' | 'issuer'> {
+  /** The relay's URL, as in `channel.url`. */
+  url: string
+  /** Signs the service's `judge` tokens. A function is called for each token, so the key can change without a restart. */
+  key: SigningKey | (() => SigningKey)
+  /** A room's name, or a prefix followed by `*`. Services with different rules must not overlap. */
+  rooms: string
+  /** The WebSocket class, such as that of the package `ws`. Required before Node.js 22. */
+  WebSocket?: new (url: string) => unknown
+  /** Returns a new room's first state, or nothing for the reducer's. It may run more than once, but only one result is committed. */
+  seed?(context: HookContext): State | null | void | Promise<State | null | void>
+  /** Stores the committed state elsewhere, at least once. A later state of the room has a higher `index`. */
+  mirror?(context: HookContext & { state: State; index: number }): unknown
+  /** Called when the service has joined a room and has its state, for example to start `runEffects`. */
+  onOpen?(context: HookContext & { node: Node<State, M> }): unknown
+  /** Receives the errors of hooks, rooms and the connection, which the service then retries. Default: `console.error`. */
+  onError?(error: ConfluxError, room?: string): void
+  /** How long the service stays in a room without users, in ms. Default 10,000. */
+  idleTimeout?: number
+  /** `mirror` runs when the state has not changed for this long, in ms. Default 2,000. */
+  debounce?: number
+  /** The longest delay of `mirror` while the state keeps changing, in ms. Default 10,000. */
+  maxDebounce?: number
+  /** After this long a hook counts as failed, in ms. Default 30,000. */
+  hookTimeout?: number
+}
+
+/** A running service. */
+export interface Service {
+  /** Resolves when the relay has accepted the service, and rejects if it refuses. An unreachable relay is retried. */
+  readonly ready: Promise<void>
+  /** The names of the rooms that are open in this service. */
+  readonly rooms: string[]
+  /** Mirrors and leaves all rooms, so that other services take them over. */
+  close(): Promise<void>
+}
+
+/** Judges rooms on demand. The relay needs `--auth-key` and `--judges role`. Throws `INVALID_OPTIONS` for a bad option. */
+export declare function serveRooms<State, M extends Methods = {}, Declared = State, This = Declared>(
+  options: Pick<InferredOptions<State, M, Declared, This>, 'methods' | 'reduce' | 'version' | 'migrate' | 'serialize' | 'deserialize' | 'maxActionBytes'>
+    & ServiceOptions<Inferred<State, Declared>, M>,
+): Service

@@ -1,0 +1,76 @@
+//! Reopens rooms whose last state may not have reached the app's database.
+//!
+//! A service that leaves a room reports the index that it has mirrored. If a log ends elsewhere, the
+//! room is in use or its service has crashed. A visit gets it a judge, which then mirrors it.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::Duration;
+
+use tokio::sync::mpsc;
+use tokio::time::{sleep, timeout};
+
+use super::announcements::Offer;
+use super::probe::Probe;
+use super::registry::Registry;
+use super::tokens::Scope;
+use crate::queue::lock;
+
+/// Rooms are also checked whenever a service connects or disconnects.
+const CHECK_EVERY: Duration = Duration::from_secs(300);
+/// Rooms with waiting users go first.
+const DELAY: Duration = Duration::from_secs(1);
+/// The pause after reopening a room, so that a backlog does not fill the service or the relay.
+const PACE: Duration = Duration::from_millis(50);
+const VISIT_TIMEOUT: Duration = Duration::from_secs(3);
+const BATCH: usize = 200;
+
+/// Stores a service's reports, several in a transaction.
+pub(super) async fn store(registry: Arc<Registry>, mut queued: mpsc::Receiver<(String, u64)>) {
+    let mut reports = Vec::new();
+    while queued.recv_many(&mut reports, BATCH).await > 0 {
+        let reports = std::mem::take(&mut reports);
+        if let Err(why) = registry.with_log(move |log| log.set_mirrored(&reports)).await {
+            tracing::warn!("some rooms will be mirrored again: {why}");
+        }
+    }
+}
+
+/// Keeps checking the rooms for which this service is the first choice.
+pub(super) async fn recover(registry: &Arc<Registry>, offer: &Offer) -> Infallible {
+    let mut changes = lock(&registry.dispatcher).changes.subscribe();
+    loop {
+        sleep(DELAY).await;
+        if let Err(why) = check(registry, offer).await {
+            tracing::warn!("cannot list the rooms to mirror: {why}");
+        }
+        drop(timeout(CHECK_EVERY, changes.changed()).await);
+    }
+}
+
+async fn check(registry: &Arc<Registry>, offer: &Offer) -> Result<(), String> {
+    let mut after = String::new();
+    loop {
+        let (Scope::Room(first) | Scope::Prefix(first)) = offer.rooms.clone();
+        let page = registry.with_log(move |log| log.mirrored(&first, &after, BATCH)).await?;
+        for (room, is_mirrored) in &page {
+            if !is_mirrored && lock(&registry.dispatcher).is_first_choice(offer.id, room) {
+                // After a failure, the next check tries again.
+                drop(timeout(VISIT_TIMEOUT, visit(registry, room)).await);
+            }
+        }
+        match page.into_iter().nth(BATCH - 1) {
+            Some((last, _)) if offer.rooms.covers(&last) => after = last,
+            _ => return Ok(()),
+        }
+    }
+}
+
+async fn visit(registry: &Arc<Registry>, room: &str) -> Option<()> {
+    let mut probe = Probe::open(registry, room).await.ok()?;
+    let (epoch, _) = probe.judge().await.ok()?;
+    if epoch != probe.end.epoch {
+        sleep(PACE).await;
+    }
+    Some(())
+}

@@ -1,0 +1,128 @@
+//! A guest inside the relay that waits for a room's judge and fetches its state.
+//!
+//! It sends the requests of a node that has diverged, so judges of every release can answer.
+
+use std::sync::Arc;
+
+use conflux::host::transport::Message;
+use conflux::node::Packet;
+use conflux::room::{Content, Epoch, FromRelay, GuestId, Position, ToRelay};
+use conflux::store::{self, Body, Reader};
+use serde::Serialize;
+use serde_json::value::RawValue;
+
+use super::answers::Answer;
+use super::contents::json;
+use super::link::Link;
+use super::random;
+use super::registry::Registry;
+use super::tokens::Access;
+use crate::queue::CloseReason;
+
+const MAX_QUEUE: usize = 64 << 20;
+/// The largest state that is fetched, in bytes.
+const MAX_STATE: usize = 256 << 20;
+
+/// A judge's committed state.
+#[derive(Serialize)]
+pub(crate) struct Current {
+    state: Box<RawValue>,
+    index: u64,
+    version: u32,
+}
+
+pub(crate) struct Probe {
+    link: Link,
+    /// The end of the log when the probe joined.
+    pub(super) end: Position,
+    judge: Option<(Epoch, GuestId)>,
+}
+
+fn cannot_join(reason: CloseReason) -> Answer {
+    Answer::error(503, "NO_JUDGE", format!("cannot join the room: {}", reason.code_and_reason().1))
+}
+
+impl Probe {
+    /// Joins a room if it exists.
+    pub(crate) async fn open(registry: &Arc<Registry>, room: &str) -> Result<Self, Answer> {
+        let name = room.to_string();
+        let end =
+            registry.with_log(move |it| it.end(&name)).await.map_err(Answer::storage_failed)?;
+        if end.index == 0 {
+            return Err(Answer::error(404, "ROOM_NOT_FOUND", format!("there is no room {room:?}")));
+        }
+        let link = Link::open(registry, room, (&Access::open(), random()), MAX_QUEUE);
+        let link = link.map_err(cannot_join)?;
+        link.send_to_relay(vec![ToRelay::Enter { from: end }]);
+        Ok(Self { link, end, judge: None })
+    }
+
+    /// Waits until the room has a judge.
+    pub(super) async fn judge(&mut self) -> Result<(Epoch, GuestId), Answer> {
+        loop {
+            if let Some(judge) = self.judge {
+                return Ok(judge);
+            }
+            self.receive().await?;
+        }
+    }
+
+    /// A state with everything that was committed when the probe joined. `None` if the judge has
+    /// none yet, was replaced, or has dropped this state to send someone else a newer one.
+    pub(crate) async fn fetch(&mut self) -> Result<Option<Current>, Answer> {
+        let (term, judge) = self.judge().await?;
+        let (mut position, mut bytes) = (None, Vec::new());
+        loop {
+            let body = Body::Fetch { at: position, offset: bytes.len() as u64, snapshot: false };
+            self.link.send_to_guest(judge, Packet::Store(store::Message { term, body }));
+            let (at, total, offset, data) = loop {
+                match self.receive().await? {
+                    _ if self.judge != Some((term, judge)) => return Ok(None),
+                    Some(Body::State { at, total, offset, data }) => {
+                        break (at, total, offset, data);
+                    }
+                    _ => {}
+                }
+            };
+            let is_next = *position.get_or_insert(at) == at && offset == bytes.len() as u64;
+            if !is_next || at.index < self.end.index {
+                return Ok(None);
+            }
+            if total > MAX_STATE as u64 {
+                let why = format!("the state has {total} bytes, over {MAX_STATE}: join the room");
+                return Err(Answer::error(413, "TOO_LARGE", why));
+            }
+            bytes.extend_from_slice(data.as_slice());
+            if bytes.len() as u64 >= total {
+                let index = at.index;
+                let current = |(_, version, it)| Current { state: json(&it), index, version };
+                return Ok(Reader::load(&bytes, index).map(current));
+            }
+        }
+    }
+
+    /// Handles a frame. Returns the judge's answer, if it has one.
+    async fn receive(&mut self) -> Result<Option<Body>, Answer> {
+        let (from, messages) = self.link.receive().await.map_err(cannot_join)?;
+        let mut answer = None;
+        for message in messages {
+            match message {
+                Message::Relay(FromRelay::Judge { epoch, judge }) => {
+                    self.judge = judge.map(|judge| (epoch, judge));
+                }
+                Message::Relay(FromRelay::Records(records)) => {
+                    for stored in records {
+                        if let Content::Begin { judge, .. } = stored.record.content {
+                            self.judge = Some((stored.end.epoch, judge));
+                        }
+                    }
+                }
+                Message::Node(Packet::Store(it)) if self.judge == Some((it.term, from)) => {
+                    answer = Some(it.body);
+                }
+                _ => {}
+            }
+        }
+        Ok(answer)
+    }
+}

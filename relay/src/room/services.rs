@@ -1,0 +1,177 @@
+//! The socket `/ws/judges`, on which a service receives announcements. ARCHITECTURE.md has the protocol.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::extract::ws::{Message, WebSocket};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use tokio::sync::mpsc;
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+
+use super::announcements::{Announcement, Offer};
+use super::grant::{Grant, authorize};
+use super::registry::Registry;
+use super::tokens::Scope;
+use super::{mirrors, random};
+use crate::Relay;
+use crate::options::Judges;
+use crate::queue::{CloseReason, lock};
+use crate::rooms::Permit;
+use crate::socket::{self, End, stopped};
+
+/// The size limit of a service's message, in bytes.
+pub(crate) const MAX_MESSAGE: usize = 64 << 10;
+/// How many announcements, and how many reports, may be queued.
+const MAX_QUEUE: usize = 10_000;
+/// A service sends a message every 2 s. After this much silence, it gets no more rooms.
+const SILENCE: Duration = Duration::from_secs(6);
+const HELLO_TIMEOUT: Duration = Duration::from_secs(2);
+const TICK: Duration = Duration::from_millis(100);
+const SHARE_EVERY: Duration = Duration::from_secs(1);
+
+/// A service's first message. Without `room` and `prefix`, it serves all that its token covers.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Hello {
+    token: Option<String>,
+    room: Option<String>,
+    prefix: Option<String>,
+    version: u32,
+    idle_timeout: u32,
+    seeds: bool,
+    mirrors: bool,
+}
+
+/// Any later message. The relay answers each with `{}`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Update {
+    token: Option<String>,
+    /// A room, and the index up to which the app's database has its state.
+    mirrored: Option<(String, u64)>,
+    /// The service is shutting down, and takes no more rooms.
+    draining: bool,
+}
+
+/// Runs the dispatcher's timers for as long as the relay runs.
+pub(crate) async fn dispatch(registry: Arc<Registry>) {
+    let find_peers = async {
+        loop {
+            if let Some(peers) = registry.logs.peers().await {
+                lock(&registry.dispatcher).set_peers(peers);
+            }
+            sleep(SHARE_EVERY).await;
+        }
+    };
+    let tick = async {
+        let mut shared = Instant::now();
+        loop {
+            sleep(TICK).await;
+            let mut dispatcher = lock(&registry.dispatcher);
+            dispatcher.tick();
+            if shared.elapsed() >= SHARE_EVERY {
+                shared = Instant::now();
+                dispatcher.share();
+            }
+        }
+    };
+    tokio::join!(find_peers, tick);
+}
+
+pub(crate) async fn serve(relay: Arc<Relay>, _permit: Permit, mut socket: WebSocket) {
+    let Err(end) = run(&relay, &mut socket).await;
+    tracing::info!(reason = ?end, "service disconnected");
+    socket::close(&relay, socket, end).await;
+}
+
+async fn run(relay: &Relay, socket: &mut WebSocket) -> Result<Infallible, End> {
+    let hello: Hello = receive(socket, Instant::now() + HELLO_TIMEOUT).await?;
+    let wanted = hello.room.map(Scope::Room).or(hello.prefix.map(Scope::Prefix));
+    let grant = authorize_service(relay, hello.token.as_deref(), wanted).await?;
+    tracing::info!(rooms = ?grant.scope, version = hello.version, "service connected");
+    let Hello { version, idle_timeout, seeds, .. } = hello;
+    let offer = Offer { id: random(), rooms: grant.scope.clone(), version, idle_timeout, seeds };
+    let (sender, announcements) = mpsc::channel(MAX_QUEUE);
+    let (registry, mut stopping) = (&relay.registry, relay.stopping.clone());
+    lock(&registry.dispatcher).connect(offer.clone(), sender);
+    let end = tokio::select! {
+        end = exchange(relay, socket, &offer, grant, announcements) => end,
+        never = mirrors::recover(registry, &offer), if hello.mirrors => match never {},
+        () = stopped(&mut stopping) => Err(Some(CloseReason::GoingAway)),
+    };
+    lock(&registry.dispatcher).disconnect(offer.id);
+    end
+}
+
+async fn authorize_service(
+    relay: &Relay,
+    token: Option<&str>,
+    wanted: Option<Scope>,
+) -> Result<Grant, CloseReason> {
+    if relay.options.judges != Judges::Role {
+        let why = "users can judge on this relay: start it with --auth-key and --judges role";
+        return Err(CloseReason::Forbidden(why.into()));
+    }
+    let grant = authorize(relay, token, wanted).await?;
+    let why = "announcements require a token with the role `judge`";
+    grant.access.is_judge().then_some(grant).ok_or(CloseReason::Forbidden(why.into()))
+}
+
+async fn exchange(
+    relay: &Relay,
+    socket: &mut WebSocket,
+    offer: &Offer,
+    mut grant: Grant,
+    mut announcements: mpsc::Receiver<Announcement>,
+) -> Result<Infallible, End> {
+    let (reports, queued) = mpsc::channel(MAX_QUEUE);
+    tokio::spawn(mirrors::store(relay.registry.clone(), queued));
+    let (mut heard, mut ended) = (Instant::now(), Box::pin(grant.clone().ended()));
+    send(socket, "{}".into()).await?;
+    loop {
+        tokio::select! {
+            reason = &mut ended => return Err(Some(reason)),
+            Some(announcement) = announcements.recv() => {
+                let (Announcement::Join { room, .. } | Announcement::Leave { room }) = &announcement;
+                if grant.allows(room) {
+                    send(socket, serde_json::to_string(&announcement).unwrap_or_default()).await?;
+                }
+            }
+            update = receive(socket, heard + SILENCE) => {
+                let Update { token, mirrored, draining } = update?;
+                heard = Instant::now();
+                if let Some(token) = token {
+                    grant = authorize_service(relay, Some(&token), Some(grant.scope)).await?;
+                    ended.set(grant.clone().ended());
+                }
+                if let Some(report) = mirrored.filter(|(room, _)| grant.allows(room)) {
+                    // If a report is lost, the room is mirrored again.
+                    drop(reports.try_send(report));
+                }
+                if draining {
+                    lock(&relay.registry.dispatcher).disconnect(offer.id);
+                }
+                send(socket, "{}".into()).await?;
+            }
+        }
+    }
+}
+
+async fn receive<T: DeserializeOwned>(socket: &mut WebSocket, until: Instant) -> Result<T, End> {
+    let unreadable = Some(CloseReason::BadFrame("send JSON text, starting with {\"token\": JWT}"));
+    loop {
+        let next = timeout_at(until, socket::next(socket, MAX_MESSAGE)).await;
+        match next.map_err(|_| CloseReason::Idle)?? {
+            Message::Text(text) => return serde_json::from_str(&text).map_err(|_| unreadable),
+            Message::Binary(_) => return Err(unreadable),
+            _ => {}
+        }
+    }
+}
+
+async fn send(socket: &mut WebSocket, text: String) -> Result<(), End> {
+    let sent = timeout(SILENCE, socket.send(Message::text(text))).await;
+    sent.map_err(|_| CloseReason::TooSlow)?.map_err(|_| None)
+}

@@ -1,0 +1,85 @@
+// A service's connection to `/ws/judges`, on which the relay announces rooms. ARCHITECTURE.md has the protocol.
+import { place } from '../common/channel.js'
+import { fail } from '../common/errors.js'
+
+/** @import { Settings } from './settings.js' */
+/** @typedef {{ join?: { room: string, isNew: boolean }, leave?: { room: string } }} Announcement */
+
+/** Times are in ms. */
+const HEARTBEAT = 2_000
+const MAX_UNANSWERED = 5
+const FIRST_PAUSE = 100
+const LONGEST_PAUSE = 5_000
+/** Close codes with which the relay refuses a service. @type {Record<number, string>} */
+const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
+
+export class Announcements {
+  #settings
+  #listener
+  /** @type {any} */ #socket
+  /** The heartbeat while there is a socket, and otherwise the next attempt. @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer
+  #pause = FIRST_PAUSE
+
+  /**
+   * @param {Settings} settings
+   * @param {{ message(announcement: Announcement): void, lost(error: Error & { code: string }): void }} listener
+   */
+  constructor(settings, listener) {
+    this.#settings = settings
+    this.#listener = listener
+    this.#connect()
+  }
+
+  /** Does nothing without a connection. @param {object} message */
+  send(message) {
+    if (this.#socket?.readyState === 1) this.#socket.send(JSON.stringify(message))
+  }
+
+  close() {
+    clearTimeout(this.#timer)
+    if (!this.#socket) return
+    // An unhandled `error` event would end the process.
+    Object.assign(this.#socket, { onopen: null, onmessage: null, onclose: null, onerror: () => {} }).close()
+    this.#socket = undefined
+  }
+
+  #connect() {
+    const { url, WebSocket, hello } = this.#settings
+    const address = new URL(url)
+    address.pathname += '/judges'
+    const socket = this.#socket = new WebSocket(address.href)
+    let unanswered = 0
+    this.#timer = setInterval(() => (++unanswered > MAX_UNANSWERED ? this.#lose('it does not answer') : this.#authenticate({})), HEARTBEAT)
+    socket.onopen = () => this.#authenticate(hello)
+    socket.onerror = (/** @type {any} */ { message }) => this.#lose(`${message ?? 'cannot connect'}. Is it running and up to date, and does its proxy forward ${address.pathname}?`)
+    socket.onclose = (/** @type {CloseEvent} */ { code, reason }) => this.#lose(reason || `the connection closed with code ${code}`, REFUSALS[code])
+    socket.onmessage = (/** @type {MessageEvent} */ { data }) => {
+      // The connection has lasted for a heartbeat.
+      if (unanswered > 0) this.#pause = FIRST_PAUSE
+      unanswered = 0
+      try {
+        this.#listener.message(JSON.parse(data))
+      } catch (error) {
+        this.#lose(`cannot read its message: ${error}`)
+      }
+    }
+  }
+
+  /** @param {object} message */
+  #authenticate(message) {
+    try {
+      this.send({ ...message, token: this.#settings.token() })
+    } catch (error) {
+      this.#lose(`cannot sign a token: ${error}`, 'UNAUTHORIZED')
+    }
+  }
+
+  /** @param {string} why */
+  #lose(why, code = 'RELAY') {
+    this.close()
+    this.#timer = setTimeout(() => this.#connect(), this.#pause)
+    this.#pause = Math.min(2 * this.#pause, LONGEST_PAUSE)
+    this.#listener.lost(fail(code, `serveRooms() gets no rooms from the relay at ${place(this.#settings.url)}: ${why}`))
+  }
+}

@@ -1,0 +1,25 @@
+// Calls a service's asynchronous hook with a time limit.
+import { fail } from '../common/errors.js'
+
+/** The pause in ms after so many failures in a row. */
+export const backoff = (/** @type {number} */ failures) => Math.min(250 * 2 ** failures, 30_000)
+
+/**
+ * Rejects with `HOOK_FAILED` if the hook fails or times out.
+ * @param {import('./settings.js').Settings} settings
+ * @param {'seed' | 'mirror' | 'onOpen'} name
+ * @param {object} context
+ */
+export const runHook = async (settings, name, context) => {
+  const controller = new AbortController()
+  const { signal } = controller
+  const aborted = new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
+  const timer = setTimeout(() => controller.abort(fail('TIMEOUT', `it took over ${settings.hookTimeout} ms: see \`hookTimeout\``)), settings.hookTimeout)
+  try {
+    return await Promise.race([settings[name]?.call(undefined, { ...context, signal }), aborted])
+  } catch (/** @type {any} */ cause) {
+    throw Object.assign(fail('HOOK_FAILED', `\`${name}\` failed: ${cause?.message ?? cause}`), { cause })
+  } finally {
+    clearTimeout(timer)
+  }
+}

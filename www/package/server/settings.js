@@ -1,0 +1,78 @@
+// Validates the options of `serveRooms`.
+import { randomUUID } from 'node:crypto'
+import { call, fail } from '../common/errors.js'
+import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { signToken } from './sign.js'
+
+/** @typedef {ReturnType<typeof readSettings>} Settings */
+
+/** The options that each room's node gets. */
+const NODE_OPTIONS = ['methods', 'reduce', 'version', 'migrate', 'serialize', 'deserialize', 'maxActionBytes']
+const HOOKS = ['seed', 'mirror', 'onOpen', 'onError']
+/** Defaults, in ms. */
+const TIMES = { idleTimeout: 10_000, debounce: 2_000, maxDebounce: 10_000, hookTimeout: 30_000 }
+const KNOWN = ['url', 'rooms', 'key', 'kid', 'audience', 'issuer', 'WebSocket', ...NODE_OPTIONS, ...HOOKS, ...Object.keys(TIMES)]
+
+/** @param {any} options */
+const check = (options) => {
+  for (const name of ['url', 'key', 'rooms', 'methods', 'reduce']) {
+    if (isMissing(options?.[name])) throw invalid(`\`${name}\` is required`)
+  }
+  for (const [name, value] of Object.entries(options).filter(([, value]) => value !== undefined)) {
+    if (!KNOWN.includes(name)) throw invalid(`serveRooms() has no option \`${name}\`; it has ${KNOWN.join(', ')}`)
+    if (HOOKS.includes(name)) checkFunction(name, value)
+    if (name in TIMES && !(Number.isInteger(value) && value >= 0 && value < 2 ** 31)) {
+      throw invalid(`\`${name}\` must be a whole number of milliseconds, and is ${describe(value)}`)
+    }
+  }
+  const { url, rooms } = options
+  if (!/^wss?:[^#]+$/.test(url) || !URL.canParse(url)) throw invalid(`\`url\` must look like wss://example.org/ws, and is ${describe(url)}`)
+  if (typeof rooms !== 'string' || rooms === '' || rooms.slice(0, -1).includes('*')) {
+    throw invalid(`\`rooms\` must be a room's name or a prefix followed by *, such as "doc-*", and is ${describe(rooms)}`)
+  }
+}
+
+/**
+ * A stack overflow inside WebAssembly would stop every room. So a method gets its values up front, and one that
+ * recurses without end overflows in JavaScript, which only fails its perform.
+ * @param {Function} method
+ */
+const isolate = (method) => /** @this {any} @param {unknown[]} args */ function (...args) {
+  const { performer, performId, now } = this
+  const [state, provisional] = [this.getState(), this.getProvisionalState()]
+  const values = { performer, performId, now, optimistic: false, getState: () => state, getProvisionalState: () => provisional }
+  const ofNode = (/** @type {PropertyKey} */ name) => (typeof this[name] === 'function' ? this[name].bind(this) : this[name])
+  return method.apply(new Proxy(values, { get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)) }), args)
+}
+
+/** @type {(error: Error, room?: string) => void} */
+const log = (error, room) => console.error('%s', `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`, error.cause ?? '')
+
+/** @param {(options: any) => any} conflux @param {any} options */
+export const readSettings = (conflux, options) => {
+  check(options)
+  const { rooms, key, kid, audience, issuer, seed, mirror, onOpen, onError = log, WebSocket = globalThis.WebSocket } = options
+  if (typeof WebSocket !== 'function') {
+    throw fail('UNSUPPORTED', 'this version of Node.js has no WebSocket: install the package ws, and pass its class as the option `WebSocket`')
+  }
+  const times = /** @type {typeof TIMES} */ (Object.fromEntries(Object.entries(TIMES).map(([name, ms]) => [name, options[name] ?? ms])))
+  const prefix = rooms.endsWith('*') ? rooms.slice(0, -1) : undefined
+  const scope = prefix === undefined ? { room: rooms } : { roomPrefix: prefix }
+  const token = () => signToken({ key: typeof key === 'function' ? key() : key, kid, audience, issuer, sub: 'conflux-service', role: 'judge', ...scope })
+  const app = Object.fromEntries(NODE_OPTIONS.map((name) => [name, options[name]]))
+  // A bad key or reducer fails here instead of in the first room.
+  token()
+  conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
+  app.methods = Object.fromEntries(Object.entries(app.methods).map(([name, method]) => [name, isolate(method)]))
+  const url = new URL(options.url)
+  url.searchParams.set('service', '1')
+  return {
+    ...times, seed, mirror, onOpen, token, WebSocket,
+    url: String(options.url),
+    hello: { version: app.version ?? 1, idleTimeout: times.idleTimeout, seeds: Boolean(seed), mirrors: Boolean(mirror) },
+    /** @type {typeof log} */
+    report: (error, room) => call(onError, error, room),
+    /** `found` supplies the first state of a room that has none. @type {(room: string, found: () => unknown) => any} */
+    join: (room, found) => conflux({ ...app, channel: { name: 'websocket', url: url.href, room, token, WebSocket }, [Symbol.for('conflux.hooks')]: { found } }),
+  }
+}
