@@ -196,12 +196,21 @@ describe('examples', () => {
     await stop()
   })
 
-  it('game: two play, and the judge refuses what is against the rules, whatever the page does', async () => {
-    const { address, stop } = await start('game', [], { PORT: '0' })
+  it('game: users create tables and play, and the judge refuses what is against the rules, whatever the page does', async () => {
+    await symlink(path.join(process.env.CONFLUX_PACKAGING, 'node_modules'), path.join(folder, 'game/node_modules'))
+    const { address, stop } = await start('game', [], { PORT: String(await freePort()) })
     const contexts = await Promise.all([1, 2, 3].map(() => browser.newContext()))
     const [one, two, three] = await Promise.all(contexts.map((context) => openPage(context, address)))
     const take = (page, place) => page.click(`main button:nth-child(${place})`)
+    await submit(one, '<b>Kitchen')
     await shows(one, 'Take a place to play')
+    await two.click('text=<b>Kitchen')
+    // Another table has its own game.
+    await submit(three, 'Garden')
+    await take(three, 1)
+    await shows(three, 'Wait for somebody')
+    await three.click('text=Back to the lobby')
+    await three.click('text=<b>Kitchen')
     await take(one, 1)
     await shows(one, 'Wait for somebody')
     await take(one, 2)
@@ -215,7 +224,8 @@ describe('examples', () => {
     const cheat = (page) =>
       page.evaluate(async () => {
         const { default: conflux } = await import('/conflux-wasm/browser.js')
-        const { url, room, token } = await (await fetch('/login')).json()
+        const { url, token } = await (await fetch('/login', { method: 'POST' })).json()
+        const room = `game/table/${new URLSearchParams(location.search).get('table')}`
         const methods = { move: (place) => ({ type: 'MOVE', user: 'somebody else', place }) }
         const node = conflux({ channel: { name: 'websocket', url, room, token }, methods, reduce: (state = null) => state })
         const errors = []

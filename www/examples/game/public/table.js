@@ -1,11 +1,11 @@
-// What the judge and the pages have in common: the rules of the game, without who may do what.
+// The rules of one table. The methods run only on the server, so a modified page cannot cheat.
 
 const lines = [[0, 1, 2], [3, 4, 5], [6, 7, 8], [0, 3, 6], [1, 4, 7], [2, 5, 8], [0, 4, 8], [2, 4, 6]]
 
 /** `players`: the users who play, at most two. `places`: for each place, the number of the player who has it. */
 const empty = { players: [], places: Array(9).fill(null) }
 
-export const reduce = (state = empty, action) => {
+const reduce = (state = empty, action) => {
   switch (action?.type) {
     case 'MOVE': {
       const { user, place } = action
@@ -30,3 +30,25 @@ export const winner = ({ places }) => {
 }
 
 export const isOver = (state) => winner(state) !== undefined || !state.places.includes(null)
+
+const methods = {
+  move(place) {
+    const state = this.getProvisionalState()
+    const { players, places } = state
+    // The relay has verified this claim of the user's token.
+    const user = this.performer.claims.sub
+    if (isOver(state)) return new Error('The game is over.')
+    if (players.length === 2 && !players.includes(user)) return new Error('Two others are playing.')
+    if (players.includes(user) && players[turn(state)] !== user) return new Error('It is not your turn.')
+    // A page can send anything as an argument.
+    if (!Number.isInteger(place) || places[place] !== null) return new Error('Take a free place.')
+    return { type: 'MOVE', user, place }
+  },
+  again() {
+    const state = this.getProvisionalState()
+    const mayRestart = isOver(state) && state.players.includes(this.performer.claims.sub)
+    return mayRestart ? { type: 'AGAIN' } : new Error('The players can start again when the game is over.')
+  },
+}
+
+export const table = { methods, reduce }
