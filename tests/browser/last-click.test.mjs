@@ -225,8 +225,8 @@ const replaceLock = (script) => `
 /** Scripts for before the perform, and for after the takeover. */
 const LOCKS = {
   denied: [replaceLock("Promise.reject(new Error('no lock'))"), '0'],
-  late: [replaceLock('new Promise(() => (globalThis.grant = rest[0]))'), 'void grant()'],
-  lost: [replaceLock('rest[0]()'), "dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }))"],
+  late: [replaceLock('new Promise(() => (globalThis.grant = rest[1]))'), 'void grant()'],
+  lost: [replaceLock('rest[1]()'), "dispatchEvent(new PageTransitionEvent('pagehide', { persisted: true }))"],
 }
 for (const [kind, lock] of [['room', 'denied'], ['room', 'late'], ['elastic', 'lost']]) {
   it(`${kind}: a page with a ${lock} lock and stale storage does not repeat what another page has completed`, async (t) => {
@@ -275,6 +275,52 @@ it('a page that freezes while recovering blocks nobody, and repeats nothing when
   await expectState(page, ['a'])
 })
 
+it('a node that closes while it claims a stored perform leaves it to the next one', async (t) => {
+  const context = await newContext(t)
+  await leaveUnsent(context, room('handed'))
+  const page = await open(context, room('handed'), `new Promise((resolve) => {
+    const { count } = IDBObjectStore.prototype
+    IDBObjectStore.prototype.count = function (key) {
+      IDBObjectStore.prototype.count = count
+      resolve(node.close())
+      return this.count(key)
+    }
+    start()
+  })`)
+  await page.evaluate('start().ready')
+  await page.waitForFunction('refused.length + node.getState().length > 0')
+  assert.deepEqual(await page.evaluate('refused'), [])
+  await expectState(page, ['a'])
+})
+
+/** Opens a window while the first request for each lock is on its way. Chromium then rejects that request. */
+const POPUPS = `
+  const [request, seen] = [navigator.locks.request.bind(navigator.locks), new Set()]
+  navigator.locks.request = (name, ...rest) => {
+    const result = request(name, ...rest)
+    if (seen.size < seen.add(name).size) window.open('${blank}')?.close()
+    return result
+  }
+  globalThis.errors = []
+  start().on('error', ({ code }) => errors.push(code))`
+
+it('elastic: a node starts without an error while the page opens windows', async (t) => {
+  const page = await open(await newContext(t), KINDS.elastic('popups'), `${POPUPS}; node.perform('append', ['a'])`)
+  assert.deepEqual(await page.evaluate('[node.getState(), errors]'), [['a'], []])
+})
+
+it("offline: the queue and the room's copy are stored while the page opens windows", async (t) => {
+  const [context, options] = [await newContext(t), KINDS.offline('popups')]
+  const page = await open(context, options, `${POPUPS}; node.perform('append', ['a'])`)
+  await page.evaluate(`node.simulate({ isolated: true }); ${append('b')}`)
+  assert.equal(await page.evaluate("node[Symbol.for('conflux.context')].offline.then((queue) => queue.stored())"), true)
+  await page.evaluate('node.close()')
+  const next = await open(context, options, 'start().simulate({ isolated: true })')
+  await next.waitForFunction("node.getState().join() === 'a'")
+  await next.evaluate('node.simulate({ isolated: false })')
+  await expectState(next, ['a', 'b'])
+})
+
 it('stores offline typing as one perform, in order with the others', async (t) => {
   const options = KINDS.offline('typing')
   const page = await open(await newContext(t), options, "start().perform('append', ['first'])")
@@ -291,4 +337,21 @@ it('stores offline typing as one perform, in order with the others', async (t) =
   await prepare(page, options)
   await page.evaluate('start().ready')
   await expectState(page, ['first', 'second', 100])
+})
+
+const released = process.env.CONFLUX_RELEASED_PACKAGE
+it('a tab of an earlier release sends a queue with replaced performs', { skip: !released && 'CONFLUX_RELEASED_PACKAGE is not set' }, async (t) => {
+  const [context, options] = [await newContext(t), KINDS.offline('earlier')]
+  const page = await open(context, options, "start().perform('append', ['first'])")
+  await page.evaluate(`(async () => {
+    node.simulate({ isolated: true })
+    for (let i = 1; i <= 100; i++) await void node.perform('append', [i], { latest: 'text' }).catch(() => {})
+    ${append('last')}
+    await (await node[Symbol.for('conflux.context')].offline).stored()
+    await node.close()
+  })()`)
+  await context.route('**/conflux-wasm/*', (route) => route.fulfill({ path: `${released}/${route.request().url().split('/').pop()}` }))
+  const old = await open(context, options)
+  assert.equal(await old.evaluate('typeof node.settled'), 'undefined')
+  await expectState(old, ['first', 100, 'last'])
 })

@@ -677,7 +677,7 @@ describe('a connection', () => {
     await world.pass(200)
     assert.equal(other.reports.length, 1)
     assert.equal(other.reports[0][0], 'STORAGE_BLOCKED')
-    assert.match(other.reports[0][1], /has not answered for three seconds.*goes on once that tab is resumed or closed/)
+    assert.match(other.reports[0][1], /has not answered for three seconds: resume or close frozen tabs/)
     await world.pass(10_000)
     assert.deepEqual([other.reports.length, closing.reports.length], [1, 0])
     assert.deepEqual(one.reports, other.reports, 'also a page that looks for what others have left')

@@ -1,4 +1,5 @@
 // The locks of a cluster's nodes (Web Locks): who has a node's lock may run the node.
+import { requestLock } from '../common/weblock.js'
 
 /** @import { Answers } from '../types/asks.js' */
 
@@ -68,7 +69,7 @@ export class Locks {
         this.#held.set(node, release)
       })
     }
-    navigator.locks.request(`${this.#cluster}:${node}`, options, granted).catch((error) => {
+    requestLock(`${this.#cluster}:${node}`, options, granted).catch((error) => {
       if (mine !== undefined && this.#held.get(node) === mine) {
         // Another tab has stolen the lock.
         this.#held.delete(node)

@@ -78,8 +78,7 @@ export class Tabs {
   #blocked = () => {
     if (this.#isBlocked || this.#closed) return
     this.#isBlocked = true
-    const message = 'storage has not answered for three seconds: perhaps a tab that stands still holds it; the page waits'
-    this.#report('STORAGE_BLOCKED', `${message} on, and goes on once that tab is resumed or closed`)
+    this.#report('STORAGE_BLOCKED', 'storage has not answered for three seconds: resume or close frozen tabs')
   }
 
   /** Called when the page's node has ended: releases everything, and reports nothing to the core any more. */

@@ -1,4 +1,5 @@
 // A copy of a room's log in the browser, with which a page shows the last state before it is connected.
+import { requestLock } from '../common/weblock.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { Core } from '../types/asks.js' */
@@ -27,7 +28,7 @@ export class RoomCopy {
       // Another page deletes the copy, because its user has logged out.
       this.#storage.close()
       this.close()
-      core.broken('DESTROYED', 'the copy of this room was deleted in another tab: reload the page to enter the room again')
+      core.broken('DESTROYED', 'the copy of this room was deleted in another tab: reload the page')
     })
     this.#begin(name, isConnected)
   }
@@ -50,7 +51,7 @@ export class RoomCopy {
         // The second call says that this page may write.
         this.#core.restored()
       })
-    navigator.locks.request(name, { signal }, hold).catch(() => {})
+    requestLock(name, { signal }, hold).catch(() => {})
   }
 
   /**

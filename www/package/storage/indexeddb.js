@@ -48,3 +48,35 @@ export class IndexedDbRecords {
     await done(this.#database.remove())
   }
 }
+
+/** How long the outbox's claims (lease.js) and marks are kept for suspended pages, in ms. */
+export const MAX_AGE = 30 * 86_400_000
+
+/** The database of one cluster's claims. Its name must not look like that of an elastic cluster. */
+export const claims = (/** @type {string} */ prefix) => new Database(prefix.replace(':', '-'), 'relaxed')
+
+/**
+ * Resolves with `true` for only the first caller with this key, across all pages.
+ * @type {(prefix: string, key: string) => Promise<boolean>}
+ */
+export const claim = async (prefix, key) => {
+  const database = claims(prefix)
+  try {
+    const expired = IDBKeyRange.upperBound(prefix + (Date.now() - MAX_AGE))
+    const [, count] = await database.run('readwrite', ([store]) => [store.delete(expired), store.count(key), store.put(true, key)])
+    return count === 0
+  } finally {
+    database.close()
+  }
+}
+
+/**
+ * Withdraws the caller's claim. If that fails, another page reports the record as overdue.
+ * @type {(prefix: string, key: string) => Promise<void>}
+ */
+export const unclaim = async (prefix, key) => {
+  const database = claims(prefix)
+  // No retry: it could delete the next page's claim.
+  await database.run('readwrite', ([store]) => store.delete(key), { tries: 1 }).catch(() => {})
+  database.close()
+}

@@ -1,7 +1,8 @@
 // Stores the performs that a page makes before it can send anything. recovery.js completes them in the next page.
 // They go to localStorage, because a page that closes at once has no time to open IndexedDB.
 import { jobs } from '../common/finishing.js'
-import { Lease, claim, claims } from './lease.js'
+import { claim, claims } from './indexeddb.js'
+import { Lease } from './lease.js'
 
 /** @typedef {{ name: string, json: string, time: number, expires: number, latest?: string | number }} OutboxPerform */
 /** @typedef {{ user: string | null, version: number, performs: OutboxPerform[] }} OutboxRecord */
@@ -59,7 +60,8 @@ export class Outbox {
 
   clear() {
     for (const key of this.keys()) localStorage.removeItem(key)
-    if (globalThis.indexedDB) claims(this.prefix).remove()
+    if (!globalThis.indexedDB) return
+    claims(this.prefix).remove()
   }
 
   /** @param {number} ticket @param {OutboxPerform} perform */

@@ -1,6 +1,7 @@
 // Performs that outlive their page. Each page of a room has a log of what waits, under a secret by which the relay knows it.
 // When the page is gone, another one takes the log, and goes on as the same guest. What is in the log is the core's.
 import { drawSecret, joined } from '../common/channel.js'
+import { requestLock } from '../common/weblock.js'
 import { Database } from './database.js'
 
 /** The log of one page, which belongs to whoever has its lock. */
@@ -74,7 +75,7 @@ export class Queues {
         if (!lock || this.#database.isOver) return resolve(undefined)
         return new Promise((/** @type {(value?: undefined) => void} */ release) => resolve(release))
       }
-      navigator.locks.request(`${this.#name}:${secret}`, { ifAvailable: true }, hold).catch(reject)
+      requestLock(`${this.#name}:${secret}`, { ifAvailable: true }, hold).catch(reject)
     })
   }
 

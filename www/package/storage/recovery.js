@@ -1,6 +1,7 @@
 // Completes or drops the performs that a closed page stored before it could send (outbox.js). Loaded on demand.
 import { fail } from '../common/errors.js'
-import { GRACE, MAX_AGE, claim } from './lease.js'
+import { MAX_AGE, claim, unclaim } from './indexeddb.js'
+import { GRACE } from './lease.js'
 
 /** @import { Outbox, OutboxRecord } from './outbox.js' */
 /**
@@ -54,8 +55,10 @@ const canSend = (/** @type {any} */ node) => node.status().phase === 'member' &&
  * @type {(host: Host, key: string, isOverdue: boolean) => Promise<void>}
  */
 const take = async (host, key, isOverdue) => {
-  const { outbox } = host
+  const { node, outbox } = host
   const isFirst = await claim(outbox.prefix, key).catch(() => false)
+  // The node may have closed or lost its connection meanwhile, and the record is the only copy.
+  if (!canSend(node)) return isFirst ? unclaim(outbox.prefix, key) : undefined
   const record = candidates(outbox).find((record) => record.key === key)
   if (!record || !(isFirst || isOverdue)) return
   localStorage.removeItem(key)
