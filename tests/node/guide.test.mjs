@@ -38,7 +38,8 @@ describe('the guide', () => {
   it('has only snippets that are run here', () => {
     assert.deepEqual(all.map(({ name }) => name), [
       'Reducers', 'Serialization', 'Sign tokens', 'Run the judge', 'Connect the page', 'Methods and reducers', 'Multiple nodes', 'Rooms',
-      'React', 'React, 2', 'Loading the module yourself',
+      // tests/engines/sveltekit.test.mjs runs the one for SvelteKit.
+      'React', 'React, 2', 'SvelteKit on Cloudflare', 'Loading the module yourself',
     ])
   })
 
