@@ -126,10 +126,10 @@ export const freePort = async () => {
 }
 
 /** Starts the relay. Returns its address, its port and a function that stops it. */
-export const startRelay = async ({ port = 0, args = [] } = {}) => {
+export const startRelay = async ({ port = 0, args = [], binary = process.env.CONFLUX_RELAY } = {}) => {
   const { spawn } = await import('node:child_process')
   const process_ = spawn(
-    process.env.CONFLUX_RELAY ?? 'target/debug/conflux-relay',
+    binary ?? 'target/debug/conflux-relay',
     ['--port', String(port), ...args],
     { stdio: ['ignore', 'pipe', 'ignore'] },
   )

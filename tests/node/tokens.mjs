@@ -15,10 +15,13 @@ export const sign = (claims, seconds = 600) => {
 }
 
 /** Starts a relay until the end of the file. Only the `judge` role judges. Returns its URL. */
-export const relayWithTokens = async (...args) => {
+export const relayWithTokens = (...args) => binaryWithTokens(undefined, ...args)
+
+/** The same with another relay program. */
+export const binaryWithTokens = async (binary, ...args) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
   await writeFile(path.join(folder, 'key'), key)
-  const relay = await startRelay({ args: ['--memory', '--auth-key', path.join(folder, 'key'), '--judges', 'role', ...args] })
+  const relay = await startRelay({ binary, args: ['--memory', '--auth-key', path.join(folder, 'key'), '--judges', 'role', ...args] })
   after(async () => {
     await relay.stop()
     await rm(folder, { recursive: true })

@@ -1,0 +1,139 @@
+// Presence, token renewal and the shared clock beside release 1d45822, which has none of them in this form.
+// CONFLUX_OLD_RELAY names its relay, and CONFLUX_RELEASED_PACKAGE the folder of its package.
+import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createRequire } from 'node:module'
+import path from 'node:path'
+import { describe, it } from 'node:test'
+import WebSocket from 'ws'
+import { imported as current, until } from './support.mjs'
+import { binaryWithTokens, relayWithTokens, sign } from './tokens.mjs'
+
+const { CONFLUX_OLD_RELAY: binary, CONFLUX_RELEASED_PACKAGE: folder } = process.env
+const released = folder && createRequire(path.resolve(folder, 'package.json'))('conflux-wasm')
+const oldUrl = binary && await binaryWithTokens(binary, '--leeway', '0')
+const newUrl = folder && await relayWithTokens('--leeway', '0')
+
+const methods = {
+  add: (word) => word,
+  plan() {
+    return this.performer.claims.plan
+  },
+  time() {
+    return this.now
+  },
+}
+const reduce = (state = [], action) => (action ? [...state, action] : state)
+
+/** Joins the test's room. `node.sockets` has every socket that it opens. */
+const join = (t, conflux, url, role, token = () => sign({ room: t.name, role })) => {
+  const sockets = []
+  class Recorded extends WebSocket {
+    constructor(address) {
+      super(address)
+      sockets.push(this)
+    }
+
+    send(data) {
+      super.send(data)
+      if (String(data).startsWith('{"token"')) this.emit('renewed')
+    }
+  }
+  const node = conflux({ channel: { name: 'websocket', url, room: t.name, token, WebSocket: Recorded }, methods, reduce })
+  t.after(() => node.close())
+  return Object.assign(node, { sockets })
+}
+const shown = (node) => String(node.presence.all().map(({ value }) => value).sort())
+const sees = (node, ...values) => new Promise((resolve) => {
+  const check = () => shown(node) === String(values) && resolve()
+  node.on('presence', check)
+  check()
+})
+
+/** Lets a writer's token expire. It must reconnect with new claims, and lose or repeat nothing. */
+const expire = async (t, conflux, url) => {
+  const judge = join(t, current, url, 'judge')
+  let plan = 'free'
+  const node = join(t, conflux, url, 'write', () => sign({ room: t.name, role: 'write', plan }, 6))
+  await node.perform('plan')
+  plan = 'pro'
+  await once(node.sockets[0], 'close')
+  await node.perform('plan')
+  await judge.read()
+  assert.deepEqual([judge.getState(), node.sockets.length], [['free', 'pro'], 2])
+}
+
+describe('with a released relay', { timeout: 120_000, skip: !binary && 'CONFLUX_OLD_RELAY is not set' }, () => {
+  it('a guest reconnects when its token expires', (t) => expire(t, current, oldUrl))
+
+  it('writers have presence, and a reader only receives it', async (t) => {
+    const [judge, writer, reader] = ['judge', 'write', 'read'].map((role) => join(t, current, oldUrl, role))
+    reader.presence.set('reader')
+    await Promise.all([judge.ready, writer.ready, reader.ready])
+    writer.presence.set('writer')
+    await Promise.all([sees(judge, 'writer'), sees(reader, 'reader', 'writer')])
+    await writer.perform('add', ['a'])
+    await until([reader], () => reader.getState().length === 1)
+    assert.deepEqual([shown(judge), reader.sockets.length], ['writer', 1])
+  })
+
+  it('the clock is local', async (t) => {
+    const judge = join(t, current, oldUrl, 'judge')
+    await judge.ready
+    t.mock.method(Date, 'now', () => 1234)
+    assert.deepEqual([await judge.perform('time'), judge.now()], [1234, 1234])
+  })
+})
+
+describe('with a released package', { concurrency: true, timeout: 120_000, skip: !folder && 'CONFLUX_RELEASED_PACKAGE is not set' }, () => {
+  it('its guest reconnects when its token expires', (t) => expire(t, released, newUrl))
+
+  for (const [name, ofJudge, ofReader] of [['judge', released, current], ['reader', current, released]]) {
+    it(`its ${name} shares presence in both directions`, async (t) => {
+      const judge = join(t, ofJudge, newUrl, 'judge')
+      judge.presence.set('judge')
+      await judge.ready
+      const reader = join(t, ofReader, newUrl, 'read')
+      reader.presence.set('reader')
+      await Promise.all([sees(judge, 'judge', 'reader'), sees(reader, 'judge', 'reader')])
+    })
+  }
+
+  it('silent guests of both releases leave presence within 20 s by default', async (t) => {
+    const judges = [released, current].map((conflux) => join(t, conflux, newUrl, 'judge'))
+    // Without a token they cannot reconnect.
+    let token = sign({ room: t.name, role: 'write' })
+    const writers = [released, current].map((conflux) => join(t, conflux, newUrl, 'write', () => token))
+    const allSee = (...values) => Promise.all(judges.map((judge) => sees(judge, ...values)))
+    writers.forEach((writer, i) => writer.presence.set(i + 1))
+    await Promise.all([allSee(1, 2), ...writers.map((writer) => writer.read())])
+    const started = performance.now()
+    token = new Promise(() => {})
+    for (const { sockets: [socket] } of writers) {
+      // A dead network does not deliver a guest's attempt to close either.
+      t.after(socket.terminate.bind(socket))
+      Object.assign(socket, { send() {}, close() {}, terminate() {} }).pause()
+    }
+    await allSee()
+    assert.ok(performance.now() - started < 20_000)
+  })
+
+  it("its judge runs a guest's first perform once, and sees renewed claims", async (t) => {
+    await join(t, released, newUrl, 'judge').ready
+    let plan = 'free'
+    const node = join(t, current, newUrl, 'write', () => sign({ room: t.name, role: 'write', plan }, 6))
+    await node.perform('plan')
+    for (plan of ['team', 'pro']) {
+      await once(node.sockets[0], 'renewed')
+      await node.perform('plan')
+    }
+    assert.deepEqual([node.getState(), node.sockets.length], [['free', 'team', 'pro'], 1])
+  })
+
+  it("its guest's performs get the relay's time", async (t) => {
+    await join(t, current, newUrl, 'judge').ready
+    const before = Date.now()
+    const time = await join(t, released, newUrl, 'write').perform('time')
+    assert.ok(time > before - 5000 && time < Date.now() + 5000)
+  })
+})
