@@ -9,6 +9,7 @@ import { buildSync } from 'esbuild'
 import { bundle } from './bundle.mjs'
 import { flatten } from './flatten.mjs'
 import { minifyLinkNames } from './link-names.mjs'
+import { orderFunctions } from './order-functions.mjs'
 
 const [folder, release, ...flags] = process.argv.slice(2)
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -16,6 +17,7 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const inside = (name) => path.join(folder, name)
 
 flatten(folder)
+orderFunctions(inside('conflux_bg.wasm'))
 const linked = minifyLinkNames(readFileSync(inside('conflux_bg.wasm')), readFileSync(inside('conflux.js'), 'utf8'))
 writeFileSync(inside('conflux_bg.wasm'), linked.wasm)
 writeFileSync(inside('conflux.js'), linked.script)

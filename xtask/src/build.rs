@@ -135,9 +135,11 @@ pub(crate) fn bindgen(module: &Path, name: &str, kind: &str, folder: &Path) -> R
 /// kilobyte of the memory is the end of the stack, where nothing lies: so sums may become offsets.
 fn shrink(module: &Path) -> Result<()> {
     let passes = ["--flatten", "--rereloop", "-Oz", "-Oz", "--strip-target-features"];
-    let without = ["--skip-pass=inlining-optimizing", "--skip-pass=local-cse"];
+    let without = ["inlining-optimizing", "local-cse", "coalesce-locals"]
+        .map(|it| format!("--skip-pass={it}"));
     let mut optimize = command(&tools::npm_tool("wasm-opt"), passes);
-    optimize.args(without).arg("--low-memory-unused").arg(module).arg("-o").arg(module);
+    optimize.args(without).args(["--low-memory-unused", "--coalesce-locals-learning"]);
+    optimize.arg(module).arg("-o").arg(module);
     run(optimize)
 }
 
