@@ -14,9 +14,12 @@ const SHARED = {
   './errors.js': 'cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
   './database.js': 'Database',
+  './indexeddb.js': 'MAX_AGE, claim, unclaim',
+  './lease.js': 'GRACE',
+  './weblock.js': 'requestLock',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
-const STANDALONE = ['background.js', 'bindings.js', 'edge.js', 'redux.js', 'zustand.js', 'undo.js', 'effects.js']
+const STANDALONE = ['background.js', 'bindings.js', 'edge.js', 'redux.js', 'zustand.js', 'undo.js', 'text.js', 'effects.js']
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 

@@ -355,3 +355,19 @@ it('a tab of an earlier release sends a queue with replaced performs', { skip: !
   assert.equal(await old.evaluate('typeof node.settled'), 'undefined')
   await expectState(old, ['first', 100, 'last'])
 })
+
+it('room: keeps a click made while the first state of a new room is not committed', async (t) => {
+  const context = await newContext(t)
+  const page = await open(context, room('founding'), '0')
+  assert.deepEqual(await page.evaluate(`(async () => {
+    start().simulate({ latency: 100 })
+    await node.ready
+    while (node.status().commitIndex < 1) await new Promise((resolve) => setTimeout(resolve))
+    node.perform('append', ['a'], () => {})
+    await null
+    node.simulate({ paused: true })
+    return [node.status().hasState, stored()]
+  })()`), [false, 1])
+  await page.close()
+  await expectState(await open(context, room('founding')), ['a'])
+})

@@ -134,6 +134,7 @@ fn other_engines(built: &Built) -> Result<()> {
         ("webkit", "browser/elastic.test.mjs"),
         ("webkit", "browser/user.test.mjs"),
         ("chromium", "engines/angular.test.mjs"),
+        ("chromium", "engines/sveltekit.test.mjs"),
         ("chromium", "engines/chromium.test.mjs"),
         ("chromium", "engines/rooms.test.mjs"),
     ] {
