@@ -24,7 +24,9 @@ use crate::raft::{Blob, NodeId, Time};
 pub const EVERYONE: NodeId = NodeId::MAX;
 
 /// The shortest time between two messages of a node, in ms.
-const INTERVAL: Time = 33;
+const INTERVAL: Time = 16;
+/// With more nodes than this the interval doubles, because traffic grows with their square.
+const CROWD: usize = 8;
 /// The shortest time between two reports to the user, in ms: a page is drawn as often.
 const REPORT_INTERVAL: Time = 16;
 /// How often a node of a cluster repeats its value, and looks for silent ones, in ms.
@@ -187,7 +189,8 @@ impl Presence {
     }
 
     fn schedule(&mut self, at: Time, to: NodeId) {
-        let at = at.max(self.sent_at + INTERVAL);
+        let interval = if self.people.len() > CROWD { 2 * INTERVAL } else { INTERVAL };
+        let at = at.max(self.sent_at + interval);
         self.due = Some(match self.due {
             Some((due, other)) => (due.min(at), if other == to { to } else { EVERYONE }),
             None => (at, to),
@@ -354,18 +357,21 @@ mod tests {
     }
 
     #[test]
-    fn only_the_newest_value_is_sent_and_at_most_every_33_ms() {
-        let mut nodes = Nodes::new(&["a", "b"], true);
-        nodes.set("b", "");
-        nodes.run(100);
-        let mut sent = 0;
-        for value in 0..990 {
-            nodes.set("a", &value.to_string());
-            sent += nodes.run(1);
+    fn only_the_newest_value_is_sent_once_a_frame_and_half_as_often_in_a_crowd() {
+        let ids = ["a", "b", "c", "d", "e", "f", "g", "h", "i"];
+        for (count, expected) in [(CROWD, 60..=63), (CROWD + 1, 30..=32)] {
+            let mut nodes = Nodes::new(&ids[..count], true);
+            ids[..count].iter().for_each(|id| nodes.set(id, "0"));
+            nodes.run(100);
+            let mut sent = 0;
+            for value in 1..990 {
+                nodes.set("a", &value.to_string());
+                sent += nodes.run(1);
+            }
+            assert!(expected.contains(&sent), "{sent} messages in a second");
+            nodes.run(50);
+            assert!(nodes.news("b").contains(&"a 989".into()));
         }
-        assert!((28..=31).contains(&sent), "{sent} messages in a second");
-        nodes.run(33);
-        assert_eq!(nodes.news("b").last().map(String::as_str), Some("a 989"));
     }
 
     #[test]

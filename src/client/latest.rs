@@ -2,7 +2,7 @@
 //!
 //! Only the newest pending perform is ever replaced or held back, so order and numbering never change.
 
-use super::{Client, Key, Outcome, Perform};
+use super::{Client, DEPENDENT, Key, Outcome, Perform};
 use crate::raft::Time;
 use crate::store::Seq;
 
@@ -32,7 +32,8 @@ impl Client {
     pub fn replaceable(&self, key: Key) -> Option<&Perform> {
         let seq = self.performs.next() - 1;
         let unsent = self.queue.as_ref().map_or(0, |queue| queue.sent).max(self.unsent);
-        self.performs.get(seq).filter(|it| key != 0 && it.key == key && seq >= unsent)?.to_run()
+        let is_series = key != 0 && key != DEPENDENT;
+        self.performs.get(seq).filter(|it| is_series && it.key == key && seq >= unsent)?.to_run()
     }
 
     /// Sets whether the page may go away without notice. Nothing is held back then.

@@ -10,6 +10,7 @@
 //! far. An own action that is committed earlier ends the silence as well, because its subscribers
 //! are called before its perform resolves.
 
+mod dependent;
 mod latest;
 mod opening;
 mod outcomes;
@@ -30,7 +31,7 @@ use self::queue::{Queue, Stored};
 pub use self::queue::{Queued, Record};
 use self::suspicion::Suspicion;
 use self::types::Early;
-pub use self::types::{Key, Outcome, Perform, Settled};
+pub use self::types::{DEPENDENT, Key, Outcome, Perform, Settled};
 use crate::raft::{Index, NodeId, Position, Term, Time};
 use crate::sorted::SortedMap;
 use crate::store::{
@@ -251,9 +252,7 @@ impl Client {
 
     /// Gives a perform up without settling it. If it has been sent, it may still take effect.
     pub fn cancel(&mut self, ticket: u64) {
-        if let Some(pending) = self.performs.iter_mut().find(|it| it.perform.ticket == ticket) {
-            pending.timed_out = true;
-        }
+        self.performs.amend(ticket, None);
     }
 
     /// Why new performs and reads are refused, if they are.

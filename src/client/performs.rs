@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
 use super::types::{Key, Outcome, Perform, Settled};
-use crate::raft::{Index, Position, Time};
+use crate::raft::{Blob, Index, Position, Time};
 use crate::store::Seq;
 
 /// A perform that is not settled yet.
@@ -171,6 +171,17 @@ impl Performs {
         self.bytes -= self.slots.pop_back().flatten().map_or(0, |it| it.perform.size());
         self.next -= 1;
         self.forget_timeouts();
+    }
+
+    /// See [`super::Client::amend`].
+    pub(super) fn amend(&mut self, ticket: u64, call: Option<(String, Blob)>) {
+        let mut all = self.slots.iter_mut().flatten();
+        let Some(pending) = all.find(|it| it.perform.ticket == ticket) else { return };
+        pending.key = 0;
+        let Some(call) = call else { return pending.timed_out = true };
+        self.bytes -= pending.perform.size();
+        (pending.perform.method, pending.perform.args) = call;
+        self.bytes += pending.perform.size();
     }
 
     /// Adds those of another list, which get new numbers.

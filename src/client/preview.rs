@@ -81,9 +81,9 @@ impl<S: Clone + PartialEq> Preview<S> {
         let judged = run(&before, Call::Judge { method, args, by, id });
         let reduced = match judged {
             Return::Judged(Ok(Some(action))) => {
-                let (state, proposed) = (before.clone(), false);
+                let (state, proposed, from) = (before.clone(), false, None);
                 let reduced =
-                    run(&before, Call::Reduce { state, action: action.clone(), proposed });
+                    run(&before, Call::Reduce { state, action: action.clone(), proposed, from });
                 if let Return::State(Ok(next)) = reduced { Some((action, next)) } else { None }
             }
             _ => None,

@@ -165,7 +165,7 @@ impl Client {
         let mut first = self.send_next;
         let mut requests = Vec::new();
         let mut bytes = 0;
-        let end = end.min(self.sendable());
+        let end = self.first_dependent(first, end.min(self.sendable()));
         let end = self.queue.as_mut().map_or(end, |queue| queue.send(end)).max(self.send_next);
         self.unsent = self.unsent.max(end);
         for seq in self.send_next..end {

@@ -28,6 +28,9 @@ impl Perform {
 /// Identifies the performs that may replace each other. 0 means none.
 pub type Key = u32;
 
+/// The key of a perform that replaces none, and is not sent before [`super::Client::amend`].
+pub const DEPENDENT: Key = Key::MAX;
+
 /// Performs were sent early, and the client has not seen its session yet.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Early {

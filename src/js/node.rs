@@ -64,6 +64,11 @@ impl CoreNode {
             as f64
     }
 
+    /// See [`Client::amend`]. An empty `args` cancels the perform.
+    pub fn amend(&self, ticket: f64, method: String, args: &str) {
+        self.0.amend(ticket as u64, (!args.is_empty()).then(|| (method, args.into())));
+    }
+
     /// The arguments of [`Client::replaceable`], in JSON.
     pub fn replaceable(&self, key: u32) -> JsValue {
         self.0.core().client().replaceable(key).map_or(JsValue::NULL, |it| it.args.text().into())

@@ -203,7 +203,7 @@ impl<S: Clone + PartialEq> Store<S> {
             let state = self.replica.tip.clone();
             if let Some(action) = entry.action().filter(|_| reduces).cloned() {
                 self.ongoing = OngoingCall::Reducing(entry);
-                return Some(Call::Reduce { state, action, proposed: false });
+                return Some(Call::Reduce { state, action, proposed: false, from: None });
             }
             self.replica.push(entry, Ok(state));
         }

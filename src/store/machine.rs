@@ -53,6 +53,21 @@ pub trait Machine {
     /// When the reducer throws. Then the state does not change.
     fn reduce(&mut self, state: &Self::State, action: &[u8]) -> Result<Self::State, Failure>;
 
+    /// Like [`Machine::reduce`], for an action of the older version `from`. `is_migrated`: the state
+    /// is one of this version already.
+    ///
+    /// # Errors
+    /// Also when the action cannot be converted.
+    fn reduce_old(
+        &mut self,
+        state: &Self::State,
+        action: &[u8],
+        _from: u32,
+        _is_migrated: bool,
+    ) -> Result<Self::State, Failure> {
+        self.reduce(state, action)
+    }
+
     /// Checks whether a state that the reducer has made can be saved and loaded without a change.
     ///
     /// # Errors
@@ -159,6 +174,9 @@ pub enum Call<S> {
         /// of the perform. A state behind an entry is never refused, because nodes that check
         /// differently would have different states.
         proposed: bool,
+        /// The action is of this older version ([`Machine::reduce_old`]). `proposed` then says that
+        /// the state is migrated already.
+        from: Option<u32>,
     },
     /// [`Machine::save`].
     Save(S),
@@ -199,8 +217,11 @@ impl<S> Call<S> {
             Self::Judge { method, args, .. } => {
                 Return::Judged(machine.judge(&method, args.as_slice()))
             }
-            Self::Reduce { state, action, proposed } => {
-                let next = machine.reduce(&state, action.as_slice());
+            Self::Reduce { state, action, proposed, from } => {
+                let next = match from {
+                    Some(from) => machine.reduce_old(&state, action.as_slice(), from, proposed),
+                    None => machine.reduce(&state, action.as_slice()),
+                };
                 Return::State(next.and_then(|next| match proposed {
                     true => machine.check(&next).map(|()| next),
                     false => Ok(next),

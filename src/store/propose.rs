@@ -241,7 +241,7 @@ impl<S: Clone + PartialEq> Store<S> {
         let recorded = self.replica.tip_meta.sessions.get(session).map_or(seq, Session::next);
         let (ack, verdicts) = judge.carried(session, recorded, seq);
         let state = self.replica.tip.clone();
-        let call = Call::Reduce { state, action: action.clone(), proposed: true };
+        let call = Call::Reduce { state, action: action.clone(), proposed: true, from: None };
         let version = self.config.version;
         let command = Command::Action { version, session, seq, ack, verdicts, action };
         let encoded = encode(&command);

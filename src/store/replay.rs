@@ -118,7 +118,7 @@ impl<S: Clone + PartialEq> Store<S> {
             replay.reduced += 1;
             let proposed = matches!(replay.way, Way::MigrateFirst { .. });
             self.ongoing = OngoingCall::Replaying;
-            return Step::Call(Call::Reduce { state, action, proposed });
+            return Step::Call(Call::Reduce { state, action, proposed, from: Some(from) });
         }
         match &mut replay.way {
             Way::MigrateFirst { old, has_effect: false } if replay.reduced > 0 => {

@@ -11,9 +11,16 @@ extern "C" {
     /// Runs a method on arguments in JSON. Returns the action in JSON, or nothing.
     #[wasm_bindgen(method, catch)]
     pub fn judge(this: &Hooks, method: &str, args: &str) -> Result<Option<String>, JsValue>;
-    /// Runs the reducer on a state and an action in JSON. Returns the new state.
+    /// Runs the reducer on a state and an action in JSON. Returns the new state. `from` is the
+    /// version of an older action, or 0; `is_migrated`: the state is one of this version.
     #[wasm_bindgen(method, catch)]
-    pub fn reduce(this: &Hooks, state: &JsValue, action: &str) -> Result<JsValue, JsValue>;
+    pub fn reduce(
+        this: &Hooks,
+        state: &JsValue,
+        action: &str,
+        from: u32,
+        is_migrated: bool,
+    ) -> Result<JsValue, JsValue>;
     /// Serializes a state to JSON. `first`: it becomes the cluster's first state.
     #[wasm_bindgen(method, catch)]
     pub fn save(this: &Hooks, state: &JsValue, first: bool) -> Result<String, JsValue>;

@@ -33,7 +33,17 @@ impl Machine for JsMachine<'_> {
         if let Some(next) = self.preview.borrow().foreseen(state, action) {
             return Ok(next);
         }
-        let reduced = self.hooks.reduce(state, text(action)?);
+        self.reduce_old(state, action, 0, true)
+    }
+
+    fn reduce_old(
+        &mut self,
+        state: &JsValue,
+        action: &[u8],
+        from: u32,
+        is_migrated: bool,
+    ) -> Result<JsValue, Failure> {
+        let reduced = self.hooks.reduce(state, text(action)?, from, is_migrated);
         reduced.map_err(|error| failure(&error, "REDUCER_FAILED"))
     }
 

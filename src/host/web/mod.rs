@@ -27,7 +27,7 @@ use super::options::Options;
 use super::types::{Effect, Input, Notice, Output};
 use crate::client::{Client, Outcome, Preview, Settled, takeover};
 use crate::elastic;
-use crate::raft::{NodeId, Time};
+use crate::raft::{Blob, NodeId, Time};
 use crate::storage::Batch;
 use crate::store::{Call, Committed, Failure, Return, User};
 
@@ -249,6 +249,13 @@ impl WebHost {
         let result = call(self.core.borrow_mut().client_mut(), now());
         self.enqueue(Input::Asked);
         result
+    }
+
+    /// See [`Client::amend`].
+    pub fn amend(&self, ticket: u64, call: Option<(String, Blob)>) {
+        self.with_client(|client, _| client.amend(ticket, call));
+        // The preview knows a perform by its ticket, which has not changed.
+        self.preview.replace(Preview::new(JsValue::UNDEFINED));
     }
 
     /// The provisional state: that of the log, with the optimistic performs that nobody has judged yet. A

@@ -5,7 +5,7 @@ import { Tickets } from './tickets.js'
 
 /** @typedef {(...args: any[]) => any} Callback */
 
-export const EVENTS = ['leader', 'members', 'status', 'error', 'divergence', 'outdated', 'commit', 'presence', 'provisional', 'refused']
+export const EVENTS = ['leader', 'members', 'status', 'error', 'divergence', 'outdated', 'commit', 'presence', 'provisional', 'pending', 'rejected', 'refused']
 
 export class Context {
   /** The public node. @type {any} */
@@ -56,6 +56,11 @@ export class Context {
   error
   /** The highest `pending` that `status()` has returned since a drop was last emitted. */
   shownPending = 0
+  emittedPending = 0
+  /** When a perform was last rejected, by the error's message. @type {Map<string, number>} */
+  rejections = new Map()
+  /** While set, `judge` records a method's state and result here. @type {{ before?: unknown, action?: any } | undefined} */
+  localRun
   /** The role that the room has granted. @type {string | null} */
   access = null
   isNearLimit = false

@@ -2,7 +2,10 @@
 import { call, fail } from '../common/errors.js'
 
 /** @import { Context } from './context.js' */
+/** @typedef {{ name: string, args: unknown, version: number, error: Error }} Refusal */
 
+/** Equal rejections that are at most this far apart have one cause, in ms. */
+const SAME_CAUSE = 3_000
 /** Fields that change too often to trigger a `status` event. */
 const BUSY = ['commitIndex', 'lastApplied', 'lastIndex', 'snapshotIndex', 'pending', 'matchIndex', 'framesSent', 'framesReceived']
 
@@ -23,8 +26,22 @@ export const notifySubscribers = (context) => {
   }
 }
 
-/** @type {(context: Context, refusal: { name: string, args: unknown, version: number, error: Error }) => void} */
+/**
+ * Emits `rejected`, unless an equal error has just occurred.
+ * @type {(context: Context, refusal: Refusal) => void}
+ */
+export const emitRejected = (context, refusal) => {
+  const { rejections } = context
+  const now = performance.now()
+  for (const [message, time] of rejections) if (now - time > SAME_CAUSE) rejections.delete(message)
+  const isNew = !rejections.has(refusal.error.message)
+  rejections.set(refusal.error.message, now)
+  if (isNew) emit(context, 'rejected', refusal)
+}
+
+/** @type {(context: Context, refusal: Refusal) => void} */
 export const emitRefused = (context, refusal) => {
+  emitRejected(context, refusal)
   if (context.listeners.refused.size > 0) emit(context, 'refused', refusal)
   else console.warn(`conflux: what an earlier page has performed was refused: ${refusal.name}(${JSON.stringify(refusal.args)}): ${refusal.error.message}`)
 }
@@ -71,12 +88,14 @@ export const emitStatus = (context) => {
 }
 
 /**
- * Emits `status` if `pending` has dropped below a value that the app may be showing.
+ * Emits `pending` if it has changed, and `status` if it has dropped below a value that the app may be showing.
  * @type {(context: Context) => void}
  */
 export const emitPending = (context) => {
-  if (context.shownPending === 0 || context.listeners.status.size === 0) return
+  const { listeners } = context
+  if (listeners.pending.size === 0 && (context.shownPending === 0 || listeners.status.size === 0)) return
   const status = context.node.status()
+  if (status.pending !== context.emittedPending) emit(context, 'pending', context.emittedPending = status.pending)
   if (status.pending < context.shownPending) emit(context, 'status', status)
   // Set last, so that a listener that performs does not trigger itself.
   context.shownPending = status.pending

@@ -19,9 +19,11 @@ export const createHooks = (context) => {
   return {
     judge: (name, args) => {
       context.methodTime = undefined
-      return machine.judge(context.node, name, args)
+      const run = context.localRun ?? {}
+      if (context.localRun) run.before = context.node.getProvisionalState()
+      return (run.action = machine.judge(context.node, name, args))
     },
-    reduce: (state, action) => machine.reduce(state, JSON.parse(action)),
+    reduce: (state, action, from, isMigrated) => (from ? machine.replay(state, JSON.parse(action), from, isMigrated) : machine.reduce(state, JSON.parse(action))),
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
     save: (state, isFirst) => (isFirst ? machine.found(state) : machine.save(state)),
     load: (json, old) => {

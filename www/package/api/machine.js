@@ -28,6 +28,7 @@ export class Machine {
   #methods
   #reduce
   #migrate
+  #migrateAction
   #serializer
   /** Absent with `deserialize`, and once the reducer has mutated a state. @type {ReturnType<typeof createViews> | undefined} */
   #views
@@ -64,8 +65,9 @@ export class Machine {
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)
     this.#first = { state, json: this.save(state) }
-    if (!isMissing(migrate)) checkFunction('migrate', migrate)
+    for (const name of ['migrate', 'migrateAction', 'migratePerform']) if (!isMissing(options[name])) checkFunction(name, options[name])
     this.#migrate = migrate
+    this.#migrateAction = options.migrateAction
   }
 
   /** With what the application begins; `undefined` once the state of the cluster is there. */
@@ -154,6 +156,18 @@ export class Machine {
     if (next === undefined) throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
     refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
     return next
+  }
+
+  /**
+   * Reduces an action of an older version.
+   * @param {unknown} state @param {unknown} action @param {number} from @param {boolean} isMigrated whether the state is of this version
+   */
+  replay(state, action, from, isMigrated) {
+    if (!this.#migrateAction) return this.reduce(state, action)
+    // This reducer knows only its own version. The core ignores the error, and keeps the result of migrating first.
+    if (!isMigrated) throw new Error()
+    const migrated = this.#migrateAction(action, from)
+    return migrated === null ? state : this.reduce(state, JSON.parse(this.toJson(migrated, 'the result of `migrateAction`')))
   }
 
   /**

@@ -1,43 +1,81 @@
-// Hands performs to the core, and implements the JavaScript side of `latest` and `combine` (src/client/latest.rs).
-import { fail } from '../common/errors.js'
+// Hands performs to the core, and implements the JavaScript side of their options (src/client/latest.rs and dependent.rs).
+import { call, fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
 
 /** @import { Callback, Context } from './context.js' */
-/** @typedef {{ timeout?: number, optimistic?: boolean, latest?: string | number, combine?: Callback }} Options */
+/** @typedef {{ timeout?: number, optimistic?: boolean, latest?: string | number, combine?: Callback, sendAs?: unknown, onPredict?: Callback }} Options */
 
 /** How long after a perform another page may still send it, in ms. */
 const MAX_UNSENT_AGE = 60_000
+/** The core's key for a perform that waits for `amend`. */
+const DEPENDENT = 2 ** 32 - 1
 
 /**
  * Submits a validated perform. Throws if `combine` does, or if the arguments are not JSON.
  * @type {(context: Context, ticket: number, name: string, args: unknown[], options: Options) => void}
  */
-export const submit = (context, ticket, name, args, { timeout, optimistic, latest, combine }) => {
+export const submit = (context, ticket, name, args, { timeout, optimistic, latest, combine, sendAs, onPredict }) => {
   const { machine, tickets } = context
   const series = latest === undefined ? undefined : tickets.series(name, latest)
   const earlier = combine && context.core.replaceable?.(series?.key)
-  if (earlier) {
+  if (series && earlier) {
+    let combined
     try {
-      args = combine(JSON.parse(earlier), args)
+      combined = combine(JSON.parse(earlier), args)
     } catch (cause) {
       throw Object.assign(fail('INVALID_ARGUMENT', `\`combine\` threw ${cause}`), { cause })
     }
-    if (!Array.isArray(args)) throw badArgument('perform', '`combine` to return a list', args)
+    if (combined === null) series.key = ticket
+    else if (Array.isArray(combined)) args = combined
+    else throw badArgument('perform', '`combine` to return a list or null', combined)
   }
   // JSON cannot carry `undefined` in a list.
   const list = args.map((arg) => arg ?? null)
   machine.hooks.call?.(context.node, name, list)
   const json = machine.toJson(list, `\`${name}\`: arguments`)
-  const replaced = context.core.perform(ticket, name, json, timeout, optimistic, series?.key)
+  // Earlier performs run now, so that only this one runs in `predict`.
+  if (onPredict) context.core.provisional()
+  const replaced = context.core.perform(ticket, name, json, timeout, optimistic, sendAs ? DEPENDENT : series?.key)
+  if (sendAs) sendLater(context, ticket, sendAs)
+  if (onPredict && machine.names.includes(name)) predict(context, onPredict, tickets.promise(replaced))
   tickets.performs.delete(replaced)
   tickets.performs.set(ticket, { name, args: list })
   if (series) tickets.join(ticket, series, replaced)
   context.outbox?.delete(replaced)
-  context.outbox?.add(ticket, { name, json, latest, time: Date.now(), expires: Date.now() + Math.min(timeout ?? Infinity, MAX_UNSENT_AGE) })
+  // Arguments that can be combined are changes, which a newer one does not supersede.
+  context.outbox?.add(ticket, { name, json, latest: combine ? undefined : latest, time: Date.now(), expires: Date.now() + Math.min(timeout ?? Infinity, MAX_UNSENT_AGE) })
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)
+}
+
+/**
+ * Runs the newest perform locally, if it is optimistic, and reports its result.
+ * @type {(context: Context, onPredict: Callback, replaces?: Promise<unknown>) => void}
+ */
+const predict = (context, onPredict, replaces) => {
+  const run = context.localRun = /** @type {NonNullable<Context['localRun']>} */ ({})
+  const state = context.node.getProvisionalState()
+  context.localRun = undefined
+  if ('before' in run) call(onPredict, { before: run.before, action: state === run.before ? undefined : JSON.parse(run.action), replaces })
+}
+
+/**
+ * Releases or drops a perform once `sendAs` has settled.
+ * @type {(context: Context, ticket: number, sendAs: unknown) => Promise<void>}
+ */
+const sendLater = async (context, ticket, sendAs) => {
+  let [name, json, error] = ['', '', null]
+  try {
+    const final = /** @type {any} */ (await sendAs)
+    if (final) [name, json] = [`${final[0]}`, context.machine.toJson([...final[1] ?? []].map((arg) => arg ?? null), '`sendAs`')]
+  } catch (/** @type {any} */ thrown) {
+    error = thrown
+  }
+  if (!context.tickets.waits(ticket)) return
+  context.core.amend?.(ticket, name, json)
+  if (!json) context.tickets.settle(ticket, error)
 }
 
 /**

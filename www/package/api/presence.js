@@ -1,6 +1,7 @@
 // What nodes say about themselves, as the application sees it.
 import { fail } from '../common/errors.js'
 import { toJson } from '../common/json.js'
+import { badArgument, describe } from '../common/options.js'
 
 /** @typedef {{ id: string, value: unknown, isOwn: boolean }} Person */
 
@@ -20,13 +21,19 @@ export class Presence {
    * @param {(json: string) => void} say
    */
   handle(say) {
+    const set = (/** @type {unknown} */ value) => {
+      const json = value === undefined || value === null ? '' : toJson(value, 'the presence')
+      if (json.length > MAX_PRESENCE) {
+        throw fail('TOO_LARGE', 'the presence is too large: put large things into the state')
+      }
+      say(json)
+    }
     return {
-      set: (/** @type {unknown} */ value) => {
-        const json = value === undefined || value === null ? '' : toJson(value, 'the presence')
-        if (json.length > MAX_PRESENCE) {
-          throw fail('TOO_LARGE', 'the presence is too large: put large things into the state')
-        }
-        say(json)
+      set,
+      update: (/** @type {any} */ changes) => {
+        if (describe(changes) !== 'an object') throw badArgument('update', 'an object', changes)
+        const own = /** @type {any} */ (this.#people.get('')?.value)
+        set({ ...(describe(own) === 'an object' && own), ...changes })
       },
       all: () => this.#everybody,
     }

@@ -2,7 +2,7 @@
 import { call, fail } from '../common/errors.js'
 import { badArgument, describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
-import { emitStatus } from './events.js'
+import { emitRejected, emitStatus } from './events.js'
 import { crashed } from './guard.js'
 import { submit } from './performs.js'
 import { start } from './startup.js'
@@ -46,22 +46,26 @@ class Conflux {
     if (this.optimistic) return callback ? undefined : new Promise(() => {})
     let [args, how] = rest
     if (typeof args === 'number') [args, how] = [undefined, args]
-    const { timeout, optimistic, latest, combine, ...unknown } = how !== null && typeof how === 'object' ? how : { timeout: how }
+    const { timeout, optimistic, latest, combine, sendAs, onPredict, ...unknown } = how !== null && typeof how === 'object' ? how : { timeout: how }
     const [ticket, promise] = this.#context.tickets.add(callback)
+    if (this.#context.listeners.rejected.size > 0) {
+      promise?.catch((error) => emitRejected(this.#context, { name, args: args ?? [], version: this.#context.options.version ?? 1, error }))
+    }
     try {
       if (typeof name !== 'string') throw badArgument('perform', "a method's name", name)
       if (!isMissing(args) && !Array.isArray(args)) throw badArgument('perform', 'a list of arguments', args)
       if (!isMissing(timeout) && typeof timeout !== 'number') throw badArgument('perform', 'a timeout in ms', timeout)
       const [odd] = Object.keys(unknown)
-      if (odd) throw fail('INVALID_ARGUMENT', `perform() has the options timeout, optimistic, latest and combine, and got \`${odd}\``)
+      if (odd) throw fail('INVALID_ARGUMENT', `perform() has the options timeout, optimistic, latest, combine, sendAs and onPredict, and got \`${odd}\``)
       if (optimistic !== undefined && typeof optimistic !== 'boolean') throw badArgument('perform', '`optimistic` to be true or false', optimistic)
       if (!['undefined', 'string', 'number'].includes(typeof latest)) throw badArgument('perform', '`latest` to be a string or number', latest)
       if (combine !== undefined && (typeof combine !== 'function' || latest === undefined)) {
         throw badArgument('perform', '`combine` to be a function, used with `latest`', combine)
       }
+      if (sendAs && latest !== undefined) throw badArgument('perform', 'no `latest` with `sendAs`', latest)
       // The original package uses -1 for "no timeout".
       const limit = timeout >= 0 && timeout < Infinity ? timeout : undefined
-      submit(this.#context, ticket, name, args ?? [], { timeout: limit, optimistic, latest, combine })
+      submit(this.#context, ticket, name, args ?? [], { timeout: limit, optimistic, latest, combine, sendAs, onPredict })
     } catch (/** @type {any} */ error) {
       // If the core has crashed, the stack may have been too full to say so.
       const why = error.code || !this.#context.instance.cause ? error : crashed(this.#context.instance.cause)
@@ -172,6 +176,7 @@ class Conflux {
     // The core passes committed actions to the shell only while there are listeners for them.
     const watch = () => event === 'commit' && this.#context.core.watch?.(listeners.size > 0)
     if (event === 'provisional' && listeners.size === 0) this.#context.emittedProvisional = this.getProvisionalState()
+    if (event === 'pending' && listeners.size === 0) this.#context.emittedPending = this.status().pending
     listeners.add(listener)
     watch()
     if (event === 'presence') void this.presence

@@ -1,6 +1,6 @@
 // Stops a node. Closing, a crash and a refusal to run on a server all end in `stop`.
 import { fail, report } from '../common/errors.js'
-import { notice } from './events.js'
+import { emitPending, notice } from './events.js'
 import { crashed } from './guard.js'
 
 /** @import { Callback, Context } from './context.js' */
@@ -56,12 +56,13 @@ export const crash = (context, hooks, channel, reason) => {
   mute(channel)
   const status = () => {
     const phase = context.closing ? 'closed' : 'refused'
-    return { ...context.status, phase, role: 'follower', leaderId: null, connected: false }
+    return { ...context.status, phase, role: 'follower', leaderId: null, connected: false, pending: 0 }
   }
   stop(context, error, status)
   queueMicrotask(() => {
     notice(context, 'error', error.code, error.message)
     context.tickets.failAll(error)
+    emitPending(context)
     if (context.closing) context.core.close()
   })
   context.error = error

@@ -7,6 +7,7 @@ import { Records } from '../storage/records.js'
 import { emitRefused, notice } from './events.js'
 import { crashed, guard } from './guard.js'
 import { createHooks } from './hooks.js'
+import { replaceEarlierRun } from './hot.js'
 import { Machine } from './machine.js'
 import { crash, mute, stop } from './shutdown.js'
 import { connect, createTransport } from './transport.js'
@@ -48,6 +49,8 @@ export const start = (context, options, taken) => {
     else context.offline = context.platform.offline(checked, taken)
   }
   const earlier = taken ? [] : [...jobs()].flatMap((job) => job.blocks(checked) || [])
+  // Bundlers replace `process.env.NODE_ENV`, and only they have a `hot`.
+  if (options.hot && process.env.NODE_ENV !== 'production') earlier.push(...replaceEarlierRun(options.hot, context.node))
   // A prerendered page's sockets stay pending, which would look like an outage.
   const activation = ['websocket', 'socket.io'].includes(checked.channel?.name) && context.platform.activation?.()
   if (activation) earlier.push(activation)
@@ -200,7 +203,9 @@ const resumeOffline = (context, options) => {
   }
   const host = {
     core: context.core,
+    options,
     add,
+    drop: context.tickets.settle.bind(context.tickets),
     fail: reporter(context),
     claiming: () => context.outbox?.claiming,
     // Another guest, who is the one that has left it.

@@ -2,7 +2,7 @@
 import { call } from '../common/errors.js'
 
 /**
- * The performs of one method and `latest` key. `key` is their number in the core, and `error` the last one's rejection.
+ * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be unique), and `error` the last one's rejection.
  * @typedef {{ key: number, error?: Error & { code?: string } | null, isNearLimit?: boolean }} Series
  */
 
@@ -56,7 +56,7 @@ export class Tickets {
   /** @param {string} name @param {string | number} latest */
   series(name, latest) {
     const id = JSON.stringify([name, latest])
-    const series = this.#series.get(id) ?? { key: this.#series.size + 1 }
+    const series = this.#series.get(id) ?? { key: this.next - 1 }
     this.#series.set(id, series)
     return series
   }

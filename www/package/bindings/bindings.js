@@ -70,6 +70,9 @@ const nobody = []
 /** @type {Source} */
 const presence = { watch: (node, callback) => node.on('presence', callback), read: (node) => node.presence.all(), first: () => nobody }
 
+/** @type {Source} */
+const pending = { watch: (node, callback) => node.on('pending', callback), read: (node) => node.status().pending, first: () => 0 }
+
 /** Whether there is something to undo or to redo. @type {Source} */
 const undoing = {
   watch: (undo, callback) => /** @type {any} */ (undo).subscribe(callback),
@@ -102,7 +105,8 @@ export const steady = (isEqual = Object.is, last = undefined) => {
  */
 export const hooksFor = (useSource) => ({
   useStatus: (node) => useSource(node, status),
-  usePresence: (node) => useSource(node, presence, undefined, undefined, nobody),
+  usePresence: (node, selector, isEqual) => useSource(node, presence, selector, isEqual, selector ? undefined : nobody),
+  usePending: (node) => useSource(node, pending, undefined, undefined, 0),
   useUndo: (undo) => useSource(undo, undoing),
   useConflux: (node, selector, isEqual) => useSource(node, committed, selector, isEqual),
   useProvisional: (node, selector, isEqual) => useSource(node, provisional, selector, isEqual),

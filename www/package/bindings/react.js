@@ -48,4 +48,4 @@ const useSource = (node, source, selector, isEqual, without) => {
   return value
 }
 
-export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)

@@ -52,4 +52,4 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
   return createMemo(() => (Object.is(held()?.key, key()) ? held()?.node : undefined))
 }
 
-export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)

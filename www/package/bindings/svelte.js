@@ -77,4 +77,4 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
   }
 }
 
-export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)

@@ -65,4 +65,4 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
   return computed(() => (Object.is(held.value?.key, key.value) ? held.value?.node : undefined))
 }
 
-export const { useStatus, usePresence, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)

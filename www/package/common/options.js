@@ -66,8 +66,8 @@ const kindOf = ({ clusterSize, members, channel }) => {
   return channel?.name === 'websocket' || (channel?.name === 'memory' && 'room' in channel) ? 'room' : 'fixed'
 }
 
-/** The options that the core never sees, because they are functions. */
-const FUNCTIONS = ['methods', 'reduce', 'serialize', 'deserialize', 'migrate']
+/** The options that the core never sees, because they are or hold functions. */
+const FUNCTIONS = ['methods', 'reduce', 'serialize', 'deserialize', 'migrate', 'migrateAction', 'migratePerform', 'hot']
 
 /**
  * Copies the options for the core, plain values only, with the kind of the cluster. Warns of unknown options.

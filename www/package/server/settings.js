@@ -7,7 +7,7 @@ import { signToken } from './sign.js'
 /** @typedef {ReturnType<typeof readSettings>} Settings */
 
 /** The options that each room's node gets. */
-const NODE_OPTIONS = ['methods', 'reduce', 'version', 'migrate', 'serialize', 'deserialize', 'maxActionBytes']
+const NODE_OPTIONS = ['methods', 'reduce', 'version', 'migrate', 'migrateAction', 'serialize', 'deserialize', 'maxActionBytes']
 const HOOKS = ['seed', 'mirror', 'onOpen', 'onError']
 /** Defaults, in ms. */
 const TIMES = { idleTimeout: 10_000, debounce: 2_000, maxDebounce: 10_000, hookTimeout: 30_000 }

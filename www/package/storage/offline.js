@@ -1,6 +1,7 @@
 // Connects the core to the stored queues of pending performs (queue.js). The core decides which queues this page takes over.
 import { drawSecret } from '../common/channel.js'
 import { report } from '../common/errors.js'
+import { migratePerform } from './migration.js'
 import { Queues } from './queue.js'
 
 // Shares this on-demand chunk, because servers may list the package's files by name.
@@ -13,7 +14,9 @@ export { recover } from './recovery.js'
  * What a node does for its queue.
  * @typedef {{
  *   core: Core,
+ *   options: Parameters<typeof migratePerform>[0],
  *   add: (left: Left) => number,
+ *   drop: (ticket: number, error: Error | null) => void,
  *   fail: (code: string, message: string) => void,
  *   claiming?: () => Promise<void> | undefined,
  *   finish: (queue: Queue) => Promise<boolean>,
@@ -81,12 +84,27 @@ export class Offline {
     if (this.#isClosed) queue?.release()
     else {
       this.#queue = queue
-      const [firstTicket = 0] = this.#left(core, bytes).map(add)
+      const left = this.#left(core, bytes)
+      const [firstTicket = 0] = left.map(add)
       core.goOn(bytes, firstTicket)
+      if (host.options.migratePerform) left.forEach((perform, i) => this.#migrate(host, firstTicket + i, perform))
       if (!taken) this.#timer = setInterval(() => this.#finishOthers(host), INTERVAL)
       if (!taken) this.#firstScan = this.#finishOthers(host)
     }
     return queue?.secret ?? drawSecret()
+  }
+
+  /** Must run before the core's next write, which stores every perform as one of this version. @param {Host} host @param {number} ticket @param {Left} perform */
+  #migrate({ core, options, drop }, ticket, perform) {
+    let error = null
+    try {
+      const call = migratePerform(options, perform)
+      if (call) return core.amend(ticket, call[0], JSON.stringify(call[1]))
+    } catch (/** @type {any} */ thrown) {
+      error = thrown
+    }
+    core.amend(ticket, '', '')
+    drop(ticket, error)
   }
 
   /** @param {Core} core @param {Uint8Array} bytes @returns {Left[]} */
@@ -111,7 +129,10 @@ export class Offline {
     while (typeof step === 'number') {
       queue = await this.#queues.take(secrets[step])
       if (this.#isClosed) break
-      step = queue ? core.takeOver('locked', this.#left(core, queue.bytes).length) : core.takeOver('busy')
+      const left = queue ? this.#left(core, queue.bytes) : []
+      // This page would store a newer version's performs as its own, and they would be migrated again.
+      if (left.some(({ version }) => version > (host.options.version ?? 1))) queue = void queue?.release()
+      step = queue ? core.takeOver('locked', left.length) : core.takeOver('busy')
     }
     if (step === 'adopt' || step === 'create') return this.#queues.open(queue)
     if (!queue) return undefined

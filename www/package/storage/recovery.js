@@ -2,6 +2,7 @@
 import { fail } from '../common/errors.js'
 import { MAX_AGE, claim, unclaim } from './indexeddb.js'
 import { GRACE } from './lease.js'
+import { migratePerform } from './migration.js'
 
 /** @import { Outbox, OutboxRecord } from './outbox.js' */
 /**
@@ -37,7 +38,14 @@ const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, 
     else if (user === null) drop('its user is unknown')
     else if (timeout <= 0) drop('it has expired')
     else if (hasPerformed(name, latest) || localStorage[outbox.mark(key, perform)] >= time) drop('another page has its own value for its `latest` key')
-    else await node.perform(name, args, { timeout }).catch(reject)
+    else {
+      try {
+        const call = migratePerform(outbox.options, { name, args, version })
+        if (call) await node.perform(...call, { timeout })
+      } catch (/** @type {any} */ error) {
+        reject(error)
+      }
+    }
   }))
 
 /** The keys and records that this node may take, oldest first. Those of a newer app version are left for that version. */

@@ -76,6 +76,8 @@ export interface Core {
     number | 'adopt' | 'create' | 'drain' | 'remove' | 'stop' | 'wait'
   /** Goes on where it has ended, with consecutive tickets for its performs. */
   goOn(bytes: Uint8Array, firstTicket: number): void
+  /** Replaces a pending perform's method and arguments. Empty `args` drop it. */
+  amend(ticket: number, name: string, args: string): void
   /** What waits is stored up to this record. */
   kept(number: number): void
 }

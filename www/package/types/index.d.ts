@@ -16,6 +16,14 @@ type Method = { method(...args: unknown[]): unknown }['method']
 export type Methods = { [name: string]: Method }
 
 /**
+ * For methods in their own module: `export const methods = { … } satisfies MethodsFor<State>`. It types `this`, and keeps
+ * each action's `type` literal, so that a reducer can narrow `Action<typeof methods>`.
+ */
+export type MethodsFor<State> = ThisType<Judging<State>> & {
+  [name: string]: { method(...args: unknown[]): { type: Uppercase<string> } | {} | null | void }['method']
+}
+
+/**
  * The type of all thrown errors, rejections and `error` events. `code` is stable; `message` may change. docs/errors.md
  * lists every code and its fix. A rejected perform may still have taken effect if the code is `TIMEOUT`, `CLOSED`,
  * `OUTCOME_UNKNOWN`, or that of an `error` event emitted while it was pending.
@@ -247,6 +255,21 @@ export interface Options<State, M extends Methods> {
    * a serializable state.
    */
   migrate?(state: any, fromVersion: number): State
+  /**
+   * Converts an action that an older version has committed, so that the reducer can forget its old form. Return the action
+   * itself if it is unchanged, or `null` to skip it. It runs when the action is replayed on the migrated state.
+   */
+  migrateAction?(action: any, fromVersion: number): Action<M> | null
+  /**
+   * Converts a perform that a page of an older version has stored but not completed. Return `[name, args]`, or `null` to drop
+   * it. If this throws, the node emits `refused` with the code `MIGRATION_FAILED`.
+   */
+  migratePerform?(name: string, args: any[], fromVersion: number): readonly [name: string, args: readonly unknown[]] | null
+  /**
+   * Pass `import.meta.hot` (Vite) or `import.meta.webpackHot`. When the module runs again, the nodes of its earlier run close
+   * before this one connects.
+   */
+  hot?: { data?: unknown } | undefined
 }
 
 /** The union of the actions that the methods may return. */
@@ -392,15 +415,17 @@ export interface Presence {
    * Publishes this node's value; `null` clears it. The value is removed when the node closes or its tab dies. After a
    * lost connection it expires within 30 s, or within 20 s in a room.
    *
-   * Updates are throttled to 30 per second, and the latest wins. Throws `NOT_JSON` if the value is not
+   * Updates are throttled to 60 per second (30 among more than eight nodes), and the latest wins. Throws `NOT_JSON` if the value is not
    * JSON-serializable, and `TOO_LARGE` if its JSON exceeds 16,384 characters.
    */
   set(value: unknown): void
+  /** Like `set`, but keeps the fields that `changes` does not name. Throws `INVALID_ARGUMENT` unless it is an object. */
+  update<Value extends object = any>(changes: Partial<Value>): void
   /** All nodes with a value, including this one. The array is stable until presence changes. Do not mutate it. */
   all<Value = any>(): readonly Present<Value>[]
 }
 
-/** The payload of a `refused` event: a rejected or dropped perform from an earlier page load. */
+/** The payload of a `rejected` or `refused` event: a rejected or dropped perform. */
 export interface Refusal {
   /** The method. */
   name: string
@@ -434,8 +459,26 @@ export interface PerformOptions<A = any> {
    * replaces it and both settle together. Equal rejections in a row for one key share the same Error object.
    */
   latest?: string | number
-  /** With `latest`: merges the argument lists of the replaced perform and this one. By default, the later list wins. */
-  combine?: (earlier: A, later: A) => A
+  /** With `latest`: merges the argument lists of the replaced perform and this one. By default, the later list wins. `null` keeps both performs. */
+  combine?: (earlier: A, later: A) => A | null
+  /** For add-ons such as undo: called before `perform` returns, if the method has run optimistically. */
+  onPredict?: (prediction: Prediction) => void
+  /**
+   * For add-ons such as undo: the perform is shown and stored at once, but neither it nor later ones are sent until this
+   * resolves with the final method and arguments. With nothing, it is dropped and resolves with `undefined`. Derive the promise
+   * from an earlier perform, never a later one. A page that resumes a stored perform sends its first arguments.
+   */
+  sendAs?: Promise<readonly [name: string, args?: readonly unknown[] | undefined] | null | undefined>
+}
+
+/** The result of a method's first optimistic run. */
+export interface Prediction {
+  /** The provisional state that the method saw. */
+  before: any
+  /** Its action, or `undefined` if the state did not change. */
+  action: any
+  /** With `latest`: the promise of the perform that this one has replaced. */
+  replaces: Promise<unknown> | undefined
 }
 
 type Callback<R> = (error: ConfluxError | null, action?: R) => void
@@ -577,6 +620,13 @@ export interface Node<State, M extends Methods = Methods> {
    * combined.
    */
   on<Value = any>(event: 'presence', callback: (change: PresenceChange<Value>) => void): () => void
+  /** Calls `callback` with `status().pending` whenever it changes, also after a rejection. */
+  on(event: 'pending', callback: (count: number) => void): () => void
+  /**
+   * Calls `callback` once per cause of rejected performs, including those of earlier pages: an error is skipped if one with
+   * the same message occurred in the last three seconds. With a listener, a promise from `perform` needs no `catch`.
+   */
+  on(event: 'rejected', callback: (rejection: Refusal) => void): () => void
   /**
    * Calls `callback` when a stored perform from an earlier page is rejected or dropped. Without a listener, the rejection
    * is logged to the console.
@@ -614,6 +664,7 @@ export interface Node<State, M extends Methods = Methods> {
 
 /** What methods have as `this`: the node that runs them. */
 interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
+  readonly performer: Performer
   readonly performId: string
   /** The shared time of this run, in ms since 1970. Do not call it: the function type only keeps `this` assignable to `Node`. */
   readonly now: number & (() => number)
@@ -649,6 +700,7 @@ interface InferredOptions<State, M extends Methods, Declared, This> extends Opti
   serialize?(state: Inferred<State, Declared>): Json
   deserialize?(saved: Json): Inferred<State, Declared>
   migrate?(state: any, fromVersion: number): Inferred<State, Declared>
+  migrateAction?(action: any, fromVersion: number): Action<M> | null
 }
 
 /**

@@ -8,6 +8,7 @@ declare const conflux: typeof api.conflux & {
 declare namespace conflux {
   export type Json = api.Json
   export type Methods = api.Methods
+  export type MethodsFor<State> = api.MethodsFor<State>
   export type ConfluxError = api.ConfluxError
   export type MemoryChannel = api.MemoryChannel
   export type BroadcastChannelOptions = api.BroadcastChannelOptions

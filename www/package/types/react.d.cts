@@ -2,6 +2,7 @@ import type * as api from './react.js' with { 'resolution-mode': 'import' }
 
 export declare const useConflux: typeof api.useConflux
 export declare const useNode: typeof api.useNode
+export declare const usePending: typeof api.usePending
 export declare const usePresence: typeof api.usePresence
 export declare const useProvisional: typeof api.useProvisional
 export declare const useStatus: typeof api.useStatus

@@ -23,6 +23,20 @@ export declare function useStatus<State, M extends Methods>(node: Node<State, M>
  * keep their identity, so `memo` components skip them.
  */
 export declare function usePresence<Value = any>(node: Node<any, any> | null | undefined): readonly Present<Value>[]
+/** Selects from the presence list, and updates only when the selection changes. `isEqual` defaults to `Object.is`. */
+export declare function usePresence<Selected, Value = any>(
+  node: Node<any, any>,
+  selector: (everybody: readonly Present<Value>[]) => Selected,
+  isEqual?: (a: Selected, b: Selected) => boolean,
+): Selected
+export declare function usePresence<Selected, Value = any>(
+  node: Node<any, any> | null | undefined,
+  selector: (everybody: readonly Present<Value>[]) => Selected,
+  isEqual?: (a: Selected, b: Selected) => boolean,
+): Selected | undefined
+
+/** The number of pending performs (`status().pending`), or 0 without a node. */
+export declare function usePending(node: Node<any, any> | null | undefined): number
 
 /** Returns the committed state, or `undefined` without a node, and re-renders when it changes. */
 export declare function useConflux<State, M extends Methods>(node: Node<State, M>): State

@@ -82,6 +82,6 @@ export interface Service {
 
 /** Judges rooms on demand. The relay needs `--auth-key` and `--judges role`. Throws `INVALID_OPTIONS` for a bad option. */
 export declare function serveRooms<State, M extends Methods = {}, Declared = State, This = Declared>(
-  options: Pick<InferredOptions<State, M, Declared, This>, 'methods' | 'reduce' | 'version' | 'migrate' | 'serialize' | 'deserialize' | 'maxActionBytes'>
+  options: Pick<InferredOptions<State, M, Declared, This>, 'methods' | 'reduce' | 'version' | 'migrate' | 'migrateAction' | 'serialize' | 'deserialize' | 'maxActionBytes'>
     & ServiceOptions<Inferred<State, Declared>, M>,
 ): Service

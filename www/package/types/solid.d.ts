@@ -20,6 +20,20 @@ export declare function useStatus<State, M extends Methods>(node: MaybeAccessor<
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(node: MaybeAccessor<Node<any, any> | null | undefined>): Accessor<readonly Present<Value>[]>
+/** Selects from the presence list, and updates only when the selection changes. `isEqual` defaults to `Object.is`. */
+export declare function usePresence<Selected, Value = any>(
+  node: MaybeAccessor<Node<any, any>>,
+  selector: (everybody: readonly Present<Value>[]) => Selected,
+  isEqual?: (a: Selected, b: Selected) => boolean,
+): Accessor<Selected>
+export declare function usePresence<Selected, Value = any>(
+  node: MaybeAccessor<Node<any, any> | null | undefined>,
+  selector: (everybody: readonly Present<Value>[]) => Selected,
+  isEqual?: (a: Selected, b: Selected) => boolean,
+): Accessor<Selected | undefined>
+
+/** The number of pending performs (`status().pending`), or 0 without a node. */
+export declare function usePending(node: MaybeAccessor<Node<any, any> | null | undefined>): Accessor<number>
 
 /** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<State>

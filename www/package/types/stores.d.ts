@@ -13,7 +13,7 @@ export type StoreMethods = { dispatch: (action: SharedAction) => SharedAction }
 export type StoreNode<Shared> = Node<Shared, StoreMethods>
 
 /** The options of a node that a store does not set itself. */
-export type NodeOptions<Shared> = Omit<Options<Shared, StoreMethods>, 'methods' | 'reduce' | 'migrate' | 'optimistic'>
+export type NodeOptions<Shared> = Omit<Options<Shared, StoreMethods>, 'methods' | 'reduce' | 'migrate' | 'migrateAction' | 'migratePerform' | 'optimistic'>
 
 /** Options for both Redux and Zustand. */
 export interface SharingOptions<Shared> {

@@ -24,6 +24,20 @@ export declare function useStatus<State, M extends Methods>(node: MaybeGetter<No
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(node: MaybeGetter<Node<any, any> | null | undefined>): Current<readonly Present<Value>[]>
+/** Selects from the presence list, and updates only when the selection changes. `isEqual` defaults to `Object.is`. */
+export declare function usePresence<Selected, Value = any>(
+  node: MaybeGetter<Node<any, any>>,
+  selector: (everybody: readonly Present<Value>[]) => Selected,
+  isEqual?: (a: Selected, b: Selected) => boolean,
+): Current<Selected>
+export declare function usePresence<Selected, Value = any>(
+  node: MaybeGetter<Node<any, any> | null | undefined>,
+  selector: (everybody: readonly Present<Value>[]) => Selected,
+  isEqual?: (a: Selected, b: Selected) => boolean,
+): Current<Selected | undefined>
+
+/** The number of pending performs (`status().pending`), or 0 without a node. */
+export declare function usePending(node: MaybeGetter<Node<any, any> | null | undefined>): Current<number>
 
 /** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<State>

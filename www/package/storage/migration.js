@@ -1,0 +1,22 @@
+// Converts the performs that an older version of the app has stored.
+import { fail } from '../common/errors.js'
+
+/** @typedef {[name: string, args: unknown[]]} Call */
+
+/**
+ * Returns the call to make instead, or `null` to drop the perform. Throws `MIGRATION_FAILED`.
+ * @param {{ version?: number, migratePerform?: (name: string, args: unknown[], from: number) => any }} options
+ * @param {{ name: string, args: unknown[], version: number }} stored
+ * @returns {Call | null}
+ */
+export const migratePerform = ({ version = 1, migratePerform }, { name, args, version: from }) => {
+  if (!migratePerform || from >= version) return [name, args]
+  try {
+    const call = migratePerform(name, structuredClone(args), from)
+    if (call === null) return null
+    if (typeof call?.[0] !== 'string' || !Array.isArray(call[1])) throw new Error(`it must return [name, args] or null, and returned ${call}`)
+    return [call[0], JSON.parse(JSON.stringify(call[1]))]
+  } catch (/** @type {any} */ cause) {
+    throw Object.assign(fail('MIGRATION_FAILED', `\`migratePerform\` failed on \`${name}\` of version ${from}: ${cause?.message ?? cause}`), { cause })
+  }
+}
