@@ -28,7 +28,7 @@ impl Client {
 
     /// Once all entries of earlier terms are applied: resolves what was sent early in those terms,
     /// and decides whether to send early in this one.
-    pub(super) fn review_opening(&mut self, order: &dyn Order, applied: Index, is_founded: bool) {
+    pub(super) fn review_opening(&mut self, order: &dyn Order, applied: Index, can_judge: bool) {
         let term = order.term();
         if self.session.is_some() || order.log().term(applied) != Some(term) {
             return;
@@ -48,8 +48,8 @@ impl Client {
         // A stored queue outlives the page anyway. Its next page could not tell a session that was
         // never opened from one that was closed.
         let is_wanted = self.config.sends_early && self.queue.is_none() && self.is_current;
-        // Without a first state the leader cannot judge, and the page should store its performs instead.
-        if is_wanted && is_founded && !self.performs.is_empty() {
+        // A leader that cannot judge would drop them, so the page stores its performs instead.
+        if is_wanted && can_judge && !self.performs.is_empty() {
             // A cluster closes a session only to make room. A room also closes those of absent guests.
             let entries = if order.vouches_for_senders() { 0 } else { self.config.max_sessions };
             let open_until = applied + entries as Index;

@@ -93,14 +93,14 @@ impl Client {
     }
 
     /// The messages to send to the leader now. `mine` is this client's session in the committed state.
-    /// `is_founded`: the cluster's first state is committed.
+    /// `can_judge`: see [`crate::store::Store::leader_can_judge`].
     pub(crate) fn take_messages(
         &mut self,
         now: Time,
         order: &dyn Order,
         mine: Option<&Session>,
         applied: Index,
-        is_founded: bool,
+        can_judge: bool,
     ) -> Vec<(NodeId, Message)> {
         let ack = self.acknowledged();
         self.must_acknowledge = mine.is_some_and(|session| session.is_worth_acknowledging(ack));
@@ -114,7 +114,7 @@ impl Client {
         let mut bodies: Vec<_> =
             closed.map(|session| Body::Close { session }).into_iter().collect();
         if self.has_work() {
-            self.review_opening(order, applied, is_founded);
+            self.review_opening(order, applied, can_judge);
             self.take_bodies(now, order.leader_answers_reads(), &mut bodies);
         }
         let message = |body| (leader, Message { term: order.term(), body });

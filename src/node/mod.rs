@@ -668,8 +668,8 @@ impl<S: Clone + PartialEq> Node<S> {
         let mine = match &mut client {
             Some(client) => {
                 let session = client.session_ref().and_then(|it| self.store.sessions().find(it));
-                let is_founded = self.store.release().is_some();
-                client.take_messages(now, order, session, self.store.applied(), is_founded)
+                let can_judge = self.store.leader_can_judge(order);
+                client.take_messages(now, order, session, self.store.applied(), can_judge)
             }
             None => Vec::new(),
         };

@@ -301,6 +301,11 @@ impl<S: Clone + PartialEq> Store<S> {
     /// The committed state plus the uncommitted actions of this node's log. If a node starts with
     /// very many of them, only the first are included until some are committed.
     pub fn provisional(&self) -> &S {
+        // The tip has a new version before that version's state is loaded, which may wait for the
+        // next turn.
+        if matches!(&self.ongoing, OngoingCall::Reducing(entry) if entry.loads().is_some()) {
+            return self.committed();
+        }
         self.shown(&self.replica.tip, self.replica.tip_meta.release)
     }
 
@@ -495,6 +500,10 @@ impl<S: Clone + PartialEq> Store<S> {
         // it. The clients send their requests again.
         if self.leader.is_none() || !self.has_followed(order) {
             return self.decline(from, order.term(), &body);
+        }
+        // A client is ready once its first read is answered. By then it must know not to send early.
+        if matches!(body, Body::Read { .. }) && self.needs_successor() {
+            self.outbox.push((from, Message { term: order.term(), body: Body::Seek }));
         }
         if let Body::Perform { session, .. } | Body::Chunk { session, .. } = &mut body
             && session.id == 0

@@ -23,7 +23,7 @@
 
 use super::machine::Failure;
 use super::sessions::Command;
-use crate::raft::{Blob, Index, Time};
+use crate::raft::{Blob, Index, Term, Time};
 
 /// How the version of a node relates to the version of a state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,6 +93,8 @@ pub(super) struct Releases<S> {
     pub(super) failed: Option<Failure>,
     /// When to offer or to seek again. `None` when there is no need to.
     pub(super) send_at: Option<Time>,
+    /// The last term whose leader has asked for a successor; 0 if none has.
+    pub(super) sought_in: Term,
     /// The user was told that this node is outdated.
     pub(super) told: bool,
 }
@@ -100,7 +102,15 @@ pub(super) struct Releases<S> {
 impl<S> Releases<S> {
     pub(super) fn new() -> Self {
         let local = Local { state: None, at: 0, is_active: false, failure: None };
-        Self { replay: None, local, has_loaded: false, failed: None, send_at: None, told: false }
+        Self {
+            replay: None,
+            local,
+            has_loaded: false,
+            failed: None,
+            send_at: None,
+            sought_in: 0,
+            told: false,
+        }
     }
 
     /// The term or the leader changed.

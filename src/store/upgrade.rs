@@ -152,8 +152,20 @@ impl<S: Clone + PartialEq> Store<S> {
         self.relation() == Relation::Ahead && self.is_fit() && self.releases.failed.is_none()
     }
 
+    /// Whether this node's version keeps it from judging.
+    pub(super) fn needs_successor(&self) -> bool {
+        self.relation() != Relation::Current && !self.can_migrate()
+    }
+
+    /// Whether the leader can run methods, as far as this node knows: the first state is committed,
+    /// and the leader has not asked for a successor.
+    pub fn leader_can_judge(&self, order: &dyn Order) -> bool {
+        self.release().is_some() && self.releases.sought_in != order.term()
+    }
+
     /// The leader cannot judge, and seeks a node that can.
     pub(super) fn handle_seek(&mut self, order: &dyn Order, from: NodeId) {
+        self.releases.sought_in = order.term();
         let is_able = match self.relation() {
             Relation::Current => self.is_fit() && self.has_followed(order),
             Relation::Ahead => self.can_migrate(),
@@ -167,9 +179,8 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// A member offers to lead.
     pub(super) fn handle_offer(&mut self, order: &dyn Order, from: NodeId, version: u32) {
-        let cannot_judge = self.relation() != Relation::Current && !self.can_migrate();
         if order.members().is_voter(from)
-            && (version > self.config.version || cannot_judge)
+            && (version > self.config.version || self.needs_successor())
             && let Some(leader) = &mut self.leader
         {
             leader.successor = Some(from);

@@ -62,7 +62,7 @@ it('going back to a document offline shows its last state, also after a change o
     background.closeInBackground(node)
     line.isDown = true
     const next = create('copied', { offline: 'eve' })
-    while (next.status().pending === 0) await new Promise((resolve) => setTimeout(resolve, 5))
+    while (!next.status().hasState) await new Promise((resolve) => setTimeout(resolve, 5))
     const state = next.getState()
     line.isDown = false
     await next.destroy()

@@ -371,3 +371,47 @@ it('room: keeps a click made while the first state of a new room is not committe
   await page.close()
   await expectState(await open(context, room('founding')), ['a'])
 })
+
+it('elastic: keeps a click made while an outdated tab leads', async (t) => {
+  const [context, options] = [await newContext(t), KINDS.elastic('outdated')]
+  const upgrade = 'Object.assign(options, { version: 2, migrate: (state) => state })'
+  const old = await open(context, options)
+  await open(context, options, `${upgrade}; start().ready.then(() => node.close())`)
+  await old.waitForFunction("node.status().role === 'leader'")
+  const page = await open(context, options, upgrade)
+  const leader = await page.evaluate(`start().ready.then(async () => {
+    node.perform('append', ['a'], () => {})
+    await null
+    node.simulate({ paused: true })
+    return node.status().leaderId
+  })`)
+  assert.equal(leader, await old.evaluate('node.status().id'))
+  await page.close()
+  await expectState(await open(context, options, `${upgrade}; start().ready`), ['a'])
+})
+
+it("offline: shows the room's copy only together with the queued performs", async (t) => {
+  const [context, options] = [await newContext(t), { ...KINDS.offline('together'), optimistic: true }]
+  const page = await open(context, options, "start().perform('append', ['a'])")
+  await page.evaluate(`(async () => {
+    node.simulate({ isolated: true })
+    node.perform('append', ['b'], () => {})
+    await (await node[Symbol.for('conflux.context')].offline).stored()
+    await node.close()
+  })()`)
+  // A write transaction blocks the queue until the copy could have been read three times.
+  const first = await page.evaluate(async () => {
+    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+    const names = (await indexedDB.databases()).map(({ name }) => name)
+    const [queue, copy] = await Promise.all(['queue', 'room'].map((kind) => done(indexedDB.open(names.find((name) => name.startsWith(`conflux:${kind}:`))))))
+    const store = queue.transaction('records', 'readwrite').objectStore('records')
+    let reads = 0
+    const hold = () => reads < 3 && (store.count().onsuccess = hold)
+    hold()
+    const node = globalThis.start()
+    const shown = new Promise((resolve) => node.on('provisional', (state) => state.includes('a') && resolve(state)))
+    for (; reads < 3; reads++) await done(copy.transaction('records').objectStore('records').getAll())
+    return shown
+  })
+  assert.deepEqual(first, ['a', 'b'])
+})

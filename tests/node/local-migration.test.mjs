@@ -101,3 +101,29 @@ it('a new nested field without a new version logs a warning', async (t) => {
   await open({ theme: 'dark', language: 'en' })
   assert.match(warn.mock.calls[0].arguments[0], /lacks a field/)
 })
+
+it("a reader converts the old room's actions as they arrive", async (t) => {
+  const old = await oldRoom(t, 'a')
+  const reader = join(t, 'read', { ...v2('reader'), migrateAction: (text, from) => `${text}${from}` })
+  await event(reader, ({ hasState }) => hasState)
+  await Promise.all([new Promise((resolve) => reader.subscribe(resolve)), old.perform('add', ['b'])])
+  assert.deepEqual(reader.getState().texts, ['a1', 'b1'])
+})
+
+it("never shows the initial state between the local state and the room's migration", async (t) => {
+  const old = await oldRoom(t, 'a')
+  const writer = join(t, 'write', v2('writer'))
+  await event(writer, ({ hasState }) => hasState)
+  writer.simulate({ paused: true })
+  await old.perform('add', ['b'])
+  await join(t, 'judge', v2('judge')).ready
+  const shown = new Set()
+  writer.on('provisional', ({ by }) => shown.add(by))
+  // The change uses up the turn, so loading the room's new state waits for the next one.
+  writer.subscribe(() => {
+    for (const end = performance.now() + 15; performance.now() < end;);
+  })
+  writer.simulate({ paused: false })
+  await writer.ready
+  assert.deepEqual([shown.has('nobody'), writer.getState().by], [false, 'judge'])
+})

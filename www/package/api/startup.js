@@ -83,7 +83,7 @@ export const start = (context, options, taken) => {
     else if (isDeferred) connect(context)
     if (context.offline) resumeOffline(context, options)
   })
-  if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected)
+  if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected, context.offline)
   if (options.offline && !checked.offline) queueMicrotask(() => notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`))
   if (checked.storage !== 'memory' && ['broadcast', 'websocket'].includes(options.channel?.name)) openOutbox(context, options)
   context.page = context.platform.watchPage?.(context.core, elastic)

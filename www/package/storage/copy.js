@@ -3,6 +3,7 @@ import { requestLock } from '../common/weblock.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { Core } from '../types/asks.js' */
+/** @typedef {Promise<{ secret: Promise<string> }>} Offline The node's offline queue, which is open once it has a secret. */
 
 /** How long a guest that is connected waits for the copy of its room, in ms. The relay has everything, too. */
 const LONGEST_READ = 1_000
@@ -20,8 +21,9 @@ export class RoomCopy {
    * @param {{ channel: { url: string, room: string }, durability?: 'strict' | 'relaxed' }} options
    * @param {Core} core
    * @param {() => boolean} isConnected
+   * @param {Offline} [offline]
    */
-  constructor({ channel: { url, room }, durability }, core, isConnected) {
+  constructor({ channel: { url, room }, durability }, core, isConnected, offline) {
     const name = `conflux:room:${url}:${room}`
     this.#core = core
     this.#storage = new IndexedDbRecords(name, durability ?? 'relaxed', () => {
@@ -30,11 +32,13 @@ export class RoomCopy {
       this.close()
       core.broken('DESTROYED', 'the copy of this room was deleted in another tab: reload the page')
     })
-    this.#begin(name, isConnected)
+    this.#begin(name, isConnected, offline)
   }
 
-  /** @param {string} name @param {() => boolean} isConnected */
-  async #begin(name, isConnected) {
+  /** @param {string} name @param {() => boolean} isConnected @param {Offline} [offline] */
+  async #begin(name, isConnected, offline) {
+    // Without the queued performs, a field would show older text, and the next keystroke would overwrite theirs.
+    await offline?.then(({ secret }) => secret).catch(() => {})
     const { signal } = this.#end
     /** @type {ReturnType<typeof setInterval> | undefined} */
     let look
