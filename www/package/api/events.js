@@ -32,7 +32,7 @@ export const notifySubscribers = (context) => {
  */
 export const emitRejected = (context, refusal) => {
   const { rejections } = context
-  const now = performance.now()
+  const now = Date.now()
   for (const [message, time] of rejections) if (now - time > SAME_CAUSE) rejections.delete(message)
   const isNew = !rejections.has(refusal.error.message)
   rejections.set(refusal.error.message, now)
