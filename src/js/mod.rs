@@ -8,3 +8,7 @@ mod node;
 
 pub use self::connection::CoreConnection;
 pub use self::node::CoreNode;
+
+/// Less code for a page to download than the standard library's allocator.
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
