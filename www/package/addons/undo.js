@@ -1,103 +1,144 @@
-// Undo and redo of what the user here has done, while others go on. To undo something is to perform its inverse.
+// Undo and redo of the local user's performs, while others keep editing. To undo a perform is to perform its inverse.
+//
+// A pending perform has only a predicted action. Its inverse is shown and stored at once, but sent only when the real action is
+// known (`sendAs`): the judge may reject the perform, or give a new item another id than predicted.
+import { checkFunction, describe, invalid } from '../common/options.js'
 
-import { checkFunction } from '../common/options.js'
-
-/** @import { Node, PerformOptions } from '../types/index.js' */
-/** @typedef {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<unknown>} Perform */
+/** @import { Node, PerformOptions, Prediction } from '../types/index.js' */
 /** @typedef {[name: string, args?: unknown[]]} Inverse */
 /**
- * What is undone at once: the performs that are not settled yet, and how to undo those that had an effect.
- * @typedef {{ pending: Set<Promise<unknown>>, inverses: Inverse[] }} Step
+ * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has settled. `redos` are the steps that
+ * can no longer be redone once it has an effect.
+ * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[] }} Entry
  */
+/** @typedef {Set<Entry>} Step What one key press undoes. */
 
 /**
  * @param {Node<any, any>} node
- * @param {{ invert: (action: any, before: any) => Inverse | null | undefined, limit?: number }} options
+ * @param {{ invert: (action: any, before: any) => Inverse | null | undefined, limit?: number, pause?: number }} options
  */
-export const createUndo = (node, { invert, limit = 100 }) => {
+export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   checkFunction('invert', invert)
+  if (typeof pause !== 'number' || !(pause >= 0)) throw invalid(`\`pause\` must be 0 or more ms, and is ${describe(pause)}`)
   /** @type {Step[]} */
   const done = []
   /** @type {Step[]} */
   const undone = []
-  /** The step of each perform. @type {WeakMap<Promise<unknown>, Step>} */
-  const steps = new WeakMap()
-  /** What could be redone when the user performed something else: no longer once that has an effect. @type {WeakMap<Promise<unknown>, Step[]>} */
-  const replaced = new WeakMap()
+  /** @type {WeakMap<Promise<unknown>, Entry>} */
+  const entries = new WeakMap()
   /** @type {Set<() => void>} */
   const subscribers = new Set()
-  /** The step that goes on until its group ends. @type {Step | undefined} */
-  let group
+  /** The open groups, innermost last. @type {{ step?: Step }[]} */
+  const groups = []
+  /** The step that continues until a pause. @type {{ step?: Step, kind?: string, until: number }} */
+  let burst = { until: 0 }
   let before = node.getState()
   let status = { canUndo: false, canRedo: false }
-  /** When the last undo or redo has performed what it has to: so they keep their order. @type {Promise<unknown>} */
-  let last = Promise.resolve()
+  /** Set while an undo or redo waits for a perform without a prediction. Later ones queue behind it. @type {Promise<unknown> | undefined} */
+  let waiting
 
-  const tell = () => {
-    const now = { canUndo: done.length > 0, canRedo: undone.length > 0 }
+  /** Whether undoing this may change anything. */
+  const counts = (/** @type {Entry} */ { inverse, pending, prediction }) => Boolean(inverse || (pending && (!prediction || prediction.action !== undefined)))
+  const lastOf = (/** @type {Step[]} */ list) => list.findLast((step) => [...step].some(counts))
+  const remove = (/** @type {Step[]} */ list, /** @type {Step} */ step) => list.includes(step) && list.splice(list.indexOf(step), 1)
+
+  const notify = () => {
+    const now = { canUndo: Boolean(lastOf(done)), canRedo: Boolean(lastOf(undone)) }
     if (now.canUndo === status.canUndo && now.canRedo === status.canRedo) return
     status = now
     for (const callback of [...subscribers]) callback()
   }
-  const remove = (/** @type {Step[]} */ list, /** @type {Step[]} */ steps) => {
-    for (const step of steps) if (list.includes(step)) list.splice(list.indexOf(step), 1)
-    tell()
-  }
-  /** Removes a step in which nothing had an effect. */
-  const tidy = (/** @type {Step} */ step) => {
-    if (step === group || step.pending.size > 0 || step.inverses.length > 0) return
-    remove(done, [step])
-    remove(undone, [step])
-  }
-  /** @type {(step: Step, ...perform: Parameters<Perform>) => Promise<unknown>} */
-  const run = (step, ...perform) => {
-    const promise = /** @type {Perform} */ (node.perform.bind(node))(...perform)
-    steps.set(promise, step)
-    step.pending.add(promise)
-    const settle = () => {
-      step.pending.delete(promise)
-      tidy(step)
-    }
-    promise.then(settle, settle)
-    return promise
-  }
-  /** @returns {Step} */
-  const add = (/** @type {Step[]} */ list) => {
-    const step = { pending: new Set(), inverses: [] }
-    list.push(step)
-    if (list.length > limit) list.shift()
+
+  /** @type {(list: Step[], step?: Step) => Step} */
+  const add = (list, step = new Set()) => {
+    if (!list.includes(step) && list.push(step) > limit) list.shift()
     return step
   }
-  /** Undoes the last step of one list, which makes a step of the other. */
-  const invertLast = (/** @type {Step[]} */ from, /** @type {Step[]} */ to) => {
-    group = undefined
-    let step = from.pop()
-    while (step && step.pending.size + step.inverses.length === 0) step = from.pop()
-    tell()
-    if (!step) return Promise.resolve()
-    const { pending, inverses } = step
+
+  /** @type {(entry: Entry, action: unknown, state: unknown) => void} */
+  const commit = (entry, action, state) => {
+    entry.prediction = undefined
+    for (const step of entry.redos ?? []) remove(undone, step)
+    entry.inverse = invert(action, state)
+  }
+
+  /** @type {(step: Step, entry: Entry) => void} */
+  const settle = (step, entry) => {
+    entry.pending = entry.prediction = entry.redos = undefined
+    if (!entry.inverse) step.delete(entry)
+    if (step.size === 0) for (const list of [done, undone]) remove(list, step)
+    notify()
+  }
+
+  /**
+   * Performs, and records that in a step.
+   * @type {(step: Step, name: string, args: unknown[] | undefined, options: PerformOptions, redos?: Step[]) => Promise<unknown>}
+   */
+  const record = (step, name, args, options, redos) => {
+    /** @type {Entry} */
+    const entry = { optimistic: options.optimistic, redos }
+    const onPredict = (/** @type {Prediction} */ prediction) => {
+      entry.prediction = prediction
+      const replaced = prediction.replaces && entries.get(prediction.replaces)
+      if (replaced) replaced.prediction = { ...prediction, action: undefined }
+      options.onPredict?.(prediction)
+    }
+    step.add(entry)
+    const promise = node.perform(name, args, { ...options, onPredict })
+    entries.set(promise, entry)
+    const finish = (/** @type {unknown} */ action) => {
+      try {
+        // An action that arrives in a snapshot has no `commit` event.
+        if (action !== undefined && entry.prediction?.action !== undefined) commit(entry, action, entry.prediction.before)
+      } finally {
+        settle(step, entry)
+      }
+    }
+    entry.pending = promise.then(finish, () => finish(undefined))
+    return promise
+  }
+
+  /** Performs an entry's inverse as part of the opposite step. @type {(entry: Entry, opposite: Step) => Promise<unknown> | undefined} */
+  const reverse = (entry, opposite) => {
+    const { inverse, pending, prediction, optimistic } = entry
+    if (inverse) return record(opposite, inverse[0], inverse[1], { optimistic })
+    const predicted = prediction?.action === undefined ? undefined : invert(prediction.action, prediction.before)
+    if (predicted) return record(opposite, predicted[0], predicted[1], { optimistic, sendAs: pending?.then(() => entry.inverse) })
+    return pending?.then(() => reverse(entry, opposite))
+  }
+
+  /** Undoes the last step of one list, which adds a step to the other. @type {(from: Step[], to: Step[]) => Promise<void>} */
+  const reverseLast = async (from, to) => {
+    for (const open of [burst, ...groups]) open.step = undefined
+    const step = lastOf(from)
+    if (!step) return
+    remove(from, step)
     const opposite = add(to)
-    tell()
-    const performed = last.then(async () => {
-      // How to undo a perform is known once it has had its effect.
-      while (pending.size > 0) await Promise.allSettled(pending)
-      const performs = [...inverses].reverse().map(([name, args]) => run(opposite, name, args ?? []))
-      opposite.pending.delete(performed)
-      tidy(opposite)
-      return performs
+    const start = () => [...step].reverse().map((entry) => reverse(entry, opposite))
+    const unknown = () => [...step].flatMap(({ pending, prediction, inverse }) => (pending && !prediction && !inverse ? pending : []))
+    const performs = waiting || unknown().length > 0 ? startLater(opposite, unknown, start) : start()
+    notify()
+    await Promise.all(await performs)
+  }
+
+  /** @type {<T>(opposite: Step, unknown: () => Promise<void>[], start: () => T) => Promise<T>} */
+  const startLater = (opposite, unknown, start) => {
+    const started = Promise.resolve(waiting).then(() => Promise.allSettled(unknown())).then(start)
+    // The placeholder makes the opposite step available at once.
+    const placeholder = /** @type {Entry} */ ({})
+    opposite.add(placeholder)
+    const mine = waiting = placeholder.pending = started.then(() => {}, () => {}).then(() => {
+      if (waiting === mine) waiting = undefined
+      settle(opposite, placeholder)
     })
-    opposite.pending.add(performed)
-    last = performed
-    return performed.then((performs) => Promise.all(performs)).then(() => {})
+    return started
   }
 
   const stops = [
     node.on('commit', ({ action, perform }) => {
-      const step = perform && steps.get(perform)
+      const entry = perform && entries.get(perform)
       try {
-        const inverse = step && invert(action, before)
-        if (inverse) step.inverses.push(inverse)
-        if (perform) remove(undone, replaced.get(perform) ?? [])
+        if (entry) commit(entry, action, before)
       } finally {
         before = node.getState()
       }
@@ -107,22 +148,30 @@ export const createUndo = (node, { invert, limit = 100 }) => {
     }),
   ]
   return {
-    perform(/** @type {Parameters<Perform>} */ ...perform) {
-      const promise = run(group ?? add(done), ...perform)
-      replaced.set(promise, [...undone])
-      tell()
+    /** @type {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<unknown>} */
+    perform(name, args, how) {
+      const options = typeof how === 'number' ? { timeout: how } : { ...how }
+      const [kind, now] = [JSON.stringify([name, options.latest]), performance.now()]
+      burst = { step: kind === burst.kind && now < burst.until ? burst.step : undefined, kind, until: now + pause }
+      const open = groups.at(-1) ?? burst
+      if (open !== burst) burst.step = undefined
+      // One perform cannot belong to two steps.
+      if (!open.step && (pause > 0 || open !== burst) && options.latest !== undefined) options.combine = () => null
+      open.step = add(done, open.step)
+      const promise = record(open.step, name, args, options, [...undone])
+      notify()
       return promise
     },
     group() {
-      const mine = add(done)
-      group = mine
+      const group = {}
+      for (const outer of groups) outer.step = undefined
+      groups.push(group)
       return () => {
-        if (group === mine) group = undefined
-        tidy(mine)
+        if (groups.includes(group)) groups.splice(groups.indexOf(group), 1)
       }
     },
-    undo: () => invertLast(done, undone),
-    redo: () => invertLast(undone, done),
+    undo: () => reverseLast(done, undone),
+    redo: () => reverseLast(undone, done),
     status: () => status,
     subscribe(/** @type {() => void} */ callback) {
       subscribers.add(callback)
