@@ -20,7 +20,9 @@ const elsewhere = (/** @type {string} */ error) => {
   const file = /^(.+?)\(\d+,\d+\): /.exec(error)?.[1]
   return file !== undefined && !files.includes(file)
 }
-const found = errors.filter((error) => !elsewhere(error))
+// The demo imports the built package from the folder in which it is served.
+const isUnbuilt = (/** @type {string} */ error) => /^www\/demo\/.*Cannot find module '\.\/conflux-wasm\//.test(error)
+const found = errors.filter((error) => !elsewhere(error) && !isUnbuilt(error))
 if (found.length > 0) console.error(found.join('\n'))
 console.log(`types: ${files.length} files, ${found.length} errors`)
 if (found.length > 0 || (status !== 0 && errors.length === 0)) process.exitCode = 1

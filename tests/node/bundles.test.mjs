@@ -76,11 +76,19 @@ it('only three source files use the IndexedDB API, apart from feature detection'
   assert.deepEqual(users.sort(), ['database.js', 'indexeddb.js', 'nodes.js'].map((name) => path.join('storage', name)))
 })
 
-it('each framework binding adds less than 3 KB to a bundle', (t) => {
-  for (const name of ['react', 'vue', 'svelte', 'solid']) {
+it('each framework binding, and the text field, adds less than 3 KB to a bundle', (t) => {
+  for (const name of ['react', 'vue', 'svelte', 'solid', 'text', 'undo']) {
     const entryPoints = [path.join(packageDir, `${name}.js`)]
     const bytes = gzipped(buildSync({ entryPoints, packages: 'external', bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0].contents)
     t.diagnostic(`${name}: ${bytes} bytes`)
     assert.ok(bytes < 3000, name)
   }
+})
+
+it('the main entry has no binding and no add-on', () => {
+  const optional = ['bindings', 'addons'].flatMap((folder) => readdirSync(new URL(`../../www/package/${folder}`, import.meta.url), { recursive: true }))
+  const names = optional.map((file) => path.basename(file))
+  const sources = ['conflux', 'browser'].flatMap((name) => JSON.parse(read(`${name}.js.map`)).sources)
+  assert.ok(names.includes('textfield.js'))
+  assert.deepEqual(sources.filter((name) => names.includes(name)), [])
 })

@@ -57,7 +57,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
 
     it('contains exactly these files', async () => {
       const files = await readdir(path.join(folder, 'node_modules/conflux-wasm'))
-      // Servers of pages without a build match the names like this: www/examples/game/server.mjs is one.
+      // Servers of pages without a build match the names like this.
       assert.ok(files.every((name) => /^[\w.]+$/.test(name)))
       assert.deepEqual(files.toSorted(), [
         'LICENSE', 'README.md', 'browser.js', 'conflux.cjs', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.js', 'conflux_bg.wasm', 'conflux_node_bg.wasm', 'files.cjs', 'redis.cjs', 'memoryroom.cjs', 'idle.cjs', 'folderlock.cjs', 'sharedserver.cjs',
@@ -66,6 +66,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'background.cjs', 'background.d.cts', 'background.d.ts', 'background.js', 'background.js.map',
         'server.cjs', 'server.d.cts', 'server.d.ts', 'server.js', 'server.js.map',
         'edge.js', 'edge.js.map', 'effects.cjs', 'effects.d.cts', 'undo.cjs', 'undo.d.cts',
+        'text.cjs', 'text.d.cts', 'text.d.ts', 'text.js', 'text.js.map',
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'timer.js', 'ports.js',
@@ -80,16 +81,17 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
     it('exports exactly these names, through import and require', async () => {
       const pinned = {
         'conflux-wasm': ['conflux', 'default'],
-        'conflux-wasm/react': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
-        'conflux-wasm/vue': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
-        'conflux-wasm/svelte': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
-        'conflux-wasm/solid': ['useConflux', 'useNode', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
+        'conflux-wasm/react': ['useConflux', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
+        'conflux-wasm/vue': ['useConflux', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
+        'conflux-wasm/svelte': ['useConflux', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
+        'conflux-wasm/solid': ['useConflux', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useStatus', 'useUndo'],
         'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['shared'],
         'conflux-wasm/undo': ['createUndo'],
         'conflux-wasm/effects': ['runEffects'],
         'conflux-wasm/background': ['closeInBackground', 'listUnsent', 'logout', 'pendingInBackground', 'sendUnsent'],
-        'conflux-wasm/server': ['signToken'],
+        'conflux-wasm/server': ['serveRooms', 'signToken'],
+        'conflux-wasm/text': ['applyChange', 'bindText', 'createEdit', 'invertChange', 'plainText', 'textRef', 'transformEdit'],
         'conflux-wasm/devtools': ['changes', 'devtools'],
         'conflux-wasm/socket.io': ['enhanceServerForSocketIOChannel'],
         'conflux-wasm/inline': ['conflux', 'default'],

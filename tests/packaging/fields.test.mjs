@@ -1,4 +1,4 @@
-// Text fields that are bound to the state, as docs/instant.md has them, with each framework in a Vite app and on a slow line.
+// The text fields of docs/collaborative-text.md, instant.md and undo.md, each in a Vite app and on a slow connection.
 import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -13,7 +13,8 @@ const require = createRequire(path.join(folder, 'package.json'))
 const tool = (name) => import(pathToFileURL(require.resolve(name)).href)
 
 const all = (await docSnippets(['instant', 'undo', 'collaborative-text'], 'jsx?|vue|svelte')).map(({ code }) => code)
-const [store, react, vue, svelte, solid, plain, undo, letter] = all
+const [wholeStore, whole, undoStore, store, react, vue, svelte, solid, plain, letter] = all
+const stores = { whole: wholeStore, undo: undoStore }
 
 const mount = {
   react: `import { createElement } from 'react'
@@ -30,7 +31,9 @@ const mount = {
     import { Title } from './field.jsx'
     render(() => createComponent(Title, {}), document.getElementById('app'))`,
   plain: `import './field.js'`,
-  undo: `import { undo } from './undo.js'
+  whole: `import './field.js'`,
+  undo: `import { undo } from './store.js'
+    import './field.js'
     globalThis.undo = undo`,
   letter: `import * as Y from 'yjs'
     import { doc as letter } from './field.js'
@@ -42,7 +45,8 @@ const files = {
   svelte: { 'Title.svelte': svelte },
   solid: { 'field.jsx': solid },
   plain: { 'field.js': plain },
-  undo: { 'undo.js': undo },
+  whole: { 'field.js': whole },
+  undo: { 'field.js': plain },
   letter: { 'field.js': letter.replace("'conflux-wasm'", "'../slow.js'") },
 }
 const plugins = {
@@ -62,8 +66,8 @@ describe('a text field on a slow line', { concurrency: true }, () => {
   const open = async (test, name) => {
     const root = path.join(folder, name)
     await mkdir(root, { recursive: true })
-    const page = `<!doctype html><div id="app">${name === 'plain' ? '<input>' : ''}</div><script type="module" src="main.js"></script>`
-    const all = { ...files[name], 'index.html': page, 'main.js': mount[name], 'store.js': store.replace("'conflux-wasm'", "'../slow.js'") }
+    const page = `<!doctype html><div id="app">${['plain', 'whole', 'undo'].includes(name) ? '<input>' : ''}</div><script type="module" src="main.js"></script>`
+    const all = { ...files[name], 'index.html': page, 'main.js': mount[name], 'store.js': (stores[name] ?? store).replace("'conflux-wasm'", "'../slow.js'") }
     for (const [file, text] of Object.entries(all)) await writeFile(path.join(root, file), text)
     const { createServer } = await tool('vite')
     const server = await createServer({
@@ -81,52 +85,70 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     return tab
   }
 
+  const shows = (tab, value) => tab.waitForFunction((value) => document.querySelector('input').value === value, value)
+  const seen = (tab) => tab.locator('input').evaluate((input) => [input.value, input.selectionStart])
+
   for (const name of ['react', 'vue', 'svelte', 'solid', 'plain']) {
-    it(`${name}: keeps every letter and the cursor, while others change something else`, async (test) => {
+    it(`${name}: keeps everybody's characters, the caret and a composition`, async (test) => {
       const tab = await open(test, name)
-      const field = tab.locator('input')
-      await field.click()
-      const busy = tab.evaluate(async () => {
-        const [other] = globalThis.cluster.others
-        for (let i = 0; i < 8; i++) await other.perform('write', ['note', `note ${i}`])
-      })
+      const prepend = (characters) => tab.evaluate((characters) => globalThis.cluster.prepend('title', characters), characters)
+      await tab.click('input')
       await tab.keyboard.type('hello world', { delay: 20 })
       for (let i = 0; i < 5; i++) await tab.keyboard.press('ArrowLeft')
-      await tab.keyboard.type('big ', { delay: 20 })
-      const seen = () => field.evaluate((input) => [input.value, input.selectionStart])
-      assert.deepEqual(await seen(), ['hello big world', 10])
-      // With an input method, the text changes several times before it is there.
+      await tab.evaluate(() => globalThis.cluster.node.settled())
+      await Promise.all([prepend('Oh, '), tab.keyboard.type('big ', { delay: 40 })])
+      await shows(tab, 'Oh, hello big world')
+      assert.deepEqual(await seen(tab), ['Oh, hello big world', 14])
+      // With an input method, the text changes several times before it is confirmed. An interruption would leave 'か' behind.
       const session = await tab.context().newCDPSession(tab)
       for (const text of ['k', 'か', 'かn', 'かん']) {
         await session.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length })
+        if (text === 'か') await prepend('😀 ')
       }
-      await busy
       await session.send('Input.insertText', { text: '漢' })
-      assert.deepEqual(await seen(), ['hello big 漢world', 11])
-      await tab.evaluate(() => globalThis.cluster.node.read())
-      const states = await tab.evaluate(() => [globalThis.cluster.node.getState(), globalThis.cluster.node.getProvisionalState()])
-      assert.deepEqual(states, Array(2).fill({ title: 'hello big 漢world', note: 'note 7' }))
-      assert.deepEqual(await seen(), ['hello big 漢world', 11])
-      // What others write into the field shows, too.
-      await tab.evaluate(() => globalThis.cluster.others[0].perform('write', ['title', 'theirs']))
-      await tab.waitForFunction(() => document.querySelector('input').value === 'theirs')
-      // A rejected character disappears, although the state has not changed.
-      await tab.keyboard.type('!')
-      await tab.waitForFunction(() => document.querySelector('input').value === 'theirs')
+      const expected = '😀 Oh, hello big 漢world'
+      assert.deepEqual(await seen(tab), [expected, 18])
+      await tab.evaluate(() => globalThis.cluster.node.settled())
+      assert.equal(await tab.evaluate(() => globalThis.cluster.node.getState().title.text), expected)
+      for (const length of [5_000, 1_200_000]) {
+        await tab.keyboard.insertText('x'.repeat(length))
+        assert.deepEqual(await seen(tab), [expected, 18], 'a rejected paste disappears')
+      }
     })
   }
 
-  it('undo: Ctrl+Z takes back what was done here', async (test) => {
+  it('a control with a whole value keeps its caret, shows what others write, and drops a rejected character', async (test) => {
+    const tab = await open(test, 'whole')
+    await tab.click('input')
+    await tab.keyboard.type('hello world', { delay: 20 })
+    for (let i = 0; i < 5; i++) await tab.keyboard.press('ArrowLeft')
+    await tab.keyboard.type('big ', { delay: 20 })
+    await tab.evaluate(() => globalThis.cluster.node.settled())
+    assert.deepEqual(await seen(tab), ['hello big world', 10])
+    await tab.evaluate(() => globalThis.cluster.others[0].perform('write', ['title', 'theirs']))
+    await shows(tab, 'theirs')
+    await tab.keyboard.type('!')
+    await shows(tab, 'theirs')
+  })
+
+  it("undo: Ctrl+Z acts at once, and leaves other people's later edits alone", async (test) => {
     const tab = await open(test, 'undo')
-    const title = () => tab.evaluate(() => globalThis.cluster.node.getProvisionalState().title)
-    for (const text of ['one', 'two']) await tab.evaluate((text) => globalThis.undo.perform('write', ['title', text]), text)
+    await tab.evaluate(() => globalThis.undo.perform('paint', ['red']))
+    await tab.evaluate(() => globalThis.cluster.others[0].perform('paint', ['blue']))
+    await tab.click('input')
+    await tab.keyboard.insertText('mine')
     await tab.keyboard.press('Control+z')
-    assert.equal(await title(), 'one')
-    await tab.keyboard.press('Control+z')
-    assert.equal(await title(), '')
-    await tab.evaluate(() => globalThis.cluster.node.read())
+    assert.deepEqual(await seen(tab), ['', 0])
     await tab.keyboard.press('Control+Shift+z')
-    assert.equal(await title(), 'one')
+    assert.equal(await tab.inputValue('input'), 'mine')
+    await tab.evaluate(() => globalThis.cluster.node.settled())
+    await tab.evaluate(() => globalThis.cluster.prepend(undefined, 'theirs '))
+    await tab.keyboard.press('Control+z')
+    assert.equal(await tab.inputValue('input'), 'theirs ')
+    const [dialog] = await Promise.all([tab.waitForEvent('dialog'), tab.keyboard.press('Control+z')])
+    assert.equal(dialog.message(), 'Somebody else has changed the color.')
+    await dialog.dismiss()
+    assert.equal(await tab.evaluate(() => globalThis.cluster.node.getState().color), 'blue')
   })
 
   it('Yjs: two people type into one letter at the same time, and nothing is lost', async (test) => {

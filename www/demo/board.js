@@ -1,4 +1,5 @@
 // The board: what everybody has drawn and written, who points where, and what this user draws, writes and moves.
+import { bindText } from './conflux-wasm/text.js'
 import { $, make, tint } from './dom.js'
 import { HEIGHT, WIDTH } from './shared.js'
 
@@ -89,7 +90,7 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
   }
 
   // ── Notes ────────────────────────────────────────────────────────────────────────────────────────
-  /** @type {Map<string, { element: HTMLElement, text: HTMLTextAreaElement }>} */
+  /** @type {Map<string, { element: HTMLElement, text: HTMLTextAreaElement, unbind: () => void }>} */
   const notes = new Map()
   /** A note that this user has just put there, to write into. */
   let fresh = false
@@ -124,13 +125,16 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     let end = () => {}
     text.onfocus = () => (end = undo.group())
     text.onblur = () => end()
-    text.oninput = () => undo.perform('write', [id, text.value]).catch(fail)
+    const select = (/** @type {Board} */ state) => state.notes.find((note) => note.id === id)?.text
+    const stop = bindText(text, { node, undo, select, method: 'write', args: [id], onError: fail })
+    // A field that is removed while it has the focus may not fire `blur`.
+    const unbind = () => [stop, end].forEach((call) => call())
     $('notes').append(element)
     if (fresh) {
       fresh = false
       text.focus()
     }
-    const made = { element, text }
+    const made = { element, text, unbind }
     notes.set(id, made)
     return made
   }
@@ -139,14 +143,13 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     for (const note of all) {
       const { element, text } = notes.get(note.id) ?? addNote(note)
       tint(element, note.hue).style.translate = `${note.x * scale}px ${note.y * scale}px`
-      // A new value moves the cursor, so it is set only if it is another one.
-      if (text.value !== note.text) text.value = note.text
       text.style.height = '0'
       text.style.height = `${text.scrollHeight}px`
     }
     const there = new Set(all.map(({ id }) => id))
-    for (const [id, { element }] of notes) {
+    for (const [id, { element, unbind }] of notes) {
       if (there.has(id)) continue
+      unbind()
       element.remove()
       notes.delete(id)
     }

@@ -1,5 +1,6 @@
 // What is on the board. Methods run where they are judged, and before that where they are performed; the reducer is the
 // same pure function everywhere.
+import { applyChange, invertChange, plainText, transformEdit } from './conflux-wasm/text.js'
 
 /** The size of the board. Every page shows all of it, however large it is there. */
 export const [WIDTH, HEIGHT] = [1200, 800]
@@ -7,7 +8,7 @@ export const [WIDTH, HEIGHT] = [1200, 800]
 const STROKES = 6000
 
 /** @typedef {{ id: string, hue: number, points: number[] }} Stroke `points` are x, y, x, y, … */
-/** @typedef {{ id: string, hue: number, x: number, y: number, text: string }} Note */
+/** @typedef {{ id: string, hue: number, x: number, y: number, text: import('../package/types/text.js').SharedText }} Note */
 /** @typedef {{ strokes: Stroke[], notes: Note[] }} Board */
 
 const gone = () => new Error('Somebody has removed that note.')
@@ -29,8 +30,11 @@ export const methods = {
   move(id, x, y) {
     return has(this, id) ? { type: 'edit', id, change: { x, y } } : gone()
   },
-  write(id, text) {
-    return has(this, id) ? { type: 'edit', id, change: { text: String(text).slice(0, 500) } } : gone()
+  write(id, edit) {
+    const note = this.getProvisionalState().notes.find((note) => note.id === id)
+    if (!note) return gone()
+    const change = transformEdit(note.text, edit)
+    return plainText(applyChange(note.text, change)).length > 500 ? new Error('A note has at most 500 characters.') : { type: 'write', id, change }
   },
   remove(id) {
     return has(this, id) ? { type: 'remove', id } : null
@@ -56,6 +60,8 @@ export const reduce = (board = empty, action) => {
       return { strokes, notes: [...notes.filter(({ id }) => id !== action.note.id), action.note] }
     case 'edit':
       return { strokes, notes: notes.map((note) => (note.id === action.id ? { ...note, ...action.change } : note)) }
+    case 'write':
+      return { strokes, notes: notes.map((note) => (note.id === action.id ? { ...note, text: applyChange(note.text, action.change) } : note)) }
     case 'remove':
       return { strokes, notes: notes.filter(({ id }) => id !== action.id) }
     default:
@@ -74,7 +80,9 @@ export const invert = (action, board) => {
     case 'put':
       return ['remove', [action.note.id]]
     case 'edit':
-      return 'text' in action.change ? ['write', [note.id, note.text]] : ['move', [note.id, note.x, note.y]]
+      return ['move', [note.id, note.x, note.y]]
+    case 'write':
+      return ['write', [note.id, invertChange(note.text, action.change)]]
     case 'remove':
       return ['put', [note]]
     default:
@@ -85,8 +93,10 @@ export const invert = (action, board) => {
 /** The first version had a list of words and a game. Its newest actions may have to be applied before `migrate` runs. */
 const reduceOld = (old, action) => (action.type === 'append' ? { ...old, words: [...old.words, action] } : old)
 
-/** The words of the first version become notes. */
-export const migrate = ({ words }) => ({
+/** The words of the first version become notes. The second version's notes are strings, which are shared texts too. */
+export const migrate = (board, from) => (from === 1 ? fromWords(board) : board)
+
+const fromWords = ({ words }) => ({
   strokes: [],
   notes: words.slice(-12).map(({ word }, i) => ({ id: `word ${i}`, hue: (i * 47) % 360, x: 60 + (i % 4) * 280, y: 80 + Math.trunc(i / 4) * 220, text: word })),
 })

@@ -1,0 +1,163 @@
+// Edits of a shared text: creating, combining and inverting them, and fitting them to the current text.
+import { fail } from '../../common/errors.js'
+import { applyStep, revise, splice } from './spans.js'
+
+/** @import { SharedText, TextChange, TextEdit } from '../../types/text.js' */
+/** @import { TextHistory, View } from './spans.js' */
+/** @typedef {TextEdit['steps'][number]} EditStep */
+
+/** How many characters on each side locate a step whose view is lost. */
+const CONTEXT = 24
+/** Stands for both ends of a text in a context. */
+const EDGE = '\n\n\n\n'
+/** How many characters must match before a step deletes anything. */
+const MIN_MATCH = 8
+/** These two limit the work that one perform can cause. */
+const MAX_DISTANCE = 20_000
+const MAX_STEPS = 100
+/** A longer step is not added to an earlier edit. */
+const MAX_COMBINED = 1000
+
+/** Whether an offset is inside a surrogate pair, such as an emoji. */
+const splitsPair = (/** @type {string} */ text, /** @type {number} */ at) => (text.codePointAt(at - 1) ?? 0) > 0xffff
+
+/** How many of 0, 1, 2, … pass in a row. @type {(max: number, passes: (n: number) => boolean) => number} */
+const count = (max, passes) => {
+  let n = 0
+  while (n < max && passes(n)) n++
+  return n
+}
+
+/** @type {(text: string, at: number, end: number, insert: string) => EditStep} */
+export const stepIn = (text, at, end, insert) => ({
+  length: text.length,
+  at,
+  remove: text.slice(at, end),
+  insert,
+  before: (EDGE + text.slice(Math.max(0, at - CONTEXT), at)).slice(-CONTEXT),
+  after: (text.slice(end, end + CONTEXT) + EDGE).slice(0, CONTEXT),
+})
+
+/**
+ * The replacement that turns one text into another. The caret after the input tells which of two equal characters is new.
+ * @type {(from: string, to: string, caret?: number) => EditStep}
+ */
+export const diff = (from, to, caret = to.length) => {
+  const shorter = Math.min(from.length, to.length)
+  const suffix = (/** @type {number} */ max) => count(max, (n) => from.at(-1 - n) === to.at(-1 - n))
+  let start = count(shorter - suffix(Math.min(shorter, to.length - caret)), (n) => from[n] === to[n])
+  if (splitsPair(from, start)) start--
+  let tail = suffix(shorter - start)
+  if (splitsPair(from, from.length - tail)) tail--
+  return stepIn(from, start, from.length - tail, to.slice(start, to.length - tail))
+}
+
+/** @type {(...steps: EditStep[]) => TextEdit} */
+export const editOf = (...steps) => ({ id: Math.random().toString(36).slice(2, 10), steps })
+
+/** @type {(from: string, to: string) => TextEdit} */
+export const createEdit = (from, to) => editOf(diff(from, to))
+
+/**
+ * Finds the offset whose surroundings match a step best, nearest first, and says whether the text to remove is there.
+ * @type {(text: string, step: EditStep) => [at: number, isFound: boolean]}
+ */
+export const match = (text, { at, remove, before, after }) => {
+  const padded = EDGE + text + EDGE
+  const next = (remove + after).slice(0, CONTEXT)
+  const origin = Math.min(at, text.length)
+  let [best, most] = [0, -1]
+  for (let i = 0; i < 2 * Math.min(text.length + 1, MAX_DISTANCE); i++) {
+    const offset = origin + (i % 2 ? ~i / 2 : i / 2)
+    if (offset < 0 || offset > text.length || splitsPair(text, offset)) continue
+    const start = offset + EDGE.length
+    const score = count(Math.min(before.length, CONTEXT), (n) => padded[start - 1 - n] === before.at(-1 - n)) + count(next.length, (n) => padded[start + n] === next[n])
+    if (score > most) [best, most] = [offset, score]
+  }
+  return [best, most >= MIN_MATCH && text.startsWith(remove, best)]
+}
+
+const isStep = (/** @type {any} */ step) =>
+  Number.isInteger(step?.at) && step.at >= 0 && [step.remove, step.insert, step.before, step.after].every((part) => typeof part === 'string') &&
+  (!step.view || (Number.isInteger(step.view.revision) && Array.isArray(step.view.seen)))
+
+/**
+ * An inverse refers to the text right after the edit that it undoes, whose id has the previous number (`id`, `id.1`, `id.2`). Later edits
+ * that were undone leave the same characters, but as new spans. So the view includes those edits, together with their inverses.
+ * @type {(shared: TextHistory, inverse: string) => View | undefined}
+ */
+const viewOfInverse = ({ revision, edits }, inverse) => {
+  const [root, number] = inverse.split('.')
+  const index = edits.lastIndexOf(+number > 1 ? `${root}.${+number - 1}` : root)
+  if (!number || index < 0) return undefined
+  /** @type {Map<string, string>} */
+  const unpaired = new Map()
+  const seen = edits.slice(index + 1).flatMap((id) => {
+    const [root] = id.split('.')
+    const partner = unpaired.get(root)
+    if (partner) unpaired.delete(root)
+    else unpaired.set(root, id)
+    return partner ? [partner, id] : []
+  })
+  return { revision: revision - edits.length + index + 1, seen }
+}
+
+/** @type {(text: SharedText, edit: TextEdit) => TextChange} */
+export const transformEdit = (text, edit) => {
+  if (typeof edit?.id !== 'string' || edit.id.length > 32 || !Array.isArray(edit.steps) || edit.steps.length > MAX_STEPS || !edit.steps.every(isStep)) {
+    throw fail('INVALID_ARGUMENT', 'this is not an edit from bindText, createEdit or invertChange')
+  }
+  const conflict = () => fail('TEXT_CONFLICT', 'Somebody else has changed this text.')
+  let shared = revise(text, edit.id)
+  const undone = viewOfInverse(shared, edit.id)
+  let isApproximate = false
+  const steps = edit.steps.map((given) => {
+    // What a user has typed is always kept. Other edits must find the text that they replace.
+    const { view: typed, length, at, remove, insert } = given
+    const view = typed ?? undone
+    let step = view && { revision: view.revision, seen: view.seen, length, at, remove, insert }
+    const result = step && splice(shared, step)?.[0]
+    if (!step || !result) {
+      const [at, isFound] = match(shared.text, given)
+      if (typed) isApproximate = true
+      else if (remove && !isFound) throw conflict()
+      step = { revision: shared.revision - 1, seen: [], length: shared.text.length, at, remove: isFound ? remove : '', insert }
+    } else if (!typed && insert && result.text.length > shared.text.length - remove.length + insert.length) throw conflict()
+    shared = result ?? applyStep(shared, step)
+    return step
+  })
+  return { id: edit.id, steps, isApproximate }
+}
+
+/** @type {(before: SharedText, change: TextChange) => TextEdit} */
+export const invertChange = (before, { id, steps }) => {
+  let shared = revise(before, id)
+  const inverses = steps.map((step) => {
+    const old = shared.text
+    shared = applyStep(shared, step)
+    return diff(shared.text, old)
+  })
+  const [root, number = 0] = id.split('.')
+  return { id: `${root}.${+number + 1}`, steps: inverses.reverse() }
+}
+
+/** One edit with the effect of both, or `null` if they should stay apart. @type {(earlier: TextEdit, later: TextEdit) => TextEdit | null} */
+export const combineEdits = ({ id, steps }, { steps: [b] }) => {
+  const a = steps[steps.length - 1]
+  // The earlier edit may have been rejected locally, and two pastes may exceed the size limit together.
+  if (!b.view?.seen.includes(id) || steps.length >= MAX_STEPS || b.insert.length + b.remove.length > MAX_COMBINED) return null
+  // Where `b` starts and ends, from the start of what `a` has inserted.
+  const [start, end] = [b.at - a.at, b.at + b.remove.length - a.at]
+  const { length } = a.insert
+  const isSameView = a.view?.revision === b.view.revision && b.view.seen.every((other) => other === id || a.view?.seen.includes(other)) &&
+    a.length + length - a.remove.length === b.length
+  if (!isSameView || start > length || end < 0) return { id, steps: [...steps, b] }
+  return { id, steps: [...steps.slice(0, -1), {
+    ...(start < 0 ? b : a),
+    view: a.view,
+    length: a.length,
+    remove: b.remove.slice(0, Math.max(0, -start)) + a.remove + b.remove.slice(length - start),
+    insert: a.insert.slice(0, Math.max(0, start)) + b.insert + a.insert.slice(end),
+    after: (end > length ? b : a).after,
+  }] }
+}
