@@ -46,8 +46,8 @@ describe('devtools', () => {
   it('shows who takes part, and each action with what it has changed', async () => {
     await frame()
     assert.deepEqual(text('.who b'), nodes.map((one) => one.status().id))
-    assert.equal(text('.who span').filter((doing) => doing === 'leads').length, 1)
-    assert.deepEqual(text('.log li'), ['Nothing since this panel is here.'])
+    assert.equal(text('.who span').filter((doing) => doing === 'leader').length, 1)
+    assert.deepEqual(text('.log li'), ['No actions yet.'])
     await node.perform('append', ['<b>milk</b>'])
     await leader.perform('append', ['tea'])
     await node.read()
@@ -60,12 +60,12 @@ describe('devtools', () => {
   })
 
   it('cuts the node off and connects it again', async () => {
-    const button = [...panel.shadowRoot.querySelectorAll('button')].find(({ textContent }) => textContent === 'Cut off')
+    const button = [...panel.shadowRoot.querySelectorAll('button')].find(({ textContent }) => textContent === 'Offline')
     button.onclick()
     assert.equal(node.status().isolated, true)
     const waits = node.perform('append', ['later'])
     await frame()
-    assert.deepEqual([text('.state'), text('.state + p')], [['cut off'], ['1 perform waits for an answer']])
+    assert.deepEqual([text('.state'), text('.state + p')], [['offline'], ['1 pending']])
     button.onclick()
     await waits
     await frame()

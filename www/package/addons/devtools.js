@@ -1,5 +1,5 @@
-// A panel that any page can show: who takes part, what was committed and what it has changed, what waits, and how the node
-// does on a bad line. It is a custom element without dependencies, and uses only what every program can.
+// A debugging panel: the members, pending performs, committed actions with their changes, and simulated network faults.
+// It is a custom element without dependencies, and uses only the public API.
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
 /** @typedef {ConfluxNode<any, any>} AnyNode */
@@ -13,6 +13,13 @@ const CHANGES = 50
 const STYLE = `
   :host { display: block; min-width: 0; font: 13px/1.45 ui-sans-serif, system-ui, sans-serif; color: light-dark(#1c2226, #e9edef); color-scheme: inherit;
     --line: light-dark(#e2dccf, #2c363e); --soft: light-dark(#5d676c, #98a5ad); --accent: light-dark(#0f6e66, #4fc4b4); --warn: light-dark(#a8452c, #f0906f); }
+  :host([popover]) { position: fixed; inset: 12px 12px auto auto; z-index: 2147483647; box-sizing: border-box; width: min(380px, 100vw - 24px); height: auto;
+    max-height: calc(100dvh - 24px); margin: 0; padding: 14px 16px; overflow: auto; border: 1px solid var(--line); border-radius: 12px;
+    background: light-dark(#fff, #161c20); box-shadow: 0 12px 40px #0004; text-align: start; }
+  :host([hidden]), :host(:not([popover])) header { display: none; }
+  header { display: flex; gap: 8px; align-items: center; margin-bottom: 10px; }
+  header b { flex: 1; }
+  kbd { font: inherit; color: var(--soft); }
   * { box-sizing: border-box; margin: 0; }
   section { padding: 10px 0; border-top: 1px solid var(--line); }
   section:first-of-type { border: 0; padding-top: 0; }
@@ -79,15 +86,15 @@ export const changes = function* (before, after, path = '') {
   }
 }
 
-/** What can be wrong with a line, as `simulate` takes it. @type {Record<string, [on: object, off: object, title: string]>} */
+/** Arguments for `simulate`. @type {Record<string, [on: object, off: object, title: string]>} */
 const FAULTS = {
-  'Slow line': [{ latency: 400 }, { latency: 0 }, 'Each message takes 400 ms longer'],
-  'Cut off': [{ isolated: true }, { isolated: false }, 'No message arrives or leaves'],
+  'Slow network': [{ latency: 400 }, { latency: 0 }, 'Each message takes 400 ms longer'],
+  Offline: [{ isolated: true }, { isolated: false }, 'No message arrives or leaves'],
   Frozen: [{ paused: true }, { paused: false }, 'As if the browser had frozen this tab'],
 }
 
-/** What the node of this page does. @type {Record<string, string>} */
-const ROLES = { leader: 'leads', judge: 'judges', candidate: 'asks for votes', learner: 'learns', follower: '', guest: '' }
+/** @type {Record<string, string>} */
+const ROLES = { leader: 'leader', judge: 'judge', candidate: 'candidate', learner: 'learner', follower: '', guest: '' }
 
 /** The class of the element. It is made when it is needed, because there are no elements on a server. */
 const define = () => {
@@ -101,6 +108,9 @@ const define = () => {
     #isDue = false
     /** The index of the newest entry in the list. */
     #newest = 0
+    #hint = make('kbd')
+    /** The key that toggles the overlay, with Alt and Shift. */
+    shortcut = 'D'
     #state = make('p', { className: 'state' })
     #who = make('ul', { className: 'who' })
     #waits = make('p')
@@ -119,10 +129,11 @@ const define = () => {
       })
       this.attachShadow({ mode: 'open' }).append(
         make('style', { textContent: STYLE }),
+        make('header', {}, make('b', { textContent: 'Conflux' }), this.#hint, make('button', { type: 'button', textContent: 'Close', onclick: () => this.#show(false) })),
         make('section', {}, this.#state, this.#waits),
-        make('section', {}, make('h3', { textContent: 'Who takes part' }), this.#who),
-        make('section', {}, make('h3', { textContent: 'Try a bad day' }), make('div', { className: 'row' }, ...faults)),
-        make('section', {}, make('h3', { textContent: 'What was committed' }), this.#log),
+        make('section', {}, make('h3', { textContent: 'Nodes' }), this.#who),
+        make('section', {}, make('h3', { textContent: 'Simulate' }), make('div', { className: 'row' }, ...faults)),
+        make('section', {}, make('h3', { textContent: 'Actions' }), this.#log),
       )
     }
 
@@ -140,12 +151,31 @@ const define = () => {
       if (this.isConnected) this.#watch()
     }
 
+    /** Directly in the body, the panel is an overlay in the top layer, which no layout or `z-index` can cover. */
     connectedCallback() {
       this.#watch()
+      if (this.parentNode !== document.body) return this.removeAttribute('popover')
+      this.setAttribute('popover', 'manual')
+      this.#hint.textContent = `Alt+Shift+${this.shortcut.toUpperCase()}`
+      document.addEventListener('keydown', this.#onKey, true)
+      this.#show(!this.hidden)
     }
 
     disconnectedCallback() {
       this.#leave()
+      document.removeEventListener('keydown', this.#onKey, true)
+    }
+
+    /** On macOS, Alt changes `key`, so this compares `code`. */
+    #onKey = (/** @type {KeyboardEvent} */ event) => {
+      if (!event.altKey || !event.shiftKey || event.code.replace(/^(Key|Digit)/, '') !== this.shortcut.toUpperCase()) return
+      event.preventDefault()
+      this.#show(Boolean(this.hidden))
+    }
+
+    #show(/** @type {boolean} */ isOpen) {
+      this.hidden = !isOpen
+      this.togglePopover?.(isOpen)
     }
 
     #leave() {
@@ -168,7 +198,7 @@ const define = () => {
         }),
         node.on('status', draw),
         node.on('presence', draw),
-        node.on('provisional', draw),
+        node.on('pending', draw),
       ]
       draw()
     }
@@ -188,8 +218,8 @@ const define = () => {
       const { phase, connected, reason, pending, isolated, paused } = status
       const isWell = phase === 'member' && connected && !paused
       this.#state.className = isWell ? 'state' : 'state bad'
-      this.#state.textContent = paused ? 'frozen' : isolated ? 'cut off' : connected ? phase : `not connected${reason ? `: ${reason}` : ''}`
-      this.#waits.textContent = pending === 0 ? '' : `${pending} ${pending === 1 ? 'perform waits' : 'performs wait'} for an answer`
+      this.#state.textContent = paused ? 'frozen' : isolated ? 'offline' : connected ? phase : `not connected${reason ? `: ${reason}` : ''}`
+      this.#waits.textContent = pending === 0 ? '' : `${pending} pending`
       this.#who.replaceChildren(...this.#members(node, status))
       const news = this.#entries.filter(({ commit }) => commit.index > this.#newest)
       if (this.#newest === 0) this.#log.replaceChildren()
@@ -197,7 +227,7 @@ const define = () => {
       const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
       this.#log.prepend(...news.reverse().map((entry) => this.#entry(entry, names)))
       while (this.#log.childElementCount > ENTRIES) this.#log.lastChild?.remove()
-      if (this.#log.childElementCount === 0) this.#log.append(make('li', { textContent: 'Nothing since this panel is here.' }))
+      if (this.#log.childElementCount === 0) this.#log.append(make('li', { textContent: 'No actions yet.' }))
     }
 
     #members(/** @type {AnyNode} */ node, /** @type {ReturnType<AnyNode['status']>} */ status) {
@@ -207,10 +237,10 @@ const define = () => {
       return ids.map((id) => {
         const doing = [
           id === status.id && 'you',
-          id === status.leaderId && (status.members.length > 0 ? 'leads' : 'judges'),
+          id === status.leaderId && (status.members.length > 0 ? 'leader' : 'judge'),
           id === status.id && id !== status.leaderId && ROLES[status.role],
-          status.learners.includes(id) && id !== status.id && 'learns',
-          status.adopted.includes(id) && 'its tab is closed, another one runs it',
+          status.learners.includes(id) && id !== status.id && 'learner',
+          status.adopted.includes(id) && 'adopted from a closed tab',
           status.hidden.includes(id) && 'hidden',
         ]
         const name = typeof names.get(id) === 'string' ? names.get(id) : id
@@ -222,7 +252,7 @@ const define = () => {
       const { index, term, action, performer, isOwn } = commit
       const { type, ...rest } = isObject(action) ? action : { type: undefined }
       // What an action is called comes first, as in Redux.
-      const text = typeof type === 'string' ? [make('b', { textContent: type }), ` ${write(rest)}`] : [action === undefined ? 'a state with many actions' : write(action)]
+      const text = typeof type === 'string' ? [make('b', { textContent: type }), ` ${write(rest)}`] : [action === undefined ? 'a snapshot' : write(action)]
       const by = isOwn ? 'you' : String(performer?.name ?? names.get(performer?.id ?? '') ?? performer?.id ?? '')
       const summary = make('summary', { title: `entry ${index}, term ${term}` }, make('span', { textContent: `${index}` }), make('code', {}, ...text), make('span', { textContent: by }))
       const details = make('details', {}, summary)
@@ -232,12 +262,13 @@ const define = () => {
         const all = []
         for (const change of changes(before, after)) {
           if (all.length === CHANGES) break
-          all.push(change)
+          // A shared text's history means nothing to a reader.
+          if (!/(^|\.)history$/.test(change[0]) || typeof change[2] !== 'string' || change[2][0] !== '[') all.push(change)
         }
         const lines = all.flatMap(([path, old, now]) => [
-          `${path}: `, ...(old === undefined ? [] : [make('del', { textContent: write(old) }), ' → ']), make('ins', { textContent: now === undefined ? 'gone' : write(now) }), '\n',
+          `${path}: `, ...(old === undefined ? [] : [make('del', { textContent: write(old) }), ' → ']), make('ins', { textContent: now === undefined ? 'deleted' : write(now) }), '\n',
         ])
-        details.append(make('pre', {}, ...(lines.length > 0 ? lines : ['The state is the same.'])))
+        details.append(make('pre', {}, ...(lines.length > 0 ? lines : ['No change.'])))
       }
       return make('li', {}, details)
     }
@@ -250,12 +281,14 @@ const define = () => {
 let Panel
 
 /**
- * Makes the panel of a node.
+ * Creates the panel of a node.
  * @param {AnyNode} node
+ * @param {{ open?: boolean, shortcut?: string }} [options]
  */
-export const devtools = (node) => {
+export const devtools = (node, { open = true, shortcut = 'D' } = {}) => {
+  if (!/^[a-z\d]$/i.test(shortcut)) {
+    throw Object.assign(new Error(`Invalid options: \`shortcut\` must be one letter or digit, and is ${JSON.stringify(shortcut)}`), { code: 'INVALID_OPTIONS' })
+  }
   Panel ??= define()
-  const panel = new Panel()
-  panel.node = node
-  return panel
+  return Object.assign(new Panel(), { node, shortcut, hidden: !open })
 }

@@ -6,8 +6,16 @@ export interface ConfluxDevtools extends HTMLElement {
   node: Node<any, any> | undefined
 }
 
+export interface DevtoolsOptions {
+  /** Whether the panel is visible at first. Default `true`. */
+  open?: boolean
+  /** The letter or digit that toggles the overlay, together with Alt and Shift. Default `D`. */
+  shortcut?: string
+}
+
 /**
  * Creates a debugging panel: `document.body.append(devtools(node))`. It shows the members, pending performs, and each
- * action with the state before and after it, and can simulate a slow or lost connection. Browsers only.
+ * action with the state before and after it, and can simulate a slow or lost connection. Directly in the body it is an
+ * overlay; in any other element it is a normal block. Browsers only.
  */
-export declare function devtools<State, M extends Methods>(node: Node<State, M>): ConfluxDevtools
+export declare function devtools<State, M extends Methods>(node: Node<State, M>, options?: DevtoolsOptions): ConfluxDevtools
