@@ -124,6 +124,8 @@ const PACKAGE_SEEDS: [&[&str]; 3] =
 /// Runs the tests of elastic clusters in Firefox and WebKit, and the tests that need minutes or a
 /// visible window in Chromium.
 fn other_engines(built: &Built) -> Result<()> {
+    packaging::install()?.finish()?;
+    packaging::prepare(&built.package)?;
     for (engine, file) in [
         ("chromium", "browser/elastic.test.mjs"),
         ("chromium", "browser/tabs.test.mjs"),
@@ -131,6 +133,7 @@ fn other_engines(built: &Built) -> Result<()> {
         ("firefox", "browser/lab.test.mjs"),
         ("firefox", "browser/restrictions.test.mjs"),
         ("firefox", "browser/user.test.mjs"),
+        ("firefox", "packaging/board.test.mjs"),
         ("webkit", "browser/elastic.test.mjs"),
         ("webkit", "browser/user.test.mjs"),
         ("chromium", "engines/angular.test.mjs"),

@@ -1,0 +1,22 @@
+// The logged-in user. The page remembers them, so that it also opens without a connection.
+export type User = { user: string; name: string; color: string; role: 'read' | 'write' }
+
+export const currentUser = (): User | null => JSON.parse(localStorage.getItem('user') ?? 'null')
+
+export const login = async (form: FormData) => {
+  const response = await fetch('/api/login', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(Object.fromEntries(form)) })
+  if (!response.ok) throw new Error(await response.text())
+  localStorage.setItem('user', await response.text())
+}
+
+export const showLogin = () => {
+  localStorage.removeItem('user')
+  location.reload()
+}
+
+export const token = async () => {
+  const response = await fetch('/api/token', { method: 'POST' })
+  if (response.status === 401) showLogin()
+  if (!response.ok) throw new Error(`The login server returned ${response.status}`)
+  return response.text()
+}

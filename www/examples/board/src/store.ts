@@ -1,0 +1,44 @@
+// This page's node. The module is loaded once a user has logged in.
+import conflux, { type Present } from 'conflux-wasm'
+import { usePresence } from 'conflux-wasm/react'
+import { createUndo } from 'conflux-wasm/undo'
+import type { Field } from './board'
+import { methods } from './methods'
+import { migrate, migrateAction, migratePerform } from './migrations'
+import { invert, reduce } from './reducer'
+import { currentUser, showLogin, token, type User } from './session'
+
+const user = currentUser()
+if (!user) throw new Error('Log in first')
+export const me = user
+export const mayWrite = me.role === 'write'
+
+export const node = conflux({
+  channel: { name: 'websocket', url: `${location.origin.replace(/^http/, 'ws')}/ws`, room: 'board', token },
+  methods, reduce,
+  version: 2, migrate, migrateAction, migratePerform,
+  optimistic: true,
+  offline: me.user,
+  hot: import.meta.hot,
+})
+export const undo = createUndo(node, { invert, pause: 1000 })
+
+export const logout = async () => {
+  if (node.status().pending > 0 && !confirm('Some changes are not saved yet. Log out and lose them?')) return
+  await Promise.allSettled([node.destroy(), fetch('/api/logout', { method: 'POST' })])
+  showLogin()
+}
+
+/** What the others see of a user: their pointer, their open card and the field that they type in. */
+export type Here = User & { at?: { x: number; y: number } | null; card?: string | null; field?: Field | null }
+export const announce = (changes: Partial<Here>) => node.presence.update(changes)
+announce(me)
+
+/** The other users who match. A pointer move does not render the component. */
+export const useOthers = (matches: (here: Here) => boolean) =>
+  usePresence(node, (all: readonly Present<Here>[]) => all.filter(({ isOwn, value }) => !isOwn && matches(value)), (a, b) => `${a.map(({ id }) => id)}` === `${b.map(({ id }) => id)}`)
+
+// Add ?latency=200 to the address to try a slow connection, or ?devtools for the panel (Alt+Shift+D).
+const query = new URLSearchParams(location.search)
+node.simulate({ latency: Number(query.get('latency')) })
+if (query.has('devtools')) import('conflux-wasm/devtools').then(({ devtools }) => document.body.append(devtools(node)))
