@@ -26,6 +26,7 @@ const CONTESTS = {
   'fan-out': [30, 5],
   relay: [30, 6],
   rooms: [30, 10],
+  services: [150, 10],
   redux: [90, 15],
   board: [45, 10],
   core: [40, 6],

@@ -28,7 +28,12 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         run(core)?;
         contests.env("CONFLUX_BENCH_CORE", folder.join("core/release/conflux-bench"));
     }
-    if ["relay", "rooms", "board"].iter().any(|contest| needs(options, contest)) {
+    if needs(options, "services") {
+        tools::ensure_postgres()?;
+        tools::ensure_redis()?;
+        tools::ensure_operator_tools()?;
+    }
+    if ["relay", "rooms", "services", "board"].iter().any(|contest| needs(options, contest)) {
         // Optimized, because its own speed is measured as well.
         step("building the relay");
         run(cargo(["build", "--release", "-p", "conflux-relay"]))?;
