@@ -12,7 +12,7 @@ import * as esbuild from 'esbuild'
 import { docSnippets, packageDir, snippets, startRelay } from '../node/support.mjs'
 import { launch, openPage, startSite } from './support.mjs'
 
-const all = await docSnippets(['loading', 'hot-reload', 'fixed-clusters', 'tab-ids', 'presence', 'releases', 'rooms'])
+const all = await docSnippets(['loading', 'hot-reload', 'fixed-clusters', 'tab-ids', 'presence', 'releases', 'rooms', 'pending'])
 const [page] = await snippets('docs/loading.md', 'html')
 
 /** The code under this name, with one change for each pair of texts. */
@@ -31,18 +31,22 @@ it('the how-to pages have only code that is run by tests', () => {
     'Create the node',
     'Wait for the state',
     'React',
-    'Elastic clusters',
-    'Rooms and fixed clusters',
+    'Close the previous node',
+    'Accept the update',
     'Node ids',
     'Node ids, 2',
     '# Identifying tabs',
     'Live cursors',
     'Live cursors, 2',
+    'Selecting from presence',
     'Releasing a new version',
+    'What can still arrive', // tests/node/upgrades.test.mjs
     'Rolling back', // tests/node/restarts.test.mjs
     'Joining a room',
     'Showing connection status',
     'Showing connection status, 2', // tests/node/guide.test.mjs
+    'Show what is unsaved',
+    'Show rejections',
   ])
 })
 
@@ -112,8 +116,8 @@ describe('recipes for pages', () => {
     keepsTheList({ 'index.html': page.code, 'store.js': store, 'main.js': recipe('Wait for the state') }))
 
   /** Bundles a recipe for React that exports a component, and renders the component. */
-  const bundle = async (name, component) => {
-    const contents = `${recipe(name)}
+  const bundle = async (name, component, ...changes) => {
+    const contents = `${recipe(name, ...changes)}
       import { createRoot } from 'react-dom/client'
       createRoot(document.querySelector('div')).render(<${component} />)`
     const { outputFiles: [{ text }] } = await esbuild.build({
@@ -151,6 +155,38 @@ describe('recipes for pages', () => {
     await sees(react, '10px20px,30px40px')
     await other.close()
     await sees(react, '10px20px')
+  })
+
+  it('a selector keeps a badge from rendering while a pointer moves', async () => {
+    const files = await bundle('Selecting from presence', 'Editors', ['  return <small>', '  globalThis.renders = (globalThis.renders ?? 0) + 1\n  return <small>'])
+    const [tab, other] = [await open(files), await open(files)]
+    const update = (changes) => other.evaluate(async (changes) => (await import('./store.js')).node.presence.update(changes), changes)
+    await update({ name: 'Ann', card: 'a' })
+    await shows(tab, 'Editing: Ann')
+    const renders = await tab.evaluate('renders')
+    await tab.evaluate(async () => (globalThis.node = (await import('./store.js')).node))
+    for (let x = 1; x <= 10; x++) {
+      await update({ x })
+      await tab.waitForFunction((x) => globalThis.node.presence.all().some(({ value }) => value.x === x), x)
+    }
+    assert.equal(await tab.evaluate('renders'), renders)
+  })
+
+  it('a page shows what is unsaved, and one message for nine rejections', async () => {
+    const files = await bundle('Show what is unsaved', 'Saved')
+    const tab = await open({ ...files, 'errors.js': recipe('Show rejections') })
+    await add(tab, 'milk')
+    await shows(tab, 'Saved')
+    await tab.evaluate(async () => {
+      const [{ node }] = await Promise.all([import('./store.js'), import('./errors.js')])
+      Object.assign(globalThis, { node, messages: [], alert: (message) => globalThis.messages.push(message) })
+      node.simulate({ paused: true })
+      for (let i = 0; i < 9; i++) node.perform('unknown')
+    })
+    await shows(tab, '9 unsaved')
+    await tab.evaluate('node.simulate({ paused: false })')
+    await shows(tab, 'Saved')
+    assert.deepEqual(await tab.evaluate('messages'), ['unknown is not a registered method'])
   })
 
   it('a tab has an id of its own, which survives a reload and which a tab opened by it does not get', async () => {

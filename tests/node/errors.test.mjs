@@ -31,6 +31,7 @@ const PROVOKED = {
     DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
     MIGRATION_FAILED: 'tests/node/errors.test.mjs: MIGRATION_FAILED and OUTDATED',
     BUSY: 'tests/node/errors.test.mjs: BUSY',
+    TEXT_CONFLICT: 'tests/node/text.test.mjs: is rejected if others have replaced the text',
     NOT_SENT: 'tests/browser/last-click.test.mjs: refuses a stored perform after a minute',
     TOO_LARGE: 'tests/node/api.test.mjs: rejects arguments that are too large',
     NOT_JSON: 'tests/node/api.test.mjs: rejects what JSON cannot carry',

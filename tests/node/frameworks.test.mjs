@@ -26,13 +26,13 @@ const programs = {
   vue: {
     browser: `
       import { createApp, h, ref } from 'vue'
-      import { useConflux, useNode, usePresence, useProvisional, useStatus } from 'conflux-wasm/vue'
+      import { useConflux, useNode, usePending, usePresence, useProvisional, useStatus } from 'conflux-wasm/vue'
       export const mount = (make, target) => {
         const app = createApp({ setup() {
           const node = useNode(make)
           const letters = useConflux(node, (words) => words.map((word) => word[0]), (a, b) => String(a) === String(b))
-          const [status, people, newest] = [useStatus(node), usePresence(node), useProvisional(node, (words) => words.at(-1))]
-          return () => h('p', [letters.value, status.value?.phase, people.value.length, newest.value].join(' '))
+          const [status, people, pending, newest] = [useStatus(node), usePresence(node, (all) => all.length), usePending(node), useProvisional(node, (words) => words.at(-1))]
+          return () => h('p', [letters.value, status.value?.phase, people.value, pending.value, newest.value].join(' '))
         } })
         app.mount(target)
         return () => app.unmount()
@@ -58,12 +58,12 @@ const programs = {
     browser: `
       import { createRoot, createSignal } from 'solid-js'
       import { render } from 'solid-js/web'
-      import { useConflux, useNode, usePresence, useProvisional, useStatus } from 'conflux-wasm/solid'
+      import { useConflux, useNode, usePending, usePresence, useProvisional, useStatus } from 'conflux-wasm/solid'
       export const mount = (make, target) => render(() => {
         const node = useNode(make)
         const letters = useConflux(node, (words) => words.map((word) => word[0]), (a, b) => String(a) === String(b))
-        const [status, people, newest] = [useStatus(node), usePresence(node), useProvisional(node, (words) => words.at(-1))]
-        return () => [letters(), status()?.phase, people().length, newest()].join(' ')
+        const [status, people, pending, newest] = [useStatus(node), usePresence(node, (all) => all.length), usePending(node), useProvisional(node, (words) => words.at(-1))]
+        return () => [letters(), status()?.phase, people(), pending(), newest()].join(' ')
       }, target)
       export const select = (node) => createRoot((dispose) => {
         const [at, setAt] = createSignal(0)
@@ -106,14 +106,14 @@ const programs = {
 }
 const pages = {
   browser: `<script>
-    import { useConflux, useNode, usePresence, useProvisional, useStatus } from 'conflux-wasm/svelte'
+    import { useConflux, useNode, usePending, usePresence, useProvisional, useStatus } from 'conflux-wasm/svelte'
     const { make } = $props()
     const node = useNode(make)
     const now = () => node.current
     const letters = useConflux(now, (words) => words.map((word) => word[0]), (a, b) => String(a) === String(b))
-    const [status, people, newest] = [useStatus(now), usePresence(now), useProvisional(now, (words) => words.at(-1))]
+    const [status, people, pending, newest] = [useStatus(now), usePresence(now, (all) => all.length), usePending(now), useProvisional(now, (words) => words.at(-1))]
   </script>
-  <p>{[letters.current, status.current?.phase, people.current.length, newest.current].join(' ')}</p>`,
+  <p>{[letters.current, status.current?.phase, people.current, pending.current, newest.current].join(' ')}</p>`,
   server: `<script>
     import { useConflux, useNode } from 'conflux-wasm/svelte'
     const { node, make } = $props()
@@ -167,16 +167,16 @@ for (const framework of Object.keys(programs)) {
         await new Promise(setImmediate)
         assert.equal(target.textContent, text)
       }
-      await shows(' member 0 ')
+      await shows(' member 0 0 ')
       node.presence.set('here')
       const done = node.perform('append', ['word'])
       await Promise.resolve()
       await new Promise((resolve) => queueMicrotask(resolve))
       assert.match(target.textContent, /word$/, 'an optimistic perform shows at once')
       await done
-      await shows('w member 1 word')
+      await shows('w member 1 0 word')
       await node.perform('append', ['other'])
-      await shows('w,o member 1 other')
+      await shows('w,o member 1 0 other')
       unmount()
       await until([node], () => node.status().phase === 'closed')
     })

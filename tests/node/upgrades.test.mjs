@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
-import { imported as conflux } from './support.mjs'
+import { imported as conflux, snippets } from './support.mjs'
 
 const root = await mkdtemp(path.join(os.tmpdir(), 'conflux-upgrades-'))
 after(() => rm(root, { recursive: true }))
@@ -74,6 +74,32 @@ describe('a new version of an application', () => {
       const node = await upgrade({ reduce: texts }, [['add', ['milk']], ['add', ['tea']]], next)
       await node.perform('put', ['bread'])
       assert.deepEqual(node.getState(), { texts: ['milk', 'tea', 'bread'] })
+      await node.close()
+    }
+  })
+
+  it('converts old actions with `migrateAction`, as docs/releases.md shows', async () => {
+    const { code } = (await snippets('docs/releases.md')).find(({ name }) => name === 'What can still arrive')
+    const documented = new Function('conflux', `return ${code}`)((options) => options)
+    assert.deepEqual(documented.migratePerform('add', ['milk'], 1), ['create', ['milk']])
+    const reduce = (state = { texts: [] }, action) => {
+      assert.ok(action === null || (action.type === 'CREATE' && state.texts), 'the reducer gets only what it knows')
+      return action ? { texts: [...state.texts, action.text] } : state
+    }
+    const next = { reduce, migrate: (state) => ({ texts: state }), methods: { create: (text) => ({ type: 'CREATE', text }) } }
+    const skip = (_, from) => (from === 1 ? null : assert.fail())
+    for (const [options, expected] of [[documented, ['milk', 'tea']], [{ migrateAction: skip }, ['tea']]]) {
+      const node = await upgrade({ reduce: texts }, [['add', ['milk']]], { ...next, ...options })
+      await node.perform('create', ['tea'])
+      assert.deepEqual(node.getState(), { texts: expected })
+      await node.close()
+    }
+  })
+
+  it('changes nothing if `migrateAction` fails or returns nothing', async () => {
+    for (const [migrateAction, message] of [[() => assert.fail('unknown'), /unknown/], [() => {}, /migrateAction/]]) {
+      const node = await upgrade({ reduce: texts }, [['add', ['milk']]], { reduce: texts, migrate: (state) => state, migrateAction })
+      await assert.rejects(node.perform('add', ['bread']), { code: 'MIGRATION_FAILED', message })
       await node.close()
     }
   })

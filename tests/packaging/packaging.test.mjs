@@ -11,7 +11,7 @@ import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { launch } from '../browser/support.mjs'
-import { freePort, snippets } from '../node/support.mjs'
+import { freePort, snippets, startRelay } from '../node/support.mjs'
 
 const run = promisify(execFile)
 const folder = process.env.CONFLUX_PACKAGING
@@ -147,14 +147,20 @@ describe('hot reload, as docs/hot-reload.md shows it', () => {
     const recipes = [...await snippets('docs/loading.md'), ...await snippets('docs/hot-reload.md')]
     const recipe = (name) => recipes.find((one) => one.name === name).code
     const [{ code: html }] = await snippets('docs/loading.md', 'html')
-    const [, dispose] = /`(import\.meta\.hot\?\.dispose\(.*?)`/.exec(await readFile('docs/hot-reload.md', 'utf8'))
+    const room = `import conflux from 'conflux-wasm'\n${recipe('Close the previous node')}`
     return {
       page: `<!doctype html>${html}`,
       store: recipe('Create the node'),
-      fixed: `import conflux from 'conflux-wasm'\n${recipe('Rooms and fixed clusters')}`,
-      main: recipe('Wait for the state') + recipe('Elastic clusters') + 'globalThis.node = node',
-      dispose,
+      room,
+      fixed: room.replace(/channel: .*/, "id: 'a', clusterSize: 1, channel: { name: 'broadcast', channel: 'board' },"),
+      main: recipe('Wait for the state') + recipe('Accept the update') + 'globalThis.node = node',
     }
+  }
+  /** The documented room, on a relay that runs until the test ends. */
+  const onRelay = async (t, code) => {
+    const relay = await startRelay({ args: ['--memory', '--allow-origin', '*'] })
+    t.after(() => relay.stop())
+    return code.replace('localhost:8080', relay.address)
   }
   /** The module after an edit of its method. */
   const edited = (code, n) => code.replace("'ADD', text }", `'ADD', text: text + ${n} }`)
@@ -170,7 +176,7 @@ describe('hot reload, as docs/hot-reload.md shows it', () => {
       await page.waitForFunction((former) => globalThis.node !== former && former.status().phase === 'closed', former)
       await page.evaluate(() => globalThis.node.perform('add', ['milk']))
       assert.deepEqual(await page.evaluate(() => globalThis.node.getState()), expected(n))
-      await page.waitForFunction(() => globalThis.node.status().members.length === 1)
+      await page.waitForFunction(() => globalThis.node.status().members.length <= 1)
     }
     assert.equal(reloads, 0)
   }
@@ -212,27 +218,33 @@ describe('hot reload, as docs/hot-reload.md shows it', () => {
     for (const note of notes) assert.match(note, /has a node of `board` already, and the new one takes its place/)
   })
 
-  it('in Vite, a module can close its last node of a fixed cluster', async () => {
+  it('in Vite, `hot` closes the previous node of a room', async (t) => {
+    const { page, room, main } = await files()
+    assert.deepEqual(await inVite('room', { 'index.html': page, 'main.js': main, 'store.js': await onRelay(t, room) }, 'store.js', all), [])
+  })
+
+  it('in Vite, `hot` closes the previous node of a fixed cluster', async () => {
     const { page, fixed, main } = await files()
     const notes = await inVite('fixed', { 'index.html': page, 'main.js': main, 'store.js': fixed }, 'store.js', last)
     assert.deepEqual(notes, [])
   })
 
   it('in Vite, `dispose` can close the node, if the module accepts its own edits', async () => {
-    const { page, store, fixed, main, dispose } = await files()
+    const { page, store, fixed, main } = await files()
+    const dispose = 'import.meta.hot?.dispose(() => node.close())'
     const own = main.replace("import { node } from './store.js'", '')
-    const plain = fixed.replaceAll(/.*earlierNode.*/g, '')
-    for (const [name, code, expected] of [['elastic', store, all], ['fixed', plain, last]]) {
+    for (const [name, code, expected] of [['elastic', store, all], ['fixed', fixed, last]]) {
       const module = `${code}\n${own}\n${dispose}`
       const notes = await inVite(`dispose-${name}`, { 'index.html': page, 'main.js': module }, 'main.js', expected)
       assert.deepEqual(notes, [])
     }
   })
 
-  it('in webpack, the next node of an elastic cluster keeps the state, too', async () => {
+  for (const kind of ['store', 'room']) it(`in webpack, the next node replaces the previous one and keeps the state: ${kind}`, async (t) => {
     const { default: webpack } = await tool('webpack')
-    const { page, store, main } = await files()
-    const [from, root] = [app('hot-webpack'), app('dist-hot')]
+    const { page, main, [kind]: code } = await files()
+    const store = (await onRelay(t, code)).replace('import.meta.hot', 'import.meta.webpackHot')
+    const [from, root] = [app(`hot-webpack-${kind}`), app(`dist-hot-${kind}`)]
     const write = (file, code) => writeFile(path.join(from, file), code)
     await mkdir(from, { recursive: true })
     await write('store.js', store)
@@ -251,7 +263,7 @@ describe('hot reload, as docs/hot-reload.md shows it', () => {
     const build = async () => assert.equal((await promisify(compiler.run.bind(compiler))()).hasErrors(), false)
     await build()
     await writeFile(path.join(root, 'index.html'), page)
-    const { origin, stop } = await serve(root)
+    const { origin, stop } = await serve(root, `${POLICY}; connect-src 'self' ws://127.0.0.1:*`)
     const look = (page) => {
       const edit = async (n) => {
         await write('store.js', edited(store, n))
@@ -413,7 +425,7 @@ describe('package checkers', () => {
     const npm = path.dirname(process.env.CONFLUX_PACKAGE)
     const tarball = path.join(npm, (await readdir(npm)).find((name) => name.endsWith('.tgz')))
     const attw = (...args) => run(bin('attw'), [tarball, '--format', 'ascii', '--no-color', ...args]).catch((error) => assert.fail(error.stdout))
-    await attw('--entrypoints', '.', 'react', 'redux', 'zustand', 'background', 'server', 'undo', 'effects', 'socket.io', '--profile', 'node16')
+    await attw('--entrypoints', '.', 'react', 'redux', 'zustand', 'background', 'server', 'undo', 'text', 'effects', 'socket.io', '--profile', 'node16')
     // These entries are for browsers and bundlers only.
     await attw('--entrypoints', 'inline', 'slim', 'vue', 'svelte', 'solid', 'devtools', '--profile', 'esm-only')
   })

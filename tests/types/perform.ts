@@ -87,7 +87,7 @@ conflux({
   channel: { ...room, token: async () => 'x.y.z' },
   methods: {
     sign() {
-      same<typeof this.performer, Performer | null>(true)
+      same<typeof this.performer, Performer>(true)
       return { type: 'SIGN' as const, by: this.performer?.name, user: this.performer?.claims?.user }
     },
   },

@@ -24,6 +24,16 @@ pub(crate) fn check(package: &Path) -> Result<()> {
         tsc.arg("--project").arg(folder.join(project));
         run(tsc)?;
     }
+    // The three files of docs/typescript.md, in each version that the page names.
+    let compile = |version: &str| {
+        let mut tsc =
+            command("node", [tools::root().join("node_modules").join(version).join("bin/tsc")]);
+        tsc.arg("--project").arg(folder.join("tsconfig.versions.json"));
+        tsc
+    };
+    tools::run_together(
+        ["typescript-5.0", "typescript", "typescript-6", "typescript-7"].map(compile),
+    )?;
     step("the API reference");
     let written = reference_into(&tools::target().join("reference"))?;
     let same = written == pages(&tools::root().join(REFERENCE))?;
@@ -45,7 +55,11 @@ fn examples(folder: &Path) -> Result<()> {
             let code = part.strip_prefix("js\n").or(part.strip_prefix("ts\n"));
             if let Some(code) = code.filter(|code| code.contains("from 'conflux-wasm")) {
                 let above = "\n".repeat(line);
-                std::fs::write(folder.join(format!("{name}-{line}.ts")), above + code)?;
+                // Examples that import each other begin with their file's name.
+                let own = code.strip_prefix("// ").and_then(|code| code.lines().next());
+                let own = own.filter(|own| own.ends_with(".ts")).map(String::from);
+                let file = own.unwrap_or_else(|| format!("{name}-{line}.ts"));
+                std::fs::write(folder.join(file), above + code)?;
             }
             line += part.matches('\n').count();
         }

@@ -681,8 +681,8 @@ type Rest<F> =
 // One that was fixed before TypeScript found a type for it is `unknown`. `M` is `{}` until TypeScript has read the
 // methods. Without this default, TypeScript would refuse a reducer that declares the types of its actions.
 
-/** The type that the reducer declares for its state; without one, the type of what it returns. */
-type Inferred<State, Declared> = unknown extends Declared ? State : Declared
+/** The type that the reducer declares for its state; without one, the type of what it returns. @internal */
+export type Inferred<State, Declared> = unknown extends Declared ? State : Declared
 
 /** Turns `unknown` into `never`: a parameter for which `never` is expected has the type of its default value. */
 type Known<T> = unknown extends T ? never : T
@@ -693,8 +693,8 @@ type Known<T> = unknown extends T ? never : T
  */
 type Creators = { [name: string]: (...args: unknown[]) => { type: Uppercase<string> } }
 
-/** `Options` for inference: with types of its own for every function that gets or returns the state. */
-interface InferredOptions<State, M extends Methods, Declared, This> extends Options<any, any> {
+/** `Options` for inference: with types of its own for every function that gets or returns the state. @internal */
+export interface InferredOptions<State, M extends Methods, Declared, This> extends Options<any, any> {
   methods: M & (Creators | {}) & ThisType<Judging<Inferred<any, This>>>
   reduce: (state: Known<Declared | undefined>, action: Action<M> | null) => Inferred<State, Declared>
   serialize?(state: Inferred<State, Declared>): Json
