@@ -415,3 +415,81 @@ it("offline: shows the room's copy only together with the queued performs", asyn
   })
   assert.deepEqual(first, ['a', 'b'])
 })
+
+/** From now on, whatever the page sends stays in its socket's buffer. `sent` resolves at the next message. */
+const STALL = 'globalThis.sent = new Promise((resolve) => (WebSocket.prototype.send = resolve))'
+const UNKNOWN = [['OUTCOME_UNKNOWN', 'a']]
+
+it("room: reports a click that waits behind the judge's snapshot after an update", async (t) => {
+  const context = await newContext(t)
+  const page = await open(context, room('upload'), "start().perform('append', ['x'.repeat(1e6)]).then(() => node.close())")
+  await page.evaluate(`new Promise((resolve) => {
+    Object.assign(options, { version: 2, migrate: (state) => state })
+    const { send } = WebSocket.prototype
+    WebSocket.prototype.send = function (data) {
+      // The first large message after the migration is a chunk of the snapshot.
+      if (data.length > 60_000 && isReady) resolve(void (${STALL}))
+      else send.call(this, data)
+    }
+    let isReady = false
+    start().ready.then(() => (isReady = true))
+  }).then(() => void node.perform('append', ['a']))`)
+  await page.goto(`${blank}?left`)
+  await prepare(page, room('upload'))
+  await page.evaluate('Object.assign(options, { version: 2, migrate: (state) => state }); start().ready')
+  const [refused, state] = await refusals(page)
+  assert.deepEqual([refused, state.length], [UNKNOWN, 1])
+})
+
+/** Opens a ready page with a stored perform, which it sends once it is no longer paused. */
+const openStored = (context, options) => open(context, options, "start().ready.then(() => { node.simulate({ paused: true }); node.perform('append', ['a']) })")
+
+it('room: reports a stored click that the page begins to send just before it leaves', async (t) => {
+  const context = await newContext(t)
+  const other = await open(context, room('begins'))
+  const page = await openStored(context, room('begins'))
+  await page.evaluate(`${STALL}; node.simulate({ paused: false }); sent`)
+  await page.goto(`${blank}?left`)
+  assert.deepEqual(await refusals(other), [UNKNOWN, [], 0])
+})
+
+it('room: keeps a stored click that becomes sendable while the page leaves', async (t) => {
+  const context = await newContext(t)
+  const other = await open(context, room('leaves'))
+  const page = await openStored(context, room('leaves'))
+  await page.evaluate(`${STALL}; addEventListener('pagehide', () => node.simulate({ paused: false }))`)
+  await page.goto(`${blank}?left`)
+  await expectState(other, ['a'])
+})
+
+it('room: sends a stored click after a cancelled navigation', async (t) => {
+  const page = await openStored(await newContext(t), room('stays'))
+  await page.evaluate("dispatchEvent(new Event('beforeunload')); node.simulate({ paused: false })")
+  await expectState(page, ['a'])
+})
+
+it('room: reports a stored click when the page that completes it closes too', async (t) => {
+  const context = await newContext(t)
+  await leaveUnsent(context, room('twice'))
+  const page = await open(context, room('twice'), `new Promise((resolve) => {
+    const { perform } = start()
+    node.perform = (...args) => {
+      ${STALL}
+      resolve()
+      return perform.apply(node, args)
+    }
+  })`)
+  await page.goto(`${blank}?left`)
+  assert.deepEqual(await refusals(await open(context, room('twice'))), [UNKNOWN, [], 0])
+})
+
+it('room: a page that comes back removes the record of its sent performs', async (t) => {
+  const page = await open(await newContext(t), room('returns'), "start().perform('append', ['a'])")
+  assert.deepEqual(await page.evaluate(`(async () => {
+    const done = node.perform('append', ['x'.repeat(100_000)])
+    await null
+    const counts = ['pagehide', 'pageshow'].map((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })) && stored())
+    await done
+    return [counts, node.getState().length, refused]
+  })()`), [[1, 0], 2, []])
+})

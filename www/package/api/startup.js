@@ -231,8 +231,9 @@ const openOutbox = (context, options) => {
   const refuse = (/** @type {any} */ refusal) => emitRefused(context, refusal)
   const host = { node: context.node, outbox, refuse, hasPerformed: context.tickets.hasSeries.bind(context.tickets) }
   const look = () => outbox.keys().length > 0 && context.platform.recover(host).catch((/** @type {Error} */ error) => reporter(context)('CANNOT_LOAD', error.message))
-  addEventListener('storage', look)
-  context.stopRecovery = () => removeEventListener('storage', look)
+  const listeners = Object.entries({ storage: look, beforeunload: outbox, pagehide: outbox, pageshow: outbox })
+  for (const [type, listener] of listeners) addEventListener(type, listener)
+  context.stopRecovery = () => listeners.forEach(([type, listener]) => removeEventListener(type, listener))
   look()
 }
 

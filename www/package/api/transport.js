@@ -60,7 +60,10 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
   for (const name of ['send', 'broadcast']) {
     const pass = channel[name].bind(channel)
-    channel[name] = (/** @type {unknown[]} */ ...frame) => context.delay.pass(() => pass(...frame))
+    channel[name] = (/** @type {any[]} */ ...frame) => context.delay.pass(() => {
+      if (options.name === 'websocket') context.outbox?.noteFrame(frame.at(-1).length)
+      return pass(...frame)
+    })
   }
   const { connect, disconnect } = channel
   // Twice is possible: when the node is refused, and when it closes or crashes.

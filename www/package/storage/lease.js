@@ -14,10 +14,11 @@ export class Lease {
   release = () => {}
   #deadline = performance.now() + GRACE
 
-  /** @param {string} prefix */
-  constructor(prefix) {
+  /** @param {string} prefix @param {boolean} isLeaving The page takes no lock, because it could not release it in the back/forward cache. */
+  constructor(prefix, isLeaving) {
     // Keys sort by time, so that old claims are one range.
     this.key = prefix + Date.now() + drawSecret()
+    if (isLeaving) return
     const released = new Promise((resolve) => (this.release = resolve))
     requestLock(this.key, {}, () => {
       this.isExclusive = performance.now() < this.#deadline

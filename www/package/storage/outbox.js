@@ -1,15 +1,33 @@
 // Stores the performs that a page makes before it can send anything. recovery.js completes them in the next page.
+// A closing page also stores the sent performs that may not have left it, and the next page reports those.
 // They go to localStorage, because a page that closes at once has no time to open IndexedDB.
 import { jobs } from '../common/finishing.js'
 import { claim, claims } from './indexeddb.js'
 import { Lease } from './lease.js'
 
 /** @typedef {{ name: string, json: string, time: number, expires: number, latest?: string | number }} OutboxPerform */
-/** @typedef {{ user: string | null, version: number, performs: OutboxPerform[] }} OutboxRecord */
+/** @typedef {{ user: string | null, version: number, performs: OutboxPerform[], isSent?: boolean }} OutboxRecord */
+
+/** A frame of more bytes delays the ones behind it, and a closing page discards what its socket has not sent. */
+const LARGE_FRAME = 16_000
+/** The assumed upload speed, in bytes per ms. `bufferedAmount` omits what the browser's network process still holds. */
+const UPLOAD_SPEED = 100
+/** The longest assumed upload, in ms. */
+const LONGEST_UPLOAD = 30_000
+/** How long a page counts as leaving after `beforeunload`, in ms. No event reports a cancelled navigation. */
+const LEAVING = 1_000
 
 export class Outbox {
-  /** By ticket. Unset once the node can send. @type {Map<number, OutboxPerform> | undefined} */
+  /** The pending performs, by ticket. @type {Map<number, OutboxPerform>} */
   #performs = new Map()
+  /** Some of them have been stored, by this page or an earlier one, so they must not vanish without a report. */
+  wasStored = false
+  /** The node has begun to send, so no other page may send its performs. */
+  #isSent = false
+  #isHidden = false
+  #leavesUntil = 0
+  /** Until when the socket may be busy with large frames. */
+  #busyUntil = 0
   /** Set while other pages may know a record of this one. @type {Lease | undefined} */
   #lease
   /** Set if the first send had to wait for a claim. @type {Promise<void> | undefined} */
@@ -66,7 +84,8 @@ export class Outbox {
 
   /** @param {number} ticket @param {OutboxPerform} perform */
   add(ticket, perform) {
-    if (this.#performs && (this.#owner ??= this.user) === this.user) {
+    // An offline queue stores its own performs.
+    if (!(this.#isSent && this.options.offline) && (this.#owner ??= this.user) === this.user) {
       this.#performs.set(ticket, perform)
       this.#schedule()
     }
@@ -84,7 +103,12 @@ export class Outbox {
 
   /** @param {number} ticket */
   delete(ticket) {
-    if (this.#performs?.delete(ticket)) this.#schedule()
+    if (this.#performs.delete(ticket)) this.#schedule()
+  }
+
+  /** Records that a frame of this many bytes was given to a WebSocket. @param {number} length */
+  noteFrame(length) {
+    if (length > LARGE_FRAME) this.#busyUntil = Date.now() + Math.min(Math.max(this.#busyUntil - Date.now(), 0) + length / UPLOAD_SPEED, LONGEST_UPLOAD)
   }
 
   /**
@@ -96,12 +120,17 @@ export class Outbox {
     const lease = this.#lease
     const finish = () => {
       // The user may have been unknown until now.
-      this.#performs?.forEach(this.#supersede)
-      this.#performs = undefined
+      this.#performs.forEach(this.#supersede)
+      if (this.options.offline) this.#performs.clear()
+      this.#isSent = true
       this.#remove()
+      this.#schedule()
     }
+    if (this.#isSent) return
     if (!lease) return finish()
     if (this.claiming) return true
+    // The page may be gone before its message is, so the next page sends the record instead.
+    if (performance.now() < this.#leavesUntil) return Boolean(setTimeout(resume, LEAVING))
     // Also with an exclusive lease, because other pages may still see the record when the lock is released.
     const claimed = claim(this.prefix, lease.key).catch(() => true).finally(lease.release)
     if (lease.isExclusive) return finish()
@@ -116,10 +145,15 @@ export class Outbox {
   #remove() {
     if (this.#lease) localStorage.removeItem(this.#lease.key)
     this.#lease = undefined
-    removeEventListener('pagehide', this.#hide)
   }
 
-  #hide = (/** @type {PageTransitionEvent} */ { persisted }) => {
+  /** Handles `beforeunload`, `pagehide` and `pageshow`. @param {Event & { persisted?: boolean }} event */
+  handleEvent({ type, persisted }) {
+    // An elastic node must not wait, because it releases its locks on `pagehide`.
+    if (type !== 'pageshow' && this.options.channel.name === 'websocket') this.#leavesUntil = performance.now() + LEAVING
+    // The core has not had its turn for this click yet.
+    if (type === 'beforeunload') return
+    this.#isHidden = type === 'pagehide'
     // A page in the back/forward cache may lose its lock without notice.
     if (persisted && this.#lease) this.#lease.isExclusive = false
     // The token may have arrived since the last write.
@@ -135,19 +169,20 @@ export class Outbox {
   #write = () => {
     this.#isDirty = false
     // A record that was taken or deleted must not come back.
-    if (this.#logouts !== jobs().logouts || (this.#lease && this.#isStored && !localStorage[this.#lease.key])) this.#isDeleted = true
-    if (!this.#performs?.size) {
+    if (this.#logouts !== jobs().logouts || (!this.#isSent && this.#lease && this.#isStored && !localStorage[this.#lease.key])) this.#isDeleted = true
+    if (!this.#performs.size) this.wasStored = false
+    const isAtRisk = !this.#isSent || (this.#isHidden && (this.wasStored || Date.now() < this.#busyUntil))
+    if (!this.#performs.size || !isAtRisk) {
       this.#lease?.release()
       return this.#remove()
     }
     // The lease stays, because `end` must find out which of the two happened.
     if (this.#isDeleted) return this.#lease && localStorage.removeItem(this.#lease.key)
-    const { key } = this.#lease ??= new Lease(this.prefix)
-    addEventListener('pagehide', this.#hide)
+    const { key } = this.#lease ??= new Lease(this.prefix, this.#isSent)
     try {
       const performs = [...this.#performs.values()]
-      localStorage.setItem(key, JSON.stringify({ user: this.#owner ??= this.user, version: this.options.version ?? 1, performs }))
-      this.#isStored = true
+      localStorage.setItem(key, JSON.stringify({ user: this.#owner ??= this.user, version: this.options.version ?? 1, performs, isSent: this.#isSent }))
+      this.#isStored = this.wasStored = true
     } catch (error) {
       // Over quota. The previous record may list performs that have been rejected since.
       localStorage.removeItem(key)

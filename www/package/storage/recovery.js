@@ -26,7 +26,7 @@ const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(
 const read = (key) => JSON.parse(localStorage.getItem(key) ?? 'null')
 
 /** @type {(host: Host, key: string, record: OutboxRecord, isFirst: boolean) => Promise<unknown>} */
-const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, performs }, isFirst) =>
+const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, performs, isSent }, isFirst) =>
   Promise.all(performs.map(async (perform) => {
     const { name, json, time, expires, latest } = perform
     // The arguments of an unknown user may be private.
@@ -34,14 +34,17 @@ const complete = ({ node, outbox, refuse, hasPerformed }, key, { user, version, 
     const reject = (/** @type {Error} */ error) => refuse({ name, args, version, error })
     const drop = (/** @type {string} */ why) => reject(fail('NOT_SENT', `the page closed before it could send \`${name}\`, and ${why}`))
     const timeout = expires - Date.now()
-    if (!isFirst) reject(fail('OUTCOME_UNKNOWN', `cannot tell whether another page has sent \`${name}\`: it may have taken effect`))
+    if (isSent) reject(fail('OUTCOME_UNKNOWN', `the page closed while it was sending \`${name}\`: it may have taken effect`))
+    else if (!isFirst) reject(fail('OUTCOME_UNKNOWN', `cannot tell whether another page has sent \`${name}\`: it may have taken effect`))
     else if (user === null) drop('its user is unknown')
     else if (timeout <= 0) drop('it has expired')
     else if (hasPerformed(name, latest) || localStorage[outbox.mark(key, perform)] >= time) drop('another page has its own value for its `latest` key')
     else {
       try {
         const call = migratePerform(outbox.options, { name, args, version })
-        if (call) await node.perform(...call, { timeout })
+        if (!call) return
+        outbox.wasStored = true
+        await node.perform(...call, { timeout })
       } catch (/** @type {any} */ error) {
         reject(error)
       }
