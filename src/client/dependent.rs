@@ -1,4 +1,4 @@
-//! Performs that depend on the outcome of an earlier one (the `after` option), such as an undo.
+//! Performs that depend on the outcome of an earlier one (the `sendAs` option), such as an undo.
 //!
 //! They are shown and stored like any other. But neither they nor later performs are sent until the
 //! caller, who knows that outcome then, has confirmed, changed or dropped them.

@@ -223,7 +223,9 @@ impl Guest {
         self.is_current = false;
         self.fitness = None;
         self.incoming = None;
-        self.guests.clear();
+        // Optimistic methods still read the user's own name and claims.
+        let own = self.id;
+        self.guests.retain(|id, _| *id == own);
         self.requests.clear();
         if !made(Mistake::JudgesAfterReconnect) {
             self.set_judge(None, false);

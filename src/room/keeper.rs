@@ -55,6 +55,8 @@ struct Guest {
     since: Time,
     /// It may judge, says its token.
     may_judge: bool,
+    /// See [`Keeper::allow_seeding`].
+    may_seed: bool,
     /// How well it could judge, if it can.
     fitness: Option<Fitness>,
     /// When the last message came.
@@ -171,7 +173,7 @@ impl Keeper {
 
     /// Whether any guest can judge and relies on its state.
     pub fn has_sound_candidate(&self) -> bool {
-        self.guests.iter().any(|(_, guest)| guest.fit().is_some_and(|fit| fit.sound))
+        self.candidates().any(|(_, guest)| guest.fit().is_some_and(|fit| fit.sound))
     }
 
     /// Pings the judge unless it is heard soon, even if no connected guest could replace it.
@@ -182,10 +184,22 @@ impl Keeper {
     }
 
     /// A judge will load this room's first state from elsewhere. Until it is in the log, only guests
-    /// that may judge can read, or the others would take their initial state for the room's.
+    /// that may seed can judge or read, or the others would take their initial state for the room's.
     pub fn await_first_state(&mut self) {
         // The first record appoints a judge.
         self.lacks_first_state = self.end.index <= 1;
+    }
+
+    /// Whether the room still waits for that state.
+    pub fn lacks_first_state(&self) -> bool {
+        self.lacks_first_state
+    }
+
+    /// Marks a guest as one that loads the first state.
+    pub fn allow_seeding(&mut self, connection: ConnectionId) {
+        if let Some(guest) = self.guests.get_mut(&connection) {
+            guest.may_seed = true;
+        }
     }
 
     /// A guest has connected. It cannot judge before it says so ([`ToKeeper::Fitness`]).
@@ -196,7 +210,9 @@ impl Keeper {
         id: GuestId,
         may_judge: bool,
     ) -> Output {
-        let guest = Guest { id, since: now, may_judge, fitness: None, heard: now, silent: false };
+        let (may_seed, silent) = (false, false);
+        let guest =
+            Guest { id, since: now, may_judge, may_seed, fitness: None, heard: now, silent };
         self.guests.insert(connection, guest);
         self.proceed(now)
     }
@@ -342,9 +358,14 @@ impl Keeper {
         Position::new(end.index + self.queue.len() as Index, end.epoch)
     }
 
+    /// The guests that may become the judge if they are fit.
+    fn candidates(&self) -> impl Iterator<Item = (&ConnectionId, &Guest)> {
+        self.guests.iter().filter(|(_, guest)| guest.may_seed || !self.lacks_first_state)
+    }
+
     /// Who can judge best, of the connections that `is_meant` accepts.
     fn best(&self, is_meant: impl Fn(ConnectionId) -> bool) -> Option<ConnectionId> {
-        let fit = self.guests.iter().filter(|(id, guest)| is_meant(**id) && guest.fit().is_some());
+        let fit = self.candidates().filter(|(id, guest)| is_meant(**id) && guest.fit().is_some());
         let order =
             |(id, guest): &(&ConnectionId, &Guest)| (guest.fit(), Reverse((guest.since, **id)));
         fit.max_by_key(order).map(|(id, _)| *id)
@@ -420,8 +441,7 @@ impl Keeper {
         // In another epoch the rest of what was proposed has been dropped.
         let is_due = |it: &Question| it.behind.index <= end.index || it.behind.epoch < end.epoch;
         let may_read = |it: &Question| {
-            !self.lacks_first_state
-                || self.guests.get(&it.connection).is_some_and(|it| it.may_judge)
+            !self.lacks_first_state || self.guests.get(&it.connection).is_some_and(|it| it.may_seed)
         };
         for question in self.questions.iter_mut().filter(|it| is_due(it) && may_read(it)) {
             question.asked = true;

@@ -167,6 +167,36 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     assert.deepEqual([(await get(server, 'state', 'doc-1')).state, calls.length], [node.getState(), 2])
   })
 
+  it('seeds a room whose first guest is a plain node with a judge token', async (t) => {
+    const [server, rows] = [await secured(t), [{ state: ['seed'] }]]
+    await serve(t, { url: `${server.url}/` }, { version: 1, migratePerform: () => null, seed: () => rows[0].state, mirror: (row) => rows.push(row) })
+    const script = join(t, server, { room: 'doc-1', token: sign({ room: 'doc-1', role: 'judge' }) })
+    await script.perform('append', ['x'])
+    assert.deepEqual(script.getState(), ['seed', 'x'])
+    await script.close()
+    assert.equal((await eventually(() => rows.find(({ state }) => String(state) === 'seed,x'))).version, 1)
+  })
+
+  it('survives an onError that rejects', async (t) => {
+    const [server, seeds] = [await secured(t), [() => assert.fail(), () => ['seed']]]
+    await serve(t, server, { seed: () => seeds.shift()(), onError: () => Promise.reject(new Error('the logger is down too')) })
+    assert.equal(await user(t, server).perform('append', [1]), 1)
+  })
+
+  it("predicts with the user's claims while the relay is down", async (t) => {
+    const server = await secured(t)
+    function whoami() {
+      return this.performer.claims.sub
+    }
+    const node = join(t, server, { room: 'doc-1', token: sign({ room: 'doc-1', sub: 'ann' }) }, { optimistic: true, methods: { whoami } })
+    await serve(t, server)
+    await node.ready
+    await server.stop()
+    await until([node], () => !node.status().connected)
+    node.perform('whoami').catch(() => {})
+    assert.deepEqual(node.getProvisionalState(), ['ann'])
+  })
+
   it('catches up after a reconnect, and seeds again if the relay has lost an open room', async (t) => {
     const [server, rows] = [await secured(t, ['--memory']), [['seed']]]
     await serve(t, server, { idleTimeout: 60_000, seed: () => rows.at(-1), mirror: ({ room, state }) => room === 'doc-1' && rows.push(state) })

@@ -103,9 +103,12 @@ impl Owner {
     }
 
     pub(super) fn demand(&self) -> Option<Demand> {
+        let needs_no_service = |Member { visitor, .. }: &Member| {
+            visitor.is_service() || visitor.may_judge && !self.keeper.lacks_first_state()
+        };
         if !self.config.on_demand || self.members.is_empty() {
             None
-        } else if self.members.values().all(|member| member.visitor.may_judge) {
+        } else if self.members.values().all(needs_no_service) {
             Some(Demand::Release)
         } else {
             let is_new = self.keeper.end().index == 0;
@@ -204,8 +207,7 @@ impl Owner {
             self.leave(other);
         }
         // A full room still needs its service.
-        let is_service = visitor.is_for_requests() && visitor.may_judge;
-        let max = if is_service { usize::MAX } else { self.config.max_guests };
+        let max = if visitor.is_service() { usize::MAX } else { self.config.max_guests };
         let is_alike = |it: &&Member| it.visitor.is_for_requests() == visitor.is_for_requests();
         if self.members.len() >= max && self.members.values().filter(is_alike).count() >= max {
             let reason = CloseReason::Full(format!("this room has {max} guests: see --max-guests"));
@@ -261,9 +263,13 @@ impl Owner {
         };
         member.replay = None;
         let Visitor { guest, may_judge, .. } = member.visitor;
+        let is_service = member.visitor.is_service();
         frames.push(self.judge_frame(guest));
         self.send(relay, ToBranch::Follow { connection, frames });
         self.run_keeper(|keeper, now| keeper.handle_connect(now, connection, guest, may_judge));
+        if is_service {
+            self.keeper.allow_seeding(connection);
+        }
         self.store_snapshot(None);
     }
 

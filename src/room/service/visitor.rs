@@ -37,6 +37,11 @@ impl Visitor {
         self.connection < FIRST_USER
     }
 
+    /// Whether this is a node of `serveRooms`.
+    pub(super) fn is_service(&self) -> bool {
+        self.is_for_requests() && self.may_judge
+    }
+
     /// The answer when the guest enters.
     pub(super) fn welcome(&self, anew: bool) -> FromRelay {
         let Self { guest, connection, may_write, .. } = *self;

@@ -59,7 +59,8 @@ export class Mirror {
   async #store() {
     this.#changedAt = undefined
     try {
-      await runHook(this.#settings, 'mirror', { room: this.#room, state: this.#node.getState(), index: this.#node.status().lastApplied })
+      const [state, index, version] = [this.#node.getState(), this.#node.status().lastApplied, this.#settings.hello.version]
+      await runHook(this.#settings, 'mirror', { room: this.#room, state, index, version })
       this.#failures = 0
     } catch (/** @type {any} */ error) {
       this.#failures += 1

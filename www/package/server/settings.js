@@ -1,13 +1,13 @@
 // Validates the options of `serveRooms`.
 import { randomUUID } from 'node:crypto'
-import { call, fail } from '../common/errors.js'
+import { fail } from '../common/errors.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { signToken } from './sign.js'
 
 /** @typedef {ReturnType<typeof readSettings>} Settings */
 
 /** The options that each room's node gets. */
-const NODE_OPTIONS = ['methods', 'reduce', 'version', 'migrate', 'migrateAction', 'serialize', 'deserialize', 'maxActionBytes']
+const NODE_OPTIONS = ['methods', 'reduce', 'version', 'migrate', 'migrateAction', 'migratePerform', 'serialize', 'deserialize', 'maxActionBytes']
 const HOOKS = ['seed', 'mirror', 'onOpen', 'onError']
 /** Defaults, in ms. */
 const TIMES = { idleTimeout: 10_000, debounce: 2_000, maxDebounce: 10_000, hookTimeout: 30_000 }
@@ -65,13 +65,15 @@ export const readSettings = (conflux, options) => {
   conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
   app.methods = Object.fromEntries(Object.entries(app.methods).map(([name, method]) => [name, isolate(method)]))
   const url = new URL(options.url)
+  url.pathname = url.pathname.replace(/\/+$/, '')
+  const address = url.href
   url.searchParams.set('service', '1')
   return {
     ...times, seed, mirror, onOpen, token, WebSocket,
-    url: String(options.url),
+    url: address,
     hello: { version: app.version ?? 1, idleTimeout: times.idleTimeout, seeds: Boolean(seed), mirrors: Boolean(mirror) },
     /** @type {typeof log} */
-    report: (error, room) => call(onError, error, room),
+    report: (error, room) => void (async () => onError(error, room))().catch((cause) => log(new Error(`onError failed on: ${error.message}`, { cause }), room)),
     /** `found` supplies the first state of a room that has none. @type {(room: string, found: () => unknown) => any} */
     join: (room, found) => conflux({ ...app, channel: { name: 'websocket', url: url.href, room, token, WebSocket }, [Symbol.for('conflux.hooks')]: { found } }),
   }

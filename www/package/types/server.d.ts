@@ -54,8 +54,8 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<TokenSett
   WebSocket?: new (url: string) => unknown
   /** Returns a new room's first state, or nothing for the reducer's. It may run more than once, but only one result is committed. */
   seed?(context: HookContext): State | null | void | Promise<State | null | void>
-  /** Stores the committed state elsewhere, at least once. A later state of the room has a higher `index`. */
-  mirror?(context: HookContext & { state: State; index: number }): unknown
+  /** Stores the committed state elsewhere, at least once. A later state of the room has a higher `index`. `version` is the app version of `state`. */
+  mirror?(context: HookContext & { state: State; index: number; version: number }): unknown
   /** Called when the service has joined a room and has its state, for example to start `runEffects`. */
   onOpen?(context: HookContext & { node: Node<State, M> }): unknown
   /** Receives the errors of hooks, rooms and the connection, which the service then retries. Default: `console.error`. */
