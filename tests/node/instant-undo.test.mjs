@@ -76,7 +76,7 @@ it('without a prediction, waits for the perform and keeps the order', async (t) 
   assert.deepEqual(judged, ['a', 'b', 'a', 'first', 'a'])
 })
 
-it('a group continues after an undo and after an inner group', async (t) => {
+it('a group continues after an undo', async (t) => {
   const { node, undo } = await open(t)
   const set = (...texts) => Promise.all(texts.map((text) => undo.perform('set', [0, text])))
   const end = undo.group()
@@ -84,7 +84,6 @@ it('a group continues after an undo and after an inner group', async (t) => {
     await set('x', 'xy', 'xyz')
     await undo.undo()
     assert.deepEqual(node.getState(), ['first'])
-    undo.group()()
   }
   end()
   await set('x', 'xy')
@@ -120,4 +119,42 @@ it('a `sendAs` that rejects or resolves with nonsense fails only its own perform
   await reconnect()
   assert.deepEqual([judged, await failures[0]], [['later'], 'Error: no'])
   assert.match(await failures[1], /Map/)
+})
+
+it('a new group ends one that was left open', async (t) => {
+  const { node, undo } = await open(t)
+  undo.group()
+  undo.group()()
+  for (const text of ['a', 'b']) await undo.perform('set', [0, text])
+  await undo.undo()
+  assert.deepEqual(node.getState(), ['a'])
+})
+
+it('waits for a perform whose method has no local effect, and undoes that one', async (t) => {
+  const methods = {
+    ...app.methods,
+    roll() {
+      return this.optimistic ? undefined : { id: 0, text: 'six' }
+    },
+    secret() {
+      return this.optimistic ? new Error('only the judge can do this') : { id: 0, text: 'secret' }
+    },
+  }
+  const { node, undo } = await open(t, {}, { methods })
+  for (const name of ['roll', 'secret']) {
+    await undo.perform('set', [0, 'a'])
+    undo.perform(name)
+    await undo.undo()
+    assert.deepEqual(node.getState(), ['a'])
+    undo.perform(name)
+    await Promise.all([undo.undo(), undo.undo()])
+    assert.deepEqual(node.getState(), ['first'])
+  }
+})
+
+it('rejects the undo of a perform that then times out', async (t) => {
+  const { node, undo } = await open(t)
+  node.simulate({ isolated: true })
+  undo.perform('set', [0, 'a'], 1)
+  await assert.rejects(undo.undo(), { code: 'TIMEOUT' })
 })

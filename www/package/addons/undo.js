@@ -8,8 +8,9 @@ import { checkFunction, describe, invalid } from '../common/options.js'
 /** @typedef {[name: string, args?: unknown[]]} Inverse */
 /**
  * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has settled. `redos` are the steps that
- * can no longer be redone once it has an effect.
- * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[] }} Entry
+ * can no longer be redone once it has an effect. `timeout` is its error if it has timed out, and may still commit.
+ * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[],
+ *   isReplaced?: boolean, timeout?: Error }} Entry
  */
 /** @typedef {Set<Entry>} Step What one key press undoes. */
 
@@ -28,8 +29,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   const entries = new WeakMap()
   /** @type {Set<() => void>} */
   const subscribers = new Set()
-  /** The open groups, innermost last. @type {{ step?: Step }[]} */
-  const groups = []
+  /** The open group. @type {{ step?: Step } | undefined} */
+  let group
   /** The step that continues until a pause. @type {{ step?: Step, kind?: string, until: number }} */
   let burst = { until: 0 }
   let before = node.getState()
@@ -38,7 +39,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   let waiting
 
   /** Whether undoing this may change anything. */
-  const counts = (/** @type {Entry} */ { inverse, pending, prediction }) => Boolean(inverse || (pending && (!prediction || prediction.action !== undefined)))
+  const counts = (/** @type {Entry} */ { inverse, pending, isReplaced }) => Boolean(inverse || (pending && !isReplaced))
   const lastOf = (/** @type {Step[]} */ list) => list.findLast((step) => [...step].some(counts))
   const remove = (/** @type {Step[]} */ list, /** @type {Step} */ step) => list.includes(step) && list.splice(list.indexOf(step), 1)
 
@@ -78,9 +79,10 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     /** @type {Entry} */
     const entry = { optimistic: options.optimistic, redos }
     const onPredict = (/** @type {Prediction} */ prediction) => {
-      entry.prediction = prediction
+      // A method without a local effect may still have one on the judge.
+      if (prediction.action !== undefined) entry.prediction = prediction
       const replaced = prediction.replaces && entries.get(prediction.replaces)
-      if (replaced) replaced.prediction = { ...prediction, action: undefined }
+      if (replaced) Object.assign(replaced, { isReplaced: true, prediction: undefined })
       options.onPredict?.(prediction)
     }
     step.add(entry)
@@ -89,12 +91,15 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     const finish = (/** @type {unknown} */ action) => {
       try {
         // An action that arrives in a snapshot has no `commit` event.
-        if (action !== undefined && entry.prediction?.action !== undefined) commit(entry, action, entry.prediction.before)
+        if (action !== undefined && entry.prediction) commit(entry, action, entry.prediction.before)
       } finally {
         settle(step, entry)
       }
     }
-    entry.pending = promise.then(finish, () => finish(undefined))
+    entry.pending = promise.then(finish, (error) => {
+      if (error?.code === 'TIMEOUT') entry.timeout = error
+      finish(undefined)
+    })
     return promise
   }
 
@@ -102,20 +107,22 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   const reverse = (entry, opposite) => {
     const { inverse, pending, prediction, optimistic } = entry
     if (inverse) return record(opposite, inverse[0], inverse[1], { optimistic })
-    const predicted = prediction?.action === undefined ? undefined : invert(prediction.action, prediction.before)
-    if (predicted) return record(opposite, predicted[0], predicted[1], { optimistic, sendAs: pending?.then(() => entry.inverse) })
+    if (entry.timeout) return Promise.reject(entry.timeout)
+    const predicted = prediction && invert(prediction.action, prediction.before)
+    const final = () => (entry.timeout ? Promise.reject(entry.timeout) : entry.inverse)
+    if (predicted) return record(opposite, predicted[0], predicted[1], { optimistic, sendAs: pending?.then(final) })
     return pending?.then(() => reverse(entry, opposite))
   }
 
   /** Undoes the last step of one list, which adds a step to the other. @type {(from: Step[], to: Step[]) => Promise<void>} */
   const reverseLast = async (from, to) => {
-    for (const open of [burst, ...groups]) open.step = undefined
+    for (const open of [burst, group ?? burst]) open.step = undefined
     const step = lastOf(from)
     if (!step) return
     remove(from, step)
     const opposite = add(to)
     const start = () => [...step].reverse().map((entry) => reverse(entry, opposite))
-    const unknown = () => [...step].flatMap(({ pending, prediction, inverse }) => (pending && !prediction && !inverse ? pending : []))
+    const unknown = () => [...step].flatMap((entry) => (counts(entry) && !entry.prediction && !entry.inverse && entry.pending) || [])
     const performs = waiting || unknown().length > 0 ? startLater(opposite, unknown, start) : start()
     notify()
     await Promise.all(await performs)
@@ -153,7 +160,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       const options = typeof how === 'number' ? { timeout: how } : { ...how }
       const [kind, now] = [JSON.stringify([name, options.latest]), performance.now()]
       burst = { step: kind === burst.kind && now < burst.until ? burst.step : undefined, kind, until: now + pause }
-      const open = groups.at(-1) ?? burst
+      const open = group ?? burst
       if (open !== burst) burst.step = undefined
       // One perform cannot belong to two steps.
       if (!open.step && (pause > 0 || open !== burst) && options.latest !== undefined) options.combine = () => null
@@ -163,11 +170,9 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       return promise
     },
     group() {
-      const group = {}
-      for (const outer of groups) outer.step = undefined
-      groups.push(group)
+      const mine = group = {}
       return () => {
-        if (groups.includes(group)) groups.splice(groups.indexOf(group), 1)
+        if (group === mine) group = undefined
       }
     },
     undo: () => reverseLast(done, undone),

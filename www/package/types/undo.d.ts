@@ -35,7 +35,7 @@ export interface Undo<M extends Methods> {
    * Like `node.perform`, but records an undo step. A perform that times out is not recorded, even if it commits later.
    */
   perform<K extends keyof M & string>(name: K, ...rest: Rest<M[K]>): Promise<Action<Pick<M, K>> | undefined>
-  /** Groups performs into one step, such as all moves of a drag, until you call the returned function. After an undo, the group continues with a new step. */
+  /** Groups performs into one step, such as all moves of a drag, until you call the returned function or start another group. After an undo, the group continues with a new step. */
   group(): () => void
   /**
    * Undoes the last step by performing its inverses in reverse order. Optimistic performs are undone on screen at once, even
