@@ -35,10 +35,10 @@ export class Field extends EventTarget {
     return this.#value
   }
 
-  /** Moves the caret to the end, as browsers do. */
+  /** Normalizes line breaks and moves the caret to the end, as browsers do. */
   set value(value) {
-    this.#value = value
-    this.setSelectionRange(value.length)
+    this.#value = value.replace(/\r\n?/g, '\n')
+    this.setSelectionRange(this.#value.length)
   }
 
   setSelectionRange(start, end = start) {

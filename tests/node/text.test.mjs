@@ -34,6 +34,14 @@ describe('a shared text', () => {
     assert.deepEqual([`${ann}`, `${ben}`], ['Short |Meeting on Friday', 'Short Meeting on Friday|'])
   })
 
+  it('keeps Windows line breaks, which fields drop', async (t) => {
+    const { ann, ben, judge, sync } = await open(t, 'one\r\ntwo\r\nthree')
+    ann.type('A')
+    ben.setSelectionRange(ben.value.indexOf('two')).type('B')
+    await sync()
+    assert.equal(text.plainText(judge.getState()), 'one\r\nBtwo\r\nthreeA')
+  })
+
   it('does not interleave words typed at one place, and keeps a word inside a deleted range', async (t) => {
     const { ann, ben, judge, sync } = await open(t, 'aaa')
     for (const [i, character] of [...'xyz'].entries()) {

@@ -23,6 +23,8 @@ export const bindText = (field, { node, select, method, args = [], undo = node, 
   shown.unbind?.()
 
   const editsIn = (/** @type {unknown} */ state) => withHistory(select(state) ?? '').edits
+  // Fields drop these characters, which would shift every later offset.
+  const display = (/** @type {string} */ text) => text.replace(field.tagName === 'INPUT' ? /[\r\n]/g : /\r/g, ' ')
 
   const render = () => {
     // Setting the value would cancel the input method's composition.
@@ -35,7 +37,7 @@ export const bindText = (field, { node, select, method, args = [], undo = node, 
         return splice(revise(shared, ''), { ...shown.view, ...step })?.[1] ?? match(text, step)[0]
       }
       const { selectionStart: start, selectionEnd: end, selectionDirection } = field
-      field.value = text
+      field.value = display(text)
       // Some input types, such as `email`, have no selection. At first the caret stays at the end.
       if (start !== null && shown.view !== NO_VIEW) field.setSelectionRange(follow(start), follow(end ?? start), selectionDirection ?? undefined)
     }
@@ -49,8 +51,10 @@ export const bindText = (field, { node, select, method, args = [], undo = node, 
 
   const input = () => {
     const { text, view } = shown
-    if (field.value === text) return
-    const edit = editOf({ ...diff(text, field.value, field.selectionEnd ?? undefined), view })
+    const { at, remove, insert } = diff(display(text), field.value, field.selectionEnd ?? undefined)
+    if (!remove && !insert) return
+    const end = at + remove.length
+    const edit = editOf({ ...stepIn(text, at, end, insert), view })
     /** @type {TextEdit | undefined} */
     let earlier
     shown.isPerforming = true
@@ -66,7 +70,7 @@ export const bindText = (field, { node, select, method, args = [], undo = node, 
     }
     shown.isPerforming = false
     const seen = earlier ? view.seen : [...view.seen, edit.id]
-    Object.assign(shown, { text: field.value, view: { ...view, seen } })
+    Object.assign(shown, { text: text.slice(0, at) + insert + text.slice(end), view: { ...view, seen } })
     render()
   }
 
