@@ -78,6 +78,15 @@ describe('devtools', () => {
     await frame()
     assert.equal(text('summary code')[0], '"later"')
   })
+
+  it('replaces the overlay of a closed node, as after a hot reload', async () => {
+    const [old, other, current] = [node, leader, leader].map((node) => devtools(node))
+    document.body.append(old, other)
+    await node.close()
+    document.body.append(current)
+    assert.deepEqual([old, other, current].map(({ isConnected }) => isConnected), [false, true, true])
+    for (const panel of [other, current]) panel.remove()
+  })
 })
 
 it('a slow line keeps the order, also when it becomes fast again', async (test) => {

@@ -155,6 +155,10 @@ const define = () => {
     connectedCallback() {
       this.#watch()
       if (this.parentNode !== document.body) return this.removeAttribute('popover')
+      // Hot reloading runs the code again that adds the panel.
+      for (const other of [...document.body.children]) {
+        if (other !== this && other instanceof ConfluxDevtools && other.#node?.status().phase.startsWith('clos')) other.remove()
+      }
       this.setAttribute('popover', 'manual')
       this.#hint.textContent = `Alt+Shift+${this.shortcut.toUpperCase()}`
       document.addEventListener('keydown', this.#onKey, true)
