@@ -107,7 +107,8 @@ it('two users edit 240 cards on a slow connection, while a third reads', async (
   await ben.keyboard.press('Alt+Shift+D')
   await ben.waitForSelector('conflux-devtools', { state: 'hidden' })
 
-  await ann.fill('[type=search]', 'part 23')
+  await ann.click('[type=search]')
+  await ann.keyboard.type('part 23')
   await ann.waitForFunction("document.querySelectorAll('.card').length === 11")
   await ann.click('text=Delete')
   await ben.waitForSelector('aside', { state: 'detached' })

@@ -36,6 +36,7 @@ export const ACTIONS = {
   },
   async popup({ user, step, expect }) {
     await user.reconnectIfNeeded()
+    await user.waitForCopy()
     await user.page.click('#popup')
     await user.until("app.popup.app.hasState() && app.popup.document.querySelector('#leave')")
     expect({ item: `item${step}`, isLastClick: true })

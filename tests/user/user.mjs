@@ -19,6 +19,17 @@ export const eventually = async (check) => {
   }
 }
 
+/** Runs in the page: how many records the browser has of a document's room. */
+const countStored = async (room) => {
+  const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+  const found = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:room:') && name.endsWith(room))
+  if (!found) return 0
+  const database = await result(indexedDB.open(found.name))
+  const count = await result(database.transaction('records').objectStore('records').count())
+  database.close()
+  return count
+}
+
 export class User {
   document = 'a'
   /** Counts page loads. Order is guaranteed within each. */
@@ -95,6 +106,12 @@ export class User {
   /** Ends an outage if the document cannot be shown without a connection. */
   async reconnectIfNeeded() {
     if (this.kind !== 'offline-room' || !this.#seen.has(this.document)) await this.reconnect()
+  }
+
+  /** A second window can show the document offline only after the first one has stored it, a second after it was first opened. */
+  async waitForCopy() {
+    if (this.kind !== 'offline-room' || this.#upstream.port) return
+    await eventually(async () => assert.ok(await this.page.evaluate(countStored, this.document), `${this.name} waits for a stored copy`))
   }
 
   /** Types at the end of a field, with real key events. */
