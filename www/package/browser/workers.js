@@ -1,11 +1,11 @@
 // Starts the package's optional workers, also under Trusted Types, and warns once if the page refuses them.
 
-/** @type {{ createScriptURL(url: URL): any } | false | undefined} */
+/** @type {{ createScriptURL(url: URL | string): any } | false | undefined} */
 let policy
 let hasWarned = false
 
 /** The policy is private to this file and sees only the package's own URLs, so it checks nothing. */
-const trust = (/** @type {URL} */ url) => {
+const trust = (/** @type {URL | string} */ url) => {
   try {
     policy ??= /** @type {any} */ (globalThis).trustedTypes.createPolicy('conflux', { createScriptURL: String })
   } catch {
@@ -32,7 +32,10 @@ export const wrapWorker = (Native, onError) =>
         onError?.()
       }
       try {
-        super(trust(url), options)
+        // A worker's script must have the page's origin, but may import one from a CDN. Unlike a `blob:` URL, a `data:` URL is the
+        // same in every tab, as a SharedWorker needs.
+        const isForeign = url.protocol.startsWith('http') && url.origin !== globalThis.origin
+        super(trust(isForeign ? `data:text/javascript,import${encodeURIComponent(JSON.stringify(url))}` : url), options)
         this.onerror = failed
       } catch (error) {
         failed()
