@@ -26,11 +26,12 @@ const CONTESTS = {
   'fan-out': [30, 5],
   relay: [30, 6],
   rooms: [30, 10],
-  services: [150, 10],
+  services: [100, 10],
   redux: [90, 15],
   board: [45, 10],
   core: [40, 6],
   'first-page': [25, 8],
+  website: [25, 8],
   size: [20, 20],
 }
 

@@ -100,15 +100,22 @@ const crash = () => {
   location.replace(`crashed.html${location.search}`)
 }
 
+const lacksRelay = () => {
+  const isAbsent = $('share').dataset.state === 'absent'
+  if (isAbsent) note('Sharing with a phone needs a relay: run “npm create conflux” and choose devices.')
+  return isAbsent
+}
+
 if (room) {
   document.title = 'Conflux: a board for everybody who has its address'
   $('share').textContent = 'Invite'
-  $('share').onclick = invite
+  $('share').onclick = () => lacksRelay() || invite()
   $('faults').hidden = true
   $('about').replaceChildren('This board is in a room: a relay keeps it, and whoever has the address is in. ', make('a', { href: location.pathname, textContent: 'Back to the tabs of this browser' }))
   if (brought) node.ready.then(invite)
 } else {
   $('share').onclick = () => {
+    if (lacksRelay()) return
     const name = newRoom()
     sessionStorage.setItem(`conflux-demo-brought:${name}`, JSON.stringify(node.getState()))
     location.assign(`${location.pathname}#room=${name}`)
@@ -123,7 +130,7 @@ if (room) {
   }
   $('forget').onclick = () => node.destroy().then(() => location.reload())
 }
-watchParts()
+watchParts().then(() => room && lacksRelay())
 
 // ── The connection ───────────────────────────────────────────────────────────────────────────────────
 

@@ -6,10 +6,10 @@ const INTERVAL = 2_000
 
 /**
  * @param {HTMLElement} element A button or a link.
- * @param {'building' | 'ready' | 'failed'} state
+ * @param {'building' | 'ready' | 'failed' | 'absent'} state A static site has no relay. Its button stays enabled, to explain that.
  */
 const show = (element, state) => {
-  const isReady = state === 'ready'
+  const isReady = state === 'ready' || state === 'absent'
   element.dataset.state = state
   element.setAttribute('aria-disabled', String(!isReady))
   if (element instanceof HTMLButtonElement) element.disabled = !isReady

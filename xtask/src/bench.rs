@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result, ensure};
 use crate::build::{self, Build};
 use crate::options::Bench;
 use crate::tools::{self, cargo, command, output, run, step};
-use crate::{site, test};
+use crate::{lab, site, test, website};
 
 /// Runs the benchmarks.
 pub(crate) fn bench(options: &Bench) -> Result<()> {
@@ -46,6 +46,10 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         let site = folder.join("demo");
         site::build(&site, &package, None)?;
         contests.env("CONFLUX_SITE", site);
+    }
+    if needs(options, "website") {
+        website::build(&package, &lab::build()?)?;
+        contests.env("CONFLUX_WEBSITE", website::folder());
     }
     step("measuring: the machine should have nothing else to do");
     contests.args(options.quick.then_some("--quick"));

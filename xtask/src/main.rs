@@ -17,6 +17,7 @@ mod test;
 mod tools;
 mod traces;
 mod types;
+mod website;
 
 use std::process::ExitCode;
 
@@ -42,6 +43,7 @@ fn run(command: Command) -> Result<()> {
         Command::Build { quick: false } => build::package(Build::Small).map(|_| ()),
         Command::Demo(options) => demo::demo(&options),
         Command::Lab => lab::build().map(|_| ()),
+        Command::Site => website::website(),
         Command::Example { name } => example::example(&name),
         Command::Test { engines, full } => test::test(engines, full),
         Command::Lint => test::lint(),

@@ -9,6 +9,7 @@ pub(crate) enum Command {
     Build { quick: bool },
     Demo(Demo),
     Lab,
+    Site,
     Example { name: String },
     Test { engines: Engines, full: bool },
     Lint,
@@ -82,6 +83,8 @@ fn parser() -> OptionParser<Command> {
     });
     let lab =
         command("lab", "Build only the lab into target/lab-page", pure(()).map(|()| Command::Lab));
+    let site = "Build the website into target/site: demo, lab, playground and docs";
+    let site = command("site", site, pure(()).map(|()| Command::Site));
     let example = command("example", "Build the package, and start an example of www/examples", {
         let name = positional("NAME").help("The name of its folder");
         construct!(Command::Example { name })
@@ -138,7 +141,7 @@ fn parser() -> OptionParser<Command> {
     let ci = "Check everything: what must pass before a change lands";
     let ci = command("ci", ci, pure(()).map(|()| Command::Ci));
     construct!([
-        demo, build, test, lint, ci, example, lab, packaging, release, reference, sim, model,
+        demo, build, test, lint, ci, example, lab, site, packaging, release, reference, sim, model,
         mutants, coverage, bench
     ])
     .to_options()

@@ -11,7 +11,7 @@ use crate::build::{self, Build};
 use crate::options::Engines;
 use crate::process::Process;
 use crate::tools::{self, cargo, command, native, npm_tool, run, step};
-use crate::{lab, packaging, sims, site, types};
+use crate::{lab, packaging, sims, site, types, website};
 
 /// What the tests of the package need.
 pub(crate) struct Built {
@@ -50,10 +50,15 @@ impl Built {
         Ok(Self { package, site, chromium, headless })
     }
 
+    fn website(&self) -> Result<()> {
+        website::build(&self.package, &self.site.join("lab"))
+    }
+
     /// Tells a test where everything is.
     pub(crate) fn tell(&self, test: &mut Command) {
         tell(test, &self.package, &self.chromium);
         test.env("CONFLUX_SITE", &self.site).env("CONFLUX_PACKAGING", packaging::folder());
+        test.env("CONFLUX_WEBSITE", website::folder());
         test.envs(self.headless.iter().map(|path| ("CHROMIUM_HEADLESS", path)));
     }
 }
@@ -89,6 +94,7 @@ fn build_full() -> Result<Built> {
     let mut size = command("node", ["xtask/size.mjs"]);
     size.arg(&built.package).arg("--check");
     run(size)?;
+    built.website()?;
     bundlers.finish()?;
     packaging::prepare(&built.package)?;
     Ok(built)
@@ -111,7 +117,7 @@ fn all(built: &Built, full: bool) -> Result<()> {
     tools::run_together(PACKAGE_SEEDS.map(|options| sims::package(&built.package, options)))?;
     step("the built package in Node.js, and real tabs in a real browser");
     let always: &[&str] = &["node", "relay", "released", "operations", "browser"];
-    let slow: &[&str] = if full { &["package-sim", "demo", "packaging"] } else { &[] };
+    let slow: &[&str] = if full { &["package-sim", "demo", "packaging", "site"] } else { &[] };
     node_tests(&[slow, always].concat(), built)?;
     step("native tests, and the simulators");
     native.finish()
@@ -126,6 +132,7 @@ const PACKAGE_SEEDS: [&[&str]; 3] =
 fn other_engines(built: &Built) -> Result<()> {
     packaging::install()?.finish()?;
     packaging::prepare(&built.package)?;
+    built.website()?;
     for (engine, file) in [
         ("chromium", "browser/elastic.test.mjs"),
         ("chromium", "browser/tabs.test.mjs"),
@@ -134,6 +141,11 @@ fn other_engines(built: &Built) -> Result<()> {
         ("firefox", "browser/restrictions.test.mjs"),
         ("firefox", "browser/user.test.mjs"),
         ("firefox", "packaging/board.test.mjs"),
+        ("firefox", "site/playground.test.mjs"),
+        ("firefox", "site/site.test.mjs"),
+        ("firefox", "browser/cdn.test.mjs"),
+        ("webkit", "site/playground.test.mjs"),
+        ("webkit", "browser/cdn.test.mjs"),
         ("webkit", "browser/elastic.test.mjs"),
         ("webkit", "browser/user.test.mjs"),
         ("chromium", "engines/angular.test.mjs"),
@@ -205,6 +217,7 @@ pub(crate) fn lint() -> Result<()> {
     let tests = Process::start(with_clippy(native(&["test", "--no-run"])))?;
     tools::ensure_node()?;
     run(command(&npm_tool("eslint"), ["--max-warnings=0", "."]))?;
+    website::ensure_tools()?;
     run(command("node", ["xtask/check-types.mjs"]))?;
     tests.finish()?;
     run(with_clippy(native(&["build", "--benches"])))

@@ -129,11 +129,17 @@ pub(crate) fn check_node() -> Result<()> {
 /// Checks the version of Node.js, and installs the tools from npm if they are missing or outdated.
 pub(crate) fn ensure_node() -> Result<()> {
     check_node()?;
-    let installed = modified(&root().join("node_modules/.package-lock.json"));
-    if installed < modified(&root().join("package-lock.json")) {
+    ensure_packages(&root())
+}
+
+/// Installs the npm packages of a folder's lock file if they are missing or outdated.
+pub(crate) fn ensure_packages(folder: &Path) -> Result<()> {
+    let installed = modified(&folder.join("node_modules/.package-lock.json"));
+    if installed < modified(&folder.join("package-lock.json")) {
         step("installing tools from the npm registry");
         // Without scripts: that of the repository itself would build the package.
-        let install = command("npm", ["ci", "--silent", "--ignore-scripts"]);
+        let mut install = command("npm", ["ci", "--silent", "--ignore-scripts"]);
+        install.current_dir(folder);
         run(install).context("the tools cannot be installed")?;
     }
     Ok(())

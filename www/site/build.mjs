@@ -1,0 +1,65 @@
+// `node www/site/build.mjs FOLDER PACKAGE LAB`: builds the website from the packed package and the built lab.
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import * as esbuild from 'esbuild'
+import * as vitepress from 'vitepress'
+import { project } from '../../xtask/project.mjs'
+import { relocateFiles } from './docs/.vitepress/relocate.js'
+
+const [site, conflux, lab] = process.argv.slice(2).map((folder) => path.resolve(folder))
+const { homepage, repository } = project()
+const source = (/** @type {string} */ name) => fileURLToPath(new URL(name, import.meta.url))
+/** @type {(from: string, to: string, names: string[]) => void} */
+const copy = (from, to, names) => names.forEach((name) => cpSync(path.join(from, name), path.join(to, name)))
+
+/** @type {esbuild.BuildOptions} */
+const options = {
+  bundle: true,
+  minify: true,
+  format: 'esm',
+  logLevel: 'warning',
+  plugins: [{
+    name: 'conflux',
+    setup: (build) => build.onResolve({ filter: /^(\.\/)?conflux-wasm\// }, (args) => ({ path: path.join(conflux, `${path.basename(args.path, '.js')}.js`) })),
+  }],
+}
+
+/** Bundled, and with everything preloaded, because each level of imports costs a round trip. */
+const demo = async () => {
+  copy(source('../demo'), site, ['crashed.html', 'icon.svg', 'style.css'])
+  copy(conflux, site, ['conflux_bg.wasm', 'timer.js', 'ports.js'])
+  const { metafile } = await esbuild.build({ ...options, entryPoints: [source('../demo/app.js')], outdir: site, splitting: true, metafile: true })
+  const imports = Object.entries(metafile.outputs).find(([name]) => path.basename(name) === 'app.js')?.[1].imports ?? []
+  const preloads = [
+    ...imports.filter(({ kind }) => kind === 'import-statement').map((chunk) => `<link rel="modulepreload" href="${path.basename(chunk.path)}" />`),
+    '<link rel="preload" href="conflux_bg.wasm" as="fetch" crossorigin />',
+  ]
+  const links = [['Get started', 'docs/quick-start.html'], ['Playground', 'playground/'], ['Docs', 'docs/'], ...(repository ? [['Source', repository]] : [])]
+  const nav = `<nav>${links.map(([text, href]) => `<a href="${href}">${text}</a>`).join('')}</nav>`
+  const page = readFileSync(source('../demo/index.html'), 'utf8')
+  writeFileSync(path.join(site, 'index.html'), page.replace('</head>', `${preloads.join('')}</head>`).replace('<ul id="people"', `${nav}$&`))
+  writeFileSync(path.join(site, 'parts.json'), JSON.stringify({ rooms: 'absent', lab: 'ready' }))
+}
+
+const playground = async () => {
+  const outdir = path.join(site, 'playground')
+  copy(source('playground'), outdir, ['index.html', 'style.css', 'example.txt'])
+  await esbuild.build({ ...options, entryPoints: [source('playground/app.js')], outdir })
+  // A classic script, because Chromium starts no module worker in a sandboxed frame. Only pages use the URL.
+  await esbuild.build({ ...options, entryPoints: [source('playground/worker.js')], outdir, format: 'iife', target: 'es2022', define: { 'import.meta.url': '""' } })
+}
+
+const docs = async () => {
+  const outDir = path.join(site, 'docs')
+  await vitepress.build(source('docs'), { outDir })
+  copy(source('../../docs'), outDir, ['benchmarks.json'])
+  // Hosts serve this page at any depth, where its relative URLs would be wrong.
+  rmSync(path.join(outDir, '404.html'))
+  relocateFiles(outDir, homepage && `${homepage}docs/`)
+  writeFileSync(path.join(site, 'llms.txt'), readFileSync(path.join(outDir, 'llms.txt'), 'utf8').replaceAll('](./', '](docs/'))
+}
+
+rmSync(site, { recursive: true, force: true })
+cpSync(lab, path.join(site, 'lab'), { recursive: true })
+await Promise.all([demo(), playground(), docs()])

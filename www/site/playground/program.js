@@ -1,0 +1,52 @@
+// Turns the editor's text into a script for a worker. It only parses the text, and never runs it.
+import { parse } from 'acorn'
+
+/** @typedef {{ message: string, line?: number }} Problem */
+/** @typedef {{ name: string, value: string }} Parameter `value` is the default, as a user would type it. */
+/** @typedef {{ script: string, lines: number, parameters: Map<string, Parameter[]> }} Program */
+
+/** @type {(message: string, line?: number) => Error & Problem} */
+const problem = (message, line) => Object.assign(new Error(message), { line })
+
+/** @param {string} source @returns {any[]} */
+const statementsOf = (source) => {
+  try {
+    return parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true, allowAwaitOutsideFunction: false, allowHashBang: false }).body
+  } catch (/** @type {any} */ error) {
+    throw problem(error.message.replace(/ \(\d+:\d+\)$/, ''), error.loc?.line)
+  }
+}
+
+/** @param {any} parameter @returns {Parameter} */
+const parameterOf = ({ name, left, right }) => {
+  const literal = right?.type === 'Literal' ? right : undefined
+  return { name: name ?? left?.name ?? 'JSON', value: literal ? String(literal.value) : '' }
+}
+
+/**
+ * Throws a {@link Problem} if the text is not a program. Line numbers are the same in the script.
+ * @param {string} source
+ * @returns {Program}
+ */
+export const compile = (source) => {
+  let body = source
+  /** @type {Map<string, any>} */
+  const declared = new Map()
+  for (const statement of statementsOf(source)) {
+    const { type, start, loc } = statement
+    if (type === 'ExportNamedDeclaration' && statement.declaration) body = `${body.slice(0, start)}      ${body.slice(start + 'export'.length)}`
+    else if (type === 'ImportDeclaration') throw problem('The playground cannot import modules.', loc.start.line)
+    else if (type.startsWith('Export')) throw problem('Write `export const methods` and `export function reduce`.', loc.start.line)
+    const declaration = statement.declaration ?? statement
+    for (const { id, init } of declaration.declarations ?? [declaration]) declared.set(id?.name, init)
+  }
+  const missing = ['methods', 'reduce'].find((name) => !declared.has(name))
+  if (missing) throw problem(`The program must declare \`${missing}\`.`)
+  /** @type {any[]} */
+  const methods = declared.get('methods')?.properties ?? []
+  return {
+    script: `self.program = () => { 'use strict'; ${body}\n; return { methods, reduce } };\n`,
+    lines: source.split('\n').length,
+    parameters: new Map(methods.filter(({ value }) => value?.params).map(({ key, value }) => [key.name ?? key.value, value.params.map(parameterOf)])),
+  }
+}
