@@ -51,6 +51,7 @@ jobs:
           path: |
             target/release-files/conflux-wasm-*.tgz
             target/release-files/conflux-relay-[0-9]*.tgz
+            target/release-files/create-conflux-*.tgz
           if-no-files-found: error
 
   publish:
@@ -70,9 +71,9 @@ jobs:
       - name: The tag names the version that was built
         run: ls "packages/conflux-wasm-${GITHUB_REF_NAME#v}.tgz"
       # What is there already is left out, so that a run that failed half-way can be repeated.
-      - name: Publish to npm, the programs before the package that names them
+      - name: Publish to npm, each package after those that it needs
         run: |
-          for package in packages/conflux-relay-[a-z]*.tgz packages/conflux-relay-[0-9]*.tgz packages/conflux-wasm-*.tgz; do
+          for package in packages/conflux-relay-[a-z]*.tgz packages/conflux-relay-[0-9]*.tgz packages/conflux-wasm-*.tgz packages/create-conflux-*.tgz; do
             name=$(tar --extract --to-stdout --file "$package" package/package.json | jq --raw-output '.name + "@" + .version')
             npm view "$name" version || npm publish --access public "./$package"
           done

@@ -22,6 +22,9 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
     if !only_relay {
         let tarball = build::tarball(&build::release()?)?;
         fs::copy(&tarball, folder.join(tarball.file_name().unwrap_or_default()))?;
+        let mut create = command("node", ["xtask/pack-create.mjs", env!("CARGO_PKG_VERSION")]);
+        create.arg(&folder);
+        run(create)?;
         crates(&folder)?;
         step("installing them");
         let mut tests = command("node", ["--test", "--test-concurrency=1", "tests/install/"]);

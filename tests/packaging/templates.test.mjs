@@ -1,0 +1,31 @@
+// The templates of `create-conflux`, with the tools that are installed here. `cargo xtask release` also installs each one.
+import { execFileSync } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
+import path from 'node:path'
+import { after, it } from 'node:test'
+import { launch } from '../browser/support.mjs'
+import { FRAMEWORKS, npm, serving, sharesTodos } from '../install/project.mjs'
+
+const browser = await launch()
+after(() => browser.close())
+
+const create = (framework, share) => {
+  const cwd = path.join(process.env.CONFLUX_PACKAGING, `created-${framework}-${share}`)
+  execFileSync(process.execPath, ['www/create/index.js', cwd, '--framework', framework, '--share', share])
+  return { cwd }
+}
+// Vite serves only files in the workspace, and this file marks the folder as one.
+await writeFile(path.join(process.env.CONFLUX_PACKAGING, 'lerna.json'), '{}')
+
+for (const framework of FRAMEWORKS) {
+  it(`${framework} has correct types, and shares its list between tabs`, async () => {
+    const options = create(framework, 'tabs')
+    await npm(['run', 'check'], options)
+    await serving('dev', options, (address) => sharesTodos(browser, address, 'tabs'))
+  })
+}
+
+it('the template for devices has correct types, and passes the shared test', async () => {
+  const options = create('none', 'devices')
+  for (const script of ['check', 'test']) await npm(['run', script], options)
+})

@@ -1,0 +1,36 @@
+import { useProvisional } from 'conflux-wasm/solid'
+import { Index, createSignal } from 'solid-js'
+import { node } from './store'
+
+export function App() {
+  const todos = useProvisional(node)
+  const [text, setText] = createSignal('')
+
+  function add(event: SubmitEvent) {
+    event.preventDefault()
+    node.perform('add', [text()])
+    setText('')
+  }
+
+  return (
+    <>
+      <form onSubmit={add}>
+        <input value={text()} onInput={(event) => setText(event.target.value)} aria-label="New to-do" placeholder="What needs doing?" required />
+        <button>Add</button>
+      </form>
+      <ul>
+        <Index each={todos()}>
+          {(todo) => (
+            <li>
+              <label>
+                <input type="checkbox" checked={todo().done} onChange={() => node.perform('setDone', [todo().id, !todo().done])} />
+                {todo().text}
+              </label>
+              <button aria-label={`Remove ${todo().text}`} onClick={() => node.perform('remove', [todo().id])}>×</button>
+            </li>
+          )}
+        </Index>
+      </ul>
+    </>
+  )
+}
