@@ -53,6 +53,8 @@ it('shows each kind of error at its line', async (t) => {
   for (const [source, problem, needsCall] of [
     [`${REDUCE}\n\nconst methods = {,}`, 'Line 3: Unexpected token'],
     [`\nimport x from 'x'`, 'Line 2: The playground cannot import'],
+    [`${REDUCE}\nconst methods = import.meta`, 'Line 2: '],
+    [`${REDUCE}\n0<!--a;\`\n}; for (;;); () => { //\``, 'Line 3: '],
     [REDUCE, 'must declare `methods`'],
     [`${REDUCE}\nconst methods = {}\n\nthrow new Error('at the top')`, 'Line 4: at the top'],
     [`const methods = {}\nfunction reduce() { throw new Error('no state') }`, 'Line 2: no state'],
@@ -71,13 +73,15 @@ it('shows each kind of error at its line', async (t) => {
   assert.match(await page.evaluate('location.hash'), /%%%/)
 })
 
-it('stops a program that hangs, and runs the next one', async (t) => {
+it('stops a program that hangs or floods the page, and runs the next one', async (t) => {
   const page = await open(t, toFragment(`${REDUCE}\nconst methods = {}\nfor (;;);`))
   await shows(page, '#problem', 'did not respond')
   await load(page, `${REDUCE}\nconst methods = { spin(item) { for (;;); } }`)
   await formed(page)
   await add(page, 'A', 'x')
   await shows(page, '#problem', 'did not respond')
+  await load(page, `${REDUCE}\nconst methods = {}\nMessagePort.prototype.addEventListener = function () { for (let i = 0; i < 1e4; i++) this.postMessage({ type: 'result' }) }`)
+  await shows(page, '#problem', 'too many messages')
   await load(page, `${REDUCE}\nconst methods = { fine: (item) => item }`)
   await shows(page, '#A form', 'fine')
   await add(page, 'A', 'x')

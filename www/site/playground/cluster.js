@@ -4,9 +4,22 @@
 /** @import { Sandbox } from './sandbox.js' */
 
 export const MEMBERS = ['A', 'B', 'C']
-/** A worker hangs if it misses this many pings in a row. A count, unlike a deadline, is also right after the page was suspended. */
-const MAX_MISSED = 12
 const PING_INTERVAL = 250
+/** How many intervals a worker may take to answer a ping, and to start. A count, unlike a deadline, is right after the page was suspended. */
+const MAX_MISSED = 12
+const MAX_STARTING = 60
+/** How many messages a worker may send per interval. One that is rendered counts as `EVENT_COST`. */
+const MAX_MESSAGES = 10_000
+const EVENT_COST = 20
+/** The longest text that is passed on, in characters, and the most methods. */
+const MAX_TEXT = 20_000
+const MAX_METHODS = 50
+
+/** @param {any} event */
+const truncate = ({ type, line, pending, names, ...texts }) => {
+  const [text, message, error, role] = ['text', 'message', 'error', 'role'].map((name) => texts[name] && String(texts[name]).slice(0, MAX_TEXT))
+  return { type, line, pending: Number(pending), names: names?.slice(0, MAX_METHODS), text, message, error, role }
+}
 
 /**
  * @param {Sandbox} sandbox
@@ -15,25 +28,33 @@ const PING_INTERVAL = 250
  * @param {(id: string, event: any) => void} emit gets a node's events, which are untrusted
  */
 export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
-  /** @type {Map<string, ReturnType<Sandbox['start']> & { missed?: number }>} */
+  /** @type {Map<string, ReturnType<Sandbox['start']> & { nonce?: number, patience: number, messages: number }>} */
   const running = new Map()
   /** @type {Record<string, Uint8Array<ArrayBuffer>[]>} */
   const disks = Object.fromEntries(MEMBERS.map((id) => [id, []]))
 
   /** @type {(id: string, message: any) => void} */
   const receive = (id, message) => {
-    if (message.type === 'alive') Object.assign(running.get(id) ?? {}, { missed: 0 })
+    const sender = running.get(id)
+    if (!sender) return
+    const isEvent = !['frame', 'append', 'replace', 'pong'].includes(message.type)
+    sender.messages += isEvent ? EVENT_COST : 1
+    if (sender.messages > MAX_MESSAGES) abort(id, 'sent too many messages')
+    else if (isEvent) emit(id, truncate(message))
     else if (message.type === 'append') disks[id].push(message.bytes)
     else if (message.type === 'replace') disks[id] = [message.bytes]
-    else if (message.type !== 'frame') emit(id, message)
-    else for (const [other, worker] of running) if (other !== id && (message.to ?? other) === other) worker.send(message)
+    else if (message.type === 'frame') for (const other of MEMBERS.filter((other) => other !== id && (message.to ?? other) === other)) running.get(other)?.send(message)
+    else if (sender.nonce && message.nonce === sender.nonce) Object.assign(sender, { nonce: undefined, patience: MAX_MISSED })
   }
 
   /** Starts a node from what it has stored. @param {string} id */
   const start = (id) => {
     const worker = sandbox.start(id, script + runtime, (message) => receive(id, message))
+    // The first answer precedes the user's code.
+    const nonce = 1 + Math.random()
+    worker.send({ type: 'ping', nonce })
     worker.send({ type: 'start', members: MEMBERS, lines, disk: Uint8Array.from(disks[id].flatMap((bytes) => [...bytes])) })
-    running.set(id, worker)
+    running.set(id, { ...worker, nonce, patience: MAX_STARTING, messages: 0 })
     emit(id, { type: 'status', role: 'starting' })
   }
 
@@ -44,16 +65,17 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
     emit(id, { type: 'status', role: 'crashed' })
   }
 
+  /** Stops all nodes, because the others would retry a perform and fail in turn. @type {(id: string, why: string) => void} */
+  const abort = (id, why) => {
+    MEMBERS.forEach(crash)
+    emit(id, { type: 'problem', message: `Node ${id} ${why}, so the program was stopped. Is there an infinite loop?` })
+  }
+
   const watchdog = setInterval(() => {
     for (const [id, worker] of running) {
-      if (worker.missed === undefined) continue
-      if (++worker.missed <= MAX_MISSED) {
-        worker.send({ type: 'ping' })
-        continue
-      }
-      // The others would retry the perform, and hang in turn.
-      MEMBERS.forEach(crash)
-      emit(id, { type: 'problem', message: `Node ${id} did not respond for ${(MAX_MISSED * PING_INTERVAL) / 1000} seconds, so the program was stopped. Is there an infinite loop?` })
+      worker.messages = 0
+      if (!worker.nonce) worker.send({ type: 'ping', nonce: (worker.nonce = 1 + Math.random()) })
+      else if (--worker.patience === 0) abort(id, 'did not respond')
     }
   }, PING_INTERVAL)
 

@@ -8,10 +8,10 @@ import { parse } from 'acorn'
 /** @type {(message: string, line?: number) => Error & Problem} */
 const problem = (message, line) => Object.assign(new Error(message), { line })
 
-/** @param {string} source @returns {any[]} */
-const statementsOf = (source) => {
+/** @param {string} source @param {'module' | 'script'} sourceType @returns {any[]} */
+const statementsOf = (source, sourceType) => {
   try {
-    return parse(source, { ecmaVersion: 'latest', sourceType: 'module', locations: true, allowAwaitOutsideFunction: false, allowHashBang: false }).body
+    return parse(source, { ecmaVersion: 'latest', sourceType, locations: true, allowHashBang: false }).body
   } catch (/** @type {any} */ error) {
     throw problem(error.message.replace(/ \(\d+:\d+\)$/, ''), error.loc?.line)
   }
@@ -32,7 +32,7 @@ export const compile = (source) => {
   let body = source
   /** @type {Map<string, any>} */
   const declared = new Map()
-  for (const statement of statementsOf(source)) {
+  for (const statement of statementsOf(source, 'module')) {
     const { type, start, loc } = statement
     if (type === 'ExportNamedDeclaration' && statement.declaration) body = `${body.slice(0, start)}      ${body.slice(start + 'export'.length)}`
     else if (type === 'ImportDeclaration') throw problem('The playground cannot import modules.', loc.start.line)
@@ -40,6 +40,8 @@ export const compile = (source) => {
     const declaration = statement.declaration ?? statement
     for (const { id, init } of declaration.declarations ?? [declaration]) declared.set(id?.name, init)
   }
+  // Scripts have a different grammar: `<!--` starts a comment, and `import.meta` and a top-level `await` are errors.
+  statementsOf(body, 'script')
   const missing = ['methods', 'reduce'].find((name) => !declared.has(name))
   if (missing) throw problem(`The program must declare \`${missing}\`.`)
   /** @type {any[]} */

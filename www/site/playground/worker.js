@@ -1,9 +1,6 @@
 // One node of the playground. This script is bundled with the `inline` build, and appended to the user's program.
 import conflux from 'conflux-wasm/inline'
 
-/** The most characters of a state that are sent to the page. */
-const MAX_SHOWN = 20_000
-
 /** @param {any} error @param {number} lines how many lines of this script are the user's */
 const problemOf = (error, lines) => {
   const frames = [...String(error?.stack).matchAll(/:(\d+):\d+\)?$/gm)]
@@ -48,7 +45,7 @@ const start = (id, port, { members, disk, lines }) => {
       replace: (/** @type {Uint8Array} */ bytes) => port.postMessage({ type: 'replace', bytes: bytes.slice() }),
     },
   })
-  const sendState = () => port.postMessage({ type: 'state', text: JSON.stringify(node.getState(), null, 2)?.slice(0, MAX_SHOWN) })
+  const sendState = () => port.postMessage({ type: 'state', text: JSON.stringify(node.getState(), null, 2) })
   const sendStatus = () => {
     const { role, phase, pending } = node.status()
     port.postMessage({ type: 'status', role: phase === 'member' ? role : 'starting', pending })
@@ -70,10 +67,12 @@ const start = (id, port, { members, disk, lines }) => {
   sendStatus()
 }
 
+// The page could not watch a nested worker.
+Reflect.deleteProperty(self, 'Worker')
+
 self.onmessage = ({ data: id, ports: [port] }) => {
   port.onmessage = ({ data }) => {
-    // The page watches for hangs from the first answer on, so this goes out before the user's code runs.
-    if (data.type !== 'frame') port.postMessage({ type: 'alive' })
+    if (data.type === 'ping') port.postMessage({ type: 'pong', nonce: data.nonce })
     if (data.type !== 'start') return
     try {
       start(id, port, data)
