@@ -41,9 +41,6 @@ for (const framework of FRAMEWORKS) {
       await serving('dev', options, async (address) => {
         await sharesTodos(browser, address, share)
         t.diagnostic(`two pages shared a to-do ${((performance.now() - began) / 1000).toFixed(1)} s after \`npm create\``)
-        if (share === 'tabs') return
-        const [file] = await readdir(path.join(options.cwd, 'conflux-data'))
-        assert.equal((await fetch(`${address}conflux-data/${file}`)).status, 403)
       })
       for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
       if (share === 'devices') await serving('start', options, (address) => sharesTodos(browser, address, share))

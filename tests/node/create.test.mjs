@@ -42,6 +42,12 @@ it('derives a safe name from any folder, and writes beside other files', (t) => 
   }
 })
 
+it('understands the values that npm passes when the separator is missing', (t) => {
+  const { read, create } = sandbox(t)
+  create('app', 'tabs', 'vue')
+  assert.deepEqual(Object.keys(JSON.parse(read('app/package.json')).dependencies), ['conflux-wasm', 'vue'])
+})
+
 it('writes nothing if a file exists', (t) => {
   const { at, read, create } = sandbox(t)
   for (const name of ['one/src', 'two', 'three']) mkdirSync(at(name), { recursive: true })
@@ -59,7 +65,7 @@ it('explains bad arguments', (t) => {
   const { cwd, create } = sandbox(t)
   for (const [args, message] of [
     [['app', '--framework', 'angular'], /^INVALID_ARGUMENT: --framework must be one of react, .* but is "angular"/],
-    [['app', 'react', 'tabs'], /^INVALID_ARGUMENT: .*Put "--" before the flags/],
+    [['my', 'app'], /^INVALID_ARGUMENT: Expected one name/],
     [['app', '--template', 'react'], /^INVALID_ARGUMENT: .*--template/],
     [['app', '--framework', 'react'], /^MISSING_ARGUMENT: --share/],
   ]) assert.match(create(...args).stderr, message)

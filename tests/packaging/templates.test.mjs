@@ -1,6 +1,7 @@
 // The templates of `create-conflux`, with the tools that are installed here. `cargo xtask release` also installs each one.
+import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { writeFile } from 'node:fs/promises'
+import { cp, mkdir, symlink, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
@@ -25,7 +26,17 @@ for (const framework of FRAMEWORKS) {
   })
 }
 
-it('the template for devices has correct types, and passes the shared test', async () => {
+it('the template for devices starts its relay, serves no private files, and passes the shared test', async () => {
   const options = create('none', 'devices')
+  const at = (name) => path.join(options.cwd, name)
+  await cp('relay/npm', at('node_modules/conflux-relay'), { recursive: true })
+  const binaries = `node_modules/conflux-relay-${process.platform}-${process.arch}`
+  await mkdir(at(binaries))
+  await symlink(process.env.CONFLUX_RELAY, at(`${binaries}/conflux-relay`))
+  await writeFile(at('.npmrc'), '')
   for (const script of ['check', 'test']) await npm(['run', script], options)
+  await serving('dev', options, async (address) => {
+    await sharesTodos(browser, address, 'devices')
+    for (const name of ['conflux-data/rooms.sqlite', '.npmrc']) assert.equal((await fetch(address + name)).status, 403, name)
+  })
 })

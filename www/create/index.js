@@ -26,9 +26,11 @@ const readArguments = () => {
     const options = /** @type {const} */ ({ framework: { type: 'string' }, share: { type: 'string' }, help: { type: 'boolean', short: 'h' } })
     // Unlike npm, pnpm and Yarn pass the separator on.
     const { values, positionals } = parseArgs({ options, allowPositionals: true, args: process.argv.slice(2).filter((arg) => arg !== '--') })
-    // Without the separator, npm keeps the flags and passes only their values.
-    if (positionals.length > 1) throw new Error(`Expected one name, but got: ${positionals.join(', ')}. Put "--" before the flags`)
-    return { ...values, name: positionals[0] }
+    // Without the separator, which PowerShell removes, npm keeps the flags and passes only their values.
+    const [name, ...rest] = positionals
+    const [framework, share] = [valuesOf('framework'), valuesOf('share')].map((known) => rest.find((value) => known.includes(value)))
+    if (rest.some((value) => value !== framework && value !== share)) throw new Error(`Expected one name, but got: ${positionals.join(', ')}`)
+    return { framework, share, ...values, name }
   } catch (/** @type {any} */ error) {
     throw fail('INVALID_ARGUMENT', `${error.message}\n${USAGE}`)
   }
