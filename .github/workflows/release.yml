@@ -40,7 +40,10 @@ jobs:
   packages:
     runs-on: ubuntu-24.04
     steps:
+      # The release installs from this clone, and Cargo cannot fetch from a shallow one.
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: 24

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 
 use crate::tools::{self, cargo, command, run, step};
-use crate::{build, files};
+use crate::{build, files, test};
 
 /// Makes the npm packages and the crates, or only the relay's packages for this platform.
 pub(crate) fn release(only_relay: bool) -> Result<()> {
@@ -27,7 +27,8 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
         run(create)?;
         crates(&folder)?;
         step("installing them");
-        let mut tests = command("node", ["--test", "--test-concurrency=1", "tests/install/"]);
+        let mut tests = command("node", ["--test", "--test-concurrency=1"]);
+        tests.args(test::files_in(&["install"])?);
         tests.env("CONFLUX_RELEASE", &folder).env("CHROMIUM", tools::ensure_chromium()?);
         run(tests)?;
     }

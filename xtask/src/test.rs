@@ -166,6 +166,15 @@ fn other_engines(built: &Built) -> Result<()> {
 
 /// Runs the test files of some folders with Node.js's own test runner.
 pub(crate) fn node_tests(folders: &[&str], built: &Built) -> Result<()> {
+    // More at once than there are processors here, because many wait for time to pass.
+    let mut tests = command("node", ["--test", "--test-concurrency=3", "--test-timeout=1200000"]);
+    tests.args(files_in(folders)?);
+    built.tell(&mut tests);
+    run(tests)
+}
+
+/// The test files of some folders. Only Node.js 20 accepts a folder itself.
+pub(crate) fn files_in(folders: &[&str]) -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for folder in folders {
         for file in fs::read_dir(tools::root().join("tests").join(folder))? {
@@ -177,11 +186,7 @@ pub(crate) fn node_tests(folders: &[&str], built: &Built) -> Result<()> {
     }
     // Long ones first, so that none is left alone at the end.
     files.sort_by(|one, other| other.cmp(one));
-    // More at once than there are processors here, because many wait for time to pass.
-    let mut tests = command("node", ["--test", "--test-concurrency=3", "--test-timeout=1200000"]);
-    tests.args(files.into_iter().map(|(_, path)| path));
-    built.tell(&mut tests);
-    run(tests)
+    Ok(files.into_iter().map(|(_, path)| path).collect())
 }
 
 /// Changes the core, or the package's JavaScript, one place at a time, and prints the changes that
