@@ -56,7 +56,10 @@ impl Dispatcher {
     }
 
     fn set_demand(&mut self, room: &Arc<str>, demand: Option<Demand>) {
-        let Some(demand) = demand else { return drop(self.rooms.remove(room)) };
+        let Some(demand) = demand else {
+            self.rooms.remove(room);
+            return;
+        };
         let now = Instant::now();
         let mut pending = Pending { demand, since: now, next: now, attempts: 0 };
         self.announce(room, &mut pending);
