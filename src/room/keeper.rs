@@ -127,7 +127,7 @@ pub struct Keeper {
     questions: Vec<Question>,
     /// The log is being asked for its end, which was here before.
     asking: Option<Position>,
-    /// See [`Keeper::await_first_state`].
+    /// See [`Keeper::expect_first_state`].
     lacks_first_state: bool,
     out: Output,
 }
@@ -177,7 +177,7 @@ impl Keeper {
     }
 
     /// Pings the judge unless it is heard soon, even if no connected guest could replace it.
-    pub fn await_judge(&mut self) {
+    pub fn expect_judge(&mut self) {
         if let Some(judge) = &mut self.judge {
             judge.is_awaited = true;
         }
@@ -185,7 +185,7 @@ impl Keeper {
 
     /// A judge will load this room's first state from elsewhere. Until it is in the log, only guests
     /// that may seed can judge or read, or the others would take their initial state for the room's.
-    pub fn await_first_state(&mut self) {
+    pub fn expect_first_state(&mut self) {
         // The first record appoints a judge.
         self.lacks_first_state = self.end.index <= 1;
     }

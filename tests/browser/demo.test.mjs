@@ -85,7 +85,7 @@ describe('the demo', () => {
     await other.keyboard.press('Control+Shift+z')
     await one.waitForFunction(`node.getState().notes[0].x > ${before + 100}`)
     await one.click('#undo')
-    await other.waitForFunction("node.getState().notes[0].text === ''")
+    await other.waitForFunction("document.querySelector('.note textarea').value === ''")
     await other.click('.note button')
     await one.waitForSelector('.note', { state: 'detached' })
     // There is nothing left to take back.

@@ -407,7 +407,11 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
     heartbeat(&mut rig);
     assert_eq!((rig.code(2), rig.outcome(3)), (Some("TIMEOUT"), None));
     take_sent(&mut rig);
-    rig.append(1, vec![Rig::command(2, &encode(&Command::Close { session: 1 }))]);
+    // Performs are only sent early to a cluster that has a state.
+    let found =
+        encode(&Command::Found { version: 1, state: 0_u64.to_le_bytes().as_slice().into() });
+    let close = encode(&Command::Close { session: 1 });
+    rig.append(1, vec![Rig::command(2, &found), Rig::command(3, &close)]);
     assert_eq!(rig.client.session(), None);
     assert_eq!(rig.client.waiting(), 3);
     let sent = take_sent(&mut rig);
@@ -419,8 +423,8 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
     // This leader ignores it, as older releases do.
     assert_eq!(early, SessionRef { id: 0, nonce });
     let open = encode(&Command::Open { nonce, by: Performer::default() });
-    rig.append(2, vec![Rig::command(3, &open)]);
-    let next = SessionRef { id: 3, nonce };
+    rig.append(3, vec![Rig::command(4, &open)]);
+    let next = SessionRef { id: 4, nonce };
     let sent = take_sent(&mut rig);
     let [store::Body::Perform { session: to, ack: 1, first: 1, requests }] = &sent[..] else {
         panic!("{sent:?}")
@@ -428,7 +432,7 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
     let methods: Vec<_> = requests.iter().filter_map(|r| r.method.as_deref()).collect();
     assert_eq!((*to, methods), (next, vec!["first", "third", "fourth"]));
     // A late verdict of the old session says nothing, and the new ones settle all, once.
-    let verdict = |seq| (seq, 3, store::Verdict::Nothing);
+    let verdict = |seq| (seq, 4, store::Verdict::Nothing);
     let old = vec![verdict(2), verdict(1)];
     receive_from_leader(&mut rig, store::Body::Verdicts { session, verdicts: old });
     assert_eq!(rig.settled.len(), 1);

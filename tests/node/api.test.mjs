@@ -357,7 +357,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         assert.deepEqual(Object.keys(node.status()).toSorted(), [
           'access', 'adopted', 'clusterSize', 'commitIndex', 'connected', 'counters', 'hasState', 'hidden', 'id', 'isolated', 'lastApplied',
           'lastIndex', 'leaderId', 'learners', 'matchIndex', 'members', 'migrationError', 'paused', 'pending', 'phase', 'present', 'reason', 'role',
-          'running', 'snapshotIndex', 'term',
+          'running', 'snapshotIndex', 'term', 'waitingForJudge',
         ])
         await node.close()
       })
@@ -375,7 +375,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         assert.equal(heard.leader.at(-1), first.status().id)
         assert.ok(heard.leader.every((id, i) => id !== heard.leader[i - 1]), 'each change once')
         assert.ok(heard.status.length > 0)
-        assert.throws(() => some[0].on('weather', () => {}), /knows the events leader, members, status, error, divergence, outdated, commit, presence, provisional and refused/)
+        assert.throws(() => some[0].on('weather', () => {}), /knows the events leader, members, status, error, divergence, outdated, commit, presence, provisional, pending, rejected and refused/)
         await closeAll(some)
       })
 

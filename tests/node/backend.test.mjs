@@ -7,7 +7,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
 import WebSocket from 'ws'
-import { sign } from '../../www/examples/game/tokens.mjs'
+import { signWith as sign } from './tokens.mjs'
 import { closeAll, imported as conflux, reduce, startRelay } from './support.mjs'
 
 const key = 'a key for tests, of more than 32 bytes'

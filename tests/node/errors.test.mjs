@@ -107,6 +107,8 @@ const PROVOKED = {
 const NO_CODES = [
   // The message of a CANNOT_LOAD has the message of this error, and not its code.
   'BAD_SNAPSHOT',
+  // Parts of a token, and a tag name.
+  'ES256', 'HS256', 'JWT', 'RS256', 'INPUT',
   // Redis commands.
   'CLIENT', 'LIST', 'NUMSUB', 'PUBSUB', 'TYPE',
   // What the Redux DevTools send and get.

@@ -28,7 +28,7 @@ const coreClass = () =>
 
     calls = []
     now = {
-      id: 'a', phase: 'member', role: 'leader', leaderId: 'a', members: ['a'], paused: false, isolated: false, connected: true, access: null, reason: null, counters: { framesSent: 0 },
+      id: 'a', phase: 'member', role: 'leader', leaderId: 'a', members: ['a'], paused: false, isolated: false, connected: true, access: null, reason: null, waitingForJudge: false, counters: { framesSent: 0 },
     }
 
     constructor(options, transport, hooks, initial, hidden) {
@@ -532,7 +532,7 @@ describe('perform and read', () => {
       [['append', [], 'soon'], 'perform() wants a timeout in ms, and got "soon"'],
       [['append', [], { timeout: {} }], 'perform() wants a timeout in ms, and got an object'],
       [['append', [], { optimistic: 1 }], 'perform() wants `optimistic` to be true or false, and got 1'],
-      [['append', [], { timout: 5 }], 'perform() has the options timeout, optimistic, latest and combine, and got `timout`'],
+      [['append', [], { timout: 5 }], 'perform() has the options timeout, optimistic, latest, combine, sendAs and onPredict, and got `timout`'],
     ]) {
       await assert.rejects(node.perform(...args), { code: 'INVALID_ARGUMENT', message })
       const told = await new Promise((resolve) => {
@@ -617,7 +617,7 @@ describe('listeners', () => {
   it('are asked for by name, with a function', () => {
     const { node } = make()
     assert.throws(() => node.on('weather', () => {}), {
-      code: 'INVALID_ARGUMENT', message: 'on() knows the events leader, members, status, error, divergence, outdated, commit, presence, provisional and refused, and got "weather"',
+      code: 'INVALID_ARGUMENT', message: 'on() knows the events leader, members, status, error, divergence, outdated, commit, presence, provisional, pending, rejected and refused, and got "weather"',
     })
     assert.throws(() => node.on('status', 5), { code: 'INVALID_ARGUMENT', message: 'on() wants a function, and got 5' })
     assert.throws(() => node.subscribe(null), { code: 'INVALID_ARGUMENT', message: 'subscribe() wants a function, and got nothing' })

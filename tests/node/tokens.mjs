@@ -8,11 +8,14 @@ import { startRelay } from './support.mjs'
 
 const key = 'k'.repeat(40)
 
-export const sign = (claims, seconds = 600) => {
-  const parts = [{ alg: 'HS256' }, { exp: Date.now() / 1000 + seconds, sub: 'user', ...claims }]
+/** Signs exactly these claims. By default they expire in ten minutes. */
+export const signWith = (key, claims) => {
+  const parts = [{ alg: 'HS256' }, { exp: Date.now() / 1000 + 600, ...claims }]
   const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
   return `${text}.${createHmac('sha256', key).update(text).digest('base64url')}`
 }
+
+export const sign = (claims, seconds = 600) => signWith(key, { exp: Date.now() / 1000 + seconds, sub: 'user', ...claims })
 
 /** Starts a relay until the end of the file. Only the `judge` role judges. Returns its URL. */
 export const relayWithTokens = (...args) => binaryWithTokens(undefined, ...args)

@@ -1,7 +1,7 @@
 // HTTP requests as backends send them.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { sign } from '../../www/examples/game/tokens.mjs'
+import { signWith as sign } from '../node/tokens.mjs'
 import { eventually, folderWith, join, numbers, relay, secret, visit } from './support.mjs'
 
 const route = '/api/rooms/r/perform'

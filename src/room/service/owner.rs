@@ -71,7 +71,7 @@ impl Owner {
     ) -> Self {
         let mut keeper = Keeper::new(end, 0, seed);
         if config.is_seeded {
-            keeper.await_first_state();
+            keeper.expect_first_state();
         }
         Self {
             frames,
@@ -289,7 +289,7 @@ impl Owner {
                 self.notify(connection, introduction);
             }
             if self.config.on_demand {
-                self.keeper.await_judge();
+                self.keeper.expect_judge();
             }
         }
         self.send(relay, ToBranch::Frame { to: connection, frame });

@@ -80,8 +80,9 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   const state = creator(watch(set), get, api)
   // `persist` returns what it has loaded, and keeps the defaults in its own `getInitialState`.
   const initial = api.getInitialState === getInitialState ? state : api.getInitialState()
-  if (api.devtools && !hasDevtoolsOutside) throw fail('INVALID_OPTIONS', 'Invalid options: put `devtools` around `shared`, or time travel would be shared')
-  if (!Array.isArray(keys)) throw fail('INVALID_OPTIONS', 'Invalid options: `keys` is required: list the keys to share')
+  // Otherwise time travel would be shared.
+  if (api.devtools && !hasDevtoolsOutside) throw fail('INVALID_OPTIONS', 'Invalid options: put `devtools` around `shared`')
+  if (!Array.isArray(keys)) throw fail('INVALID_OPTIONS', 'Invalid options: `keys` is required')
   const wrong = keys.find((key) => !(key in initial) || typeof initial[key] === 'function')
   if (wrong) throw fail('INVALID_OPTIONS', `Invalid options: \`keys\` has \`${wrong}\`, which is no value of the initial state`)
 
