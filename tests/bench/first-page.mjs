@@ -12,7 +12,7 @@ export const compares =
   'Chromium with an empty cache, throttled to 1.6 Mbit/s and 150 ms, gzip. Requests include the page itself. Without a ' +
   'preload link, the page, `browser.js`, `conflux.js` and the `.wasm` file load in sequence: “downloads only” is that floor.'
 
-const NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 }
+export const NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 }
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm' }
 const PACKAGE = '/node_modules/conflux-wasm/'
 const WASM = 'the .wasm file alone'

@@ -12,8 +12,7 @@ import { print } from './table.mjs'
 
 /**
  * The contests in the order of their worth, with the seconds that the rounds of each may take in a full run and in a
- * quick one. A second round may take half as long again, and `process` needs another minute in a full run: all together
- * end within about 20 minutes.
+ * quick one. A second round may take half as long again, and `process` needs another minute in a full run.
  */
 const CONTESTS = {
   process: [75, 25],

@@ -5,13 +5,13 @@ import path from 'node:path'
 import { gzipSync } from 'node:zlib'
 import express from 'express'
 import { launch } from '../browser/support.mjs'
+import { NETWORK } from './first-page.mjs'
 
 export const compares =
   'The demo of `cargo xtask site`, from navigation until its first action is committed: Chromium with an empty cache, throttled to ' +
   '1.6 Mbit/s and 150 ms, from a static server with and without gzip. Then the time for a second tab to show that action. ' +
   'For the playground, from the last keystroke until the edited program has committed an action.'
 
-const NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 }
 const folder = process.env.CONFLUX_WEBSITE
 
 const serve = async () => {

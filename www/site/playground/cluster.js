@@ -33,6 +33,11 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
   /** @type {Record<string, Uint8Array<ArrayBuffer>[]>} */
   const disks = Object.fromEntries(MEMBERS.map((id) => [id, []]))
 
+  /** A frame without `to` is a broadcast. @type {(from: string, frame: { to?: string }) => void} */
+  const forward = (from, frame) => {
+    for (const [id, worker] of running) if (id !== from && (frame.to ?? id) === id) worker.send(frame)
+  }
+
   /** @type {(id: string, message: any) => void} */
   const receive = (id, message) => {
     const sender = running.get(id)
@@ -43,7 +48,7 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
     else if (isEvent) emit(id, truncate(message))
     else if (message.type === 'append') disks[id].push(message.bytes)
     else if (message.type === 'replace') disks[id] = [message.bytes]
-    else if (message.type === 'frame') for (const other of MEMBERS.filter((other) => other !== id && (message.to ?? other) === other)) running.get(other)?.send(message)
+    else if (message.type === 'frame') forward(id, message)
     else if (sender.nonce && message.nonce === sender.nonce) Object.assign(sender, { nonce: undefined, patience: MAX_MISSED })
   }
 
