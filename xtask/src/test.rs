@@ -168,9 +168,10 @@ fn other_engines(built: &Built) -> Result<()> {
 pub(crate) fn node_tests(folders: &[&str], built: &Built) -> Result<()> {
     // More at once than there are processors here, because many wait for time to pass.
     let mut tests = command("node", ["--test", "--test-concurrency=3", "--test-timeout=1200000"]);
-    tests.args(files_in(folders)?);
+    // This reporter repeats the failures at the end, which is the part of a long log that CI keeps.
+    tests.arg("--test-reporter=spec").args(files_in(folders)?);
     built.tell(&mut tests);
-    run(tests)
+    Process::start(tests)?.finish().map_err(|_| anyhow!("the tests listed above failed"))
 }
 
 /// The test files of some folders. Only Node.js 20 accepts a folder itself.
