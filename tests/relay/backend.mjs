@@ -7,7 +7,7 @@ import path from 'node:path'
 import { Validator } from '@seriousme/openapi-schema-validator'
 import Ajv from 'ajv/dist/2020.js'
 import WebSocket from 'ws'
-import { packageDir } from '../node/support.mjs'
+import { packageDir, until } from '../node/support.mjs'
 import { folderWith, join, relay, secret } from './support.mjs'
 
 export const openapi = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm/openapi.json')
@@ -35,6 +35,8 @@ export const secured = (t, args = [], options = {}) => relay(t, ['--auth-key', k
 /** Judges a room until the test ends. */
 export const judge = async (t, server, room) => {
   const node = join(t, server, { room, token: judgeToken({ room }) })
+  // A read of an empty room can resolve before the relay has stored who its judge is.
+  await until([node], () => node.status().leaderId)
   await node.read()
   return node
 }
