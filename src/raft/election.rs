@@ -14,16 +14,25 @@ use super::types::{NodeId, PersistSeq, Position, Term};
 use crate::mistakes::{Mistake, made};
 use crate::sorted::SortedSet;
 
+/// How many elections in a row have the normal timeout. Split votes rarely need more.
+const QUICK_ELECTIONS: u8 = 3;
+/// How often the timeout doubles after those.
+const MAX_DOUBLINGS: u8 = 3;
+
 impl Raft {
     /// Draws the next election timeout. Every attempt draws a new one, so that two candidates that
     /// split the votes once rarely do so again (paper §5.2).
+    ///
+    /// It grows while elections fail. An election waits for two writes in a row and a commit for
+    /// one, so a slow disk or an overloaded machine could otherwise prevent only elections.
     pub(super) fn reset_election_timeout(&mut self) {
         let (min, max) = self.config.election_timeout;
         let timeout = match made(Mistake::TimeoutDrawnOnce) {
             false => self.rng.random_range(min..=max),
             true => self.rng.clone().random_range(min..=max),
         };
-        self.election_deadline = self.now + timeout;
+        let doublings = self.votes_cast.saturating_sub(QUICK_ELECTIONS).min(MAX_DOUBLINGS);
+        self.election_deadline = self.now + (timeout << doublings);
     }
 
     /// Whether this node leads, or has heard from its leader within the shortest election timeout
@@ -65,6 +74,9 @@ impl Raft {
     /// Records the leader of the current term and reports it to the caller.
     pub(super) fn set_leader(&mut self, leader: Option<NodeId>) {
         (self.leader, self.quiesced) = (leader, false);
+        if leader.is_some() {
+            self.votes_cast = 0;
+        }
         self.out.events.retain(|event| !matches!(event, Event::Leader { .. }));
         self.out.events.push(Event::Leader { term: self.hard.term, leader });
     }
@@ -134,10 +146,10 @@ impl Raft {
 
     /// Sends a PreVote to every other voter.
     fn send_pre_votes(&mut self) {
-        let body = Body::PreVote { last: self.log.last() };
-        let message = Message { term: self.hard.term + 1, body };
         for to in self.other_voters() {
-            self.out.messages.push(Outgoing { to, message: message.clone(), after: 0 });
+            let body = Body::PreVote { last: self.log.last() };
+            let message = Message { term: self.hard.term + 1, body };
+            self.out.messages.push(Outgoing { to, message, after: 0 });
         }
     }
 
@@ -145,6 +157,7 @@ impl Raft {
     fn become_candidate(&mut self, transfer: bool) {
         debug_assert!(!self.role.is_leader(), "a leader does not stand again");
         self.hard = HardState { term: self.hard.term + 1, vote: Some(self.config.id) };
+        self.votes_cast = self.votes_cast.saturating_add(1);
         self.incoming = None;
         self.unsaved.hard = true;
         self.set_leader(None);
@@ -217,6 +230,7 @@ impl Raft {
             self.become_follower(self.hard.term);
             if self.hard.vote.is_none() {
                 self.hard.vote = Some(from);
+                self.votes_cast = self.votes_cast.saturating_add(1);
                 self.unsaved.hard |= !made(Mistake::VoteNotPersisted);
             }
             self.reset_election_timeout();

@@ -178,6 +178,8 @@ pub struct Raft {
     quiesced: bool,
     /// When this node becomes a candidate unless it leads, in ms.
     election_deadline: Time,
+    /// In how many elections this node has voted since it last knew a leader.
+    votes_cast: u8,
 
     /// The number of the last write that was asked for.
     persist_seq: PersistSeq,
@@ -236,6 +238,7 @@ impl Raft {
             heard: None,
             quiesced: false,
             election_deadline: 0,
+            votes_cast: 0,
             persist_seq: 0,
             writes: VecDeque::new(),
             durable: log.last().index,

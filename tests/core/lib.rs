@@ -31,6 +31,7 @@ mod raft_learners;
 mod raft_lines;
 mod raft_members;
 mod raft_sharing;
+mod raft_slow_disks;
 mod releases;
 mod room_golden;
 mod room_guest;
