@@ -177,6 +177,17 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     assert.equal((await eventually(() => rows.find(({ state }) => String(state) === 'seed,x'))).version, 1)
   })
 
+  it('mirrors the last action of a user who leaves before the service has applied it', async (t) => {
+    const [server, rows] = [await secured(t), []]
+    await serve(t, server, { onOpen: ({ node }) => node.simulate({ latency: 150 }), mirror: ({ state }) => rows.push(String(state)) })
+    const node = user(t, server)
+    await node.perform('append', ['a'])
+    // After the relay's first search for rooms to mirror, which would hide the fault.
+    for (let i = 0; i < 4; i++) await node.perform('append', [i])
+    await node.close()
+    await eventually(() => rows.includes('a,0,1,2,3'))
+  })
+
   it('survives an onError that rejects', async (t) => {
     const [server, seeds] = [await secured(t), [() => assert.fail(), () => ['seed']]]
     await serve(t, server, { seed: () => seeds.shift()(), onError: () => Promise.reject(new Error('the logger is down too')) })

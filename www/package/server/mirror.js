@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff, runHook } from './runhook.js'
 
-/** How long a closing service waits for the relay, in ms. */
+/** How long a service waits for the relay before it leaves a room, in ms. */
 const CATCH_UP = 5_000
 
 export class Mirror {
@@ -50,7 +50,7 @@ export class Mirror {
     if (this.isDue) await (this.#call = this.#store())
   }
 
-  /** Flushes for the last time. A user may already have the acknowledgement of an action that is not applied here yet. */
+  /** Flushes before the room is left. A user may already have the acknowledgement of an action that is not applied here yet. */
   async finish() {
     await Promise.race([this.#node.read().catch(() => {}), sleep(CATCH_UP, undefined, { ref: false })])
     await this.flush()

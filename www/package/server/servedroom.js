@@ -35,7 +35,10 @@ export class ServedRoom {
 
   /** Leaves an idle room, unless its state cannot be mirrored yet. */
   async release() {
-    await this.#mirror?.flush()
+    const { announcedAt } = this
+    await this.#mirror?.finish()
+    // A user has arrived meanwhile.
+    if (announcedAt !== this.announcedAt) return
     // A node that has just joined may be about to judge, and would then mirror.
     const isStarting = this.#mirror?.isStarting && performance.now() - this.announcedAt < ABANDONED
     if (!isStarting && !this.#mirror?.isDue) this.#stop.abort()
