@@ -483,13 +483,16 @@ it('room: reports a stored click when the page that completes it closes too', as
   assert.deepEqual(await refusals(await open(context, room('twice'))), [UNKNOWN, [], 0])
 })
 
-it('room: a page that comes back removes the record of its sent performs', async (t) => {
-  const page = await open(await newContext(t), room('returns'), "start().perform('append', ['a'])")
-  assert.deepEqual(await page.evaluate(`(async () => {
-    const done = node.perform('append', ['x'.repeat(100_000)])
-    await null
-    const counts = ['pagehide', 'pageshow'].map((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })) && stored())
-    await done
-    return [counts, node.getState().length, refused]
-  })()`), [[1, 0], 2, []])
-})
+for (const [when, before, count] of [['', '', 2], [' after a long turn', "node.perform('slow', ['b']); await null", 3]]) {
+  it(`room: a page that leaves${when} records its large perform, and removes the record when it comes back`, async (t) => {
+    const page = await open(await newContext(t), room(`returns${count}`), "start().perform('append', ['a'])")
+    assert.deepEqual(await page.evaluate(`(async () => {
+      ${before}
+      const done = node.perform('append', ['x'.repeat(100_000)])
+      await null
+      const counts = ['pagehide', 'pageshow'].map((type) => dispatchEvent(new PageTransitionEvent(type, { persisted: true })) && stored())
+      await done
+      return [counts, node.getState().length, refused]
+    })()`), [[1, 0], count, []])
+  })
+}

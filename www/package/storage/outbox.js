@@ -108,7 +108,10 @@ export class Outbox {
 
   /** Records that a frame of this many bytes was given to a WebSocket. @param {number} length */
   noteFrame(length) {
-    if (length > LARGE_FRAME) this.#busyUntil = Date.now() + Math.min(Math.max(this.#busyUntil - Date.now(), 0) + length / UPLOAD_SPEED, LONGEST_UPLOAD)
+    if (length <= LARGE_FRAME) return
+    this.#busyUntil = Date.now() + Math.min(Math.max(this.#busyUntil - Date.now(), 0) + length / UPLOAD_SPEED, LONGEST_UPLOAD)
+    // A postponed turn sends its frames after this page's `pagehide` listener has run.
+    if (this.#isHidden) this.#write()
   }
 
   /**
