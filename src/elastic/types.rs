@@ -33,6 +33,10 @@ pub trait View {
     fn raft(&self, node: NodeId) -> Option<&Raft>;
     /// How many performs and reads of this host wait for an answer.
     fn waiting(&self) -> usize;
+    /// Whether a node runs an older version of the application than the one that made the state.
+    fn is_outdated(&self, _node: NodeId) -> bool {
+        false
+    }
 }
 
 /// A message between hosts.

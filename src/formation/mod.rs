@@ -176,6 +176,8 @@ pub struct Formation {
     next_announcement: Option<Time>,
     /// The members that run a newer version of the application.
     newer: SortedSet<NodeId>,
+    /// A newer version has already migrated the state.
+    is_outdated: bool,
     /// The last leader that closed, and a committed index that its storage has.
     closed_leader: Option<(NodeId, Index)>,
     /// A member that has lost entries, and when it said so.
@@ -223,6 +225,7 @@ impl Formation {
             formed_at: now,
             next_announcement: None,
             newer: SortedSet::new(),
+            is_outdated: false,
             closed_leader: None,
             behind: None,
             removing: None,

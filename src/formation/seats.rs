@@ -33,6 +33,11 @@ impl Formation {
         self.newer.insert(member);
     }
 
+    /// Records whether a newer version of the application has migrated the state.
+    pub fn set_outdated(&mut self, is_outdated: bool) {
+        self.is_outdated = is_outdated;
+    }
+
     /// Records a goodbye. A member that stays to hand its seat over repeats it.
     pub(super) fn note_goodbye(&mut self, member: NodeId) {
         let earlier = self.left.get(&member).filter(|it| self.now < it.last + PRESENT_FOR);
@@ -70,9 +75,10 @@ impl Formation {
             return Some(Change::Remove(id));
         }
         // Only a leader can migrate the state, and until then a newer version does not get ready.
-        let needs_seat =
-            self.newer.contains(&successor?) && !voters(raft).any(|id| self.newer.contains(&id));
-        let id = longest_silent(raft, &|id| id != raft.id())?;
+        // An outdated node leads only if no newer voter can, so another newer one is needed then.
+        let is_older = |id| !self.newer.contains(&id);
+        let needs_seat = !is_older(successor?) && (self.is_outdated || voters(raft).all(is_older));
+        let id = longest_silent(raft, &|id| id != raft.id() && is_older(id))?;
         (needs_seat && raft.can_spare(id)).then_some(Change::Demote(id))
     }
 

@@ -342,7 +342,10 @@ impl Cluster for FixedCluster {
                 None => self.formation.handle_message(now, message),
             },
             Event::Changed => match self.own_raft(nodes) {
-                Some(raft) => self.formation.handle_raft(now, raft),
+                Some(raft) => {
+                    self.formation.set_outdated(nodes.is_outdated(raft.id()));
+                    self.formation.handle_raft(now, raft)
+                }
                 None => formation::Output::default(),
             },
             Event::Restored(file) => {

@@ -8,7 +8,7 @@ use crate::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.
-const ONCE_FAILED: [(u64, &str); 15] = [
+const ONCE_FAILED: [(u64, &str); 16] = [
     (
         17030,
         "a node whose turn to save its state came late never learned whether the state is right",
@@ -29,6 +29,10 @@ const ONCE_FAILED: [(u64, &str); 15] = [
     (1_020_751, "the simulator did not know that a process can be replaced before it has joined"),
     (4873, "the simulator waited for a cluster that lost its majority while it formed"),
     (996_235, "a diverged node of an older release asked for checks for ever"),
+    (
+        10_013_551,
+        "the only up-to-date voter had a failing reducer, and a healthy learner got no seat",
+    ),
     (1_019_466, "the timer of a node that had waited in vain for a good state never rested"),
 ];
 

@@ -107,6 +107,10 @@ impl<S: Clone + PartialEq> View for Nodes<'_, S> {
     fn waiting(&self) -> usize {
         self.1
     }
+
+    fn is_outdated(&self, node: NodeId) -> bool {
+        self.0.get(&node).is_some_and(|it| it.node.store().is_outdated())
+    }
 }
 
 impl<S: Clone + PartialEq> Host<S> {
