@@ -25,10 +25,11 @@ impl<S: Clone + PartialEq> Store<S> {
         self.fetch = Some(Fetch::new(Purpose::Mend));
     }
 
-    /// Begins anew to ask for a good state, but not at once.
-    fn fetch_state_later(&mut self) {
+    /// Asks for a state again after a pause. Without one, each useless answer would cause a request
+    /// to every member.
+    pub(super) fn fetch_later(&mut self, purpose: Purpose) {
         let ask_at = self.now + self.config.retry;
-        self.fetch = Some(Fetch { ask_at, ..Fetch::new(Purpose::Mend) });
+        self.fetch = Some(Fetch { ask_at, ..Fetch::new(purpose) });
     }
 
     /// When to ask for the next chunk.
@@ -76,9 +77,10 @@ impl<S: Clone + PartialEq> Store<S> {
         }
         (fetch.ask_at, fetch.asked) = (now + self.config.retry, fetch.asked + 1);
         let (offset, snapshot) = (fetch.data.len() as u64, fetch.purpose == Purpose::Compact);
-        let body = Body::Fetch { at: fetch.at, offset, snapshot };
-        let message = Message { term: order.term(), body };
-        self.outbox.extend(asked.into_iter().map(|to| (to, message.clone())));
+        for to in asked {
+            let body = Body::Fetch { at: fetch.at, offset, snapshot };
+            self.outbox.push((to, Message { term: order.term(), body }));
+        }
     }
 
     /// Nobody has a good state. So this node goes on with its own, until the next check says whether most
@@ -143,7 +145,7 @@ impl<S: Clone + PartialEq> Store<S> {
         }
         if at.index < self.replica.applied || !order.log().contains(at) {
             // The other node had not applied so much. It will have by the next time.
-            self.fetch_state_later();
+            self.fetch_later(Purpose::Mend);
             return None;
         }
         match decode_snapshot(&fetch.data) {
@@ -157,7 +159,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 Some(Step::Call(Call::Load(snapshot.state)))
             }
             None => {
-                self.fetch_state_later();
+                self.fetch_later(Purpose::Mend);
                 None
             }
         }

@@ -117,7 +117,7 @@ impl<S: Clone + PartialEq> Store<S> {
     /// Offers to lead, and on a leader that cannot judge, seeks a node that can.
     pub(super) fn take_release_messages(&mut self, now: Time, order: &dyn Order) {
         self.fetch_snapshot(order);
-        let Some((to, body)) = self.release_message(order) else {
+        let Some(recipients) = self.release_recipients(order) else {
             self.releases.send_at = None;
             return;
         };
@@ -125,21 +125,23 @@ impl<S: Clone + PartialEq> Store<S> {
             return;
         }
         self.releases.send_at = Some(now + self.config.retry);
-        let message = Message { term: order.term(), body };
-        self.outbox.extend(to.into_iter().map(|to| (to, message.clone())));
+        let (seeks, version) = (order.leader() == Some(order.id()), self.config.version);
+        for to in recipients {
+            let body = if seeks { Body::Seek } else { Body::Offer { version } };
+            self.outbox.push((to, Message { term: order.term(), body }));
+        }
     }
 
-    /// What to send, and to whom, as long as this node's version is not that of the state.
-    fn release_message(&self, order: &dyn Order) -> Option<(Vec<NodeId>, Body)> {
+    /// Whom to tell, as long as this node's version is not that of the state.
+    fn release_recipients(&self, order: &dyn Order) -> Option<Vec<NodeId>> {
         let leader = order.leader().filter(|_| self.relation() != Relation::Current)?;
         if leader == order.id() {
             let members = order.members().iter().map(|(id, _)| id);
             let others: Vec<_> = members.filter(|id| *id != leader).collect();
-            return Some((others, Body::Seek))
-                .filter(|(to, _)| !to.is_empty() && !self.can_migrate());
+            return Some(others).filter(|to| !to.is_empty() && !self.can_migrate());
         }
         let may_offer = self.can_migrate() && order.members().is_voter(order.id());
-        may_offer.then(|| (vec![leader], Body::Offer { version: self.config.version }))
+        may_offer.then(|| vec![leader])
     }
 
     /// When [`Self::take_release_messages`] has something to send again.
@@ -204,8 +206,11 @@ impl<S: Clone + PartialEq> Store<S> {
         if fetch.complete {
             let contents = decode_snapshot(&fetch.data).filter(|contents| contents.version == from);
             let is_newest = fetch.at.is_some_and(|at| at.index >= self.replica.meta.changed);
+            let Some(contents) = contents.filter(|_| is_newest) else {
+                self.fetch_later(Purpose::Upgrade);
+                return Step::Idle;
+            };
             self.fetch = None;
-            let Some(contents) = contents.filter(|_| is_newest) else { return Step::Idle };
             self.ongoing = OngoingCall::LoadingOld(from);
             return Step::Call(Call::LoadOld(contents.state));
         }
