@@ -48,12 +48,12 @@ impl Client {
             || self.performs.bytes() > self.config.max_pending_bytes / 4 * 3
     }
 
-    /// The performs before this number may be sent. The newest one is held back until the leader
-    /// has received all earlier ones with its key.
+    /// The performs before this number may be sent. The newest one is held back until all earlier
+    /// ones with its key are decided, so that a series is never faster than the cluster commits.
     pub(super) fn sendable(&self) -> Seq {
         let newest = self.performs.next() - 1;
         let key = |seq| self.performs.get(seq).map_or(0, |it| it.key);
-        let in_flight = self.received.0.max(self.performs.first_undecided())..newest;
+        let in_flight = self.performs.first_undecided()..newest;
         let is_held = !self.is_leaving
             && self.replaceable(key(newest)).is_some()
             && in_flight.rev().any(|seq| key(seq) == key(newest));

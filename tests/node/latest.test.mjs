@@ -56,6 +56,22 @@ it('holds one perform behind the one in flight, and combines only unsent argumen
   assert.deepEqual(node.getState(), ['a', 'bcd'])
 })
 
+it('coalesces while the leader has the perform in flight but cannot commit it', async (t) => {
+  const nodes = cluster(imported, 2, { methods, reduce, electionTimeout: { min: 2000, max: 2500 } })
+  t.after(() => closeAll(nodes))
+  const leader = await leaderOf(nodes)
+  const other = nodes.find((node) => node !== leader)
+  await leader.perform('refuse')
+  other.simulate({ paused: true })
+  const promises = []
+  for (const letter of 'abcd') {
+    promises.push(leader.perform('write', [letter], { latest }))
+    await nextTask()
+  }
+  other.simulate({ paused: false })
+  assert.deepEqual(await Promise.all(promises), ['a', 'd', 'd', 'd'])
+})
+
 it('keeps the earlier perform when its replacement is rejected, and warns before the limit', async (t) => {
   const node = await follower(t, { maxActionBytes: 2000 })
   const errors = []
