@@ -44,8 +44,9 @@ const createConnection = (model, host, isFirst) => {
   let logouts
   let imports = 0
   let hasState = false
-  let isOffline = false
   let isScheduled = false
+  /** @type {unknown} */
+  let isOffline
   let isWaiting = isFirst
 
   const shown = () => pick(host.read(), model.keys)
@@ -63,10 +64,10 @@ const createConnection = (model, host, isFirst) => {
     clearTimeout(timer)
     timer = isScheduled = false
     // The node lacks the queued actions, so they would disappear for a moment.
-    if (closed || queued.length > 0) return
+    if (closed || queued.length) return
     const slices = shown()
     isWaiting &&= reuse(slices, model.initial) !== slices
-    if (!isWaiting && (commits.length > 0 || current(slices) !== slices)) call(host.changed, commits)
+    if (!isWaiting && (commits.length || current(slices) !== slices)) call(host.changed, commits)
     commits = []
   }
   /** The node has the cluster's state. All commits of one turn make one update. */
@@ -87,11 +88,11 @@ const createConnection = (model, host, isFirst) => {
     const kept = meta === undefined ? meta : encode(meta, true)
     const isImport = rest.type === IMPORT
     return new Promise((resolve, reject) => {
-      const start = () => resolve(node.perform('dispatch', [kept === undefined ? encoded : { ...encoded, meta: kept }], { optimistic: !isImport }))
+      const args = [kept === undefined ? encoded : { ...encoded, meta: kept }]
       // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
       const refuse = () => setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
       if (closed) refuse()
-      else queued[isImport ? 'unshift' : 'push'](() => (node ? start() : refuse()))
+      else queued[isImport ? 'unshift' : 'push'](() => (node ? resolve(node.perform('dispatch', args, { optimistic: !isImport })) : refuse()))
       drain()
     })
   }
@@ -135,13 +136,13 @@ const createConnection = (model, host, isFirst) => {
     },
     /** Actions wait meanwhile, because a slice that has changed cannot be imported. @param {Slices | Promise<Slices> | undefined} loading */
     async import(loading) {
-      imports += 1
+      imports++
       try {
         const state = await loading
         const given = model.keys.filter((key) => state?.[key] !== undefined)
-        return given.length > 0 ? perform({ type: IMPORT, payload: pick(state, given) }).then(({ payload }) => Object.keys(payload)) : []
+        return given.length ? perform({ type: IMPORT, payload: pick(state, given) }).then(({ payload }) => Object.keys(payload)) : []
       } finally {
-        imports -= 1
+        imports--
         drain()
       }
     },

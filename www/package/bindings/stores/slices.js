@@ -50,8 +50,9 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       /** @this {any} @param {Action} encoded */
       dispatch(encoded) {
         const action = decode(encoded)
-        const { [META]: meta, ...slices } = this.getProvisionalState()
         const isImport = action.type === IMPORT
+        // Reading the state copies it.
+        const { [META]: meta, ...slices } = (validate || isImport) && this.getProvisionalState()
         // A page decides what it sends, so the judge checks again.
         if (!(isImport ? allowImport : model.accepts(action))) return fail('REJECTED', isImport ? 'set `allowImport`' : `${action.type} is not shared`)
         const verdict = this.optimistic || validate?.(action, slices, this.performer)

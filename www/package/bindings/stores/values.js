@@ -4,7 +4,7 @@
 const UNDEFINED = '@@conflux/undefined'
 
 /** @param {any} value */
-export const isPlain = (value) => value !== null && typeof value === 'object' && !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value)
+export const isPlain = (value) => value && typeof value === 'object' && !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value)
 
 /** @param {any} value */
 const isContainer = (value) => Array.isArray(value) || isPlain(value)
@@ -69,14 +69,17 @@ export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
   let before = keysOf(shown)
   if (before.length > keys.length && !isList) before = before.filter((key) => shown[key] !== undefined)
   let isSame = before.length === keys.length
+  // A frozen value can be shared as it is, which saves copying it.
+  let isNext = Object.isFrozen(next)
   const parts = keys.map((key, i) => {
     const old = shown[key]
-    let part = next[key]
-    if (part !== old) part = reuse((isList && isContainer(part) && (part.id === undefined || part.id !== old?.id) && moved(part)) || old, part, twins, isOrdered)
+    const given = next[key]
+    const part = given === old ? old : reuse((isList && isContainer(given) && (given.id === undefined || given.id !== old?.id) && moved(given)) || old, given, twins, isOrdered)
+    isNext &&= part === given
     isSame &&= part === old && (!isOrdered || key === before[i])
     return part
   })
-  const result = isSame ? shown : isList ? parts : Object.fromEntries(keys.map((key, i) => [key, parts[i]]))
+  const result = isSame ? shown : isNext ? next : isList ? parts : Object.fromEntries(keys.map((key, i) => [key, parts[i]]))
   twins.set(next, result)
   return result
 }

@@ -41,7 +41,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     const changed = keys.filter((/** @type {string} */ key) => !Object.is(state[key], before[key]))
     // A value that was computed from the defaults must not overwrite data that this page has never seen.
     const guard = action.isDerived && !link.connection.hasState() && { expected: pick(before, changed) }
-    if (changed.length > 0) link.connection.send({ type: SET, payload: pick(state, changed), ...guard })
+    if (changed.length) link.connection.send({ type: SET, payload: pick(state, changed), ...guard })
   })
   /** Goes through all middleware. The DevTools show `label`. @type {(change: Slices, action: Action | null, label: Action) => void} */
   const apply = (change, action, label) => {
@@ -67,8 +67,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
       const type = Object.keys(initial).find((key) => initial[key] === run)
       if (!type) throw fail('INVALID_ARGUMENT', 'an operation must be a top-level property of the store')
       // `onClick={increment}` passes an event.
-      const isEvent = (/** @type {any} */ arg) => typeof arg?.preventDefault === 'function'
-      const action = { type, payload: args.filter((arg) => !isEvent(arg)) }
+      const action = { type, payload: args.filter((/** @type {any} */ arg) => typeof arg?.preventDefault !== 'function') }
       apply(reduce(get(), action), action, action)
     }
     reducers.set(run, reducer)
