@@ -5,8 +5,11 @@ import { classOf } from '../common/json.js'
 
 /** Copying more properties and array items than this is too slow for production. */
 const MAX_VALUES = 10_000
+/** So is visiting more than this in a burst of reads, which ends with a pause of `BURST_PAUSE` ms. */
+const MAX_BURST_VALUES = 500_000
+const BURST_PAUSE = 10
 
-const isDevelopment = () => {
+const detectDevelopment = () => {
   try {
     // Bundlers replace this expression. Without one, a browser has no `process`.
     return process.env.NODE_ENV === 'development'
@@ -21,8 +24,11 @@ export const createViews = (onMutation) => {
   const copies = new WeakMap()
   /** The states that were compared with their copies since the reducer last ran. @type {WeakSet<object> | undefined} */
   let verified
+  const isDevelopment = detectDevelopment()
   let isTooLarge = false
   let count = 0
+  let burstCount = 0
+  let burstEnd = 0
 
   /**
    * Also visits the parts that have a copy: a reducer may mutate any of them, on any action.
@@ -35,7 +41,7 @@ export const createViews = (onMutation) => {
     if (!known && !isList && classOf(value)) return value
     const keys = isList ? value : Object.keys(value)
     if ((count += keys.length) > MAX_VALUES) {
-      if (!isDevelopment()) throw new RangeError()
+      if (!isDevelopment) throw new RangeError()
       count = -Infinity
     }
     const result = known ?? (isList ? [...value] : { ...value })
@@ -55,10 +61,13 @@ export const createViews = (onMutation) => {
     /** The copy of a state, or the state itself if it is too large. @param {any} state */
     get(state) {
       if (typeof state === 'object' && state && !verified?.has(state) && (!isTooLarge || copies.has(state))) {
+        if (performance.now() > burstEnd) burstCount = 0
         try {
           count = 0
           copy(state)
           ;(verified ??= new WeakSet()).add(state)
+          isTooLarge ||= (burstCount += count) > MAX_BURST_VALUES && !isDevelopment
+          burstEnd = performance.now() + BURST_PAUSE
         } catch {
           // Too many values, or too deep for the stack.
           isTooLarge = true
@@ -73,7 +82,7 @@ export const createViews = (onMutation) => {
     },
     /** Skips counting a state that is known to be large. */
     markLarge() {
-      isTooLarge = !isDevelopment()
+      isTooLarge = !isDevelopment
     },
   }
 }
