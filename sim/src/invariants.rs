@@ -5,12 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use conflux::node::Node;
 use conflux::order::Order;
 use conflux::raft::{
     AppendResult, Body, Entry, HardState, Index, Member, Members, Message, NodeId, Payload,
     Position, Raft, Term, Time,
 };
-use conflux::store::{Command, Store};
+use conflux::store::Command;
 
 use crate::disk::Disk;
 use crate::history::History;
@@ -334,14 +335,15 @@ impl Invariants {
     }
 
     /// State machine safety: after the same entry, all nodes have the same state, whether the entry
-    /// is committed or not. So a provisional state is the committed one plus the log's tail.
+    /// is committed or not. So a provisional state is the committed one plus the log's tail, except
+    /// while a follower writes entries that it has yet to acknowledge.
     pub fn look_at_state(
         &mut self,
         last: &mut Last,
         order: &dyn Order,
-        store: &Store<State>,
+        node: &Node<State>,
     ) -> Check {
-        let (id, log) = (order.id(), order.log());
+        let (id, log, store) = (order.id(), order.log(), node.store());
         let (applied, end) = (store.applied(), log.last());
         if applied < last.applied {
             return Err(format!(
@@ -361,7 +363,7 @@ impl Invariants {
                 self.state(id, Position::new(applied, term), store.committed(), "committed")?;
             }
         }
-        if end != last.end {
+        if end != last.end && (node.held() == 0 || order.is_leader()) {
             last.end = end;
             if store.provisional_release() != Some(store.version()) || !store.is_fit() {
                 // It shows another state than the cluster's, or knows that its state is wrong.

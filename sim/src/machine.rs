@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use conflux::client::{Perform, Preview};
+use conflux::client::{Preview, Unjudged};
 use conflux::raft::{Blob, Index};
 use conflux::store::{Failure, Machine, User};
 use serde::{Deserialize, Serialize};
@@ -148,6 +148,8 @@ pub struct Registers {
     pub version: u32,
     /// What this process adds to each state that it migrates: `migrate` is not deterministic.
     pub salt: u64,
+    /// Whether half of the states count as exact ([`Machine::check`]). In older releases none does.
+    pub marks_exact: bool,
     /// What its user sees ([`Registers::look_ahead`]).
     pub preview: Preview<State>,
 }
@@ -162,6 +164,7 @@ impl Default for Registers {
             fails_on: None,
             version: 1,
             salt: 0,
+            marks_exact: false,
             preview: Preview::new(State::default()),
         }
     }
@@ -173,20 +176,17 @@ impl Registers {
     ///
     /// # Errors
     /// When it is another state.
-    pub fn look_ahead<'a>(
-        &mut self,
-        log: &State,
-        pending: impl Iterator<Item = (u64, &'a Perform)>,
-    ) -> Result<(), String> {
-        let pending: Vec<_> = pending.collect();
+    pub fn look_ahead(&mut self, log: &State, pending: Unjudged<'_>) -> Result<(), String> {
         let mut preview = std::mem::replace(&mut self.preview, Preview::new(log.clone()));
         let mut anew = Preview::new(log.clone());
         for preview in [&mut preview, &mut anew] {
-            for perform in preview.update(log, pending.iter().copied()) {
+            for perform in preview.update(log, pending) {
                 preview.run(perform, User::default(), |state, call| {
                     self.provisional = state.clone();
                     call.run(self)
                 });
+                // Few, so that short queues lose states too.
+                preview.drop_old_state(2);
             }
         }
         let seen = preview.state();
@@ -198,6 +198,28 @@ impl Registers {
         }
         self.preview = preview;
         Ok(())
+    }
+
+    /// The reducer.
+    fn apply(&self, state: &State, action: &[u8]) -> Result<State, Failure> {
+        let action: Action =
+            postcard::from_bytes(action).expect("actions arrive as they were made");
+        if action.poison || self.fails_on.is_some_and(|every| action.op.is_multiple_of(every)) {
+            return Err(Failure::new("REDUCER_FAILED", "poison"));
+        }
+        assert!(state.0.release <= self.version, "a state of a newer version is reduced");
+        let mut next = state.0.as_ref().clone();
+        next.registers[usize::from(action.key)] = action.op;
+        let client = usize::from(action.client);
+        if next.newest.len() <= client {
+            next.newest.resize(client + 1, 0);
+        }
+        let before = std::mem::replace(&mut next.newest[client], action.op);
+        if before >= action.op {
+            next.wrong = next.wrong.or(Some((action.op, before)));
+        }
+        next.hash = mix(next.hash, u64::from(action.op));
+        Ok(State(Rc::new(next)))
     }
 }
 
@@ -262,27 +284,16 @@ impl Machine for Registers {
     }
 
     fn reduce(&mut self, state: &State, action: &[u8]) -> Result<State, Failure> {
-        if let Some(next) = self.preview.foreseen(state, action) {
-            return Ok(next);
-        }
-        let action: Action =
-            postcard::from_bytes(action).expect("actions arrive as they were made");
-        if action.poison || self.fails_on.is_some_and(|every| action.op.is_multiple_of(every)) {
-            return Err(Failure::new("REDUCER_FAILED", "poison"));
-        }
-        assert!(state.0.release <= self.version, "a state of a newer version is reduced");
-        let mut next = state.0.as_ref().clone();
-        next.registers[usize::from(action.key)] = action.op;
-        let client = usize::from(action.client);
-        if next.newest.len() <= client {
-            next.newest.resize(client + 1, 0);
-        }
-        let before = std::mem::replace(&mut next.newest[client], action.op);
-        if before >= action.op {
-            next.wrong = next.wrong.or(Some((action.op, before)));
-        }
-        next.hash = mix(next.hash, u64::from(action.op));
-        Ok(State(Rc::new(next)))
+        let next = match self.preview.foreseen(state, action) {
+            Some(next) => next,
+            None => self.apply(state, action)?,
+        };
+        self.preview.advance(state, action, &next);
+        Ok(next)
+    }
+
+    fn check(&mut self, state: &State) -> Result<bool, Failure> {
+        Ok(self.marks_exact && state.0.hash.is_multiple_of(2))
     }
 
     fn migrate(&mut self, state: &State, _from: u32) -> Result<Vec<u8>, Failure> {

@@ -72,9 +72,13 @@ fn known_mistakes_break_what_the_docs_say() {
     let all = Mistake::ALL.len();
     assert_eq!(known_mistakes().len(), all, "each can be switched on in the lab");
     assert_eq!(links.len(), all - 1, "all but one have a link in the table");
-    for text in links {
+    let is_stale = |text: &&str| {
         let (mut lab, film) = text.parse::<Link>().and_then(|link| link.open()).expect("a run");
         lab.go_to(film.end);
-        assert!(lab.broken().is_some(), "nothing breaks in {text}");
-    }
+        lab.broken().is_none()
+    };
+    let stale: Vec<_> = links.into_iter().filter(is_stale).collect();
+    // Printed, because panics are quiet here.
+    println!("links in which nothing breaks: {stale:?}");
+    assert!(stale.is_empty());
 }

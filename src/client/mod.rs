@@ -26,7 +26,7 @@ use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 use self::performs::Performs;
-pub use self::preview::Preview;
+pub use self::preview::{Preview, Unjudged};
 use self::queue::{Queue, Stored};
 pub use self::queue::{Queued, Record};
 use self::suspicion::Suspicion;
@@ -34,9 +34,7 @@ use self::types::Early;
 pub use self::types::{DEPENDENT, Key, Outcome, Perform, Settled};
 use crate::raft::{Index, NodeId, Position, Term, Time};
 use crate::sorted::SortedMap;
-use crate::store::{
-    Config, Failure, Seq, SessionId, SessionRef, Standing, perform_id, session_nonce,
-};
+use crate::store::{Config, Failure, Seq, SessionId, SessionRef, Standing, session_nonce};
 
 /// The longest name of a method, in bytes. It is limited because every chunk of large arguments
 /// carries the name.
@@ -215,14 +213,13 @@ impl Client {
         self.waiting() > 0 && self.standing != Standing::Paused
     }
 
-    /// The optimistic performs that nobody has judged yet, in order, each with the id that its method
-    /// sees. `first` is the first perform that the log lacks ([`crate::store::Store::first_unjudged`]).
-    pub fn unjudged(&self, first: Seq) -> impl Iterator<Item = (u64, &Perform)> {
+    /// The optimistic performs that nobody has judged yet. `first` is the first perform that the log
+    /// lacks ([`crate::store::Store::first_unjudged`]).
+    pub fn unjudged(&self, first: Seq) -> Unjudged<'_> {
         // What an earlier page has sent may be in the log, until its session is found.
-        let first = if self.seeks_session || self.is_in_doubt() { self.unsent } else { first };
-        let performs = self.performs.to_run(first);
-        let performs = performs.filter(|(_, perform)| perform.optimistic);
-        performs.map(|(seq, perform)| (perform_id(self.nonce, seq), perform))
+        let is_hidden = self.seeks_session || self.early.is_some_and(|early| early.is_hidden);
+        let first = if is_hidden { self.unsent } else { first };
+        Unjudged { performs: &self.performs, nonce: self.nonce, first }
     }
 
     /// The performs that the leader still has to run: each one's number in the session, and its ticket.

@@ -9,7 +9,7 @@ use super::Client;
 use super::types::Early;
 use crate::order::Order;
 use crate::raft::Index;
-use crate::store::SessionRef;
+use crate::store::{LONGEST_ABSENCE, SessionRef};
 
 impl Client {
     /// The session to which performs are sent. Its id is 0 while they are sent early.
@@ -51,9 +51,14 @@ impl Client {
         // A leader that cannot judge would drop them, so the page stores its performs instead.
         if is_wanted && can_judge && !self.performs.is_empty() {
             // A cluster closes a session only to make room. A room also closes those of absent guests.
-            let entries = if order.vouches_for_senders() { 0 } else { self.config.max_sessions };
-            let open_until = applied + entries as Index;
-            self.early.get_or_insert(Early { term, open_until, is_in_doubt: false });
+            let full_at = applied + self.config.max_sessions as Index;
+            self.early.get_or_insert(Early {
+                term,
+                open_until: if order.vouches_for_senders() { applied } else { full_at },
+                is_in_doubt: false,
+                likely_until: (full_at, self.now + LONGEST_ABSENCE),
+                is_hidden: false,
+            });
         }
     }
 }

@@ -185,7 +185,9 @@ impl Client {
         match self.session {
             None => {
                 if let Some(early) = &mut self.early {
+                    let (index, time) = early.likely_until;
                     early.is_in_doubt |= applied > early.open_until;
+                    early.is_hidden |= early.is_in_doubt && (applied > index || self.now >= time);
                 }
             }
             // Another client's session may have the number: where a backup of a room was restored.

@@ -48,6 +48,8 @@ pub(super) struct Performs {
     bytes: usize,
     /// When performs time out, earliest first. Settled performs are removed late.
     timeouts: BinaryHeap<Reverse<(Time, Seq)>>,
+    /// Increases whenever [`Self::to_run`] may change, other than by a new perform.
+    pub(super) edits: u64,
 }
 
 impl Performs {
@@ -59,6 +61,7 @@ impl Performs {
             empty_slots: 0,
             bytes: 0,
             timeouts: BinaryHeap::new(),
+            edits: 0,
         }
     }
 
@@ -105,6 +108,7 @@ impl Performs {
 
     /// Removes those before this number, and returns those that the user still waits for.
     pub(super) fn take_before(&mut self, seq: Seq) -> Vec<Perform> {
+        self.edits += 1;
         let count = usize::try_from(seq.saturating_sub(self.first())).unwrap_or(usize::MAX);
         let others = self.slots.split_off(count.min(self.slots.len()));
         let taken = std::mem::replace(&mut self.slots, others);
@@ -130,18 +134,20 @@ impl Performs {
     }
 
     pub(super) fn get_mut(&mut self, seq: Seq) -> Option<&mut Pending> {
+        self.edits += 1;
         let at = self.slot(seq)?;
         self.slots.get_mut(at)?.as_mut()
     }
 
     pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Pending> {
+        self.edits += 1;
         self.slots.iter_mut().flatten()
     }
 
     /// The performs from this number on that the leader still has to run.
     pub(super) fn to_run(&self, from: Seq) -> impl Iterator<Item = (Seq, &Perform)> {
         let earlier = usize::try_from(from.saturating_sub(self.first())).unwrap_or(usize::MAX);
-        let slots = (self.first()..).zip(&self.slots).skip(earlier);
+        let slots = (from.max(self.first())..Seq::MAX).zip(self.slots.iter().skip(earlier));
         slots.filter_map(|(seq, slot)| Some((seq, slot.as_ref()?.to_run()?)))
     }
 
@@ -168,6 +174,7 @@ impl Performs {
 
     /// Removes the newest perform, which must be pending. The next one takes its number.
     pub(super) fn pop(&mut self) {
+        self.edits += 1;
         self.bytes -= self.slots.pop_back().flatten().map_or(0, |it| it.perform.size());
         self.next -= 1;
         self.forget_timeouts();
@@ -175,6 +182,7 @@ impl Performs {
 
     /// See [`super::Client::amend`].
     pub(super) fn amend(&mut self, ticket: u64, call: Option<(String, Blob)>) {
+        self.edits += 1;
         let mut all = self.slots.iter_mut().flatten();
         let Some(pending) = all.find(|it| it.perform.ticket == ticket) else { return };
         pending.key = 0;

@@ -5,13 +5,31 @@
 //! gets another entry first, they run again on the new state. Nothing of this is sent, stored or settled:
 //! a preview that was wrong just disappears.
 //!
-//! When the log gets what was foreseen, the state that is here already becomes the state behind the entry.
-//! So nothing is reduced twice, and a thousand pending performs do not run again for each one that is
-//! judged.
+//! When the log gets what was foreseen, the state that is here already becomes the state behind the entry,
+//! and the remaining performs do not run again. Only the newest states are kept, because each may be a copy
+//! of a large list or map. The earlier actions of a long queue are reduced a second time instead.
+
+use std::collections::VecDeque;
 
 use super::Perform;
+use super::performs::Performs;
 use crate::raft::Blob;
-use crate::store::{Call, Return, User};
+use crate::store::{Call, Return, Seq, User, perform_id};
+
+/// The optimistic performs of a client that nobody has judged yet.
+#[derive(Clone, Copy, Debug)]
+pub struct Unjudged<'a> {
+    pub(super) performs: &'a Performs,
+    pub(super) nonce: u64,
+    pub(super) first: Seq,
+}
+
+impl<'a> Unjudged<'a> {
+    /// Those from this number on, in order.
+    pub fn from(self, seq: Seq) -> impl Iterator<Item = (Seq, &'a Perform)> {
+        self.performs.to_run(seq.max(self.first)).filter(|(_, perform)| perform.optimistic)
+    }
+}
 
 /// The state behind the log and the pending performs. See the [module](self).
 #[derive(Debug)]
@@ -19,66 +37,89 @@ pub struct Preview<S> {
     /// The state behind the log.
     log: S,
     /// The performs that have run on it, in order.
-    ran: Vec<Ran<S>>,
+    ran: VecDeque<Ran<S>>,
+    /// The session's nonce.
+    nonce: u64,
+    /// The first unjudged perform and [`Performs::edits`] at the last update. While they are the same,
+    /// performs have only been added, so a burst does not compare all earlier ones for each.
+    revision: Option<(Seq, u64)>,
+    /// The first perform that the last update has not seen.
+    next: Seq,
 }
 
 #[derive(Debug)]
 struct Ran<S> {
-    /// What the method sees as the perform's id.
-    id: u64,
-    /// Differs after the perform was replaced, which keeps its id.
+    seq: Seq,
+    /// Differs after the perform was replaced, which keeps its number.
     ticket: u64,
     /// The action, if there is one and the reducer takes it.
     action: Option<Blob>,
-    /// The state behind the perform.
-    state: S,
+    /// The state behind the perform, unless it was dropped. The newest perform always has it.
+    state: Option<S>,
 }
 
 impl<S: Clone + PartialEq> Preview<S> {
     /// Nothing is pending, and this is the state.
     pub fn new(log: S) -> Self {
-        Self { log, ran: Vec::new() }
+        Self { log, ran: VecDeque::new(), nonce: 0, revision: None, next: 0 }
     }
 
     /// The state behind everything that has run.
     pub fn state(&self) -> &S {
-        self.ran.last().map_or(&self.log, |ran| &ran.state)
+        self.ran.back().and_then(|ran| ran.state.as_ref()).unwrap_or(&self.log)
     }
 
     /// `log` is the state behind the log, and these performs are pending. Returns those that have to run
     /// on [`Self::state`], in this order.
     #[must_use]
-    pub fn update<'a>(
-        &mut self,
-        log: &S,
-        pending: impl Iterator<Item = (u64, &'a Perform)>,
-    ) -> Vec<(u64, Perform)> {
-        let mut pending = pending.peekable();
-        let first = pending.peek().map(|(id, _)| *id);
-        let judged = self.ran.iter().take_while(|ran| Some(ran.id) != first).count();
-        let before = judged.checked_sub(1).map_or(&self.log, |last| &self.ran[last].state);
-        // If what was judged has led to what was foreseen, the rest need not run again.
-        let keep = if before == log { judged } else { self.ran.len() };
-        self.ran.drain(..keep);
-        self.log = log.clone();
+    pub fn update(&mut self, log: &S, pending: Unjudged<'_>) -> Vec<(Seq, Perform)> {
+        if self.nonce != pending.nonce {
+            self.ran.clear();
+            (self.nonce, self.next) = (pending.nonce, 0);
+        }
+        let revision = Some((pending.first, pending.performs.edits));
+        if std::mem::replace(&mut self.revision, revision) != revision || self.log != *log {
+            self.keep_valid(log, pending);
+            self.next = self.ran.back().map_or(0, |ran| ran.seq + 1);
+        }
+        let next = std::mem::replace(&mut self.next, pending.performs.next());
+        pending.from(next).map(|(seq, perform)| (seq, perform.clone())).collect()
+    }
+
+    /// Drops the results of performs that were judged, or that have to run again.
+    fn keep_valid(&mut self, log: &S, pending: Unjudged<'_>) {
+        let mut pending = pending.from(0).peekable();
+        let first = pending.peek().map(|(seq, _)| *seq);
+        // An action that the log has got is gone already ([`Self::advance`]), so this one was rejected.
+        let mut is_valid = std::mem::replace(&mut self.log, log.clone()) == *log;
+        while let Some(ran) = self.ran.front().filter(|ran| !is_valid || Some(ran.seq) != first) {
+            is_valid &= ran.action.is_none();
+            self.ran.pop_front();
+        }
         let is_next = |ran: &&Ran<S>| {
-            pending.next_if(|(id, it)| (*id, it.ticket) == (ran.id, ran.ticket)).is_some()
+            pending.next().is_some_and(|(seq, it)| (seq, it.ticket) == (ran.seq, ran.ticket))
         };
         let same = self.ran.iter().take_while(is_next).count();
-        self.ran.truncate(same);
-        pending.map(|(id, perform)| (id, perform.clone())).collect()
+        while self.ran.len() > same || self.ran.back().is_some_and(|ran| ran.state.is_none()) {
+            self.ran.pop_back();
+        }
+    }
+
+    /// What the method of this perform sees as its id.
+    pub fn id(&self, seq: Seq) -> u64 {
+        perform_id(self.nonce, seq)
     }
 
     /// Runs a perform. `run` gets the state that user code sees, and the call.
     pub fn run(
         &mut self,
-        (id, perform): (u64, Perform),
+        (seq, perform): (Seq, Perform),
         by: User,
         mut run: impl FnMut(&S, Call<S>) -> Return<S>,
     ) {
         let before = self.state().clone();
         let Perform { ticket, method, args, .. } = perform;
-        let judged = run(&before, Call::Judge { method, args, by, id });
+        let judged = run(&before, Call::Judge { method, args, by, id: self.id(seq) });
         let reduced = match judged {
             Return::Judged(Ok(Some(action))) => {
                 let (state, proposed, from) = (before.clone(), false, None);
@@ -90,15 +131,35 @@ impl<S: Clone + PartialEq> Preview<S> {
         };
         // What fails here is for the judge to refuse.
         let (action, state) = reduced.map_or((None, before), |(action, next)| (Some(action), next));
-        self.ran.push(Ran { id, ticket, action, state });
+        self.ran.push_back(Ran { seq, ticket, action, state: Some(state) });
     }
 
-    /// The state behind an action, if it has been reduced here on this state already.
+    /// Call this after each [`Self::run`] to keep only the `kept` newest states.
+    pub fn drop_old_state(&mut self, kept: usize) {
+        if let Some(old) = self.ran.len().checked_sub(kept + 1) {
+            self.ran[old].state = None;
+        }
+    }
+
+    /// The position of the perform with the next action, if that is this one on this state.
+    fn position(&self, state: &S, action: &[u8]) -> Option<usize> {
+        let at = self.ran.iter().position(|ran| ran.action.is_some())?;
+        (self.ran[at].action.as_ref()?.as_slice() == action && self.log == *state).then_some(at)
+    }
+
+    /// The state behind an action, if it has been reduced here on this state already and was kept.
     pub fn foreseen(&self, state: &S, action: &[u8]) -> Option<S> {
-        let before = std::iter::once(&self.log).chain(self.ran.iter().map(|ran| &ran.state));
-        let is_same = |ran: &Ran<S>| ran.action.as_ref().is_some_and(|it| it.as_slice() == action);
-        let found = before.zip(&self.ran).find(|(before, ran)| is_same(ran) && *before == state);
-        found.map(|(_, ran)| ran.state.clone())
+        self.ran[self.position(state, action)?].state.clone()
+    }
+
+    /// The log has reduced an action from `state` to `next`. If that was foreseen, later results stay valid.
+    pub fn advance(&mut self, state: &S, action: &[u8], next: &S) {
+        let Some(at) = self.position(state, action) else { return };
+        for _ in 0..=at {
+            self.ran.pop_front();
+        }
+        // Another node may have performed the same action, so the next update compares the performs.
+        (self.log, self.revision) = (next.clone(), None);
     }
 }
 
@@ -106,17 +167,16 @@ impl<S: Clone + PartialEq> Preview<S> {
 mod tests {
     use super::*;
 
+    /// One perform for each letter, whose ticket it is.
+    fn push(performs: &mut Performs, letters: &str) {
+        for letter in letters.chars() {
+            let (ticket, method, args) = (letter.into(), letter.to_string(), "".into());
+            performs.push(0, Perform { ticket, method, args, timeout: None, optimistic: true }, 0);
+        }
+    }
+
     /// Updates a preview whose methods add a letter each, `x` excepted. Returns the state, and what has run.
-    fn update(preview: &mut Preview<String>, log: &str, pending: &str) -> (String, String) {
-        let performs: Vec<_> = pending
-            .chars()
-            .map(|letter| {
-                let (method, args) = (letter.to_string(), "".into());
-                let perform = Perform { ticket: 0, method, args, timeout: None, optimistic: true };
-                (u64::from(letter), perform)
-            })
-            .collect();
-        let pending = performs.iter().map(|(id, perform)| (*id, perform));
+    fn update(preview: &mut Preview<String>, log: &str, pending: Unjudged<'_>) -> (String, String) {
         let mut ran = String::new();
         for perform in preview.update(&log.to_string(), pending) {
             preview.run(perform, User::default(), |seen, call| match call {
@@ -130,29 +190,89 @@ mod tests {
                 }
                 _ => unreachable!("nothing else is needed"),
             });
+            preview.drop_old_state(3);
         }
         (preview.state().clone(), ran)
     }
 
+    /// Adds each letter to the log. Returns those whose state was not foreseen.
+    fn append(preview: &mut Preview<String>, letters: &str) -> String {
+        let mut reduced = String::new();
+        for action in letters.chars().map(String::from) {
+            let (state, next) = (preview.log.clone(), preview.log.clone() + &action);
+            match preview.foreseen(&state, action.as_bytes()) {
+                Some(foreseen) => assert_eq!(foreseen, next),
+                None => reduced += &action,
+            }
+            preview.advance(&state, action.as_bytes(), &next);
+        }
+        reduced
+    }
+
+    #[track_caller]
+    fn check(
+        preview: &mut Preview<String>,
+        performs: &Performs,
+        (nonce, first): (u64, Seq),
+        log: &str,
+        (state, ran): (&str, &str),
+    ) {
+        let seen = update(preview, log, Unjudged { performs, nonce, first });
+        assert_eq!(seen, (state.into(), ran.into()));
+    }
+
     #[test]
     fn only_what_has_changed_runs_again() {
-        let mut preview = Preview::new(String::new());
-        let mut check = |log, pending, state: &str, ran: &str| {
-            let seen = update(&mut preview, log, pending);
-            assert_eq!(seen, (state.into(), ran.into()), "{pending} on {log}");
-        };
-        check("1", "ab", "1ab", "ab");
-        check("1", "abcx", "1abc", "cx");
+        let (preview, performs) = (&mut Preview::new(String::new()), &mut Performs::new());
+        push(performs, "ab");
+        check(preview, performs, (7, 1), "1", ("1ab", "ab"));
+        push(performs, "cx");
+        check(preview, performs, (7, 1), "1", ("1abc", "cx"));
+        check(preview, performs, (7, 1), "1", ("1abc", ""));
         // One was given up.
-        check("1", "acx", "1ac", "cx");
+        performs.amend('c'.into(), None);
+        check(preview, performs, (7, 1), "1", ("1ab", "x"));
         // The log goes on, with the first of them or without.
-        check("12", "acx", "12ac", "acx");
-        check("12a", "cx", "12ac", "");
-        check("12ac", "xb", "12acb", "b");
-        check("12ac", "b", "12acb", "");
-        check("12acd", "b", "12acdb", "b");
-        assert_eq!(preview.foreseen(&"12acd".into(), b"b"), Some("12acdb".into()));
-        assert_eq!(preview.foreseen(&"12acd".into(), b"c"), None);
-        assert_eq!(preview.foreseen(&"12ac".into(), b"b"), None);
+        check(preview, performs, (7, 1), "12", ("12ab", "abx"));
+        assert_eq!(append(preview, "a"), "");
+        check(preview, performs, (7, 2), "12a", ("12ab", ""));
+        push(performs, "e");
+        assert_eq!(append(preview, "b"), "");
+        check(preview, performs, (7, 3), "12ab", ("12abe", "e"));
+        // The newest one was replaced.
+        performs.pop();
+        push(performs, "f");
+        check(preview, performs, (7, 3), "12ab", ("12abf", "f"));
+        check(preview, performs, (7, 5), "12ab", ("12abf", ""));
+        check(preview, performs, (7, 5), "12abd", ("12abdf", "f"));
+        // In another session, methods see other ids.
+        check(preview, performs, (8, 5), "12abd", ("12abdf", "f"));
+        assert_eq!(preview.foreseen(&"12abd".into(), b"f"), Some("12abdf".into()));
+        assert_eq!(preview.foreseen(&"12abd".into(), b"c"), None);
+        assert_eq!(preview.foreseen(&"12ab".into(), b"f"), None);
+    }
+
+    #[test]
+    fn a_long_queue_keeps_only_its_newest_states() {
+        let (preview, performs) = (&mut Preview::new(String::new()), &mut Performs::new());
+        push(performs, "abxcdefg");
+        check(preview, performs, (7, 1), "1", ("1abcdefg", "abxcdefg"));
+        assert_eq!(append(preview, "ab"), "ab");
+        check(preview, performs, (7, 4), "1ab", ("1abcdefg", ""));
+        // Without the state before a withdrawn perform, the earlier ones run again too.
+        performs.amend('e'.into(), None);
+        check(preview, performs, (7, 4), "1ab", ("1abcdfg", "cdfg"));
+        assert_eq!(append(preview, "cdfg"), "c");
+        check(preview, performs, (7, 9), "1abcdfg", ("1abcdfg", ""));
+    }
+
+    #[test]
+    fn a_rejection_or_an_equal_remote_action_makes_the_rest_run_again() {
+        let (preview, performs) = (&mut Preview::new(String::new()), &mut Performs::new());
+        push(performs, "abc");
+        check(preview, performs, (7, 1), "1", ("1abc", "abc"));
+        check(preview, performs, (7, 2), "1", ("1bc", "bc"));
+        assert_eq!(append(preview, "b"), "");
+        check(preview, performs, (7, 2), "1b", ("1bbc", "bc"));
     }
 }

@@ -39,6 +39,10 @@ pub(super) struct Early {
     pub(super) open_until: Index,
     /// A snapshot has replaced entries that may have opened and closed the session.
     pub(super) is_in_doubt: bool,
+    /// Up to this index and time, neither a full table nor an absence has closed the session.
+    pub(super) likely_until: (Index, Time),
+    /// The snapshot came later than that, so the performs are not shown: it may contain them.
+    pub(super) is_hidden: bool,
 }
 
 /// The end of a perform or a read. Each ticket is settled exactly once.

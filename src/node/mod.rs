@@ -8,149 +8,17 @@
 //! What the user asks for is kept by the [`Client`], which is not the node's: whoever runs the node
 //! gives it the client with each input, or none if the node runs for nobody here.
 
+mod drive;
+mod types;
+
 use std::collections::VecDeque;
 
-use serde::{Deserialize, Serialize};
-
+pub use self::types::{Durability, Event, Input, Output, Packet};
 use crate::client::Client;
 use crate::order::Order;
-use crate::raft::{
-    self, Change, Index, Keeps, NodeId, Outgoing, Persist, PersistSeq, Raft, Refused, Saved, Term,
-    Time,
-};
-use crate::room::{Fitness, FromRelay, Guest, GuestId, ToRelay};
-use crate::store::{self, Call, Failure, Fault, Return, Step, Store};
-
-/// What one node sends to another.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Packet {
-    /// A message of Raft.
-    Raft(raft::Message),
-    /// A message of the store.
-    Store(store::Message),
-}
-
-/// Where a node's writes go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Durability {
-    /// Nowhere. A node that stops is never started again, so every write counts as durable at once.
-    Volatile,
-    /// To storage. The caller answers each [`Output::persist`] with [`Input::Persisted`].
-    Durable,
-}
-
-/// One thing that happened to a node.
-#[derive(Debug)]
-pub enum Input<S> {
-    /// The cluster has formed, or the node restarts in it.
-    Start {
-        /// Raft's settings, with the members.
-        config: raft::Config,
-        /// What storage has of the node.
-        saved: Saved,
-    },
-    /// The node is a guest of a room, and has this of the room's log.
-    Join {
-        /// The guest's id.
-        id: GuestId,
-        /// What storage has of the log.
-        saved: Saved,
-    },
-    /// From now on a guest writes its log to storage ([`Output::persist`]), as a copy for the next
-    /// start.
-    Store,
-    /// A guest's connection to the relay is there, or has ended.
-    Connected(bool),
-    /// The relay has sent this to a guest.
-    Relay(FromRelay),
-    /// A guest's relay takes frames of so many bytes at most.
-    Limit(usize),
-    /// Whether the page of a guest is visible.
-    Visible(bool),
-    /// Time has passed, or the client has something new.
-    Tick,
-    /// A packet arrived.
-    Receive {
-        /// The member that sent it.
-        from: NodeId,
-        /// What it sent.
-        packet: Packet,
-    },
-    /// This write and all before it are durable.
-    Persisted(PersistSeq),
-    /// The user code in [`Output::call`] returned.
-    Returned(Return<S>),
-    /// Change the configuration, if this node leads. Answered in [`Output::changed`].
-    Change(Change),
-    /// This member's host is known to be dead.
-    PeerDown(NodeId),
-    /// The same for a host that has said goodbye.
-    PeerLeft(NodeId),
-    /// Work waits for the other members, so this node is quiesced no longer
-    /// ([`raft::Config::quiesce_interval`]).
-    Wake,
-    /// [`raft::Input::Write`].
-    Write,
-    /// If this node leads: hand leadership to this member, or, if it is `None`, to the live voter
-    /// with the longest log.
-    Transfer(Option<NodeId>),
-    /// The node is about to stop, and its client has ended: hand leadership over.
-    Close,
-}
-
-/// Everything that one call asks of its caller, in the order in which to do it.
-#[derive(Debug)]
-#[must_use = "an output that is dropped loses messages, writes and settlements"]
-pub struct Output<S> {
-    /// Writes to start, in order.
-    pub persist: Vec<Persist>,
-    /// What to send now. Everything that the messages depend on is durable.
-    pub send: Vec<(NodeId, Packet)>,
-    /// What a guest sends to the relay, before what it sends to other guests.
-    pub requests: Vec<ToRelay>,
-    /// What the caller may want to know.
-    pub events: Vec<Event>,
-    /// The answer to [`Input::Change`]: the index of its entry, or why there is none.
-    pub changed: Option<Result<Index, Refused>>,
-    /// User code to run now. The next input must be [`Input::Returned`] with what it returns.
-    pub call: Option<Call<S>>,
-}
-
-impl<S> Default for Output<S> {
-    fn default() -> Self {
-        Self {
-            persist: Vec::new(),
-            send: Vec::new(),
-            requests: Vec::new(),
-            events: Vec::new(),
-            changed: None,
-            call: None,
-        }
-    }
-}
-
-/// Something that the caller may want to know.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Event {
-    /// The term changed, or the leader that this node knows.
-    Leader {
-        /// The current term.
-        term: Term,
-        /// Its leader, as far as this node knows.
-        leader: Option<NodeId>,
-    },
-    /// The configuration in force changed, or it was there already and is committed now.
-    Members,
-    /// A member sent a message that no correct member sends. It was ignored.
-    Invalid {
-        /// The sender.
-        from: NodeId,
-        /// What was wrong.
-        error: raft::Invalid,
-    },
-    /// The user's code or state has a fault.
-    Fault(Fault),
-}
+use crate::raft::{self, Keeps, NodeId, Outgoing, PersistSeq, Raft, Saved, Time};
+use crate::room::{Fitness, FromRelay, Guest, GuestId};
+use crate::store::{self, Failure, Return, Store};
 
 /// The layer below the store.
 #[derive(Debug)]
@@ -236,6 +104,11 @@ impl<S: Clone + PartialEq> Node<S> {
     /// The node's store.
     pub fn store(&self) -> &Store<S> {
         &self.store
+    }
+
+    /// The same, for what the store is told besides inputs.
+    pub fn store_mut(&mut self) -> &mut Store<S> {
+        &mut self.store
     }
 
     /// How many messages wait for a write.
@@ -536,154 +409,6 @@ impl<S: Clone + PartialEq> Node<S> {
                 self.held.push_back(message);
             }
         }
-    }
-
-    /// Tells the client who leads, and how the state here stands to what it waits for.
-    fn brief(&self, client: &mut Client) {
-        if let Some(below) = &self.below {
-            client.meet_leader(below.order());
-            client.stand(self.store.standing());
-        }
-    }
-
-    /// What the store does next. Subscribers are called when the state is as new as the cluster's, or
-    /// nobody can tell what is new.
-    fn next_step(&mut self, mut client: Option<&mut Client>) -> Step<S> {
-        if let Some(client) = &mut client {
-            self.brief(client);
-        }
-        let Some(order) = self.below.as_ref().map(Below::order) else { return Step::Idle };
-        if let Some(step) = self.store.follow(order) {
-            return step;
-        }
-        if let Some(Below::Guest(guest)) = &self.below
-            && !guest.is_catching_up()
-            && !order.is_leader()
-            && let Some(step) = self.store.migrate_locally(order)
-        {
-            return step;
-        }
-        if let Some(client) = client {
-            client.stand(self.store.standing());
-            client.settle_applied(self.store.applied());
-            if (client.is_current() || order.is_cut_off())
-                && let Some(call) = self.store.tell()
-            {
-                return Step::Call(call);
-            }
-        }
-        self.store.serve(order)
-    }
-
-    /// Lets the store work until it has nothing to do, or user code must run.
-    fn drive(&mut self, now: Time, mut client: Option<&mut Client>, out: &mut Output<S>) {
-        while !self.calling && self.below.is_some() {
-            let step = self.next_step(client.as_deref_mut());
-            let idle = matches!(step, Step::Idle);
-            self.take_step(now, step, client.as_deref_mut(), out);
-            if idle && !self.deliver(now, client.as_deref_mut(), out) {
-                // Leadership is handed over last, because a leader refuses proposals meanwhile.
-                let leads = self.raft().is_some_and(Raft::takes_proposals);
-                // A leader whose state is wrong or unknown cannot judge.
-                let must_not_lead = leads && !self.store.is_fit() && now >= self.hand_over_again;
-                if !std::mem::take(&mut self.hand_over) && !must_not_lead {
-                    return;
-                }
-                let successor = self.successor().filter(|_| must_not_lead);
-                self.feed(now, raft::Input::Transfer(successor), out);
-                if must_not_lead && let Some(raft) = self.raft() {
-                    if raft.takes_proposals() {
-                        return; // No other member can lead.
-                    }
-                    let longest_election = raft.config().election_timeout.1;
-                    self.hand_over_again = now.saturating_add(2 * longest_election);
-                    self.handed_over += 1;
-                }
-            }
-        }
-    }
-
-    /// To whom a node that cannot judge hands leadership over. At first that is for Raft to choose.
-    /// But that member may not be able to judge either, so then it is each voter in turn.
-    fn successor(&self) -> Option<NodeId> {
-        let raft = self.raft()?;
-        let members = raft.members().iter().filter(|(id, _)| *id != raft.id());
-        let voters: Vec<_> = members.filter(|(_, m)| m.voter).map(|(id, _)| id).collect();
-        let turn = self.handed_over.checked_sub(1)?.checked_rem(voters.len())?;
-        voters.get(turn).copied()
-    }
-
-    fn take_step(
-        &mut self,
-        now: Time,
-        step: Step<S>,
-        client: Option<&mut Client>,
-        out: &mut Output<S>,
-    ) {
-        match step {
-            Step::Call(call) => self.call(call, out),
-            Step::Applied(at, command) => {
-                let (mut is_current, mut ticket) = (false, None);
-                if let Some(client) = client {
-                    client.stand(self.store.standing());
-                    ticket = client.handle_applied(at.index, &command, self.store.sessions());
-                    is_current = client.is_current();
-                }
-                if let Some(mut call) = self.store.handle_applied(at, command, is_current) {
-                    if let Call::Committed(committed) = &mut call {
-                        committed.ticket = ticket;
-                    }
-                    self.call(call, out);
-                }
-            }
-            Step::Replaced(last) => {
-                if let Some(client) = client {
-                    client.stand(self.store.standing());
-                    client.handle_replaced(self.store.sessions(), last);
-                }
-            }
-            Step::Propose(commands) => self.feed(now, raft::Input::Propose(commands), out),
-            Step::Confirm { id, at_least } => {
-                self.feed(now, raft::Input::Confirm { id, at_least }, out);
-            }
-            Step::Transfer(to) => self.feed(now, raft::Input::Transfer(Some(to)), out),
-            Step::Compact { last, data } => {
-                self.feed(now, raft::Input::Compact { last, data }, out);
-            }
-            Step::Offer { last, data } => self.feed(now, raft::Input::Offer { last, data }, out),
-            Step::Idle => {}
-        }
-    }
-
-    /// User code must run.
-    fn call(&mut self, call: Call<S>, out: &mut Output<S>) {
-        self.calling = true;
-        out.call = Some(call);
-    }
-
-    /// Sends the messages of the client and of the store. Those to this node itself arrive at once;
-    /// returns whether there were any.
-    fn deliver(&mut self, now: Time, mut client: Option<&mut Client>, out: &mut Output<S>) -> bool {
-        let Some(order) = self.below.as_ref().map(Below::order) else { return false };
-        let mine = match &mut client {
-            Some(client) => {
-                let session = client.session_ref().and_then(|it| self.store.sessions().find(it));
-                let can_judge = self.store.leader_can_judge(order);
-                client.take_messages(now, order, session, self.store.applied(), can_judge)
-            }
-            None => Vec::new(),
-        };
-        let own = order.id();
-        let mut any_to_self = false;
-        for (to, message) in mine.into_iter().chain(self.store.take_messages(now, order)) {
-            if to == own {
-                self.hear(now, to, message, client.as_deref_mut());
-                any_to_self = true;
-            } else {
-                out.send.push((to, Packet::Store(message)));
-            }
-        }
-        any_to_self
     }
 
     /// When to call [`Self::handle`] next, in ms; `None` when only an input can change anything.

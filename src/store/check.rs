@@ -34,8 +34,11 @@ pub(super) const MAX_UNCHECKED: Index = 1024;
 /// small.
 const MAX_REPLAY: Time = 100;
 
-/// If a state takes longer to save than this, in ms, the nodes save theirs one after the other: a
-/// page draws nothing meanwhile, and tabs of one browser share its processors.
+/// How long a new tab waits at most for a newer snapshot, in ms.
+pub(super) const MAX_JOIN_DELAY: Time = 2_000;
+
+/// If a state takes longer to save than this, in ms, the nodes take turns: a node answers nobody
+/// meanwhile, and tabs of one browser share its processors.
 pub(super) const LONG_SAVE: Time = 8;
 
 /// No state counts as one that takes longer to save than this, in ms: the page may only have stood still.
@@ -103,6 +106,8 @@ pub(super) struct Checks {
     pub(super) change_due: Option<Time>,
     /// How long the state took to save at the last check, in ms.
     pub(super) saving_takes: Time,
+    /// How long the reducer has run since a check was last decided, in ms.
+    pub(super) replay_takes: Time,
     /// A state that was found right and that is to become the snapshot.
     pub(super) confirmed: Option<(Position, Blob)>,
     /// A state that was found right while the log is too short to be compacted.
@@ -123,6 +128,7 @@ impl Checks {
             state_bytes: 0,
             change_due: None,
             saving_takes: 0,
+            replay_takes: 0,
             confirmed: None,
             offered: None,
             mended: None,
@@ -147,6 +153,11 @@ impl Checks {
     pub(super) fn replay_cost(&self, took: Time, threshold: usize) -> usize {
         let allowed = MAX_REPLAY.max(8 * self.saving_takes);
         usize::try_from(took * threshold as Time / allowed).unwrap_or(threshold)
+    }
+
+    /// Whether a check takes less time than a new node would need to replay the log.
+    pub(super) fn beats_replay(&self) -> bool {
+        self.replay_takes > MAX_REPLAY.max(self.saving_takes)
     }
 
     /// The states of earlier checks do not count any more.

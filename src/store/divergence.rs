@@ -1,15 +1,16 @@
 //! What a node does at a check ([`super::check`]), and when its state is wrong.
 
-use super::check::{Health, LONG_SAVE, MAX_UNCHECKED, OwnState, Poll, Unsaved};
+use super::check::{Health, LONG_SAVE, MAX_JOIN_DELAY, MAX_UNCHECKED, OwnState, Poll, Unsaved};
 use super::machine::{Call, Failure};
 use super::message::{Body, Hash, Message};
 use super::release::Relation;
+use super::replica::Replica;
 use super::sessions::{Command, Sessions};
 use super::snapshot::encode_checked;
 use super::{Fault, OngoingCall, Step, Store};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
-use crate::raft::{Blob, Index, Position, Time};
+use crate::raft::{Blob, Index, Member, NodeId, Position, Time};
 
 impl<S: Clone + PartialEq> Store<S> {
     /// Whether this node may judge performs and give its state to others.
@@ -36,6 +37,31 @@ impl<S: Clone + PartialEq> Store<S> {
     pub(super) fn is_overdue(&self, order: &dyn Order) -> bool {
         self.next_index(order) - 1 - self.replica.tip_meta.check >= MAX_UNCHECKED
             || self.checks.unchecked_bytes >= self.snapshot_threshold()
+    }
+
+    /// The reducer has run for so many ms, which a node that starts would have to repeat.
+    pub fn note_reducing(&mut self, took: Time) {
+        self.checks.replay_takes += took;
+        self.checks.applied(self.checks.replay_cost(took, self.snapshot_threshold()));
+    }
+
+    /// Whether this leader should add a new tab later. It then starts a check, whose snapshot
+    /// spares the tab a long replay.
+    pub fn delays_join(&mut self, now: Time) -> bool {
+        let Some(leader) = &mut self.leader else { return false };
+        let waits = leader.join_by.take();
+        let by = waits.unwrap_or(now + MAX_JOIN_DELAY);
+        let delays = self.checks.beats_replay() && now < by;
+        if delays {
+            leader.join_by = Some(by);
+            let Replica { meta, tip_meta, .. } = &self.replica;
+            let is_checking = meta.open_check.or(tip_meta.open_check).is_some();
+            leader.poll.is_wanted |= waits.is_none() && !is_checking;
+        } else if waits.is_some() {
+            // If the check was not decided in time, the next tab need not wait for it too.
+            self.checks.replay_takes = 0;
+        }
+        delays
     }
 
     /// Whether a change waits for its check.
@@ -93,9 +119,7 @@ impl<S: Clone + PartialEq> Store<S> {
     pub(super) fn save_checked(&mut self, order: &dyn Order) -> Option<Call<S>> {
         let unsaved = self.unsaved.as_mut()?;
         let pause = Some(self.checks.saving_takes).filter(|takes| *takes > LONG_SAVE).unwrap_or(0);
-        let before = || order.members().iter().take_while(|(id, _)| *id != order.id()).count();
-        let turn = || self.now + pause * before() as Time;
-        let due = *unsaved.due.get_or_insert_with(turn);
+        let due = *unsaved.due.get_or_insert_with(|| self.now + pause * turn(order));
         if self.now < due {
             return None;
         }
@@ -168,6 +192,7 @@ impl<S: Clone + PartialEq> Store<S> {
             (unsaved.right, unsaved.verified) = (Some(hash), None);
             return;
         }
+        self.checks.replay_takes = 0;
         let Some(own) = self.checks.own.take_if(|own| own.at.index == check) else { return };
         match own.hash {
             None => {}
@@ -294,4 +319,14 @@ impl<S: Clone + PartialEq> Store<S> {
         let change = self.checks.change_due.filter(|due| self.leader.is_some() && *due > self.now);
         sends.into_iter().chain(change).min()
     }
+}
+
+/// How many others save their state before this node does. The leader and the first other voter
+/// start together, because they decide a check among three. Learners, such as new tabs, come last.
+fn turn(order: &dyn Order) -> Time {
+    let is_voter = order.members().is_voter(order.id());
+    let is_before = |(id, member): &(NodeId, &Member)| {
+        (Some(*id) != order.leader() || !is_voter) && (!member.voter, *id) < (!is_voter, order.id())
+    };
+    if order.is_leader() { 0 } else { order.members().iter().filter(is_before).count() as Time }
 }

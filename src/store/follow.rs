@@ -1,4 +1,4 @@
-//! What every node does: reduces entries when they arrive in its log, applies them when they are
+//! What every node does: reduces the entries of its log, applies them when they are
 //! committed, and saves and loads snapshots.
 
 use super::check::Health;
@@ -7,7 +7,7 @@ use super::release::{Relation, is_newer};
 use super::replica::{Meta, TailEntry};
 use super::sessions::{Command, Session, Sessions};
 use super::snapshot::{decode_snapshot, is_newer_snapshot};
-use super::{OngoingCall, Step, Store, UNKNOWN};
+use super::{OngoingCall, Step, Store, UNKNOWN, exact};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
 use crate::raft::{Blob, Index, Payload, Position};
@@ -159,10 +159,10 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// Adds the next entries of the log to the tail, up to one that the reducer must run on. Stops
-    /// at twice [`Store::max_tail`] entries, because each state may be a copy of a long list; a node
-    /// that starts can have a longer uncommitted log.
-    pub(super) fn follow_log(&mut self, order: &dyn Order) -> Option<Call<S>> {
-        while self.replica.tail_len() < 2 * self.max_tail() {
+    /// behind `last`, and at twice [`Store::max_tail`] entries, because each state may be a copy of a
+    /// long list; a node that starts can have a longer uncommitted log.
+    pub(super) fn follow_log(&mut self, order: &dyn Order, last: Index) -> Option<Call<S>> {
+        while self.replica.followed() < last && self.replica.tail_len() < 2 * self.max_tail() {
             let next = self.replica.followed() + 1;
             let logged = order.entry(next)?;
             debug_assert!(self.staged() == 0, "staged commands are the end of the log");
@@ -174,9 +174,11 @@ impl<S: Clone + PartialEq> Store<S> {
                 state: (),
                 failure: None,
             };
+            let mut is_exact = false;
             if let Payload::Command(data) = &logged.payload {
-                match postcard::from_bytes::<Command>(data.as_slice()) {
-                    Ok(command) => {
+                match postcard::take_from_bytes::<Command>(data.as_slice()) {
+                    Ok((command, rest)) => {
+                        is_exact = exact::is_marked(rest);
                         entry.has_effect = self.replica.tip_meta.apply(next, &command);
                         entry.command = Some(command);
                     }
@@ -203,7 +205,10 @@ impl<S: Clone + PartialEq> Store<S> {
             let state = self.replica.tip.clone();
             if let Some(action) = entry.action().filter(|_| reduces).cloned() {
                 self.ongoing = OngoingCall::Reducing(entry);
-                return Some(Call::Reduce { state, action, proposed: false, from: None });
+                return Some(match is_exact {
+                    true => Call::ReduceExact(state, action),
+                    false => Call::Reduce { state, action, proposed: false, from: None },
+                });
             }
             self.replica.push(entry, Ok(state));
         }

@@ -17,14 +17,14 @@ use super::message::{Body, Request};
 use super::sessions::{MAX_SEQ, Seq, Session, SessionId, SessionRef, Sessions, Verdict};
 use crate::mistakes::{Mistake, made};
 use crate::raft::{Blob, Index, NodeId, Time};
-use crate::sorted::{SortedMap, SortedSet};
+use crate::sorted::{SortedMap, SortedSet, take_first};
 
 /// For how long a leader keeps a session that it has opened, in ms, before another one may take
 /// its place.
 const SHORTEST_SESSION: Time = 2_000;
 
 /// A judge of a room closes the session of a guest that has been gone for so long, in ms.
-const LONGEST_ABSENCE: Time = 10 * 60 * 1_000;
+pub(crate) const LONGEST_ABSENCE: Time = 10 * 60 * 1_000;
 /// The same for a guest whose performs outlive its page.
 const LONGEST_RETURN: Time = 7 * 24 * 60 * 60 * 1_000;
 
@@ -188,8 +188,7 @@ impl Judge {
     pub(super) fn take_skip(&mut self) -> Option<Job> {
         let is_skip = |job: &Job| matches!(job.task, Task::Request(Request { method: None, .. }));
         let mut earlier = SortedSet::new();
-        let at = self.queue.iter().position(|job| earlier.insert(job.session) && is_skip(job))?;
-        self.queue.remove(at)
+        take_first(&mut self.queue, |job| earlier.insert(job.session) && is_skip(job))
     }
 
     /// The sessions whose outcomes are to be acknowledged by an entry, each with the first perform

@@ -22,6 +22,8 @@ pub(super) struct Leader<S> {
     /// Sessions that clients asked to close.
     pub(super) close_requests: Vec<SessionRef>,
     pub(super) poll: Poll,
+    /// Until when a new tab waits for a check.
+    pub(super) join_by: Option<Time>,
     /// The member to which leadership is to be handed.
     pub(super) successor: Option<NodeId>,
 }
@@ -37,6 +39,7 @@ impl<S> Leader<S> {
             openings: Openings::default(),
             close_requests: Vec::new(),
             poll: Poll::default(),
+            join_by: None,
             successor: None,
         }
     }

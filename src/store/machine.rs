@@ -53,6 +53,15 @@ pub trait Machine {
     /// When the reducer throws. Then the state does not change.
     fn reduce(&mut self, state: &Self::State, action: &[u8]) -> Result<Self::State, Failure>;
 
+    /// Like [`Machine::reduce`], for an action whose result was exact on the leader
+    /// ([`Machine::check`]), so that it need not be normalized here.
+    ///
+    /// # Errors
+    /// As for [`Machine::reduce`].
+    fn reduce_exact(&mut self, state: &Self::State, action: &[u8]) -> Result<Self::State, Failure> {
+        self.reduce(state, action)
+    }
+
     /// Like [`Machine::reduce`], for an action of the older version `from`. `is_migrated`: the state
     /// is one of this version already.
     ///
@@ -69,11 +78,12 @@ pub trait Machine {
     }
 
     /// Checks whether a state that the reducer has made can be saved and loaded without a change.
+    /// Returns whether it is *exact*: [`Machine::reduce`] found nothing to normalize.
     ///
     /// # Errors
     /// When it contains something that would be lost. Then the perform fails.
-    fn check(&mut self, _state: &Self::State) -> Result<(), Failure> {
-        Ok(())
+    fn check(&mut self, _state: &Self::State) -> Result<bool, Failure> {
+        Ok(false)
     }
 
     /// The state as bytes.
@@ -178,6 +188,8 @@ pub enum Call<S> {
         /// the state is migrated already.
         from: Option<u32>,
     },
+    /// [`Machine::reduce_exact`], with the state before and the action.
+    ReduceExact(S, Blob),
     /// [`Machine::save`].
     Save(S),
     /// [`Machine::save_first`].
@@ -200,8 +212,10 @@ pub enum Call<S> {
 /// What a [`Call`] returned.
 #[derive(Debug)]
 pub enum Return<S> {
-    /// A state: from `Reduce`, `Load` and `LoadOld`.
+    /// A state: from `Reduce`, `ReduceExact`, `Load` and `LoadOld`.
     State(Result<S, Failure>),
+    /// A proposed state that is exact ([`Machine::check`]): from `Reduce`.
+    Exact(S),
     /// A judgement: from `Judge`.
     Judged(Result<Option<Blob>, Failure>),
     /// Bytes: from `Save`, `SaveFirst` and `Migrate`.
@@ -222,10 +236,16 @@ impl<S> Call<S> {
                     Some(from) => machine.reduce_old(&state, action.as_slice(), from, proposed),
                     None => machine.reduce(&state, action.as_slice()),
                 };
-                Return::State(next.and_then(|next| match proposed {
-                    true => machine.check(&next).map(|()| next),
-                    false => Ok(next),
-                }))
+                match next {
+                    Ok(next) if proposed => match machine.check(&next) {
+                        Ok(true) if from.is_none() => Return::Exact(next),
+                        checked => Return::State(checked.map(|_| next)),
+                    },
+                    next => Return::State(next),
+                }
+            }
+            Self::ReduceExact(state, action) => {
+                Return::State(machine.reduce_exact(&state, action.as_slice()))
             }
             Self::Save(state) => Return::Saved(machine.save(&state)),
             Self::SaveFirst(state) => Return::Saved(machine.save_first(&state)),

@@ -21,7 +21,7 @@
 //!    *stages* the command together with the new state. What one turn has staged is proposed as one
 //!    append. If the method returns no action (nothing, or an error), nothing is appended; the
 //!    outcome is called a *verdict* and goes back to the client in a message.
-//! 4. The other nodes reduce each entry when it arrives in their log. The states wait in the
+//! 4. The other nodes reduce each entry once they have acknowledged it. The states wait in the
 //!    replica's tail, one behind each entry; the last of them is the provisional state. When the
 //!    log is truncated, the states behind the removed entries are removed, too.
 //! 5. When an entry is committed, the state behind it becomes the committed state without being
@@ -47,11 +47,13 @@
 //!
 //! # Files
 //!
+//! - `receive`: handles incoming messages
 //! - `leader`: what a node has only while it leads
 //! - `judge`: the leader's side of sessions; orders performs and holds verdicts back
 //! - `openings`: finds the session of a perform that was sent right behind `Open`
 //! - `propose`: runs the methods, stages what was judged and proposes it
 //! - `follow`: reduces and applies entries, loads snapshots
+//! - `exact`: tells followers that they need not normalize a state
 //! - `check`, `divergence`: find out whether the nodes' states differ, and make snapshots of states
 //!   that do not
 //! - `fetch`, `mend`: replace a wrong state by another node's
@@ -69,6 +71,7 @@ mod check;
 mod config;
 mod display;
 mod divergence;
+mod exact;
 mod fetch;
 mod follow;
 mod judge;
@@ -79,6 +82,7 @@ mod message;
 mod openings;
 mod propose;
 mod reader;
+mod receive;
 mod release;
 mod replay;
 mod replica;
@@ -89,8 +93,9 @@ mod upgrade;
 
 use self::check::{Checks, LONGEST_SAVE, Unsaved};
 pub use self::config::Config;
-use self::fetch::{Asked, Fetch, Giving, Purpose};
-use self::judge::{Chunk, Job};
+use self::fetch::{Fetch, Giving, Purpose};
+use self::judge::Job;
+pub(crate) use self::judge::LONGEST_ABSENCE;
 use self::leader::{Leader, Staged};
 pub use self::machine::{Call, Committed, Failure, Machine, Performer, Return, User};
 pub use self::message::{Body, Hash, Message, Request};
@@ -105,7 +110,7 @@ pub use self::snapshot::encode_snapshot;
 pub use self::standing::Standing;
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
-use crate::raft::{Blob, Confirmed, Index, NodeId, Position, Snapshot, Term, Time};
+use crate::raft::{Blob, Confirmed, Index, NodeId, Position, Snapshot, Time};
 
 /// A leader stops judging performs while it has so many entries that are not applied, each with a
 /// state of its own.
@@ -115,6 +120,8 @@ const MIN_TAIL: usize = 8;
 /// How long a leader judges performs before it proposes what they have led to, in ms. So the first
 /// entries of a long burst leave early.
 const MAX_STAGING: Time = 5;
+/// The same while earlier entries are not committed yet. Each append costs every node a write.
+const MAX_STAGING_BEHIND: Time = 50;
 
 /// The version of a node that runs no code of the application. It votes, stores the log, and may
 /// lead until a node that can judge takes over.
@@ -448,119 +455,12 @@ impl<S: Clone + PartialEq> Store<S> {
         }
     }
 
-    /// A message from another member, or from this node to itself.
-    pub fn handle_message(&mut self, order: &dyn Order, from: NodeId, message: Message) {
-        if message.term != order.term() {
-            return self.decline(from, message.term, &message.body);
-        }
-        match message.body {
-            Body::State { at, total, offset, data } => {
-                // Nobody has applied more than a leader has committed, so it would wait for ever.
-                // In a room anybody could send it, and a judge's state is right by definition.
-                let is_possible = order.is_leader()
-                    && at.index <= order.commit_index()
-                    && !order.vouches_for_senders();
-                if is_possible || order.leader() == Some(from) && from != order.id() {
-                    self.handle_state(from, at, (total, offset), &data);
-                }
-            }
-            Body::Fetch { at, offset, snapshot } => {
-                self.giving.asked.push(Asked { from, at, offset, snapshot });
-            }
-            Body::Seek => self.handle_seek(order, from),
-            body => self.handle_request(order, from, body),
-        }
-    }
-
-    /// Whether a client's message concerns its own session, if it concerns one. Where nobody
-    /// vouches for the sender, the nonce must do: every node knows it, but no other one uses it.
-    fn is_own_session(&self, order: &dyn Order, from: NodeId, body: &Body) -> bool {
-        let (Body::Close { session } | Body::Perform { session, .. } | Body::Chunk { session, .. }) =
-            body
-        else {
-            return true;
-        };
-        let session = self.replica.tip_meta.sessions.find(*session);
-        let is_trusted = !order.vouches_for_senders() || made(Mistake::SenderUnchecked);
-        is_trusted || session.is_none_or(|session| session.by().id == from)
-    }
-
-    /// This node takes no performs now, or not any more. It says so, or the client might think that their
-    /// method hangs it.
-    fn decline(&mut self, from: NodeId, term: Term, body: &Body) {
-        if let Body::Perform { session, .. } | Body::Chunk { session, .. } = body {
-            let body = Body::Received { session: *session, next: 0, offset: 0 };
-            self.outbox.push((from, Message { term, body }));
-        }
-    }
-
-    /// A client's message to the leader.
-    fn handle_request(&mut self, order: &dyn Order, from: NodeId, mut body: Body) {
-        // A leader that does not know yet what is in its log would judge performs again that are in
-        // it. The clients send their requests again.
-        if self.leader.is_none() || !self.has_followed(order) {
-            return self.decline(from, order.term(), &body);
-        }
-        // A client is ready once its first read is answered. By then it must know not to send early.
-        if matches!(body, Body::Read { .. }) && self.needs_successor() {
-            self.outbox.push((from, Message { term: order.term(), body: Body::Seek }));
-        }
-        if let Body::Perform { session, .. } | Body::Chunk { session, .. } = &mut body
-            && session.id == 0
-        {
-            self.resolve_session(order, from, session);
-        }
-        if !self.is_own_session(order, from, &body) {
-            return;
-        }
-        let Some(Leader { judge, open_requests, close_requests, poll, .. }) = &mut self.leader
-        else {
-            return;
-        };
-        match body {
-            Body::Open { nonce } => open_requests.push((nonce, from)),
-            Body::Close { session } => {
-                if self.replica.tip_meta.sessions.find(session).is_some() {
-                    close_requests.push(session);
-                }
-            }
-            Body::Perform { session, ack, first, requests } => {
-                let sessions = &self.replica.tip_meta.sessions;
-                judge.handle_perform(sessions, from, session, (ack, first), requests);
-            }
-            Body::Chunk { session, ack, seq, method, total, offset, data } => {
-                let chunk = Chunk { ack, seq, method, total, offset, data };
-                let max = self.config.action_bytes() as u64;
-                judge.handle_chunk(&self.replica.tip_meta.sessions, from, session, chunk, max);
-            }
-            Body::Read { id } => judge.handle_read(from, id),
-            // The hashes that have arrived must not make way for one of another check.
-            Body::Hash { check, hash } if self.replica.tip_meta.open_check == Some(check) => {
-                poll.handle_hash(from, check, hash);
-            }
-            // This leader's state was replaced by one from behind the check, which does not say that
-            // the check is open. The next check takes its place.
-            Body::Hash { check, .. } if self.checks.mended.is_some_and(|at| check <= at) => {
-                poll.is_wanted = true;
-            }
-            Body::Check => poll.handle_ask(from, 0, None),
-            Body::Ask { applied } => {
-                poll.handle_ask(from, applied, self.replica.meta.open_check);
-            }
-            Body::Offer { version } => self.handle_offer(order, from, version),
-            Body::Received { .. }
-            | Body::Verdicts { .. }
-            | Body::ReadAt { .. }
-            | Body::Hash { .. }
-            | Body::Fetch { .. }
-            | Body::Seek
-            | Body::State { .. } => {} // For a client, or handled already.
-        }
-    }
-
     /// The next step of a node that follows its log. When there is none, subscribers are told
     /// ([`Store::tell`]), and then the node does what others need of it ([`Store::serve`]).
-    pub fn follow(&mut self, order: &dyn Order) -> Option<Step<S>> {
+    ///
+    /// While the node `is_writing` entries that it has yet to acknowledge, it reduces only committed
+    /// ones. Otherwise its reducer would delay the acknowledgement, and so the commit.
+    pub fn follow(&mut self, order: &dyn Order, is_writing: bool) -> Option<Step<S>> {
         debug_assert!(matches!(self.ongoing, OngoingCall::Idle), "user code has not returned");
         loop {
             if let Some(last) = self.replaced.take() {
@@ -582,7 +482,8 @@ impl<S: Clone + PartialEq> Store<S> {
                 return Some(Step::Idle);
             }
             let from = self.replica.followed();
-            if let Some(call) = self.follow_log(order) {
+            let last = if is_writing { order.commit_index() } else { Index::MAX };
+            if let Some(call) = self.follow_log(order, last) {
                 return Some(Step::Call(call));
             }
             // Entries that need no user code have been followed just now, and may be committed.
@@ -622,11 +523,11 @@ impl<S: Clone + PartialEq> Store<S> {
         let took = now.saturating_sub(self.now);
         self.now = now;
         match self.ongoing {
-            OngoingCall::Reducing(_) | OngoingCall::Staging(..) => {
-                let bytes = self.checks.replay_cost(took, self.snapshot_threshold());
-                self.checks.applied(bytes);
+            OngoingCall::Reducing(_) | OngoingCall::Staging(..) => self.note_reducing(took),
+            // Loading takes about as long, which is all that a new node knows.
+            OngoingCall::Checking | OngoingCall::Loading(..) => {
+                self.checks.saving_takes = took.min(LONGEST_SAVE);
             }
-            OngoingCall::Checking => self.checks.saving_takes = took.min(LONGEST_SAVE),
             _ => {}
         }
     }
@@ -644,17 +545,15 @@ impl<S: Clone + PartialEq> Store<S> {
             (OngoingCall::Judging(job), Return::Judged(result)) => {
                 return self.judged(order, job, result);
             }
-            (OngoingCall::Staging(job, command, encoded), Return::State(result)) => match result {
-                // The node was deposed meanwhile. Nothing was proposed or sent, so nothing is lost:
-                // the client sends the perform to the next leader.
-                Ok(_) if self.leader.is_none() => {}
-                Ok(state) => {
-                    let has_effect = self.replica.tip_meta.apply(self.next_index(order), &command);
-                    debug_assert!(has_effect, "it was judged against these sessions");
-                    self.stage(Staged { command, encoded, state });
-                }
-                Err(failure) => self.add_verdict(order, &job, Verdict::Failed(failure)),
-            },
+            (OngoingCall::Staging(job, ..), Return::State(Err(failure))) => {
+                self.add_verdict(order, &job, Verdict::Failed(failure));
+            }
+            (OngoingCall::Staging(_, command, encoded), Return::State(Ok(state))) => {
+                self.stage_action(order, Staged { command, encoded, state });
+            }
+            (OngoingCall::Staging(_, command, encoded), Return::Exact(state)) => {
+                self.stage_action(order, Staged { command, encoded: exact::mark(&encoded), state });
+            }
             (OngoingCall::Founding, Return::Saved(result)) => {
                 return self.first_state_saved(order, result);
             }

@@ -6,7 +6,7 @@ use super::machine::{Call, Failure, Performer, User};
 use super::message::{Body, Message, Request};
 use super::release::Relation;
 use super::sessions::{Command, Session, SessionRef, Verdict, perform_id};
-use super::{CARETAKER, MAX_STAGING, OngoingCall, Step, Store, encode};
+use super::{CARETAKER, MAX_STAGING, MAX_STAGING_BEHIND, OngoingCall, Step, Store, encode, exact};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
 use crate::raft::{Blob, Index, NodeId, Payload, Position, Refused};
@@ -39,7 +39,8 @@ impl<S: Clone + PartialEq> Store<S> {
         let (may_judge, max_tail) = (self.may_judge(), self.max_tail());
         let Some(Leader { judge, staged, .. }) = &mut self.leader else { return Step::Idle };
         if order.takes_proposals() {
-            let is_late = staged.age(self.now) >= MAX_STAGING;
+            let limit = if self.replica.tail_len() == 0 { MAX_STAGING } else { MAX_STAGING_BEHIND };
+            let is_late = staged.age(self.now) >= limit;
             while !is_late
                 && self.replica.tail_len() + staged.len() < max_tail
                 && let Some(job) = if may_judge { judge.take_job() } else { judge.take_skip() }
@@ -245,7 +246,7 @@ impl<S: Clone + PartialEq> Store<S> {
         let version = self.config.version;
         let command = Command::Action { version, session, seq, ack, verdicts, action };
         let encoded = encode(&command);
-        let size = staged.bytes + Payload::Command(encoded.clone()).size();
+        let size = staged.bytes + Payload::Command(encoded.clone()).size() + exact::SIZE;
         let what = format_args!("the action of `{}` is", job.method());
         let refusal = if let Err(failure) = self.config.check_size(what, length) {
             failure
@@ -279,7 +280,17 @@ impl<S: Clone + PartialEq> Store<S> {
         }
     }
 
-    pub(super) fn stage(&mut self, staged: Staged<S>) {
+    /// Stages an action that the reducer has accepted. If the node was deposed meanwhile, nothing was
+    /// proposed or sent, so nothing is lost: the client sends the perform to the next leader.
+    pub(super) fn stage_action(&mut self, order: &dyn Order, staged: Staged<S>) {
+        if self.leader.is_some() {
+            let has_effect = self.replica.tip_meta.apply(self.next_index(order), &staged.command);
+            debug_assert!(has_effect, "it was judged against these sessions");
+            self.stage(staged);
+        }
+    }
+
+    fn stage(&mut self, staged: Staged<S>) {
         if let Some(leader) = &mut self.leader {
             self.replica.tip = staged.state.clone();
             leader.staged.push(self.now, staged);

@@ -5,12 +5,13 @@ use std::rc::Rc;
 
 use crate::common::node_cluster::Cluster;
 use conflux::client::Perform;
-use conflux::node::Packet;
+use conflux::node::{Input, Packet};
 use conflux::raft::Body;
+use conflux::store::Call;
 
 #[test]
 fn the_first_actions_of_a_burst_leave_before_the_last_are_judged() {
-    for (takes, appends) in [(0, vec![10]), (2, vec![4, 4, 2])] {
+    for (takes, appends) in [(0, vec![10]), (2, vec![4, 6]), (9, vec![2, 7, 1])] {
         let mut cluster = Cluster::of(3);
         cluster.append(1, "x");
         let sent: Rc<RefCell<Vec<usize>>> = Rc::default();
@@ -84,7 +85,7 @@ fn a_leader_keeps_the_entries_that_a_live_follower_lacks() {
 }
 
 #[test]
-fn nodes_save_a_large_state_one_after_the_other_and_small_ones_at_once() {
+fn two_nodes_save_a_large_state_before_the_third_and_all_save_a_small_one_at_once() {
     for takes in [8, 30] {
         let mut cluster = Cluster::of(3);
         cluster.append(2, "x");
@@ -101,8 +102,8 @@ fn nodes_save_a_large_state_one_after_the_other_and_small_ones_at_once() {
         match takes {
             8 => assert!(span <= 2 * takes, "{begins:?}"),
             _ => {
-                assert_eq!(begins.iter().map(|(_, id)| *id).collect::<Vec<_>>(), [1, 2, 3]);
-                assert!(begins[1].0 - begins[0].0 >= takes && span >= 2 * takes, "{begins:?}");
+                assert_eq!(begins[2].1, 3);
+                assert!(begins[1].0 - begins[0].0 == takes && span >= 2 * takes, "{begins:?}");
             }
         }
         assert_eq!(cluster.checked(), cluster.checks());
@@ -150,4 +151,51 @@ fn a_node_that_saves_its_state_last_learns_the_right_hash_before() {
     assert!(saved(&cluster));
     assert_eq!(cluster.node(3).diverged().len(), 1);
     assert_eq!(cluster.state(), ["before", "odd"]);
+}
+
+#[test]
+fn a_follower_acknowledges_an_entry_before_it_reduces_it() {
+    let mut cluster = Cluster::of(3);
+    let packets: Rc<RefCell<Vec<Packet>>> = Rc::default();
+    let log = packets.clone();
+    cluster.append(1, "before");
+    cluster.run(100);
+    cluster.loses = Box::new(move |_, to, packet| {
+        log.borrow_mut().extend((to == 2).then(|| packet.clone()));
+        true
+    });
+    cluster.perform(1, "append", "x");
+    let now = cluster.now;
+    let follower = cluster.nodes.get_mut(&2).expect("it runs");
+    let packet = packets.borrow_mut().remove(0);
+    let output = follower.node.handle(now, Input::Receive { from: 1, packet }, None);
+    assert!(output.call.is_none() && output.send.is_empty(), "{output:?}");
+    let output = follower.node.handle(now, Input::Persisted(output.persist[0].seq), None);
+    assert!(matches!(output.send[..], [(1, Packet::Raft(_))]));
+    assert!(matches!(output.call, Some(Call::Reduce { .. })));
+}
+
+#[test]
+fn a_new_tab_waits_for_one_check_if_the_log_is_slow_to_replay() {
+    for (reducing, is_cut_off, waits) in [(90, false, 0), (400, false, 100), (400, true, 2_000)] {
+        let mut cluster = Cluster::with(3, |cluster| cluster.saving_takes = 60);
+        cluster.append(1, "x");
+        cluster.check();
+        cluster.run(1_000);
+        let (checks, begins) = (cluster.checks().len(), cluster.now);
+        // Without hashes no check is decided.
+        cluster.loses =
+            Box::new(move |_, _, packet| is_cut_off && matches!(packet, Packet::Store(_)));
+        cluster.nodes.get_mut(&1).expect("it runs").node.store_mut().note_reducing(reducing);
+        cluster.saving_takes = 0;
+        while cluster.nodes.get_mut(&1).expect("it runs").node.store_mut().delays_join(cluster.now)
+        {
+            cluster.handle(1, Input::Tick);
+            cluster.run(100);
+        }
+        assert_eq!(cluster.now - begins, waits);
+        let store = cluster.nodes.get_mut(&1).expect("it runs").node.store_mut();
+        assert!(!store.delays_join(cluster.now), "a second tab");
+        assert_eq!(cluster.checks().len() - checks, usize::from(waits > 0));
+    }
 }

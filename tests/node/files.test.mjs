@@ -84,7 +84,7 @@ describe('a node on files', () => {
     const deep = Array.from({ length: 20_000 }).reduce((before) => ({ ...part, before }), null)
     assert.throws(() => JSON.stringify(deep), RangeError)
     let levels = 0
-    for (let state = JSON.parse(serializer({}).save(deep)); state; levels++) {
+    for (let state = JSON.parse([...serializer({}).pieces(deep)].join('')); state; levels++) {
       const { before, ...rest } = state
       assert.deepEqual(rest, part)
       state = before

@@ -1,6 +1,9 @@
 // Optimistic performs: what the user sees before anybody has judged them, and what becomes of it.
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
+import { setImmediate as nextTask } from 'node:timers/promises'
+import v8 from 'node:v8'
+import vm from 'node:vm'
 import { closeAll, cluster, imported as conflux, leaderOf, methods, reduce, until } from './support.mjs'
 
 describe('an optimistic perform', () => {
@@ -165,6 +168,45 @@ describe('an optimistic perform', () => {
   })
 })
 
+it('a long queue of optimistic performs does not keep a state for each', async (t) => {
+  v8.setFlagsFromString('--expose-gc')
+  const states = []
+  const watching = (state, action) => states[states.push(new WeakRef(reduce(state, action))) - 1].deref()
+  const [node] = cluster(conflux, 1, { reduce: watching, optimistic: true })
+  t.after(() => node.close())
+  await node.ready
+  node.simulate({ paused: true })
+  const items = Array.from({ length: 3000 }, (_, i) => i)
+  const done = items.map((item) => node.perform('append', [item]))
+  const shown = node.getProvisionalState()
+  await nextTask()
+  vm.runInNewContext('gc')()
+  assert.ok(states.filter((state) => state.deref()).length <= 1024 + 2)
+  node.simulate({ paused: false })
+  await Promise.all(done)
+  assert.deepEqual(shown, items)
+  assert.equal(node.getState(), shown, 'the commit keeps the identity of what was rendered')
+})
+
+// Mutation is noticed at once only in a small state.
+for (const [count, padding] of [[1100, ''], [1000, 'x'.repeat(20_000)]]) {
+  it(`a reducer that mutates runs once for each of ${count} optimistic performs`, async (t) => {
+    t.mock.method(console, 'warn', () => {})
+    const mutating = (state = { items: [], padding }, item) => {
+      if (item !== null) state.items.push(item)
+      return { ...state }
+    }
+    const [node] = cluster(conflux, 1, { methods: { add: (item) => item }, reduce: mutating, optimistic: true })
+    t.after(() => node.close())
+    await node.ready
+    const items = Array.from({ length: count }, (_, i) => i)
+    const done = items.map((item) => node.perform('add', [item]))
+    node.getProvisionalState()
+    await Promise.all(done)
+    assert.deepEqual(node.getState().items, items)
+  })
+}
+
 it('an optimistic perform stays visible while a slow subscriber interrupts a turn', async (t) => {
   const nodes = cluster(conflux, 2)
   t.after(() => closeAll(nodes))
@@ -176,4 +218,28 @@ it('an optimistic perform stays visible while a slow subscriber interrupts a tur
   follower.on('provisional', (state) => changes.push(state))
   await Promise.all(done)
   assert.deepEqual(changes.filter((state) => state.length !== 3), [])
+})
+
+it('a guest’s first optimistic perform stays visible when a snapshot arrives before its commit', async (t) => {
+  const join = (role) => conflux({ channel: { name: 'memory', room: t.name, role }, methods, reduce })
+  const [judge, guest] = [join('judge'), join('write')]
+  t.after(() => closeAll([judge, guest]))
+  await judge.perform('append', ['first'])
+  await guest.read()
+  const done = guest.perform('append', ['mine'], { optimistic: true })
+  // The node sends the perform before it learns that the connection is lost.
+  guest.simulate({ isolated: true })
+  // Several snapshots, so that the relay drops the entries that the guest lacks.
+  for (const size of [300_000, 400_000, 800_000]) {
+    await judge.perform('append', ['x'.repeat(size)])
+    for (const { lastApplied } = judge.status(); judge.status().snapshotIndex < lastApplied; ) await nextTask()
+    await judge.read()
+  }
+  judge.simulate({ paused: true })
+  guest.simulate({ isolated: false })
+  while (guest.getState().length < 4) await nextTask()
+  const shown = guest.getProvisionalState().slice(4)
+  judge.simulate({ paused: false })
+  await done
+  assert.deepEqual([shown, guest.getState().slice(4)], [['mine'], ['mine']])
 })

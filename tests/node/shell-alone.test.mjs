@@ -427,7 +427,7 @@ describe('a state', () => {
   it('is saved and loaded, and the first one is the same object as long as it is the same', () => {
     const first = { list: [] }
     const { hooks } = make({ reduce: (state) => state ?? first })
-    assert.equal(hooks.save(first), '{"list":[]}')
+    assert.equal(Buffer.from(hooks.save(first)).toString(), '{"list":[]}')
     assert.equal(hooks.load('{"list":[]}', false), first)
     const again = hooks.load('{"list":[]}', false)
     assert.deepEqual(again, first)
@@ -440,7 +440,7 @@ describe('a state', () => {
     const serialize = (map) => [...map]
     const good = { reduce: (state) => state ?? new Map(), serialize, deserialize: (list) => new Map(list) }
     const { hooks } = make(good)
-    assert.equal(hooks.save(new Map([['a', 1]])), '[["a",1]]')
+    assert.equal(Buffer.from(hooks.save(new Map([['a', 1]]))).toString(), '[["a",1]]')
     hooks.check(new Map([['a', 1]]))
     assert.throws(() => hooks.check(new Map([['a', -0]])), { message: /^what `serialize` returned\[0\]\[1\] is -0, which JSON cannot carry$/ })
     assert.deepEqual(hooks.load('[["a",1]]', false), new Map([['a', 1]]))

@@ -121,7 +121,14 @@ impl World {
             seed,
             node: Node::new(config, initial, Durability::Volatile, seed),
             asked: Client::new(config, seed.wrapping_add(1)),
-            machine: Registers { client, fails_on, version, salt: seed, ..Registers::default() },
+            machine: Registers {
+                client,
+                fails_on,
+                version,
+                salt: seed,
+                marks_exact: self.plan.has_current_clients(),
+                ..Registers::default()
+            },
             disk: Disk::default(),
             queue: Queue::default(),
             link: None,
@@ -471,7 +478,7 @@ impl World {
         let seen = it.machine.look_ahead(store.provisional(), pending);
         seen.map_err(|error| format!("page {page}: {error}"))?;
         let Some(order) = it.node.order() else { return Ok(()) };
-        self.invariants.look_at_state(&mut it.last, order, it.node.store())
+        self.invariants.look_at_state(&mut it.last, order, &it.node)
     }
 
     fn arm(&mut self, page: usize) {

@@ -155,7 +155,7 @@ impl World {
             }
             cluster.invariants.look_at_raft(last, raft, now, &mut self.history)?;
             if states {
-                cluster.invariants.look_at_state(last, raft, here.store())?;
+                cluster.invariants.look_at_state(last, raft, here)?;
             }
         }
         self.check_own(at)

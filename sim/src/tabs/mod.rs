@@ -421,6 +421,10 @@ impl World {
                     return Ok(());
                 }
                 let tab = &mut self.tabs[at];
+                // A slow reducer makes new tabs wait for a check.
+                if self.plan.has_current_clients() && self.plan.seed % 2 == 1 {
+                    tab.core.note_preview(5);
+                }
                 tab.core.enter();
                 tab.machine.provisional = tab.core.provisional().clone();
                 next = Some(Input::Returned(call.run(&mut tab.machine)));

@@ -55,7 +55,12 @@ impl World {
             open: true,
             page,
             core,
-            machine: Registers { version, salt: seed, ..Registers::default() },
+            machine: Registers {
+                version,
+                salt: seed,
+                marks_exact: self.plan.has_current_clients(),
+                ..Registers::default()
+            },
             clock,
             deadline: None,
             due_again: 0,

@@ -197,7 +197,7 @@ impl World {
         let (Some(membership), Some(raft)) = (&p.membership, p.node.raft()) else { return Ok(()) };
         let (number, invariants) = (membership.number, &mut self.clusters[membership.cluster].1);
         let (held, sessions) = (p.node.held(), p.node.store().sessions().len());
-        invariants.look_at_state(&mut p.last, raft, p.node.store())?;
+        invariants.look_at_state(&mut p.last, raft, &p.node)?;
         if sessions > self.conditions.max_sessions {
             return Err(format!("n{number} has {sessions} sessions"));
         }

@@ -84,6 +84,7 @@ impl World {
         let p = &mut self.processes[process];
         let due = std::mem::take(&mut p.changed) || p.formation.is_review_due(now);
         let Some(raft) = p.node.raft().filter(|_| due && p.up && !p.refused) else { return Ok(()) };
+        p.formation.set_outdated(p.node.store().is_outdated());
         let output = p.formation.handle_raft(now, raft);
         let change = output.change.clone();
         self.take_forming(process, output)?;

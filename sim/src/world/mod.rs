@@ -353,7 +353,13 @@ impl World {
                 seed.wrapping_add(1),
             ),
             asked: Client::new(config, seed.wrapping_add(2)),
-            machine: Registers { fails_on, version, salt, ..Registers::default() },
+            machine: Registers {
+                fails_on,
+                version,
+                salt,
+                marks_exact: self.plan.has_current_clients(),
+                ..Registers::default()
+            },
             membership: None,
             last: Last::default(),
             refused: false,

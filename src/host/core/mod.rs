@@ -26,8 +26,9 @@ use crate::client::{Client, Perform};
 use crate::elastic::{self, View};
 use crate::node::{self, Node};
 use crate::presence::{self, EVERYONE, Person, Presence};
-use crate::raft::{self, Blob, Index, NodeId, Raft, Time};
-use crate::sorted::SortedMap;
+use crate::raft::{self, Blob, Change, Index, NodeId, Raft, Time};
+use crate::sorted::{SortedMap, take_first};
+use crate::store::Store;
 use crate::wire::Header;
 
 /// The step at which a closing host is.
@@ -176,6 +177,18 @@ impl<S: Clone + PartialEq> Host<S> {
         &mut self.client
     }
 
+    /// Optimistic performs have run for so many ms. Their entries will reuse the results, and so
+    /// would seem to cost nothing to replay.
+    pub fn note_preview(&mut self, took: Time) {
+        if let Some(store) = self.own.and_then(|own| self.store_mut(own)) {
+            store.note_reducing(took);
+        }
+    }
+
+    fn store_mut(&mut self, node: NodeId) -> Option<&mut Store<S>> {
+        Some(self.nodes.get_mut(&node)?.node.store_mut())
+    }
+
     /// What the application says about the own node, in JSON; empty for nothing. The next
     /// [`Host::handle`] sends the value.
     pub fn present(&mut self, now: Time, value: Blob) {
@@ -290,7 +303,7 @@ impl<S: Clone + PartialEq> Host<S> {
             _ => true,
         };
         match self.cluster.is_loading() {
-            true => self.queue.remove(self.queue.iter().position(can_be_done)?),
+            true => take_first(&mut self.queue, can_be_done),
             false => self.queue.pop_front(),
         }
     }
@@ -440,7 +453,12 @@ impl<S: Clone + PartialEq> Host<S> {
             Action::ShowUp => self.show_up(now),
             Action::Stop(node) => self.stop(node, out),
             Action::Change(node, change) => {
-                self.feed(now, node, node::Input::Change(change), out);
+                // The membership controller asks again until the tab is a member.
+                let delays = matches!(self.settings.kind, Kind::Elastic { .. })
+                    && matches!(change, Change::Add { .. })
+                    && self.store_mut(node).is_some_and(|store| store.delays_join(now));
+                let input = if delays { node::Input::Tick } else { node::Input::Change(change) };
+                self.feed(now, node, input, out);
             }
             Action::Transfer(node, to) => self.feed(now, node, node::Input::Transfer(to), out),
             Action::PeerDown(peer) => self.tell_of(peer, node::Input::PeerDown),

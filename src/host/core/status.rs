@@ -1,7 +1,7 @@
 //! Read-only views of a host: its state, its status and its nodes.
 
 use super::Host;
-use crate::client::{Client, Perform};
+use crate::client::{Client, Unjudged};
 use crate::elastic::Elastic;
 use crate::formation::Set;
 use crate::host::types::{Phase, Role, Settings, Status};
@@ -142,7 +142,7 @@ impl<S: Clone + PartialEq> Host<S> {
     }
 
     /// The performs that [`crate::client::Preview`] runs on the provisional state.
-    pub fn unjudged(&self) -> impl Iterator<Item = (u64, &Perform)> {
+    pub fn unjudged(&self) -> Unjudged<'_> {
         let session = self.client.address();
         self.client.unjudged(self.shown().map_or(0, |own| own.store().first_unjudged(session)))
     }

@@ -11,22 +11,37 @@ extern "C" {
     /// Runs a method on arguments in JSON. Returns the action in JSON, or nothing.
     #[wasm_bindgen(method, catch)]
     pub fn judge(this: &Hooks, method: &str, args: &str) -> Result<Option<String>, JsValue>;
-    /// Runs the reducer on a state and an action in JSON. Returns the new state. `from` is the
-    /// version of an older action, or 0; `is_migrated`: the state is one of this version.
+    /// Runs the reducer on a state and an action in JSON. Returns the new state, which is
+    /// normalized unless it `is_exact`.
     #[wasm_bindgen(method, catch)]
     pub fn reduce(
+        this: &Hooks,
+        state: &JsValue,
+        action: &str,
+        is_exact: bool,
+    ) -> Result<JsValue, JsValue>;
+    /// The same for an action of the older version `from`. `is_migrated`: the state is one of this
+    /// version.
+    #[wasm_bindgen(method, catch)]
+    pub fn replay(
         this: &Hooks,
         state: &JsValue,
         action: &str,
         from: u32,
         is_migrated: bool,
     ) -> Result<JsValue, JsValue>;
-    /// Serializes a state to JSON. `first`: it becomes the cluster's first state.
+    /// Whether an action may be reduced twice: the reducer is not known to mutate.
+    #[wasm_bindgen(method, catch, js_name = mayRepeat)]
+    pub fn may_repeat(this: &Hooks) -> Result<bool, JsValue>;
+    /// Returns the next piece of a state's JSON, and nothing after the last one.
     #[wasm_bindgen(method, catch)]
-    pub fn save(this: &Hooks, state: &JsValue, first: bool) -> Result<String, JsValue>;
-    /// Checks whether a state is what JSON carries.
+    pub fn save(this: &Hooks, state: &JsValue) -> Result<Option<Vec<u8>>, JsValue>;
+    /// Returns the JSON of the cluster's first state.
     #[wasm_bindgen(method, catch)]
-    pub fn check(this: &Hooks, state: &JsValue) -> Result<(), JsValue>;
+    pub fn found(this: &Hooks, state: &JsValue) -> Result<String, JsValue>;
+    /// See [`crate::store::Machine::check`].
+    #[wasm_bindgen(method, catch)]
+    pub fn check(this: &Hooks, state: &JsValue) -> Result<bool, JsValue>;
     /// Makes a state of this version of the application of one of an older version. Returns it in
     /// JSON.
     #[wasm_bindgen(method, catch)]

@@ -14,6 +14,46 @@ use crate::store::{Failure, Machine};
 pub(super) struct JsMachine<'a> {
     pub(super) hooks: &'a Hooks,
     pub(super) preview: &'a RefCell<Preview<JsValue>>,
+    pub(super) saving: &'a RefCell<Saving>,
+}
+
+/// A state that is being serialized.
+#[derive(Default)]
+pub(super) struct Saving {
+    pieces: Vec<Vec<u8>>,
+    result: Option<Result<Vec<u8>, Failure>>,
+}
+
+impl JsMachine<'_> {
+    /// Does one step of the next [`Machine::save`]. Returns `false` if none was left.
+    pub(super) fn advance_save(&self, state: &JsValue) -> bool {
+        if self.saving.borrow().result.is_some() {
+            return false;
+        }
+        let piece = self.hooks.save(state).map_err(|error| failure(&error, "CANNOT_SAVE"));
+        let Saving { pieces, result } = &mut *self.saving.borrow_mut();
+        match piece {
+            Ok(Some(piece)) => pieces.push(piece),
+            end => *result = Some(end.map(|_| pieces.concat())),
+        }
+        true
+    }
+
+    fn run_reducer(
+        &self,
+        state: &JsValue,
+        action: &[u8],
+        is_exact: bool,
+    ) -> Result<JsValue, Failure> {
+        let foreseen = self.preview.borrow().foreseen(state, action);
+        let next = match foreseen {
+            Some(next) => next,
+            None => (self.hooks.reduce(state, text(action)?, is_exact))
+                .map_err(|error| failure(&error, "REDUCER_FAILED"))?,
+        };
+        self.preview.borrow_mut().advance(state, action, &next);
+        Ok(next)
+    }
 }
 
 fn text(bytes: &[u8]) -> Result<&str, Failure> {
@@ -30,10 +70,11 @@ impl Machine for JsMachine<'_> {
     }
 
     fn reduce(&mut self, state: &JsValue, action: &[u8]) -> Result<JsValue, Failure> {
-        if let Some(next) = self.preview.borrow().foreseen(state, action) {
-            return Ok(next);
-        }
-        self.reduce_old(state, action, 0, true)
+        self.run_reducer(state, action, false)
+    }
+
+    fn reduce_exact(&mut self, state: &JsValue, action: &[u8]) -> Result<JsValue, Failure> {
+        self.run_reducer(state, action, true)
     }
 
     fn reduce_old(
@@ -43,11 +84,11 @@ impl Machine for JsMachine<'_> {
         from: u32,
         is_migrated: bool,
     ) -> Result<JsValue, Failure> {
-        let reduced = self.hooks.reduce(state, text(action)?, from, is_migrated);
+        let reduced = self.hooks.replay(state, text(action)?, from, is_migrated);
         reduced.map_err(|error| failure(&error, "REDUCER_FAILED"))
     }
 
-    fn check(&mut self, state: &JsValue) -> Result<(), Failure> {
+    fn check(&mut self, state: &JsValue) -> Result<bool, Failure> {
         self.hooks.check(state).map_err(|error| failure(&error, "NOT_JSON"))
     }
 
@@ -57,13 +98,12 @@ impl Machine for JsMachine<'_> {
     }
 
     fn save(&mut self, state: &JsValue) -> Result<Vec<u8>, Failure> {
-        let saved =
-            self.hooks.save(state, false).map_err(|error| failure(&error, "CANNOT_SAVE"))?;
-        Ok(saved.into_bytes())
+        while self.advance_save(state) {}
+        self.saving.take().result.unwrap_or(Ok(Vec::new()))
     }
 
     fn save_first(&mut self, state: &JsValue) -> Result<Vec<u8>, Failure> {
-        let saved = self.hooks.save(state, true).map_err(|error| failure(&error, "CANNOT_SAVE"))?;
+        let saved = self.hooks.found(state).map_err(|error| failure(&error, "CANNOT_SAVE"))?;
         Ok(saved.into_bytes())
     }
 

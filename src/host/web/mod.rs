@@ -20,7 +20,7 @@ use self::asks::{read_answer, write_ask};
 pub use self::channel::Channel;
 use self::hooks::message_of;
 pub use self::hooks::{Hooks, error};
-use self::machine::JsMachine;
+use self::machine::{JsMachine, Saving};
 use super::core::Host;
 use super::elastic::{name, number};
 use super::options::Options;
@@ -44,6 +44,10 @@ const LONGEST_TIMER: Time = 10_000;
 /// How long a host works before it lets the page do something else, in ms: a page that answers its
 /// user draws 60 frames a second.
 const LONGEST_TURN: Time = 10;
+
+/// How many pending optimistic performs keep their state. Earlier ones are reduced twice, which
+/// breaks a reducer that mutates unnoticed, so this is more than ordinary bursts need.
+const PREVIEW_STATES: usize = 1024;
 
 /// Milliseconds on a clock that never goes back.
 fn now() -> Time {
@@ -112,6 +116,7 @@ pub struct WebHost {
     /// The perform whose method runs now.
     judged: RefCell<Option<Judged>>,
     preview: RefCell<Preview<JsValue>>,
+    saving: RefCell<Saving>,
     /// Whether performs are optimistic unless they say otherwise.
     optimistic: bool,
     /// The state when subscribers were called last, or the first one.
@@ -157,6 +162,7 @@ impl WebHost {
             hidden: Cell::new(hidden),
             judged: RefCell::default(),
             preview: RefCell::new(Preview::new(initial.clone())),
+            saving: RefCell::default(),
             optimistic: options.optimistic,
             shown: RefCell::new(initial.clone()),
             watched: Cell::new(false),
@@ -236,7 +242,7 @@ impl WebHost {
     }
 
     fn machine(&self) -> JsMachine<'_> {
-        JsMachine { hooks: &self.hooks, preview: &self.preview }
+        JsMachine { hooks: &self.hooks, preview: &self.preview, saving: &self.saving }
     }
 
     /// Whether performs are optimistic unless they say otherwise.
@@ -275,15 +281,20 @@ impl WebHost {
         drop(core);
         // Nothing is borrowed while the methods run.
         let mut preview = self.preview.replace(Preview::new(JsValue::UNDEFINED));
+        let begins = now();
         for perform in performs {
-            let id = perform.0;
+            let id = preview.id(perform.0);
             preview.run(perform, by.clone(), |state, call| {
                 let by = by.clone();
                 self.judged.replace(Some(Judged { by, id, preview: Some(state.clone()) }));
                 call.run(&mut self.machine())
             });
+            if self.hooks.may_repeat().unwrap_or(false) {
+                preview.drop_old_state(PREVIEW_STATES);
+            }
         }
         self.judged.take();
+        self.core.borrow_mut().note_preview(now() - begins);
         let state = preview.state().clone();
         self.preview.replace(preview);
         state
@@ -332,13 +343,17 @@ impl WebHost {
         if self.paused.get() || self.is_held() || self.pumping.replace(true) {
             return;
         }
-        self.turn_ends.set(now() + LONGEST_TURN);
-        if let Some((call, settled)) = self.postponed.take() {
-            let returned = self.run(call);
-            settled.into_iter().for_each(|settled| self.settle(settled));
-            self.is_untold.set(false);
-            self.handle(Input::Returned(returned));
-            self.flush();
+        let begins = now();
+        self.turn_ends.set(begins + LONGEST_TURN);
+        match self.postponed.take() {
+            Some((call, settled)) if !self.must_postpone(&call, begins) => {
+                let returned = self.run(call);
+                settled.into_iter().for_each(|settled| self.settle(settled));
+                self.is_untold.set(false);
+                self.handle(Input::Returned(returned));
+                self.flush();
+            }
+            postponed => drop(self.postponed.replace(postponed)),
         }
         loop {
             let inputs = std::mem::take(&mut *self.inbox.borrow_mut());
@@ -392,7 +407,7 @@ impl WebHost {
                 self.notify(notice);
             }
             let Some(call) = call else { return };
-            if is_late {
+            if self.must_postpone(&call, at) {
                 self.postponed.replace(Some((call, later)));
                 return;
             }
@@ -400,6 +415,18 @@ impl WebHost {
             at = now();
             output = self.core.borrow_mut().handle(at, Input::Returned(returned));
         }
+    }
+
+    /// Whether the turn is over before the call can run. A state to save is serialized meanwhile,
+    /// piece by piece. The core waits for the call, so it runs no reducer between the pieces.
+    fn must_postpone(&self, call: &Call<JsValue>, mut at: Time) -> bool {
+        while at < self.turn_ends.get() {
+            if !matches!(call, Call::Save(state) if self.machine().advance_save(state)) {
+                return false;
+            }
+            at = now();
+        }
+        true
     }
 
     /// Runs user code.

@@ -292,7 +292,7 @@ impl Cluster {
             };
             member.faults.extend(output.events.into_iter().filter_map(fault));
             if let Some(call) = output.call {
-                if matches!(call, Call::Reduce { .. }) {
+                if matches!(call, Call::Reduce { .. } | Call::ReduceExact(..)) {
                     self.now += self.reducing_takes;
                 }
                 if matches!(call, Call::Save(_) | Call::SaveFirst(_)) {

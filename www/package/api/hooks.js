@@ -23,9 +23,12 @@ export const createHooks = (context) => {
       if (context.localRun) run.before = context.node.getProvisionalState()
       return (run.action = machine.judge(context.node, name, args))
     },
-    reduce: (state, action, from, isMigrated) => (from ? machine.replay(state, JSON.parse(action), from, isMigrated) : machine.reduce(state, JSON.parse(action))),
+    reduce: (state, action, isExact) => machine.reduce(state, JSON.parse(action), isExact),
+    replay: (state, action, from, isMigrated) => machine.replay(state, JSON.parse(action), from, isMigrated),
+    mayRepeat: () => !machine.mutates,
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
-    save: (state, isFirst) => (isFirst ? machine.found(state) : machine.save(state)),
+    save: machine.saver.next,
+    found: (state) => machine.found(state),
     load: (json, old) => {
       const { first } = machine
       const state = machine.load(json, old)

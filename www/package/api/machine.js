@@ -2,6 +2,7 @@
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { createSaver } from './saver.js'
 import { createViews } from './views.js'
 
 /**
@@ -30,6 +31,8 @@ export class Machine {
   #migrate
   #migrateAction
   #serializer
+  /** Serializes the states that the core asks for. */
+  saver
   /** Absent with `deserialize`, and once the reducer has mutated a state. @type {ReturnType<typeof createViews> | undefined} */
   #views
   /** The names of `undefined` properties that have had their warning. @type {Set<unknown>} */
@@ -46,6 +49,8 @@ export class Machine {
   #watched = 20
   /** What a method or the reducer has thrown last. @type {any} */
   thrown
+  /** Whether the reducer was seen to mutate a state. */
+  mutates = false
 
   /** @param {Record<string, any>} options */
   constructor(options) {
@@ -60,6 +65,7 @@ export class Machine {
     this.#methods = methods
     this.#reduce = reduce
     this.#serializer = serializer(options)
+    this.saver = createSaver(this.#serializer.pieces)
     if (!options.deserialize) this.#views = createViews(() => this.#views && this.#mutated('in a recent action'))
     const state = this.reduce(undefined, null)
     // Check now that the state can be saved, because snapshots carry it.
@@ -134,13 +140,16 @@ export class Machine {
 
   /** Warns of a reducer that mutates. The app shares its objects from now on, because copies would go stale. @param {string} when */
   #mutated(when) {
+    this.mutates = true
     this.#watched = 0
     this.#views = undefined
     console.warn(`conflux: the reducer has changed the old state, ${when}: it must return a new one, or React and others see no change`)
   }
 
-  /** @param {unknown} state @param {unknown} action */
-  reduce(state, action) {
+  /** @param {unknown} state @param {unknown} action @param {boolean} [isExact] The leader found nothing to normalize in the result. */
+  reduce(state, action, isExact) {
+    // An optimistic perform runs at once, and its reducer may mutate the state that is being saved.
+    this.saver.finish()
     const before = this.#watched-- > 0 ? this.#tellApart(state) : undefined
     let reduced
     try {
@@ -151,7 +160,7 @@ export class Machine {
     } finally {
       this.#views?.invalidate()
     }
-    const next = this.#serializer.settle(reduced, state)
+    const next = this.#serializer.settle(reduced, state, isExact)
     if (before !== undefined && before !== this.#tellApart(state)) this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
     if (next === undefined) throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
     refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
@@ -171,20 +180,23 @@ export class Machine {
   }
 
   /**
+   * Throws if a new state cannot be saved. Returns whether it is exactly what the reducer returned.
    * @param {unknown} state
    * @param {() => boolean} meetsUndefined whether a tab is there that keeps `undefined` properties, as earlier releases do
    */
   check(state, meetsUndefined) {
-    if (this.#serializer.isChanged(state) && meetsUndefined()) {
+    const isChanged = this.#serializer.isChanged(state)
+    if (isChanged && meetsUndefined()) {
       const why = 'which a tab that was opened before an update of Conflux would keep'
       throw fail('NOT_JSON', `the state has a property that is \`undefined\`, or -0, ${why}: reload all tabs, or keep it out of the state`)
     }
     this.#serializer.check(state)
+    return !isChanged
   }
 
   /** @param {unknown} state @returns {string} */
   save(state) {
-    return this.#serializer.save(state)
+    return [...this.#serializer.pieces(state)].join('')
   }
 
   /** Serializes a cluster's first state. @param {unknown} state */

@@ -1,6 +1,7 @@
 // What JSON carries: checks for values, and how the state becomes JSON and comes back.
 import { fail } from './errors.js'
 import { checkFunction, invalid, isMissing } from './options.js'
+import { stringify } from './stringify.js'
 
 /**
  * How many levels deeper one action may make a state. Whoever reduces it must have the stack for that, and no node can know
@@ -110,54 +111,15 @@ const countSame = (list, i, before, at) => {
 
 /**
  * Adds a value from JSON with all its parts to those that are known to be what JSON gives back.
- * @param {unknown} state
+ * @param {object} state
  * @param {WeakSet<object>} seen
  */
 const know = (state, seen) => {
-  const parts = [state]
-  while (parts.length > 0) {
-    const part = parts.pop()
-    if (typeof part !== 'object' || part === null) continue
+  const parts = new Set([state])
+  for (const part of parts) {
     seen.add(part)
-    for (const inner of Object.values(part)) parts.push(inner)
+    for (const inner of Object.values(part)) if (typeof inner === 'object' && inner) parts.add(inner)
   }
-}
-
-/**
- * The JSON of a state. `JSON.stringify` fails for one that is some thousand levels deep, as when each state keeps the one
- * before.
- * @param {unknown} state
- */
-const stringify = (state) => {
-  try {
-    return JSON.stringify(state)
-  } catch (error) {
-    if (!(error instanceof RangeError)) throw error
-  }
-  const json = []
-  /** What follows, the next one last: a text, or a value in a list. @type {(string | [unknown])[]} */
-  const rest = [[state]]
-  while (rest.length > 0) {
-    const next = /** @type {string | [unknown]} */ (rest.pop())
-    if (typeof next === 'string') {
-      json.push(next)
-      continue
-    }
-    const [value] = next
-    if (typeof value !== 'object' || value === null) {
-      json.push(JSON.stringify(value) ?? 'null')
-      continue
-    }
-    const isList = Array.isArray(value)
-    json.push(isList ? '[' : '{')
-    rest.push(isList ? ']' : '}')
-    const parts = Object.entries(value)
-    for (let i = parts.length - 1; i >= 0; i--) {
-      const [key, part] = parts[i]
-      rest.push([part], (i > 0 ? ',' : '') + (isList ? '' : `${JSON.stringify(key)}:`))
-    }
-  }
-  return json.join('')
 }
 
 /**
@@ -173,12 +135,13 @@ const isPlainList = (list) => Array.isArray(Object.getPrototypeOf(list)) && !('i
  * cannot carry stays, too, and is refused by `checkJson`.
  * @param {any} state
  * @param {WeakSet<object>} seen parts that are known to be what JSON gives back
- * @param {any} [before] The state before, if there is one: most parts of a large state are still the same.
+ * @param {any} [before] The previous state, if it is in `seen`. Its parts need not be checked again, even if they are not in `seen`.
  */
 const asJson = (state, seen, before) => {
   /** @type {unknown[]} */
   const above = []
   let isGood = true
+  let unmarked = before
   /** @type {(value: any, before: any) => any} */
   const settle = (value, before) => {
     if (typeof value === 'number') {
@@ -189,6 +152,8 @@ const asJson = (state, seen, before) => {
       isGood &&= typeof value === 'string' || typeof value === 'boolean'
       return value
     }
+    // Old parts that have moved must not count towards the depth limit.
+    if (unmarked && above.length === DEEPEST) unmarked = know(unmarked, seen)
     if (value === null || seen.has(value)) return value
     const isList = Array.isArray(value)
     if (above.length === DEEPEST || above.includes(value) || isThenable(value) || (!isList && classOf(value))) {
@@ -207,7 +172,7 @@ const asJson = (state, seen, before) => {
       if (isLeftOut) delete result[key]
       else result[key] = part
     }
-    const known = seen.has(before) ? before : isList ? [] : {}
+    const known = before && Array.isArray(before) === isList ? before : []
     if (isList) {
       // Most items were there before: what was inserted or removed only moves those behind it.
       let at = 0
@@ -237,8 +202,8 @@ const asJson = (state, seen, before) => {
 }
 
 /**
- * How the state becomes JSON: `save` and `load` convert it, `check` says whether they can, and `settle` gives what a reducer
- * has returned the form in which others load it; `isChanged` says whether it had another one.
+ * How the state becomes JSON: `pieces` and `load` convert it, and `check` says whether they can. `settle` normalizes a reducer's
+ * result to what others would load, unless it `isExact`ly that already; `isChanged` says whether it had to.
  * @param {{ serialize?: any, deserialize?: any }} options
  */
 export const serializer = ({ serialize, deserialize }) => {
@@ -247,8 +212,6 @@ export const serializer = ({ serialize, deserialize }) => {
   if (isMissing(serialize) && isMissing(deserialize)) {
     /** States that `settle` has changed. @type {WeakSet<object>} */
     const changed = new WeakSet()
-    /** States from JSON whose parts are not in `seen` yet. @type {WeakSet<object>} */
-    const loaded = new WeakSet()
     const check = (/** @type {unknown} */ state) => {
       try {
         checkJson(state, 'the state', seen)
@@ -256,19 +219,17 @@ export const serializer = ({ serialize, deserialize }) => {
         throw fail(error.code, `${error.message}: give \`serialize\` and \`deserialize\`, or keep it out of the state`)
       }
     }
-    const settle = (/** @type {any} */ state, /** @type {any} */ before = undefined) => {
-      if (loaded.delete(before)) know(before, seen)
-      const settled = asJson(state, seen, before)
-      if (settled !== state && typeof settled === 'object') changed.add(settled)
+    /** @type {(state: any, before?: any, isExact?: boolean) => any} */
+    const settle = (state, before, isExact) => {
+      if (typeof state !== 'object' || !state) return state === 0 ? 0 : state
+      if (isExact) seen.add(state)
+      const settled = asJson(state, seen, seen.has(before) ? before : undefined)
+      if (settled !== state) changed.add(settled)
       return settled
     }
     const isChanged = (/** @type {any} */ state) => changed.has(state)
-    const load = (/** @type {string} */ json) => {
-      const state = JSON.parse(json)
-      if (typeof state === 'object' && state !== null) loaded.add(state)
-      return state
-    }
-    return { settle, isChanged, check, save: stringify, load }
+    const load = (/** @type {string} */ json) => settle(JSON.parse(json), undefined, true)
+    return { settle, isChanged, check, pieces: stringify, load }
   }
   for (const [name, value] of Object.entries({ serialize, deserialize })) {
     if (isMissing(value)) throw invalid(`\`${name}\` is required, since the other one is given`)
@@ -279,7 +240,7 @@ export const serializer = ({ serialize, deserialize }) => {
     settle: (/** @type {unknown} */ state) => state,
     isChanged: () => false,
     check: (/** @type {unknown} */ state) => checkJson(serialize(state), 'what `serialize` returned', seen),
-    save: (/** @type {unknown} */ state) => JSON.stringify(serialize(state)),
+    pieces: (/** @type {unknown} */ state) => stringify(serialize(state)),
     load: (/** @type {string} */ json, /** @type {boolean} */ old) => {
       const state = deserialize(JSON.parse(json))
       // The first state is loaded by every node, so one that does not come back the same is found at once. A state of an
