@@ -3,7 +3,7 @@ import { openSite, openTab, openTabs, settled } from './site.mjs'
 
 export const compares =
   'Time from `conflux(…)` in a new tab until it has the state of one other tab, with IndexedDB. Each size is ' +
-  'measured after a few idle seconds, and right after 200 actions that copy the state. The baseline sends the state ' +
+  'measured at rest, after the state’s check. The baseline sends the state ' +
   'as text and parses it. The small state is one number; its rows show how history affects join time, the first ' +
   'tab’s core memory and disk usage.'
 
@@ -19,35 +19,24 @@ const join = async (site, { context, pages: [first] }, name, goal, also) => {
   return took
 }
 
-/** Waits until a tab's cluster has checked its state, which it does some seconds after an action, and logs it; or for half a minute. */
-const rested = async (page) => {
-  const before = await page.evaluate('tab.status().commitIndex')
-  const isChecked = (before) => tab.status().commitIndex >= before + 2
-  await page.waitForFunction(isChecked, before, { polling: 100, timeout: 30_000 }).catch(() => {})
-}
+/** Waits for the check that follows the action at `index`. It has two entries. */
+const rested = (page, index) => page.waitForFunction((index) => tab.status().commitIndex >= index + 2, index, { polling: 100 })
 
 const bySize = async ({ results, quick }, round, site) => {
   const sizes = quick ? { '1 KB': 1e3, '1 MB': 1e6 } : { '1 KB': 1e3, '100 KB': 1e5, '1 MB': 1e6, '10 MB': 1e7 }
-  // Copying 10 MB takes long, and every action does it.
-  const actions = quick ? 50 : 200
   for (const [text, bytes] of Object.entries(sizes)) {
     const tabs = await openTabs(site, 1)
     const name = `size-${round}-${bytes}`
     await tabs.pages[0].evaluate((options) => tab.start(options), optionsOf(name))
-    await tabs.pages[0].evaluate(`tab.fill(${bytes}, ${actions})`)
-    for (const when of ['', `, right after ${actions} actions`]) {
-      const what = `state of ${text}${when}`
-      if (when) await tabs.pages[0].evaluate(`tab.change(${actions})`)
-      else await rested(tabs.pages[0])
-      for (let i = 0; i < 3; i++) {
-        const took = await join(site, tabs, name, actions, async (page) => {
-          const times = []
-          for (let i = 0; i < 5; i++) times.push(await page.evaluate('tab.fetched()'))
-          results.add(what, 'transfer and JSON.parse', 'ms', times.slice(1), 'transfer and JSON.parse')
-        })
-        results.add(what, 'conflux-wasm', 'ms', took, 'transfer and JSON.parse')
-        if (took > 3_000) break
-      }
+    await rested(tabs.pages[0], await tabs.pages[0].evaluate(`tab.fill(${bytes})`))
+    const what = `state of ${text}`
+    for (let i = 0; i < 3; i++) {
+      const took = await join(site, tabs, name, 1, async (page) => {
+        const times = []
+        for (let i = 0; i < 5; i++) times.push(await page.evaluate('tab.fetched()'))
+        results.add(what, 'transfer and JSON.parse', 'ms', times.slice(1), 'transfer and JSON.parse')
+      })
+      results.add(what, 'conflux-wasm', 'ms', took, 'transfer and JSON.parse')
     }
     await tabs.close()
   }

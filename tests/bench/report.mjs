@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { chart } from './chart.mjs'
-import { budgets, headlines, panels } from './summary.mjs'
+import { budgets, headlines, largeStates, panels, workloads } from './summary.mjs'
 import { print } from './table.mjs'
 
 /** @typedef {{ commit: string, date: string, machine: string, quick: boolean }} About */
@@ -50,11 +50,14 @@ export const renderReport = async (run) => {
     return row
   }
   let page = await readFile(new URL('performance.md', DOCS), 'utf8')
-  page = fill(page, 'headlines', `${headlines(find)}\n\n${describeRun(run)}`)
+  const previous = run.contests.flatMap(({ rows }) => rows).find(({ who }) => /^Conflux at \w+$/.test(who))?.who ?? 'the last release'
+  page = fill(page, 'headlines', headlines(find))
+  page = fill(page, 'workloads', `${workloads(find, previous)}\n\n${describeRun(run)}`)
+  page = fill(page, 'large', largeStates(find, previous))
   page = fill(page, 'budgets', budgets(find))
   return {
     'performance.md': page,
-    'performance.svg': chart('Latency and throughput across three tabs', panels(find)),
+    'performance.svg': chart('Time until another tab paints a drag or an import', panels(find)),
     'benchmarks.md': fullPage(run),
     // One row per line keeps diffs readable.
     'benchmarks.json': `${JSON.stringify(run).replace(/\{"(name|what)"/g, '\n$&')}\n`,

@@ -15,20 +15,17 @@ import { print } from './table.mjs'
  * quick one. A second round may take half as long again, and `process` needs another minute in a full run.
  */
 const CONTESTS = {
+  apps: [1_650, 500],
+  large: [480, 160],
   process: [75, 25],
-  large: [20, 6],
   tabs: [120, 25],
   join: [120, 15],
   failover: [45, 10],
   idle: [30, 8],
-  messages: [15, 4],
-  'fan-out': [30, 5],
   relay: [30, 6],
   rooms: [30, 10],
   services: [100, 10],
   redux: [90, 15],
-  board: [45, 10],
-  core: [40, 6],
   'first-page': [25, 8],
   website: [25, 8],
   size: [20, 20],
@@ -64,10 +61,11 @@ const run = async (name) => {
   })
   // Some rounds take a minute.
   const alive = setInterval(() => say(`measured last: ${latest}`), 15_000)
+  // `services` creates its 10,000 rooms before the first round, which can take four minutes.
   const hangs = setTimeout(() => {
     say('hangs')
     child.kill()
-  }, 1000 * (2 * limit + 120))
+  }, 1000 * (2 * limit + 360))
   const [code] = await once(child, 'exit')
   clearInterval(alive)
   clearTimeout(hangs)

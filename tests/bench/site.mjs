@@ -6,17 +6,17 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { launch, openPage } from '../browser/support.mjs'
-import { packageDir } from '../node/support.mjs'
+import { BUILDS } from './builds.mjs'
 
 const source = (name) => fileURLToPath(new URL(`page/${name}`, import.meta.url))
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm' }
 
-/** Serves the bundled pages and, below `/conflux-wasm`, the package. */
+/** Serves the bundled pages and the package of each build. */
 const serve = async (folder) => {
   const server = createServer(async ({ url }, response) => {
     const { pathname } = new URL(url, 'http://localhost')
-    const [, own] = /^\/conflux-wasm\/(.*)/.exec(pathname) ?? []
-    const file = own ? path.join(packageDir, own) : path.join(folder, pathname)
+    const build = BUILDS.find((build) => pathname.startsWith(`${build.path}/`))
+    const file = build ? path.join(build.folder, pathname.slice(build.path.length)) : path.join(folder, pathname)
     const text = await readFile(file).catch(() => undefined)
     response.writeHead(text ? 200 : 404, {
       'Content-Type': TYPES[path.extname(file)] ?? 'text/plain',
@@ -30,12 +30,12 @@ const serve = async (folder) => {
   return server
 }
 
-/** Bundles the pages with the competitors, serves them, and launches Chromium. */
-export const openSite = async () => {
+/** Bundles the pages with the competitors, and serves them. */
+export const serveSite = async () => {
   const folder = path.resolve(process.env.CONFLUX_BENCH, 'site')
   await rm(folder, { recursive: true, force: true })
   await build({
-    entryPoints: ['index.html', 'tab.js', 'redux.js', 'worker.js'].map(source),
+    entryPoints: ['index.html', 'tab.js', 'redux.js', 'worker.js', 'app.html', 'apps/app.js', 'apps/large.js', 'apps/worker.js'].map(source),
     outdir: folder,
     bundle: true,
     format: 'esm',
@@ -45,12 +45,18 @@ export const openSite = async () => {
     nodePaths: [process.env.CONFLUX_COMPETITORS],
   })
   const server = await serve(folder)
+  return { origin: `http://127.0.0.1:${server.address().port}`, close: () => server.close() }
+}
+
+/** Serves the pages, and launches Chromium. */
+export const openSite = async () => {
+  const site = await serveSite()
   const browser = await launch()
   const close = async () => {
     await browser.close()
-    server.close()
+    site.close()
   }
-  return { origin: `http://127.0.0.1:${server.address().port}`, browser, close }
+  return { origin: site.origin, browser, close }
 }
 
 /** Opens one more tab that is measured. */

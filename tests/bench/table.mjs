@@ -10,6 +10,9 @@ export const median = (values) => {
   return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2
 }
 
+/** The order of a round's subjects, which alternates. */
+export const inTurn = (list, round) => (round % 2 ? list.toReversed() : list)
+
 /** Half the distance between the smallest and the largest value, as a share of the median. */
 const spread = (values) => {
   const middle = median(values)

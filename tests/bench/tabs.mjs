@@ -1,6 +1,6 @@
 // Clusters of tabs in Chromium, against what the browser itself needs, and beside what people use instead.
 import { openSite, openTabs, roles, settled } from './site.mjs'
-import { median } from './table.mjs'
+import { inTurn, median } from './table.mjs'
 
 export const compares =
   'Time until a perform is committed and applied, across Chromium tabs. In memory, the baseline is a ' +
@@ -20,8 +20,6 @@ const competitors = ({ leader, follower }, first) => [
   ['Redux in a SharedWorker', 'redux', first],
   ['Yjs over BroadcastChannel', 'yjs', first],
 ]
-
-const inTurn = (list, round) => (round % 2 ? list.toReversed() : list)
 
 const memory = async ({ results, quick }, round, pages, name) => {
   const size = pages.length

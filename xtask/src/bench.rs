@@ -8,7 +8,10 @@ use anyhow::{Context as _, Result, ensure};
 use crate::build::{self, Build};
 use crate::options::Bench;
 use crate::tools::{self, cargo, command, output, run, step};
-use crate::{lab, site, test, website};
+use crate::{files, lab, test, website};
+
+/// What a whole run compares with.
+const LAST_RELEASE: &str = "1d45822";
 
 /// Runs the benchmarks.
 pub(crate) fn bench(options: &Bench) -> Result<()> {
@@ -20,20 +23,13 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     let folder = tools::target().join("bench");
     let competitors = competitors(&folder)?;
     let mut contests = command("node", ["tests/bench/run.mjs"]);
-    if needs(options, "core") {
-        step("building the native core and the crate raft");
-        let mut core =
-            cargo(["build", "--release", "--manifest-path", "tests/bench/core/Cargo.toml"]);
-        core.arg("--target-dir").arg(folder.join("core"));
-        run(core)?;
-        contests.env("CONFLUX_BENCH_CORE", folder.join("core/release/conflux-bench"));
-    }
+    contests.env("CONFLUX_BUILDS", other_builds(options, &folder.join("builds"))?);
     if needs(options, "services") {
         tools::ensure_postgres()?;
         tools::ensure_redis()?;
         tools::ensure_operator_tools()?;
     }
-    if ["relay", "rooms", "services", "board"].iter().any(|contest| needs(options, contest)) {
+    if ["apps", "relay", "rooms", "services"].iter().any(|contest| needs(options, contest)) {
         // Optimized, because its own speed is measured as well.
         step("building the relay");
         run(cargo(["build", "--release", "-p", "conflux-relay"]))?;
@@ -42,11 +38,6 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         Some(package) => package.canonicalize().with_context(|| package.display().to_string())?,
         None => build::package(Build::Small)?,
     };
-    if needs(options, "board") {
-        let site = folder.join("demo");
-        site::build(&site, &package, None)?;
-        contests.env("CONFLUX_SITE", site);
-    }
     if needs(options, "website") {
         website::build(&package, &lab::build()?)?;
         contests.env("CONFLUX_WEBSITE", website::folder());
@@ -74,6 +65,39 @@ fn check_names(wanted: &[String], existing: &str) -> Result<()> {
 /// Whether the contest will run.
 fn needs(options: &Bench, contest: &str) -> bool {
     options.contests.is_empty() || options.contests.iter().any(|name| name == contest)
+}
+
+/// Builds the commits to compare with. Returns a line `COMMIT=PACKAGE` for each.
+fn other_builds(options: &Bench, folder: &Path) -> Result<String> {
+    let is_default = options.against.is_empty() && options.contests.is_empty();
+    let revisions = if is_default { &[LAST_RELEASE.into()] } else { options.against.as_slice() };
+    let mut lines = Vec::new();
+    for revision in revisions {
+        let resolve = command("git", ["rev-parse", "--short", &format!("{revision}^{{commit}}")]);
+        let commit = output(resolve).with_context(|| format!("this clone lacks `{revision}`"))?;
+        let built = folder.join(commit.trim());
+        if !built.exists() {
+            build_commit(commit.trim(), &folder.join("clone"), &built)?;
+        }
+        lines.push(format!("{}={}", commit.trim(), built.display()));
+    }
+    Ok(lines.join("\n"))
+}
+
+/// Builds a commit's package with its own xtask, and moves it to `built`.
+fn build_commit(commit: &str, clone: &Path, built: &Path) -> Result<()> {
+    step(&format!("building {commit}, once"));
+    files::remove(clone)?;
+    let mut git = command("git", ["clone", "--quiet", "--shared", "--no-checkout"]);
+    git.arg(tools::root()).arg(clone);
+    run(git)?;
+    let checkout = command("git", ["checkout", "--quiet", "--detach", commit]);
+    for mut command in [checkout, cargo(["xtask", "build"])] {
+        command.current_dir(clone).env_remove("CARGO_TARGET_DIR");
+        run(command)?;
+    }
+    fs::rename(clone.join("target/npm/conflux-wasm"), built)?;
+    files::remove(clone)
 }
 
 /// Installs the npm packages with which Conflux is compared; returns their folder.

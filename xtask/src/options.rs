@@ -36,6 +36,7 @@ pub(crate) struct Bench {
     pub(crate) quick: bool,
     pub(crate) write: bool,
     pub(crate) package: Option<PathBuf>,
+    pub(crate) against: Vec<String>,
     pub(crate) contests: Vec<String>,
 }
 
@@ -130,8 +131,11 @@ fn parser() -> OptionParser<Command> {
         let write = long("write").help("Also regenerate the results and chart in docs/").switch();
         let package = long("package").help("Measure this package instead of building one");
         let package = package.argument("FOLDER").optional();
+        let against =
+            "Also run `apps` and `large` on this commit; a whole run uses the last release";
+        let against = long("against").help(against).argument("COMMIT").many();
         let contests = positional("NAME").help("The contests to run; by default all").many();
-        construct!(Bench { quick, write, package, contests })
+        construct!(Bench { quick, write, package, against, contests })
             .guard(
                 |bench| !bench.write || !bench.quick && bench.contests.is_empty(),
                 "--write is for a whole run: without --quick, and without names",

@@ -93,17 +93,17 @@ const put = () =>
 const filled = (bytes) =>
   Object.fromEntries(Array.from({ length: bytes / 100 }, (_, i) => [`key-${String(i).padStart(8, '0')}`, 'x'.repeat(82)]))
 
-/** The state is a number to which actions add, or an object that a reducer copies with each action, as many do. */
+/** The state is a number to which actions add, or a large object. */
 const reduce = (state = 0, action) => {
   if (action === null) return state
   if (typeof action === 'number') return state + action
-  return action.bytes ? filled(action.bytes) : { ...state, last: action.last }
+  return { ...filled(action.bytes), last: 1 }
 }
 
 let node
 const start = (options) => {
   node = conflux({
-    methods: { add: (n) => n, fill: (bytes) => ({ bytes }), set: (last) => ({ last }) },
+    methods: { add: (n) => n, fill: (bytes) => ({ bytes }) },
     reduce,
     ...options,
   })
@@ -148,14 +148,12 @@ window.tab = {
     return commits
   },
   start,
-  /** Makes the state one of so many bytes, and copies it `count` times. */
-  async fill(bytes, count) {
+  /** Gives the state so many bytes. Returns the index of that action. */
+  async fill(bytes) {
+    const committed = new Promise((resolve) => node.on('commit', ({ action, index }) => action && resolve(index)))
     await node.perform('fill', [bytes])
-    await tab.change(count)
     text = JSON.stringify(node.getState())
-  },
-  async change(count) {
-    for (let i = 1; i <= count; i++) await node.perform('set', [i])
+    return committed
   },
   /** Starts a node; returns the milliseconds until its state is a number of at least `goal`, or `last` is. */
   join(options, goal) {
