@@ -4,7 +4,7 @@
 //! sent. It is computed as in a real migration ([`super::replay`]).
 
 use super::machine::Failure;
-use super::release::Relation;
+use super::release::{Relation, Releases};
 use super::{Step, Store};
 use crate::order::Order;
 
@@ -31,9 +31,11 @@ impl<S: Clone + PartialEq> Store<S> {
         Some(Step::Call(self.notify(order.log().last(), None)))
     }
 
-    /// Whether the user sees a shared state, and not just the initial one.
-    pub fn has_state(&self) -> bool {
-        self.releases.has_loaded || self.releases.local.state.is_some()
+    /// Whether the user sees a shared state, and not just the initial one. Replaying the log can take
+    /// several tasks, whose older states count only if the user `has_seen` one from an earlier node.
+    pub fn has_state(&self, has_seen: bool) -> bool {
+        let Releases { has_loaded, has_replayed, local, .. } = &self.releases;
+        *has_replayed || (*has_loaded && has_seen) || local.state.is_some()
     }
 
     /// Why the locally migrated state no longer advances.

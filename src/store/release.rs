@@ -89,6 +89,8 @@ pub(super) struct Releases<S> {
     pub(super) local: Local<S>,
     /// A state of this version has been loaded.
     pub(super) has_loaded: bool,
+    /// The committed entries behind that state have been applied once.
+    pub(super) has_replayed: bool,
     /// Why this node cannot make the old version's state its own. It does not try again.
     pub(super) failed: Option<Failure>,
     /// When to offer or to seek again. `None` when there is no need to.
@@ -106,6 +108,7 @@ impl<S> Releases<S> {
             replay: None,
             local,
             has_loaded: false,
+            has_replayed: false,
             failed: None,
             send_at: None,
             sought_in: 0,

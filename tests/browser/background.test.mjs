@@ -1,5 +1,5 @@
 // `conflux-wasm/background` and `settled()`: finishing, listing and sending the work of documents that are no longer open.
-/* global background, conflux, create, leave, line, read, url */
+/* global background, conflux, create, leave, line, read, reduce, url */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { snippets } from '../node/support.mjs'
@@ -61,7 +61,12 @@ it('going back to a document offline shows its last state, also after a change o
     node.perform('add', ['d'], () => {})
     background.closeInBackground(node)
     line.isDown = true
-    const next = create('copied', { offline: 'eve' })
+    // So slow that each stored action is replayed in a task of its own.
+    const slowReduce = (words, word) => {
+      for (const end = performance.now() + 20; performance.now() < end;);
+      return reduce(words, word)
+    }
+    const next = create('copied', { offline: 'eve', reduce: slowReduce })
     while (!next.status().hasState) await new Promise((resolve) => setTimeout(resolve, 5))
     const state = next.getState()
     line.isDown = false

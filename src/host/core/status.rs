@@ -68,7 +68,8 @@ impl<S: Clone + PartialEq> Host<S> {
 
     /// Whether the user sees a shared state, and not just the initial one.
     pub fn has_state(&self) -> bool {
-        self.shown().map_or(self.seen.0 > 0, |node| node.store().has_state())
+        let has_seen = self.seen.0 > 0;
+        self.shown().map_or(has_seen, |node| node.store().has_state(has_seen))
     }
 
     /// Why an older version's state cannot be migrated for display.
