@@ -25,7 +25,7 @@ impl Raft {
         }
         let cap = self.config.election_timeout.1 + 1;
         let age = |at: Time| (self.now - at.min(self.now)).min(cap);
-        self.incoming.hash(hasher);
+        (&self.incoming, self.votes_cast).hash(hasher);
         (self.quiesced, self.heard.map(age), self.election_deadline.saturating_sub(self.now))
             .hash(hasher);
         std::mem::discriminant(&self.role).hash(hasher);
