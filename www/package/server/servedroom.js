@@ -37,7 +37,7 @@ export class ServedRoom {
   async release() {
     const { announcedAt } = this
     await this.#mirror?.finish()
-    // A user has arrived meanwhile.
+    // The relay has asked for a judge meanwhile.
     if (announcedAt !== this.announcedAt) return
     // A node that has just joined may be about to judge, and would then mirror.
     const isStarting = this.#mirror?.isStarting && performance.now() - this.announcedAt < ABANDONED
