@@ -186,7 +186,7 @@ impl Registers {
                     call.run(self)
                 });
                 // Few, so that short queues lose states too.
-                preview.drop_old_state(2);
+                preview.limit_states(1, 2);
             }
         }
         let seen = preview.state();

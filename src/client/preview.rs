@@ -6,8 +6,8 @@
 //! a preview that was wrong just disappears.
 //!
 //! When the log gets what was foreseen, the state that is here already becomes the state behind the entry,
-//! and the remaining performs do not run again. Only the newest states are kept, because each may be a copy
-//! of a large list or map. The earlier actions of a long queue are reduced a second time instead.
+//! and the remaining performs do not run again. A long queue keeps only its oldest and newest states,
+//! because each may be a copy of a large list or map. The other actions are reduced a second time instead.
 
 use std::collections::VecDeque;
 
@@ -134,10 +134,10 @@ impl<S: Clone + PartialEq> Preview<S> {
         self.ran.push_back(Ran { seq, ticket, action, state: Some(state) });
     }
 
-    /// Call this after each [`Self::run`] to keep only the `kept` newest states.
-    pub fn drop_old_state(&mut self, kept: usize) {
-        if let Some(old) = self.ran.len().checked_sub(kept + 1) {
-            self.ran[old].state = None;
+    /// Call this after each [`Self::run`] to keep only so many of the oldest and of the newest states.
+    pub fn limit_states(&mut self, oldest: usize, newest: usize) {
+        if let Some(at) = self.ran.len().checked_sub(newest + 1).filter(|at| *at >= oldest) {
+            self.ran[at].state = None;
         }
     }
 
@@ -190,7 +190,7 @@ mod tests {
                 }
                 _ => unreachable!("nothing else is needed"),
             });
-            preview.drop_old_state(3);
+            preview.limit_states(1, 3);
         }
         (preview.state().clone(), ran)
     }
@@ -253,16 +253,16 @@ mod tests {
     }
 
     #[test]
-    fn a_long_queue_keeps_only_its_newest_states() {
+    fn a_long_queue_keeps_only_its_oldest_and_newest_states() {
         let (preview, performs) = (&mut Preview::new(String::new()), &mut Performs::new());
         push(performs, "abxcdefg");
         check(preview, performs, (7, 1), "1", ("1abcdefg", "abxcdefg"));
-        assert_eq!(append(preview, "ab"), "ab");
+        assert_eq!(append(preview, "ab"), "b");
         check(preview, performs, (7, 4), "1ab", ("1abcdefg", ""));
         // Without the state before a withdrawn perform, the earlier ones run again too.
         performs.amend('e'.into(), None);
         check(preview, performs, (7, 4), "1ab", ("1abcdfg", "cdfg"));
-        assert_eq!(append(preview, "cdfg"), "c");
+        assert_eq!(append(preview, "cdfg"), "");
         check(preview, performs, (7, 9), "1abcdfg", ("1abcdfg", ""));
     }
 

@@ -181,7 +181,7 @@ it('a long queue of optimistic performs does not keep a state for each', async (
   const shown = node.getProvisionalState()
   await nextTask()
   vm.runInNewContext('gc')()
-  assert.ok(states.filter((state) => state.deref()).length <= 1024 + 2)
+  assert.ok(states.filter((state) => state.deref()).length <= 1024 + 16 + 2)
   node.simulate({ paused: false })
   await Promise.all(done)
   assert.deepEqual(shown, items)

@@ -45,9 +45,13 @@ const LONGEST_TIMER: Time = 10_000;
 /// user draws 60 frames a second.
 const LONGEST_TURN: Time = 10;
 
-/// How many pending optimistic performs keep their state. Earlier ones are reduced twice, which
-/// breaks a reducer that mutates unnoticed, so this is more than ordinary bursts need.
-const PREVIEW_STATES: usize = 1024;
+/// How many of the oldest pending optimistic performs keep their state. Later ones are reduced twice,
+/// which breaks a reducer that mutates unnoticed, so this is more than ordinary bursts need.
+const OLDEST_STATES: usize = 1024;
+
+/// The newest ones keep theirs too, so that replacing or cancelling one does not run the queue again.
+/// They are few, so that the garbage collector frees the others while that is still cheap.
+const NEWEST_STATES: usize = 16;
 
 /// Milliseconds on a clock that never goes back.
 fn now() -> Time {
@@ -290,7 +294,7 @@ impl WebHost {
                 call.run(&mut self.machine())
             });
             if self.hooks.may_repeat().unwrap_or(false) {
-                preview.drop_old_state(PREVIEW_STATES);
+                preview.limit_states(OLDEST_STATES, NEWEST_STATES);
             }
         }
         self.judged.take();
