@@ -14,6 +14,7 @@ export class Mirror {
   /** @type {Promise<void> | undefined} */ #call
   /** @type {ReturnType<typeof setTimeout> | undefined} */ #timer
   #failures = 0
+  /** What the last call has received. @type {unknown} */ #state
 
   /** @param {import('./settings.js').Settings} settings @param {string} room @param {any} node */
   constructor(settings, room, node) {
@@ -27,9 +28,9 @@ export class Mirror {
     node.on('status', () => this.#schedule())
   }
 
-  /** Whether the hook has stored the node's current state. */
+  /** Whether the hook has stored the node's current state. Subscribers may learn of a change only in the next task. */
   get isCurrent() {
-    return this.#changedAt === undefined && !this.#call
+    return this.#changedAt === undefined && !this.#call && this.#state === this.#node.getState()
   }
 
   get isStarting() {
@@ -59,7 +60,7 @@ export class Mirror {
   async #store() {
     this.#changedAt = undefined
     try {
-      const [state, index, version] = [this.#node.getState(), this.#node.status().lastApplied, this.#settings.hello.version]
+      const [state, index, version] = [this.#state = this.#node.getState(), this.#node.status().lastApplied, this.#settings.hello.version]
       await runHook(this.#settings, 'mirror', { room: this.#room, state, index, version })
       this.#failures = 0
     } catch (/** @type {any} */ error) {
