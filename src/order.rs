@@ -42,6 +42,10 @@ pub trait Order {
     fn is_cut_off(&self) -> bool {
         false
     }
+    /// Whether a room's relay is still sending what this node has missed.
+    fn is_catching_up(&self) -> bool {
+        false
+    }
     /// Whether the leader is asked for linearizable reads. In a room the relay is.
     fn leader_answers_reads(&self) -> bool {
         true

@@ -25,8 +25,8 @@ impl<S: Clone + PartialEq> Node<S> {
         if let Some(step) = self.store.follow(order, is_writing) {
             return step;
         }
-        if let Some(Below::Guest(guest)) = &self.below
-            && !guest.is_catching_up()
+        if matches!(self.below, Some(Below::Guest(_)))
+            && !order.is_catching_up()
             && !order.is_leader()
             && let Some(step) = self.store.migrate_locally(order)
         {

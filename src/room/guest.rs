@@ -177,11 +177,6 @@ impl Guest {
         self.connection.is_some()
     }
 
-    /// Whether the relay is still sending what this guest has missed.
-    pub fn is_catching_up(&self) -> bool {
-        self.is_connected() && !self.is_current
-    }
-
     /// What to send to the relay, in this order.
     #[must_use]
     pub fn take_requests(&mut self) -> Vec<ToRelay> {
@@ -516,6 +511,10 @@ impl Order for Guest {
 
     fn is_cut_off(&self) -> bool {
         self.connection.is_none()
+    }
+
+    fn is_catching_up(&self) -> bool {
+        self.is_connected() && !self.is_current
     }
 
     fn leader_answers_reads(&self) -> bool {

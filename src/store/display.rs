@@ -32,10 +32,10 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// Whether the user sees a shared state, and not just the initial one. Replaying the log can take
-    /// several tasks, whose older states count only if the user `has_seen` one from an earlier node.
-    pub fn has_state(&self, has_seen: bool) -> bool {
+    /// several tasks, whose states count only if the user is known to have one that `is_recent`.
+    pub fn has_state(&self, is_recent: bool) -> bool {
         let Releases { has_loaded, has_replayed, local, .. } = &self.releases;
-        *has_replayed || (*has_loaded && has_seen) || local.state.is_some()
+        *has_replayed || (*has_loaded && is_recent) || local.state.is_some()
     }
 
     /// Why the locally migrated state no longer advances.

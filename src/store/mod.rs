@@ -479,7 +479,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 return Some(step);
             }
             if self.incoming_snapshot.is_none() && self.is_stopped() {
-                self.releases.has_replayed = self.releases.has_loaded;
+                self.releases.has_replayed |= self.releases.has_loaded;
                 return Some(Step::Idle);
             }
             let from = self.replica.followed();
@@ -492,7 +492,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 return Some(step);
             }
             if self.replica.followed() == from {
-                self.releases.has_replayed = self.releases.has_loaded;
+                self.releases.has_replayed |= self.releases.has_loaded && !order.is_catching_up();
                 return self.save_checked(order).map(Step::Call);
             }
         }
@@ -591,7 +591,6 @@ impl<S: Clone + PartialEq> Store<S> {
     /// the cluster's now.
     fn notify(&mut self, at: Position, action: Option<(Performer, Blob)>) -> Call<S> {
         self.ongoing = OngoingCall::Notifying;
-        self.releases.has_replayed = self.releases.has_loaded;
         Call::Committed(Committed { at, action, ticket: None })
     }
 }

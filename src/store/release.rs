@@ -89,7 +89,7 @@ pub(super) struct Releases<S> {
     pub(super) local: Local<S>,
     /// A state of this version has been loaded.
     pub(super) has_loaded: bool,
-    /// The committed entries behind that state have been applied once.
+    /// The committed entries behind that state have been applied once, or it has replaced a local one.
     pub(super) has_replayed: bool,
     /// Why this node cannot make the old version's state its own. It does not try again.
     pub(super) failed: Option<Failure>,
@@ -125,7 +125,8 @@ impl<S> Releases<S> {
     pub(super) fn new_state(&mut self, is_own: bool) {
         (self.replay, self.local.failure) = (None, None);
         if is_own {
-            (self.has_loaded, self.local.state) = (true, None);
+            self.has_loaded = true;
+            self.has_replayed |= self.local.state.take().is_some();
         }
     }
 }

@@ -69,7 +69,8 @@ impl<S: Clone + PartialEq> Host<S> {
     /// Whether the user sees a shared state, and not just the initial one.
     pub fn has_state(&self) -> bool {
         let has_seen = self.seen.0 > 0;
-        self.shown().map_or(has_seen, |node| node.store().has_state(has_seen))
+        let is_recent = has_seen || self.client.is_current();
+        self.shown().map_or(has_seen, |node| node.store().has_state(is_recent))
     }
 
     /// Why an older version's state cannot be migrated for display.

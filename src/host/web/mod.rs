@@ -49,7 +49,7 @@ const LONGEST_TURN: Time = 10;
 /// which breaks a reducer that mutates unnoticed, so this is more than ordinary bursts need.
 const OLDEST_STATES: usize = 1024;
 
-/// The newest ones keep theirs too, so that replacing or cancelling one does not run the queue again.
+/// The newest ones keep theirs too, so that `latest` does not run the queue again.
 /// They are few, so that the garbage collector frees the others while that is still cheap.
 const NEWEST_STATES: usize = 16;
 

@@ -321,7 +321,7 @@ export interface Status {
   present: number
   /** The number of this node's pending performs and reads, excluding `ready`. */
   pending: number
-  /** `false` while `getState()` returns the initial state because the shared state, or a stored copy of it, has not loaded. */
+  /** `false` until the shared state, or a stored copy of it, has loaded. `getState()` returns the initial or an older state meanwhile. */
   hasState: boolean
   /** In a room: the relay is connected, but no judge is available, so performs stay pending. */
   waitingForJudge: boolean
