@@ -10,11 +10,19 @@ import { launch, openPage } from './support.mjs'
 const [, html] = /```html\n([^]*?)```/.exec(await readFile('docs/quick-start.md', 'utf8'))
 const [CDN, pinned] = /https:\S+conflux-wasm@([\d.]+)/.exec(html)
 
+/** Chromium refuses such a SharedWorker if its feature DataUrlWorkerOpaqueOrigin is on. */
+const allowsDataUrl = (page) =>
+  page.evaluate(`new Promise((resolve) => {
+    const worker = (window.probe = new SharedWorker('data:text/javascript,onconnect = ({ ports }) => ports[0].postMessage(0)'))
+    worker.port.onmessage = () => resolve(true)
+    worker.onerror = () => resolve(false)
+  })`)
+
 it('names the current version', async () => {
   assert.ok(JSON.parse(await readFile(path.join(packageDir, 'package.json'), 'utf8')).version.startsWith(`${pinned}.`))
 })
 
-it('shares a state between two tabs, and starts both workers', async (t) => {
+it('shares a state between two tabs, and starts the workers that the browser allows', async (t) => {
   const names = ['browser.js', 'conflux.js', 'conflux_bg.wasm', 'offline.js', 'timer.js', 'ports.js']
   const cors = (response) => void response.setHeader('access-control-allow-origin', '*')
   const cdn = await serve(t, packageDir, Object.fromEntries(names.map((name) => [`/${name}`, cors])))
@@ -40,5 +48,7 @@ it('shares a state between two tabs, and starts both workers', async (t) => {
   const tabs = [await openPage(context, origin), await openPage(context, origin)]
   for (const tab of tabs) await tab.waitForFunction("document.querySelector('button').onclick !== null")
   await tabs[1].evaluate("document.querySelector('button').click()")
-  for (const tab of tabs) await tab.waitForFunction("document.querySelector('button').textContent === '1' && answered.size === 2", null, { polling: 50 })
+  const workers = (await allowsDataUrl(await openPage(context, cdn))) ? 2 : 1
+  const isDone = `document.querySelector('button').textContent === '1' && answered.size === ${workers}`
+  for (const tab of tabs) await tab.waitForFunction(isDone, null, { polling: 50 })
 })
