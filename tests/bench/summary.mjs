@@ -16,6 +16,7 @@ const TRANSFER = 'transfer and JSON.parse'
 const TABS = 'Conflux, tabs'
 const ROOM = 'Conflux, room'
 const WORKER = 'Redux in a SharedWorker'
+const MINIMAL = 'Redux, minimal replication'
 const IMPORT = 'import, 5,000 rows'
 const SIZES = ['1 MB', '9 MB']
 export const WORKLOADS = ['drag, 1,000 shapes', 'drag, 10,000 shapes', 'typing, 10,000 characters', 'chat, 5,000 messages', IMPORT]
@@ -53,9 +54,9 @@ export const headlines = (find) =>
 
 /** @type {(find: Find, previous: string) => string} */
 export const workloads = (find, previous) => {
-  const subjects = [TABS, ROOM, `${TABS}, Toolkit`, `${previous}, tabs`, WORKER, 'Yjs']
+  const subjects = [TABS, ROOM, `${TABS}, Toolkit`, `${previous}, tabs`, WORKER, 'Yjs', MINIMAL]
   return table(
-    ['Workload', 'Tabs', 'Room', 'Tabs, Redux Toolkit', 'Tabs, last release', WORKER, 'Yjs', 'Plain Redux'],
+    ['Workload', 'Tabs', 'Room', 'Tabs, Redux Toolkit', 'Tabs, last release', WORKER, 'Yjs', 'Minimal replication', 'Plain Redux'],
     WORKLOADS.map((workload) => {
       const paint = (/** @type {string} */ tab, /** @type {string} */ who) => number(find('apps', paintIn(workload, tab), who).p50)
       return [workload, ...subjects.map((who) => `${paint('own', who)} / ${paint('other', who)}`), paint('own', 'Redux')]
