@@ -422,7 +422,9 @@ describe('storage', () => {
   })
 
   const pauses = leftOut({ others: 'only Chromium tells of a breakpoint here' })
-  it('is deleted by destroy() while another tab stands at a breakpoint, and nothing of it is left', pauses, async () => {
+
+  /** Destroys a cluster of two tabs while the second is paused. Returns a function that resumes that tab and checks it. */
+  const destroyWhilePaused = async () => {
     const pages = await openMany(2)
     await Promise.all(pages.map((page) => page.evaluate('tab.burst(5)')))
     const session = await context.newCDPSession(pages[1])
@@ -432,12 +434,24 @@ describe('storage', () => {
     await paused
     await pages[0].evaluate('tab.node.destroy()')
     assert.equal(await pages[0].evaluate('tab.status().phase'), 'closed')
+    return async () => {
+      await session.send('Debugger.resume')
+      await until(pages[1], "(status) => status.phase === 'refused'")
+      assert.deepEqual(await pages[1].evaluate('[tab.errors, tab.state()]'), [['DESTROYED'], []])
+      await Promise.all(pages.map((page) => page.close()))
+    }
+  }
+
+  it('is hidden by a tab that was at a breakpoint during destroy(), also if no new cluster exists', pauses, async () => {
+    const resume = await destroyWhilePaused()
+    await resume()
+  })
+
+  it('is deleted by destroy() while another tab stands at a breakpoint, and nothing of it is left', pauses, async () => {
+    const resume = await destroyWhilePaused()
     const next = await open()
-    assert.deepEqual(await next.evaluate('tab.state()'), [], 'the next user sees nothing')
-    await session.send('Debugger.resume')
-    await pages[1].waitForFunction("tab.errors.includes('DESTROYED')", null, { polling: 50 })
-    assert.deepEqual(await pages[1].evaluate('tab.state()'), [])
-    await Promise.all(pages.map((page) => page.close()))
+    assert.deepEqual(await next.evaluate('tab.node.read().then(() => tab.state())'), [], 'the next user sees nothing')
+    await resume()
     const { id } = await next.evaluate('tab.first().then(() => tab.status())')
     const names = () => next.evaluate("indexedDB.databases().then((all) => all.map(({ name }) => name).filter((name) => name.startsWith('conflux:')).sort())")
     while ((await names()).length > 2) await new Promise((resolve) => setTimeout(resolve, 200))

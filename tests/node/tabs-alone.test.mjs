@@ -703,7 +703,7 @@ describe('a connection', () => {
 })
 
 describe('the end of the cluster', () => {
-  it('deletes the nodes, leaves an empty registry, and resolves `destroyed`', async () => {
+  it('deletes the nodes, leaves only a flag in the registry, and resolves `destroyed`', async () => {
     const one = await founded()
     await one.ask('create', 1, 'b', [7, undefined, undefined])
     await one.ask('register', 1, 'b', 7)
@@ -714,8 +714,24 @@ describe('the end of the cluster', () => {
     assert.deepEqual(await one.ask('deleteAll', 1), [['deleted', 1, undefined, undefined]])
     assert.ok(destroyed)
     assert.deepEqual(databases(), ['conflux:c'])
-    assert.deepEqual(keys('conflux:c', 'registry'), [])
+    assert.deepEqual(keys('conflux:c', 'registry'), ['destroyed'])
     assert.equal(one.page.connections.size, 0)
+  })
+
+  it('is reported as destroyed, not as lost storage, however another page finds out', async () => {
+    const one = await founded({ app: { methods: ['add'], version: 1, kind: 'a list', parts: {} } })
+    await open().ask('deleteAll', 1)
+    const destroyed = (node) => [['destroyed', 1, node, undefined]]
+    assert.deepEqual(one.heard(), destroyed('a'), 'by its closed connection')
+    assert.deepEqual(await one.ask('read', 1, 'a'), destroyed('a'))
+    assert.deepEqual(await one.ask('load', 1, 'b'), destroyed('b'))
+    assert.deepEqual(await one.ask('register', 1, 'c', 7), destroyed('c'))
+    one.write(1, 'd', 1, 1, undefined, undefined, ['e2'])
+    await settle()
+    assert.deepEqual(one.heard(), destroyed('d'))
+    assert.deepEqual(await open().ask('read', 1, 'e'), [['registry', 1, 'e', undefined]], 'a new page starts a new cluster')
+    world.storage.clear()
+    assert.deepEqual(await one.ask('load', 1, 'b'), [['storageLost', 1, 'b', undefined]])
   })
 
   it('that a page asks for late leaves the next cluster alone', async () => {
@@ -728,7 +744,7 @@ describe('the end of the cluster', () => {
     assert.ok(destroyed)
     assert.deepEqual(await one.ask('read', 2, 'a'), [['registry', 2, 'a', { incarnation: 7, nodes: ['a'] }]])
     await one.ask('deleteAll', 3, '', 7)
-    assert.deepEqual(keys('conflux:c', 'registry'), [])
+    assert.deepEqual(keys('conflux:c', 'registry'), ['destroyed'])
   })
 
   it('of which nothing is stored any more is an end, too', async () => {

@@ -99,9 +99,9 @@ export const NAMED = [
   {
     name: 'look-counts-as-read',
     why: 'a cluster is founded on a node that was deleted, and never has a leader',
-    file: 'registry.js',
-    from: 'if (founds) this.#empty = empty',
-    to: 'this.#empty = empty',
+    file: 'tabs.js',
+    from: 'return this.#registry.whyGone()',
+    to: 'return this.#registry.read().then(() => this.#registry.whyGone())',
   },
   {
     name: 'write-after-failed-write',

@@ -238,7 +238,7 @@ export class World {
     page.stopped = code
     const { isDestroyed, isCleared } = this.faults
     if (code === 'DESTROYED' && !isDestroyed && !isCleared) return unexpected('nobody has called destroy()')
-    if (code === 'STORAGE_LOST' && !isDestroyed && !isCleared) return unexpected('nothing was deleted')
+    if (code === 'STORAGE_LOST' && !isCleared) return unexpected("nobody has cleared the site's data")
     return this.faults.stopped(page)
   }
 }

@@ -64,6 +64,7 @@ pub(super) fn read_answer(what: &str, node: &str, value: &JsValue) -> Option<ela
         "registered" => elastic::Input::Registered(node),
         "deleted" => elastic::Input::Deleted(node),
         "storageLost" => elastic::Input::Failed(StopReason::StorageLost),
+        "destroyed" => elastic::Input::Failed(StopReason::Destroyed),
         "foreign" => {
             elastic::Input::Failed(StopReason::Foreign(value.as_string().unwrap_or_default()))
         }

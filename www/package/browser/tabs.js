@@ -172,7 +172,7 @@ export class Tabs {
   async #store(what, node, value) {
     switch (what) {
       case 'read':
-        return this.#join(node)
+        return this.#join()
       case 'found': {
         const isOver = this.#isOver()
         const founded = await this.#registry.found(value, node)
@@ -183,13 +183,12 @@ export class Tabs {
         return ['registry', founded]
       }
       case 'register': {
-        const there = await this.#registry.add(value, node)
-        if (there === value) return ['registered', undefined]
+        if ((await this.#registry.add(value, node)) === value) return ['registered', undefined]
         // The cluster for which the node was made is over, and perhaps another one was founded. Nobody will look for the
         // node's database.
-        this.#node(node).database.remove()
+        const why = this.#whyGone(this.#node(node))
         this.#forget(node)
-        return [there === undefined ? 'storageLost' : 'lost', undefined]
+        return [(await why) ?? 'lost', undefined]
       }
       case 'create':
         await this.#node(node).create(value)
@@ -197,7 +196,7 @@ export class Tabs {
       case 'load': {
         const store = this.#node(node)
         const record = await store.load()
-        return [record === undefined && (await this.#isAllLost(store)) ? 'storageLost' : 'loaded', record]
+        return [(!record && (await this.#whyGone(store))) || 'loaded', record]
       }
       case 'delete': {
         const store = this.#node(node)
@@ -221,11 +220,11 @@ export class Tabs {
 
   /**
    * Reads which cluster is there, for a page that wants to join it: is it this application's?
-   * @param {string} node
    * @returns {Promise<[keyof Answers, unknown]>}
    */
-  async #join(node) {
-    const cluster = await this.#registry.read(Boolean(node))
+  async #join() {
+    const cluster = await this.#registry.read()
+    if (!cluster && this.#others) return [(await this.#registry.whyGone()) ?? 'destroyed', undefined]
     // It has joined already, and looks whether the cluster is still there.
     if (!this.#app || !cluster || this.#others) return ['registry', cluster]
     const isOver = this.#isOver()
@@ -277,7 +276,7 @@ export class Tabs {
       store.database.remove()
       return node
     }))
-    // The registry's database stays, empty. To delete it would be a later task of this page: if the page stood still
+    // The registry's database stays. To delete it would be a later task of this page: if the page stood still
     // in between, it would delete the registry of the next cluster, and a second one could be founded beside it.
     if (nodes.length > 0) await this.#registry.left(deleted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])))
     this.#registry.close()
@@ -291,17 +290,17 @@ export class Tabs {
    */
   async #tidy(isOver) {
     const left = await this.#registry.left()
-    const cluster = await this.#registry.read(false)
+    const nodes = await this.#registry.nodes()
     const begin = `${this.#name}:`
     const found = await databaseNames(begin)
     const unused = new Set([...left, ...found.filter((node) => /^[0-9a-z]{8}$/.test(node))])
-    for (const node of cluster?.nodes ?? []) unused.delete(node)
+    for (const node of nodes ?? []) unused.delete(node)
     for (const node of unused) {
       if (isOver()) return
       await navigator.locks.request(begin + node, { ifAvailable: true }, async (lock) => {
-        const now = lock && (await this.#registry.read(false))
+        const now = lock && (await this.#registry.nodes())
         // It may have been registered since.
-        if (!now || now.nodes.includes(node)) return
+        if (!now || now.includes(node)) return
         if (left.includes(node) || (await isNode(begin + node))) await deleteDatabase(begin + node)
         if (left.includes(node)) await this.#registry.left([node])
       })
@@ -337,7 +336,7 @@ export class Tabs {
         } else {
           // What waits is of the same owner or an earlier one.
           store.queue.length = 0
-          this.#answer(outcome === 'missing' && (await this.#isAllLost(store)) ? 'storageLost' : 'lost', generation, node)
+          this.#answer((outcome === 'missing' && (await this.#whyGone(store))) || 'lost', generation, node)
         }
       } catch (error) {
         // Batches that wait build on this one: without it the log would have a gap. So nothing more is written.
@@ -357,16 +356,16 @@ export class Tabs {
   async #check(node, store) {
     const generation = this.#generation
     try {
-      if ((await store.record()) === undefined) this.#answer((await this.#isAllLost(store)) ? 'storageLost' : 'lost', generation, node)
+      if ((await store.record()) === undefined) this.#answer((await this.#whyGone(store)) ?? 'lost', generation, node)
     } catch {
       // Storage does not answer now. The next write reports that, if it lasts.
     }
   }
 
-  /** Called when a node's record is missing. Returns whether all of the cluster's storage was deleted, not only this node's. */
-  async #isAllLost(/** @type {NodeStore} */ store) {
+  /** Called when a node's record is missing. Resolves with the reason if the whole cluster is gone, not only this node. */
+  #whyGone(/** @type {NodeStore} */ store) {
     // Looking for the record has created an empty database.
     store.database.remove()
-    return (await this.#registry.read(false)) === undefined
+    return this.#registry.whyGone()
   }
 }

@@ -5,9 +5,9 @@ import { compare } from './owner.js'
 
 /** @import { App } from './owner.js' */
 /** @typedef {{ incarnation: string, nodes: string[] }} Cluster */
-/** @typedef {{ cluster?: Cluster, empty?: number, app?: App, left?: string[] }} Stored */
+/** @typedef {{ cluster?: Cluster, empty?: number, app?: App, left?: string[], destroyed?: true }} Stored */
 
-const KEYS = /** @type {const} */ (['cluster', 'empty', 'app', 'left'])
+const KEYS = /** @type {const} */ (['cluster', 'empty', 'app', 'left', 'destroyed'])
 
 export class Registry {
   /** The mark of the empty registry that this page has read: a random number. @type {number | undefined} */
@@ -30,19 +30,22 @@ export class Registry {
   }
 
   /**
-   * The cluster that is there. With `founds`, this page may found one if there is none.
-   * @param {boolean} founds
+   * The cluster that is there. If there is none, this page may found one next.
    * @returns {Promise<Cluster | undefined>}
    */
-  async read(founds) {
+  async read() {
     // A mark tells this empty registry from one that is there after storage was deleted once more.
     const { cluster, empty } = await this.#run((stored) => {
       if (!stored.cluster) stored.empty ??= Math.random()
       return stored
     })
-    // A cluster must not be founded on what was read to see whether a node is still there.
-    if (founds) this.#empty = empty
+    this.#empty = empty
     return cluster
+  }
+
+  /** The nodes of the cluster, if there is one. Unlike `read`, this does not allow `found`. */
+  nodes() {
+    return this.#run(({ cluster }) => cluster?.nodes)
   }
 
   /**
@@ -111,8 +114,18 @@ export class Registry {
       const left = [...new Set([...(stored.left ?? []), ...(stored.cluster?.nodes ?? [])])]
       for (const key of KEYS) stored[key] = undefined
       if (left.length > 0) stored.left = left
+      stored.destroyed = true
       return left
     })
+  }
+
+  /**
+   * Why there is no cluster, or `undefined` if there is one. A paused tab can miss the message that announces `destroy()`,
+   * and must still hide its state. Clearing the site's data also deletes the `destroyed` flag.
+   * @returns {Promise<'destroyed' | 'storageLost' | undefined>}
+   */
+  whyGone() {
+    return this.#run(({ cluster, destroyed }) => (cluster ? undefined : destroyed ? 'destroyed' : 'storageLost'))
   }
 
   /**

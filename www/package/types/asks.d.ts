@@ -39,6 +39,8 @@ export interface Answers {
   lost: undefined
   /** All that the cluster had stored was deleted. */
   storageLost: undefined
+  /** Another page has called `destroy()`. */
+  destroyed: undefined
   /** This did not work, for this reason, and may work later. */
   failed: string
   /** What is stored is of a later release. */
