@@ -71,6 +71,7 @@ describe('the demo', () => {
     await one.waitForSelector('.note textarea:focus')
     await one.keyboard.type('buy milk')
     await other.waitForFunction("document.querySelector('.note textarea')?.value === 'buy milk'")
+    await other.waitForFunction('node.getState().notes.length === 1')
     const handle = await other.locator('.handle').boundingBox()
     const place = () => other.evaluate('node.getState().notes[0].x')
     const before = await place()

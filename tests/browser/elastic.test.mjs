@@ -148,6 +148,8 @@ describe('a cluster of tabs', () => {
     const seconds = ROUNDS > 1 ? 60 : 2
     const pages = await openMany(10)
     for (const page of pages) await until(page, '(s) => s.members.length === 10 && s.learners.length === 7')
+    // Learners delete their copy in a later write.
+    while ((await copies(pages[0])) > 3);
     await Promise.all(pages.map((page) => page.evaluate('tab.run(100)')))
     const values = []
     const times = []
@@ -188,12 +190,12 @@ describe('a cluster of tabs', () => {
     }))
     const sent = await silence(pages)
     const before = await sent()
+    const term = await pages[0].evaluate('tab.status().term')
     await pages[0].evaluate('new Promise((done) => setTimeout(done, 12000))')
     const words = (await sent()) - before
     assert.ok(words > 0 && words <= 12, `${words} messages in 12 seconds`)
-    const term = (await pages[0].evaluate('tab.status()')).term
+    assert.equal(await pages[0].evaluate('tab.status().term'), term, 'nobody missed the leader')
     await Promise.all(pages.map((page) => page.evaluate('tab.burst(1)')))
-    assert.equal((await pages[0].evaluate('tab.status()')).term, term, 'nobody missed the leader')
   })
 
   it(`goes on when four of five tabs die at once under load, ${ROUNDS} times`, async () => {

@@ -144,8 +144,10 @@ describe('the lab', () => {
     await page.click('#details button:has-text("write y")')
     for (let i = 0; i < 20; i++) await page.click('#step')
     assert.equal(await text(page, '#kicker'), 'Your own run')
+    // The button says "Copied" only for a moment.
+    await page.evaluate(() => new MutationObserver(() => (window.label ??= document.querySelector('#copy').textContent)).observe(document.querySelector('#copy'), { childList: true }))
     await page.click('#copy')
-    await page.waitForSelector('#copy:has-text("Copied")')
+    await page.waitForFunction("window.label === 'Copied'")
     const [, link] = (await pasted(page)).split('#')
     // Where the browser does not allow that, one can copy it by hand.
     await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }))

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { snippets } from '../node/support.mjs'
-import { ROUNDS, crash, launch, openPage, startSite } from './support.mjs'
+import { ROUNDS, crash, launch, openPage, startSite, unlocked } from './support.mjs'
 
 describe('performs that outlive their page', () => {
   let browser, site
@@ -19,6 +19,13 @@ describe('performs that outlive their page', () => {
   const open = async (context, room, offline = true) => {
     const page = await openPage(context, `${site.origin}/blank.html`)
     await start(page, room, offline)
+    return page
+  }
+  /** The same after the room's earlier pages have closed: the new node can take their queues at once. */
+  const reopen = async (context, room) => {
+    const page = await openPage(context, `${site.origin}/blank.html`)
+    await unlocked(page, room)
+    await start(page, room)
     return page
   }
   /** Makes a node of the room in a page. */
@@ -42,11 +49,11 @@ describe('performs that outlive their page', () => {
       globalThis.node = node
     }, [room, offline])
   const state = (page) => page.evaluate('node.getState()')
-  /** Waits until storage has what was performed last in a page, a call with this text. */
+  /** Waits until storage has what was performed last in a page, a call with this text, or until that call is committed. */
   const stored = (page, word) =>
-    page.evaluate(async (wanted) => {
+    page.evaluate(async (word) => {
       const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-      for (let text = ''; !text.includes(wanted); ) {
+      for (let text = ''; !text.includes(JSON.stringify([word])) && !globalThis.node.getState().includes(word); ) {
         const queues = (await indexedDB.databases()).filter(({ name }) => name.startsWith('conflux:queue:'))
         for (const { name } of queues) {
           const database = await done(indexedDB.open(name))
@@ -55,7 +62,7 @@ describe('performs that outlive their page', () => {
           text += records.map((bytes) => new TextDecoder().decode(bytes)).join()
         }
       }
-    }, JSON.stringify([word]))
+    }, word)
   const settled = (page) => page.waitForFunction("node.status().phase === 'member' && node.status().pending === 0")
 
   it('closed in the train, opened at home: they arrive in order, and a refusal is told', async () => {
@@ -75,7 +82,7 @@ describe('performs that outlive their page', () => {
     const other = await browser.newContext()
     const elsewhere = await open(other, 'train')
     await elsewhere.evaluate(() => globalThis.node.perform('append', ['meanwhile']))
-    const later = await open(context, 'train')
+    const later = await reopen(context, 'train')
     await settled(later)
     assert.deepEqual(await state(later), ['a', 'meanwhile', 'b', 'c'])
     assert.deepEqual(await later.evaluate('refused'), [['once', ['a'], 'a is there already']])
@@ -100,7 +107,7 @@ describe('performs that outlive their page', () => {
     await stored(page, 'c')
     await page.close()
     isGone = false
-    const later = await open(context, 'tunnel')
+    const later = await reopen(context, 'tunnel')
     await settled(later)
     assert.deepEqual([await state(later), await later.evaluate('refused')], [['a', 'b', 'c'], []])
     await context.close()
@@ -182,19 +189,15 @@ describe('performs that outlive their page', () => {
         await stored(page, word)
         await page.close()
       }
-      // It takes what one of them has left, and another guest of it what the other one has. The browser notices
-      // some time after a page has closed that its locks are free.
-      await three.evaluate(async () => {
-        const isHeld = ({ name }) => name.includes('relayed')
-        while ((await navigator.locks.query()).held.some(isHeld)) await new Promise((done) => setTimeout(done, 20))
-      })
+      // It takes what one of them has left, and another guest of it what the other one has.
+      await unlocked(three, 'relayed')
       await start(three, 'relayed')
       await three.waitForFunction('node.status().pending === 1')
       await three.waitForTimeout(200)
       await three.evaluate(() => globalThis.node.close())
       assert.deepEqual(await three.evaluate('refused'), [])
     })
-    const last = await open(context, 'relayed')
+    const last = await reopen(context, 'relayed')
     await last.waitForFunction('node.getState().length === 2')
     assert.deepEqual((await state(last)).toSorted(), ['a', 'b'])
     await context.close()
@@ -206,6 +209,7 @@ describe('performs that outlive their page', () => {
       globalThis.node = node`
     const open = async (context) => {
       const page = await openPage(context, `${site.origin}/blank.html`)
+      await unlocked(page)
       await page.addScriptTag({ type: 'module', content })
       await page.waitForFunction('globalThis.node')
       return page
@@ -271,7 +275,7 @@ describe('performs that outlive their page', () => {
       await tab.waitForTimeout(Math.random() * 300)
       await crash(tab)
     }
-    const last = await open(context, 'killed')
+    const last = await reopen(context, 'killed')
     await settled(last)
     // One page goes on at a time, and all others' performs are finished by guests of their own.
     const words = await state(last)

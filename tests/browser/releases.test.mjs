@@ -43,7 +43,10 @@ describe('tabs with different code', () => {
   })
 
   it('find out which of them computes another state, and give it theirs', async () => {
-    const pages = [await open({ version: 1 }), await open({ version: 1 }), await open({ version: 1, refuses: 'bad' })]
+    const pages = [await open({ version: 1 })]
+    await isMember(pages[0])
+    // As the leader, the third tab would reject the action instead.
+    pages.push(await open({ version: 1 }), await open({ version: 1, refuses: 'bad', follows: true }))
     await Promise.all(pages.map(isMember))
     await perform(pages[0], 'good')
     await perform(pages[0], 'bad')

@@ -2,7 +2,9 @@
 // acknowledged is lost or done twice. `CONFLUX_ROUNDS=20` runs the long version.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { acknowledged, check, crash, openPage, openSite, openTab, state } from './support.mjs'
+import { acknowledged, check, crash, eventually, openPage, openSite, openTab, state } from './support.mjs'
+
+const hasNoDatabase = async () => (await indexedDB.databases()).length === 0
 
 const { site, browser } = await openSite()
 
@@ -77,7 +79,7 @@ describe('rooms', () => {
     assert.equal((await state(later)).length, 7)
     // When the user logs out, nothing stays in the browser.
     await later.evaluate('tab.node.destroy()')
-    assert.deepEqual(await later.evaluate('indexedDB.databases()'), [])
+    await eventually(later, hasNoDatabase)
     await context.close()
   })
 
@@ -115,7 +117,7 @@ describe('rooms', () => {
     await second.waitForFunction("tab.errors.includes('DESTROYED')", null, { polling: 50 })
     assert.deepEqual(await second.evaluate('tab.state()'), [])
     await assert.rejects(second.evaluate("tab.node.perform('append', ['x'])"), /the copy of this room was deleted/)
-    assert.deepEqual(await second.evaluate('indexedDB.databases()'), [])
+    await eventually(second, hasNoDatabase)
     await context.close()
   })
 

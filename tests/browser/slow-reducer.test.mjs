@@ -42,6 +42,11 @@ it('a new tab gets a fresh snapshot instead of replaying a slow action', async (
   await first.evaluate(() => node.perform('add', ['x'.repeat(500_000)]))
   await first.waitForFunction(() => node.status().snapshotIndex > 0)
   await first.evaluate(() => node.perform('add', ['slow']))
+  // The leader lets a new tab wait for only two seconds of its clock.
+  await first.evaluate(() => {
+    const [now, begin] = [performance.now, performance.now()]
+    performance.now = () => begin + (now() - begin) / 15
+  })
   const second = await open()
   assert.deepEqual(await second.evaluate(() => [node.getState(), reduced]), [2, []])
 })

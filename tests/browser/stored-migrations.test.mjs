@@ -1,13 +1,14 @@
 // Performs that an older version of the app has stored, and an undo that outlives its page.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { openPage, openSite } from './support.mjs'
+import { openPage, openSite, unlocked } from './support.mjs'
 
 const { site, browser } = await openSite()
 
 /** Opens a page whose `start()` creates this version's node. Version 2 renames `add`, and drops `ping`. */
 const open = async (context, room, version, offline) => {
   const page = await openPage(context, `${site.origin}/blank.html`)
+  await unlocked(page)
   await page.evaluate(async ([room, version, offline]) => {
     const [{ default: conflux }, { createUndo }] = await Promise.all([import('/conflux-wasm/browser.js'), import('/conflux-wasm/undo.js')])
     const add = (text) => ({ text })

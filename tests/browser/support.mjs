@@ -6,6 +6,7 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import * as esbuild from 'esbuild'
 import { chromium, firefox } from 'playwright-core'
@@ -161,6 +162,19 @@ export const openTab = async (context, origin, name, id, more = {}) => {
   await page.waitForFunction('window.tab !== undefined', null, { polling: 50 })
   return page
 }
+
+/** Waits until an expression is truthy in a page. Unlike `waitForFunction`, this awaits a promise before it tests the result. */
+export const eventually = async (page, source, arg) => {
+  const deadline = Date.now() + 30_000
+  while (!(await page.evaluate(source, arg))) {
+    assert.ok(Date.now() < deadline, `still false after 30 s: ${source}`)
+    await sleep(20)
+  }
+}
+
+/** Waits until no Web Lock with `part` in its name is held. Browsers release a page's locks some time after it has closed. */
+export const unlocked = (page, part = '') =>
+  eventually(page, async (part) => !(await navigator.locks.query()).held.some(({ name }) => name.includes(part)), part)
 
 /** Kills a tab without any event in the page, as the system would. In engines where that is impossible, closes it. */
 export const crash = async (page) => {

@@ -30,6 +30,7 @@ const release = version && {
 const node = conflux({
   ...(size && { id, clusterSize: Number(size) }),
   ...(!size && channel.name === 'broadcast' && { cluster: parameters.get('name') }),
+  ...(parameters.has('follows') && { electionTimeout: { min: 60_000, max: 120_000 } }),
   channel,
   methods: { append: (thing) => thing },
   // With `count` the state is only the number of actions, so that benchmarks do not measure the copying of a list.

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { startRelay } from '../node/support.mjs'
-import { ROUNDS, acknowledged, check, leader, openSite, openTabs, state } from './support.mjs'
+import { ROUNDS, acknowledged, check, eventually, leader, openSite, openTabs, state } from './support.mjs'
 
 const { site, browser } = await openSite()
 
@@ -70,7 +70,7 @@ describe('broadcast', () => {
       }
     })))
     // The ports come some time after the tabs.
-    await pages[0].waitForFunction('tab.burst(1).then(() => posted > 10)', null, { polling: 50 })
+    await eventually(pages[0], 'tab.burst(1).then(() => posted > 10)')
     await Promise.all(pages.map((page) => page.evaluate('tab.first()')))
     assert.equal(await pages[2].evaluate('posted'), 0)
     await context.close()

@@ -45,6 +45,7 @@ describe('the tutorial', () => {
     const context = await browser.newContext()
     const open = () => openPage(context, address)
     const add = async (page, thing) => {
+      await page.waitForFunction("document.querySelector('form').onsubmit !== null")
       await page.fill('input', thing)
       await page.press('input', 'Enter')
     }
@@ -71,6 +72,7 @@ describe('the tutorial', () => {
   const countsEverywhere = async (pages) => {
     for (const [clicks, page] of pages.entries()) {
       await says(page, clicks)
+      await page.waitForFunction("document.querySelector('button').onclick !== null")
       await page.click('button')
       for (const other of pages) await says(other, clicks + 1)
     }

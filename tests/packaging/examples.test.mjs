@@ -85,6 +85,7 @@ describe('examples', () => {
     await symlink(path.join(process.env.CONFLUX_PACKAGING, 'node_modules'), path.join(folder, 'tutorial/node_modules'))
     const { address, stop } = await start('tutorial', [], { PORT: '0' })
     const { context, tabs: [one, two] } = await twoTabs(address)
+    await one.waitForFunction("document.querySelector('form').onsubmit !== null")
     await submit(one, 'milk')
     await shows(two, 'milk')
     await context.close()
@@ -238,6 +239,8 @@ describe('examples', () => {
     for (const [page, place] of [[one, 2], [two, 6], [one, 3]]) {
       await shows(page, 'It is your turn')
       await take(page, place)
+      // Until then the page still says that it is its turn.
+      await page.waitForSelector(`main button:nth-child(${place}):not(:empty)`)
     }
     await shows(one, 'You have won')
     await shows(two, '✕ has won')
