@@ -117,7 +117,7 @@ if (room) {
   $('share').onclick = () => {
     if (lacksRelay()) return
     const name = newRoom()
-    sessionStorage.setItem(`conflux-demo-brought:${name}`, JSON.stringify(node.getState()))
+    sessionStorage.setItem(`conflux-demo-brought:${name}`, JSON.stringify(node.getProvisionalState()))
     location.assign(`${location.pathname}#room=${name}`)
   }
   const orders = new BroadcastChannel(`conflux-demo-crash:${board}`)
