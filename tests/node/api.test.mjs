@@ -300,7 +300,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         const other = first === a ? b : a
         other.simulate({ isolated: true })
         const pending = first.perform('append', ['uncommitted'])
-        await new Promise((resolve) => setImmediate(resolve))
+        while (first.getProvisionalState().length < 2) await new Promise(setImmediate)
         assert.deepEqual(first.getProvisionalState(), ['committed', 'uncommitted'])
         assert.deepEqual(first.getState(), ['committed'])
         other.simulate({ isolated: false })

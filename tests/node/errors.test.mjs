@@ -245,14 +245,17 @@ describe('a user gets', () => {
       await a.perform('append', [large])
       await c.perform('append', ['y']).catch((error) => (refusal = error))
     }
-    assert.equal(refusal?.code, 'DIVERGED')
+    // The third voter saves its state later than the others.
+    while (!refusal) await c.perform('append', ['y']).catch((error) => (refusal = error))
+    assert.equal(refusal.code, 'DIVERGED')
     assert.deepEqual(events.slice(0, 2), [['divergence', 'DIVERGED'], ['error', 'DIVERGED']])
     assert.equal(c.status().phase, 'member')
   })
 
   it('DIVERGED, a few seconds after the first action that another reducer takes otherwise', async () => {
     const odd = (state, action) => (action === null ? reduce(state, action) : [...state, 'odd'])
-    const a = start('a', 2, 'other')
+    // A tie goes to the leader, which must not step down while the test waits.
+    const a = start('a', 2, 'other', { electionTimeout: { min: 3_000, max: 3_500 } })
     const b = start('b', 2, 'other', { reduce: odd, electionTimeout: { min: 5_000, max: 5_000 } })
     const told = errorOf(b)
     await a.perform('append', ['x'])

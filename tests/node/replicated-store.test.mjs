@@ -15,7 +15,7 @@ const make = (t, options, storeOptions) => {
 
 for (const role of ['leader', 'follower']) {
   it(`rejects actions for a slice that the ${role} has injected after \`ready\``, async (t) => {
-    const stores = members(2).map((member) => make(t, member))
+    const stores = members(2).map((member) => make(t, { ...member, electionTimeout: { min: 3_000, max: 5_000 } }))
     await Promise.all(stores.map(({ node }) => node.ready))
     const late = stores.find(({ node }) => node.status().role === role)
     late.reducer.inject(notes)

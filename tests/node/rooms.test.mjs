@@ -105,7 +105,14 @@ describe('rooms', () => {
     for (let i = 0; i < 20; i++) {
       await Promise.all(nodes.flatMap((node) => Array.from({ length: 100 }, () => node.perform('add', [1]))))
     }
-    await until(nodes, () => nodes.every((node) => node.status().snapshotIndex > 0), 'a snapshot')
+    // When a snapshot is due also depends on the reducer's speed, and its upload takes a while.
+    for (let index = 0; index <= 1000; ) {
+      await nodes[0].perform('fill', ['z'.repeat(3 << 20)])
+      const guest = join(count)
+      await guest.ready
+      index = guest.status().snapshotIndex
+      await guest.close()
+    }
     await closeAll(nodes)
     const later = join(count)
     await later.ready

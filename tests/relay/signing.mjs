@@ -1,6 +1,6 @@
 // Keys of every type, the package's signer, and a relay that verifies with given files.
 import crypto from 'node:crypto'
-import { writeFileSync } from 'node:fs'
+import { renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { packageDir } from '../node/support.mjs'
@@ -47,7 +47,11 @@ export const relayWithKeys = async (t, files, args = [], options = {}) => {
     change(name, content) {
       const [file, count] = [path.join(server.cwd, name), reloads().length]
       if (typeof content === 'function') content(file)
-      else writeFileSync(file, content)
+      else {
+        // The relay must not see the file while it is empty.
+        writeFileSync(`${file}.new`, content)
+        renameSync(`${file}.new`, file)
+      }
       return eventually(() => reloads().slice(count).find((line) => line.includes(` ${name}`)), () => server.log)
     },
   })
