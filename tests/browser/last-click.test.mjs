@@ -9,7 +9,7 @@ const blank = `${site.origin}/blank.html`
 const room = (name, token) => ({ channel: { name: 'websocket', url: `${site.origin.replace('http', 'ws')}/ws`, room: name, token } })
 const KINDS = {
   elastic: (name) => ({ cluster: name, channel: { name: 'broadcast' } }),
-  fixed: (name) => ({ clusterSize: 3, channel: { name: 'broadcast', channel: name } }),
+  fixed: (name) => ({ clusterSize: 3, channel: { name: 'broadcast', channel: name }, electionTimeout: { min: 2_000, max: 3_000 } }),
   room,
   offline: (name) => ({ ...room(name), offline: true }),
 }
@@ -331,8 +331,6 @@ it('stores offline typing as one perform, in order with the others', async (t) =
     return globalThis.node.status().pending
   })
   assert.equal(pending, 2)
-  // The loop types faster than IndexedDB writes, and a reload aborts transactions that have not started.
-  await page.evaluate("node[Symbol.for('conflux.context')].offline.then((queue) => queue.stored())")
   await page.reload()
   await prepare(page, options)
   await page.evaluate('start().ready')

@@ -214,6 +214,9 @@ export class Offline {
 
   /** Deletes what waits, of all pages. */
   async remove() {
-    await this.#queues.remove()
+    const queue = this.#queue
+    // Otherwise a perform of the same click would be written afterwards.
+    this.#queue = undefined
+    await this.#queues.remove().finally(() => queue?.release())
   }
 }

@@ -1,24 +1,28 @@
 // Performs that outlive their page. Each page of a room has a log of what waits, under a secret by which the relay knows it.
 // When the page is gone, another one takes the log, and goes on as the same guest. What is in the log is the core's.
-import { drawSecret, joined } from '../common/channel.js'
+import { drawSecret } from '../common/channel.js'
 import { requestLock } from '../common/weblock.js'
+import { Backup, removeBackups, restore } from './backup.js'
 import { Database } from './database.js'
 
 /** The log of one page, which belongs to whoever has its lock. */
 export class Queue {
   #database
   #release
+  #backup
 
   /**
    * @param {Database} database
+   * @param {string} name The database's name.
    * @param {string} secret
-   * @param {Uint8Array} bytes What an earlier page has left.
+   * @param {Uint8Array[]} stored The log's records in the database.
    * @param {() => void} release
    */
-  constructor(database, secret, bytes, release) {
+  constructor(database, name, secret, stored, release) {
     this.#database = database
     this.secret = secret
-    this.bytes = bytes
+    this.bytes = restore(name, secret, stored)
+    this.#backup = new Backup(name, secret, stored)
     this.#release = release
   }
 
@@ -29,7 +33,7 @@ export class Queue {
    * @param {Uint8Array} bytes
    */
   write(number, begins, bytes) {
-    return this.#database.write({ clear: begins && this.secret, key: [this.secret, number], value: bytes })
+    return this.#backup.cover(begins, bytes, this.#database.write({ clear: begins && this.secret, key: [this.secret, number], value: bytes }))
   }
 
   /** Lets go of the log: another page may take it. */
@@ -39,6 +43,7 @@ export class Queue {
 
   /** Deletes the log: nothing waits any more. */
   async remove() {
+    this.#backup.remove()
     await this.#database.write({ clear: this.secret })
     this.release()
   }
@@ -83,6 +88,7 @@ export class Queues {
   async list() {
     const [keys] = await this.#database.read(['keys'])
     const secrets = [...new Set(keys.map(([secret]) => secret))]
+    removeBackups(this.#name, secrets)
     return { secrets, previous: secrets.indexOf(globalThis.sessionStorage?.[this.#name]) }
   }
 
@@ -91,7 +97,7 @@ export class Queues {
     const release = await this.#lock(secret)
     if (!release) return undefined
     const [records] = await this.#database.read(['values'], secret)
-    return new Queue(this.#database, secret, joined(records), release)
+    return new Queue(this.#database, this.#name, secret, records, release)
   }
 
   /** Makes `taken`, or else a new queue, this tab's own. */
@@ -99,7 +105,11 @@ export class Queues {
     const secret = taken?.secret ?? drawSecret()
     // A worker has no such storage.
     if (globalThis.sessionStorage) sessionStorage[this.#name] = secret
-    return taken ?? new Queue(this.#database, secret, new Uint8Array(), (await this.#lock(secret)) ?? (() => {}))
+    if (taken) return taken
+    const [release, empty] = [await this.#lock(secret), new Uint8Array()]
+    // A backup can only continue a log that exists. If storage fails, the first real write reports it.
+    await this.#database.write({ key: [secret, 0], value: empty }).catch(() => {})
+    return new Queue(this.#database, this.#name, secret, [empty], release ?? (() => {}))
   }
 
   close() {
@@ -108,6 +118,7 @@ export class Queues {
 
   /** Deletes all of them. */
   async remove() {
+    removeBackups(this.#name)
     await this.#database.write({ clear: true })
   }
 }

@@ -1,5 +1,5 @@
 // Finds a user's stored offline queues (queue.js) without locking or changing them.
-import { joined } from '../common/channel.js'
+import { restore } from './backup.js'
 import { Database, databaseNames } from './database.js'
 
 /**
@@ -23,7 +23,7 @@ export const readQueues = async (/** @type {string} */ name) => {
   /** @type {Record<string, Uint8Array[]>} */
   const queues = {}
   for (const [i, [secret]] of keys.entries()) (queues[secret] ??= []).push(records[i])
-  return Object.values(queues).map(joined)
+  return Object.entries(queues).map(([secret, parts]) => restore(name, secret, parts))
 }
 
 /** Whether a live node holds one of the database's queues. */
