@@ -194,8 +194,8 @@ describe('a cluster of tabs', () => {
     await pages[0].evaluate('new Promise((done) => setTimeout(done, 12000))')
     const words = (await sent()) - before
     assert.ok(words > 0 && words <= 12, `${words} messages in 12 seconds`)
-    assert.equal(await pages[0].evaluate('tab.status().term'), term, 'nobody missed the leader')
     await Promise.all(pages.map((page) => page.evaluate('tab.burst(1)')))
+    assert.equal(await pages[0].evaluate('tab.status().term'), term, 'nobody missed the leader')
   })
 
   it(`goes on when four of five tabs die at once under load, ${ROUNDS} times`, async () => {

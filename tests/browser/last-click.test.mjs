@@ -2,7 +2,7 @@
 /* global stored */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { ROUNDS, openPage, openSite } from './support.mjs'
+import { ROUNDS, openPage, openSite, unlocked } from './support.mjs'
 
 const { site, browser } = await openSite()
 const blank = `${site.origin}/blank.html`
@@ -78,8 +78,7 @@ for (const [kind, optionsFor] of Object.entries(KINDS)) {
           const page = await open(context, options, isAlone ? '0' : others)
           await clickAndClose(page, options, ...click)
           if (isAlone) {
-            // A closed window releases its locks a moment later.
-            while (await page.evaluate('navigator.locks.query().then(({ held }) => held.length)'));
+            await unlocked(page)
             await page.evaluate('start().ready')
           }
           await expectState(page, ['a'])

@@ -2,9 +2,7 @@
 // acknowledged is lost or done twice. `CONFLUX_ROUNDS=20` runs the long version.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
-import { acknowledged, check, crash, eventually, openPage, openSite, openTab, state } from './support.mjs'
-
-const hasNoDatabase = async () => (await indexedDB.databases()).length === 0
+import { acknowledged, check, crash, openPage, openSite, openTab, state } from './support.mjs'
 
 const { site, browser } = await openSite()
 
@@ -79,7 +77,7 @@ describe('rooms', () => {
     assert.equal((await state(later)).length, 7)
     // When the user logs out, nothing stays in the browser.
     await later.evaluate('tab.node.destroy()')
-    await eventually(later, hasNoDatabase)
+    assert.deepEqual(await later.evaluate('indexedDB.databases()'), [])
     await context.close()
   })
 
@@ -117,7 +115,7 @@ describe('rooms', () => {
     await second.waitForFunction("tab.errors.includes('DESTROYED')", null, { polling: 50 })
     assert.deepEqual(await second.evaluate('tab.state()'), [])
     await assert.rejects(second.evaluate("tab.node.perform('append', ['x'])"), /the copy of this room was deleted/)
-    await eventually(second, hasNoDatabase)
+    assert.deepEqual(await second.evaluate('indexedDB.databases()'), [])
     await context.close()
   })
 

@@ -120,8 +120,8 @@ export class Registry {
   }
 
   /**
-   * Why there is no cluster, or `undefined` if there is one. A paused tab can miss the message that announces `destroy()`,
-   * and must still hide its state. Clearing the site's data also deletes the `destroyed` flag.
+   * Why there is no cluster, or `undefined` if there is one. A paused tab can find its storage gone before it hears of
+   * `destroy()`, and must still hide its state. Clearing the site's data also deletes the `destroyed` flag.
    * @returns {Promise<'destroyed' | 'storageLost' | undefined>}
    */
   whyGone() {
