@@ -147,7 +147,7 @@ describe('the lab', () => {
     // The button says "Copied" only for a moment.
     await page.evaluate(() => new MutationObserver(() => (window.label ??= document.querySelector('#copy').textContent)).observe(document.querySelector('#copy'), { childList: true }))
     await page.click('#copy')
-    await page.waitForFunction("window.label === 'Copied'")
+    await page.waitForFunction(() => window.label === 'Copied')
     const [, link] = (await pasted(page)).split('#')
     // Where the browser does not allow that, one can copy it by hand.
     await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }))
