@@ -5,7 +5,7 @@
 import { call, fail } from '../../common/errors.js'
 import { finish, jobs } from '../../common/finishing.js'
 import { IMPORT, nodeOptions } from './slices.js'
-import { clone, decode, encode, map, pick, reuse } from './values.js'
+import { clone, decode, map, pick, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
 
@@ -83,12 +83,10 @@ const createConnection = (model, host, isFirst) => {
     call(host.rejected, action, error)
   }
   /** @type {(action: Action) => Promise<any>} */
-  const perform = ({ meta, ...rest }) => {
-    const encoded = encode(rest)
-    const kept = meta === undefined ? meta : encode(meta, true)
-    const isImport = rest.type === IMPORT
+  const perform = (action) => {
+    const args = [model.encode(action)]
+    const isImport = action.type === IMPORT
     return new Promise((resolve, reject) => {
-      const args = [kept === undefined ? encoded : { ...encoded, meta: kept }]
       // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
       const refuse = () => setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
       if (closed) refuse()

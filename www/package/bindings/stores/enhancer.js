@@ -2,7 +2,7 @@
 import { fail } from '../../common/errors.js'
 import { createLink } from './connection.js'
 import { nodeOptions } from './slices.js'
-import { isPlain, map, reuse } from './values.js'
+import { encode, isPlain, map, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
 
@@ -12,6 +12,15 @@ const creator = (type) =>
 
 export const sharedChanged = /* @__PURE__ */ creator('@@conflux/changed')
 export const actionRejected = /* @__PURE__ */ creator('@@conflux/rejected')
+
+/** @param {unknown} value */
+const dropUnlessJson = (value) => (value === null || typeof value === 'boolean' || Number.isFinite(value) ? value : undefined)
+
+/** Libraries put requests and the like into `meta`, so there what JSON cannot carry is left out. @type {Model['encode']} */
+const encodeAction = ({ meta, ...rest }) => {
+  const json = meta !== undefined && JSON.stringify(encode(meta, dropUnlessJson))
+  return { ...encode(rest), ...(json && { meta: JSON.parse(json) }) }
+}
 
 /** @type {(options: Record<string, any>) => [Model, Record<string, any>]} */
 const split = ({ shared, predicate, ...options }) => {
@@ -24,7 +33,7 @@ const split = ({ shared, predicate, ...options }) => {
   const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
   /** @type {Model['accepts']} */
   const accepts = (action) => prefixes.some((prefix) => action.type.startsWith(prefix)) || predicate?.(action)
-  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts }, options]
+  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts, encode: encodeAction }, options]
 }
 
 /** @param {Record<string, any>} options */

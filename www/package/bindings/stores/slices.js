@@ -19,6 +19,7 @@ export const IMPORT = '@@conflux/import'
  * @property {Slices} initial
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have changed.
  * @property {(action: Action) => unknown} accepts Whether an action is shared.
+ * @property {(action: Action) => Action} encode Prepares an action for JSON.
  */
 
 /** @param {Model} model @param {Record<string, any>} options */

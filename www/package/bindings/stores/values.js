@@ -30,17 +30,13 @@ export const clone = (value, clones = new WeakMap()) => {
 }
 
 /**
- * Prepares a value for JSON. What JSON cannot carry stays, so that the node reports its path; with `lossy` it is left out.
- * @type {(value: any, lossy?: boolean, above?: unknown[]) => any}
+ * Prepares a value for JSON. What JSON cannot carry stays, so that the node reports its path, unless `leaf` replaces it.
+ * @type {(value: any, leaf?: (value: unknown) => unknown, above?: unknown[]) => any}
  */
-export const encode = (value, lossy, above = []) => {
+export const encode = (value, leaf = (value) => value, above = []) => {
   if (value === undefined) return UNDEFINED
   if (typeof value === 'string') return value.startsWith(UNDEFINED) ? `${value}_` : value
-  if (!isContainer(value) || above.includes(value)) {
-    return !lossy || value === null || typeof value === 'boolean' || Number.isFinite(value) ? value : undefined
-  }
-  const encoded = map(value, (part) => encode(part, lossy, [...above, value]))
-  return lossy ? JSON.parse(JSON.stringify(encoded)) : encoded
+  return isContainer(value) && !above.includes(value) ? map(value, (part) => encode(part, leaf, [...above, value])) : leaf(value)
 }
 
 /** @type {(value: any) => any} */

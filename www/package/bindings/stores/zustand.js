@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/zustand`: a middleware that shares some keys of a store.
 import { fail } from '../../common/errors.js'
 import { createLink } from './connection.js'
-import { pick, reuse } from './values.js'
+import { encode, pick, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
 
@@ -86,7 +86,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   if (wrong) throw fail('INVALID_OPTIONS', `Invalid options: \`keys\` has \`${wrong}\`, which is no value of the initial state`)
 
   const update = (/** @type {Action} */ label) => apply({ ...link?.connection.current() }, null, label)
-  link = createLink(conflux, options, (rest) => [{ keys, initial: pick(initial, keys), reduce, accepts }, rest], {
+  link = createLink(conflux, options, (rest) => [{ keys, initial: pick(initial, keys), reduce, accepts, encode }, rest], {
     read: get,
     changed: (commits) => update({ type: '@@conflux/changed', payload: { commits } }),
     rejected(action, error) {
