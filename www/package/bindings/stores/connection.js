@@ -2,10 +2,13 @@
 //
 // The store reduces its own actions as always, and then sends them. It is only updated when the node's state turns out to
 // differ: after a remote action, a rejection or a reload.
+//
+// Reading the provisional state reduces the pending actions again. So while the app keeps dispatching, as in a drag, its own
+// actions cause no comparison until the newest one commits.
 import { call, fail } from '../../common/errors.js'
 import { finish, jobs } from '../../common/finishing.js'
 import { IMPORT, nodeOptions } from './slices.js'
-import { clone, decode, map, pick, reuse } from './values.js'
+import { clone, decode, isContainer, map, pick, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
 
@@ -30,6 +33,9 @@ const CLOSE_DELAY = 10_000
 const createConnection = (model, host, isFirst) => {
   const twins = new WeakMap()
   const clones = new WeakMap()
+  /** The promises of all dispatched actions but the newest. */
+  const superseded = new WeakSet()
+  let newest = {}
   /** Sends what was dispatched while there was no node, or while an import was loading. @type {(() => void)[]} */
   const queued = []
   /** @type {unknown[]} */
@@ -38,6 +44,10 @@ const createConnection = (model, host, isFirst) => {
   let node
   /** @type {any} */
   let timer
+  /** Removes the `provisional` listener. @type {(() => void) | void} */
+  let unwatch
+  /** Whether the commit that subscribers are called for is in `superseded`. @type {boolean | undefined} */
+  let isSuperseded
   /** @type {Promise<void> | undefined} */
   let closed
   /** @type {number | undefined} */
@@ -54,15 +64,17 @@ const createConnection = (model, host, isFirst) => {
   const received = () => {
     const state = node.getProvisionalState()
     return map(model.initial, (initial, key) => {
-      const beganFrozen = Object(initial) === initial && Object.isFrozen(initial)
+      const beganFrozen = isContainer(initial) && Object.isFrozen(initial)
       return Object.isFrozen(state) && !beganFrozen ? clone(state[key], clones) : state[key]
     })
   }
   /** What the store should show. */
-  const current = (slices = shown()) => reuse(slices, node && !closed ? received() : pick(model.initial, model.keys), twins, commits.length > 0)
+  const current = (slices = shown()) => reuse(slices, node && !closed ? received() : model.initial, twins, commits.length > 0)
+  const updateLater = () => (timer ||= setTimeout(update, COMMIT_DELAY))
   const update = () => {
     clearTimeout(timer)
     timer = isScheduled = false
+    unwatch ??= node?.on('provisional', updateLater)
     // The node lacks the queued actions, so they would disappear for a moment.
     if (closed || queued.length) return
     const slices = shown()
@@ -82,6 +94,19 @@ const createConnection = (model, host, isFirst) => {
     if (error.code !== 'REJECTED') console.warn(`conflux: ${action.type} failed:`, error)
     call(host.rejected, action, error)
   }
+  /** @param {unknown[]} args @param {boolean} optimistic Whether the store already shows the action. */
+  const start = (args, optimistic) => {
+    // A node on a server never gets a state, and an update would undo the action.
+    if (hasState) {
+      unwatch = unwatch?.()
+      timer = clearTimeout(timer)
+      updateLater()
+    }
+    superseded.add(newest)
+    const promise = node.perform('dispatch', args, { optimistic })
+    if (optimistic) newest = promise
+    return promise
+  }
   /** @type {(action: Action) => Promise<any>} */
   const perform = (action) => {
     const args = [model.encode(action)]
@@ -90,20 +115,20 @@ const createConnection = (model, host, isFirst) => {
       // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
       const refuse = () => setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
       if (closed) refuse()
-      else queued[isImport ? 'unshift' : 'push'](() => (node ? resolve(node.perform('dispatch', args, { optimistic: !isImport })) : refuse()))
+      else queued[isImport ? 'unshift' : 'push'](() => (node ? resolve(start(args, !isImport)) : refuse()))
       drain()
     })
   }
   const drain = () => {
-    if (closed || (node && imports === 0)) for (const start of queued.splice(0)) start()
+    if (closed || (node && !imports)) for (const run of queued.splice(0)) run()
   }
   /** @param {Action} action */
   const send = (action) => {
-    const wasRunning = !closed && (!isOffline || /forming|member/.test(node.status().phase))
+    const isStored = isOffline && !closed && /forming|member/.test(node.status().phase)
     perform(action).catch((error) => {
-      // What is stored is sent by the next page, and a server only renders.
-      const isStored = isOffline && wasRunning && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)
-      if (!isStored && (hasState || error.code !== 'UNSUPPORTED')) reject(action, error)
+      // What is stored stays visible and is sent by the next page. A server only renders.
+      if (isStored && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)) clearTimeout(timer)
+      else if (hasState || error.code !== 'UNSUPPORTED') reject(action, error)
     })
   }
 
@@ -126,9 +151,15 @@ const createConnection = (model, host, isFirst) => {
         isWaiting = false
         update()
       }, () => {})
-      node.subscribe(schedule)
-      node.on('provisional', () => (timer ||= setTimeout(update, COMMIT_DELAY)))
-      node.on('commit', (/** @type {any} */ { isOwn, action, performer }) => isOwn || (action && commits.push({ action: decode(action), performer })))
+      node.subscribe(() => {
+        if (!isSuperseded) schedule()
+        isSuperseded = false
+      })
+      unwatch = node.on('provisional', updateLater)
+      node.on('commit', (/** @type {any} */ { isOwn, action, performer, perform }) => {
+        isSuperseded = superseded.has(perform)
+        if (action && !isOwn) commits.push({ action: decode(action), performer })
+      })
       node.on('refused', (/** @type {any} */ { args, error }) => reject(decode(args[0]), error))
       drain()
     },

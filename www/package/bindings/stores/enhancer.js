@@ -1,7 +1,7 @@
 // A Redux store enhancer that shares some slices of the app's own store.
 import { fail } from '../../common/errors.js'
 import { createLink } from './connection.js'
-import { nodeOptions } from './slices.js'
+import { META, nodeOptions } from './slices.js'
 import { encode, isPlain, map, reuse } from './values.js'
 
 /** @import { Action, Model, Slices } from './slices.js' */
@@ -33,7 +33,12 @@ const split = ({ shared, predicate, ...options }) => {
   const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
   /** @type {Model['accepts']} */
   const accepts = (action) => prefixes.some((prefix) => action.type.startsWith(prefix)) || predicate?.(action)
-  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts, encode: encodeAction }, options]
+  /** @type {Model['misses']} */
+  const misses = (state, action) => {
+    const [slice] = action.type.split('/')
+    return Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !accepts(action)
+  }
+  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts, misses, encode: encodeAction }, options]
 }
 
 /** @param {Record<string, any>} options */

@@ -8,7 +8,7 @@ import { clone, decode, pick } from './values.js'
  * - `unused`: those that no action has changed yet. Only these can be imported.
  * - `missed`: old actions that a migration could not reduce, because their slice is no longer shared. They wait for its return.
  */
-const META = '@@conflux'
+export const META = '@@conflux'
 export const IMPORT = '@@conflux/import'
 
 /**
@@ -19,6 +19,7 @@ export const IMPORT = '@@conflux/import'
  * @property {Slices} initial
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have changed.
  * @property {(action: Action) => unknown} accepts Whether an action is shared.
+ * @property {(state: Slices, action: Action) => boolean} [misses] Whether an action belongs to a stored slice that is no longer shared.
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
  */
 
@@ -31,11 +32,9 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   const apply = (state, encoded) => {
     const action = decode(encoded)
     const { unused = [], missed = [] } = state[META] ?? {}
-    const [slice] = action.type.split('/')
     const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
-    const isMissed = Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !model.accepts(action)
     const isUnused = (/** @type {string} */ key) => !(key in changes) || changes[key] === state[key]
-    return { ...state, ...changes, [META]: { keys, unused: unused.filter(isUnused), missed: isMissed ? [...missed, encoded] : missed } }
+    return { ...state, ...changes, [META]: { keys, unused: unused.filter(isUnused), missed: model.misses?.(state, action) ? [...missed, encoded] : missed } }
   }
   /** @type {(slices: Slices, meta?: Slices) => Slices} */
   const complete = (slices, { missed = [] } = {}) =>

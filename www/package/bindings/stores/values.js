@@ -7,7 +7,7 @@ const UNDEFINED = '@@conflux/undefined'
 export const isPlain = (value) => value && typeof value === 'object' && !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value)
 
 /** @param {any} value */
-const isContainer = (value) => Array.isArray(value) || isPlain(value)
+export const isContainer = (value) => Array.isArray(value) || isPlain(value)
 
 /** Maps the items of an array or the values of an object. @type {(value: any, change: (part: any, key: any) => unknown) => any} */
 export const map = (value, change) =>
@@ -42,9 +42,14 @@ export const encode = (value, leaf = (value) => value, above = []) => {
 /** @type {(value: any) => any} */
 export const decode = (value) => {
   if (value === UNDEFINED) return undefined
-  if (typeof value === 'string' && value.startsWith(UNDEFINED)) return value.slice(0, -1)
+  if (typeof value === 'string') return value.startsWith(UNDEFINED) ? value.slice(0, -1) : value
   return isContainer(value) ? map(value, decode) : value
 }
+
+/** Comparing collections with more items than this would slow down a drag. */
+const LARGE = 1000
+/** For each large collection that a store shares with its node, the key of an item that has not changed lately. @type {WeakMap<object, any>} */
+const samples = new WeakMap()
 
 /**
  * Returns a value equal to `next` that reuses every unchanged part of `shown`, so that nothing renders again without need.
@@ -56,6 +61,14 @@ export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
   if (shown === next || twins.get(next) === shown && shown) return shown
   const isList = Array.isArray(next)
   if (!isContainer(next) || !isContainer(shown) || isList !== Array.isArray(shown)) return twins.get(next) ?? next
+  // A frozen value can be shared as it is, which saves copying it.
+  let isNext = Object.isFrozen(next)
+  let sample = samples.get(shown)
+  // The reducer has reused one item, so it has not replaced the whole collection.
+  if (isNext && sample && next[sample] === shown[sample]) {
+    samples.set(next, sample)
+    return next
+  }
   /** Items move when another one is inserted before them. @type {Map<unknown, unknown> | undefined} */
   let items
   const moved = (/** @type {any} */ item) =>
@@ -65,17 +78,17 @@ export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
   let before = keysOf(shown)
   if (before.length > keys.length && !isList) before = before.filter((key) => shown[key] !== undefined)
   let isSame = before.length === keys.length
-  // A frozen value can be shared as it is, which saves copying it.
-  let isNext = Object.isFrozen(next)
   const parts = keys.map((key, i) => {
     const old = shown[key]
     const given = next[key]
     const part = given === old ? old : reuse((isList && isContainer(given) && (given.id === undefined || given.id !== old?.id) && moved(given)) || old, given, twins, isOrdered)
+    if (i > LARGE && given === old && isContainer(old)) sample = key
     isNext &&= part === given
     isSame &&= part === old && (!isOrdered || key === before[i])
     return part
   })
   const result = isSame ? shown : isNext ? next : isList ? parts : Object.fromEntries(keys.map((key, i) => [key, parts[i]]))
+  if (isNext) samples.set(next, sample)
   twins.set(next, result)
   return result
 }

@@ -52,7 +52,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   /** @type {Model['reduce']} */
   const reduce = (state, { type, payload, expected = {} }) => {
     const stale = Object.keys(expected).find((key) => reuse(expected[key], state[key]) !== expected[key])
-    if (stale) throw fail('REDUCER_FAILED', `\`set\` computed \`${stale}\` before its shared value had arrived: use an operation, or wait for \`ready\``)
+    if (stale) throw fail('REDUCER_FAILED', `\`set\` computed \`${stale}\` before the shared state loaded: use an operation, or wait for \`ready\``)
     const changes = type === SET ? payload : reducers.get(initial[type])?.(pick(state, keys), ...payload)
     if (!changes || changes.then) throw fail('REDUCER_FAILED', `the operation \`${type}\` must exist and return the changed keys`)
     const local = Object.keys(changes).find((key) => !keys.includes(key))
@@ -65,7 +65,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     const run = (/** @type {unknown[]} */ ...args) => {
       // Other nodes find the reducer by this name.
       const type = Object.keys(initial).find((key) => initial[key] === run)
-      if (!type) throw fail('INVALID_ARGUMENT', 'an operation must be a top-level property of the store')
+      if (!type) throw fail('INVALID_ARGUMENT', 'an operation must be a top-level key of the store')
       // `onClick={increment}` passes an event.
       const action = { type, payload: args.filter((/** @type {any} */ arg) => typeof arg?.preventDefault !== 'function') }
       apply(reduce(get(), action), action, action)
@@ -83,7 +83,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   if (api.devtools && !hasDevtoolsOutside) throw fail('INVALID_OPTIONS', 'Invalid options: put `devtools` around `shared`')
   if (!Array.isArray(keys)) throw fail('INVALID_OPTIONS', 'Invalid options: `keys` is required')
   const wrong = keys.find((key) => !(key in initial) || typeof initial[key] === 'function')
-  if (wrong) throw fail('INVALID_OPTIONS', `Invalid options: \`keys\` has \`${wrong}\`, which is no value of the initial state`)
+  if (wrong) throw fail('INVALID_OPTIONS', `Invalid options: \`keys\` has \`${wrong}\`, which is not a state value`)
 
   const update = (/** @type {Action} */ label) => apply({ ...link?.connection.current() }, null, label)
   link = createLink(conflux, options, (rest) => [{ keys, initial: pick(initial, keys), reduce, accepts, encode }, rest], {
@@ -101,7 +101,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     api.persist.onFinishHydration(() => link?.connection.update())
     const persisted = keys.find((key) => key in api.persist.getOptions().partialize(get()))
     if (persisted && options.allowImport === undefined) {
-      console.warn(`conflux: the shared state replaces what \`persist\` has saved of \`${persisted}\`: keep it with importState(), or set \`allowImport: false\``)
+      console.warn(`conflux: the shared state replaces the persisted \`${persisted}\`: keep it with importState(), or set \`allowImport: false\``)
     }
   })
   return state
