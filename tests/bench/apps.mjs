@@ -16,7 +16,7 @@ export const compares =
   'for a room. Toolkit is Redux Toolkit, with the enhancer; the others use spread reducers, and Conflux its text add-on ' +
   'if the build has one. “latest” drags with that option of `perform`, and the others send every move. Plain Redux shares nothing, and is the floor; in three tabs at once, it also shows how they ' +
   'compete for the processors. Minimal replication is the floor for three durable replicas: each tab reduces each action ' +
-  'once and writes it to IndexedDB, without acknowledgements or checks. Redux in a SharedWorker sends each action to each tab, and Yjs each update by ' +
+  'once and writes it to IndexedDB, without acknowledgements or checks. “validated” adds only Conflux’s JSON checks of actions and states. Redux in a SharedWorker sends each action to each tab, and Yjs each update by ' +
   'BroadcastChannel; neither stores anything without y-indexeddb. A new tab starts its store during a ' +
   'second pass, and is timed until it shows all earlier inputs. The longest task is that of the own and the other ' +
   'tab, and 0 below 50 ms. Memory is that of the own tab, without workers.'
@@ -42,6 +42,7 @@ const SUBJECTS = [
   { who: 'Redux, three tabs at once', store: 'redux', isCopied: true },
   { who: 'Redux Toolkit, three tabs at once', store: 'toolkit', isCopied: true },
   { who: 'Redux, minimal replication', store: 'replicated' },
+  { who: 'Redux, minimal replication, validated', store: 'replicated', isValidated: true },
   { who: 'Redux in a SharedWorker', store: 'worker' },
   { who: YJS, store: 'yjs' },
   { who: 'Yjs with y-indexeddb', store: 'yjs', isStored: true },
@@ -106,8 +107,8 @@ export default async (bench) => {
   let runs = 0
   for (const round of bench.rounds(bench.quick ? 1 : 3)) {
     for (const workloadName of WORKLOADS) {
-      const isWanted = ({ who, isCopied, isLatest }) =>
-        only.test(`${workloadName}: ${who}`) && (!isCopied || HEAVY.includes(workloadName)) && (!isLatest || workloadName === HEAVY[0])
+      const isWanted = ({ who, isCopied, isValidated, isLatest }) =>
+        only.test(`${workloadName}: ${who}`) && (!(isCopied || isValidated) || HEAVY.includes(workloadName)) && (!isLatest || workloadName === HEAVY[0])
       for (const subject of inTurn(SUBJECTS, round).filter(isWanted)) {
         const name = `apps-${runs++}`
         await measure(bench, profile, { ...subject, workloadName, name, options: optionsOf(subject.place, name, relay) })

@@ -3,6 +3,7 @@ import { configureStore, createSlice } from '@reduxjs/toolkit'
 import { legacy_createStore as createStore } from 'redux'
 import { IndexeddbPersistence } from 'y-indexeddb'
 import * as Y from 'yjs'
+import { serializer, toJson } from '../../../../www/package/common/json.js'
 
 const INPUT = 'app/input'
 
@@ -69,24 +70,27 @@ export const STORES = {
 
   /**
    * The least that any replicated, durable Redux does: the first tab orders the actions of each task, and every tab reduces
-   * them once and writes them to disk. It waits for nothing, checks nothing, and supports only one writer.
+   * them once and writes them to disk. It waits for nothing, and supports only one writer. With `isValidated`, the writer
+   * and the first tab also validate what Conflux does: the arguments, the method's action and the new state.
    */
-  replicated(workload, { name, isFirst }, changed) {
+  replicated(workload, { name, isFirst, isValidated }, changed) {
     const reduce = reducerOf(workload)
+    const { settle } = serializer({})
+    const validate = (state, action) => settle(reduce(state, JSON.parse(toJson(action, 'action'))), state)
     const [id, channel, unsent] = [crypto.randomUUID(), new BroadcastChannel(name), []]
     const opening = indexedDB.open(id)
     opening.onupgradeneeded = () => opening.result.createObjectStore('log', { autoIncrement: true })
     const database = new Promise((resolve) => (opening.onsuccess = () => resolve(opening.result)))
     let state = workload.initial
     let hasState = isFirst
-    const dispatch = (action) => {
-      state = reduce(state, action)
+    const dispatch = (action, isOwn) => {
+      state = (isValidated && (isOwn || isFirst) ? validate : reduce)(state, action)
       changed()
     }
     const append = (entry) => {
       database.then((db) => db.transaction('log', 'readwrite', { durability: 'strict' }).objectStore('log').add(entry.json))
       if (isFirst) channel.postMessage({ ...entry, isOrdered: true })
-      if (entry.from !== id) JSON.parse(entry.json).forEach(dispatch)
+      if (entry.from !== id) for (const action of JSON.parse(entry.json)) dispatch(action)
     }
     channel.onmessage = ({ data }) => {
       if (data.joins && isFirst) channel.postMessage({ to: data.joins, state })
@@ -98,13 +102,14 @@ export const STORES = {
     }
     channel.postMessage({ joins: id })
     const send = () => {
-      const entry = { from: id, json: JSON.stringify(unsent.splice(0)) }
+      const entry = { from: id, json: isValidated ? `[${unsent.splice(0)}]` : JSON.stringify(unsent.splice(0)) }
       if (isFirst) append(entry)
       else channel.postMessage(entry)
     }
     return ofState(workload, () => state, (action) => {
-      dispatch(action)
-      if (unsent.push(action) === 1) queueMicrotask(send)
+      const json = isValidated && toJson(action, 'arguments')
+      dispatch(json ? JSON.parse(json) : action, true)
+      if (unsent.push(json || action) === 1) queueMicrotask(send)
     })
   },
 
