@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
-import { combineSlices, configureStore, createSlice } from '@reduxjs/toolkit'
+import { combineSlices, configureStore, createSlice, freeze } from '@reduxjs/toolkit'
 import { members, redux, settle } from './stores.mjs'
 import { imported } from './support.mjs'
 
@@ -107,11 +107,12 @@ it('still shows uncommitted performs of other methods after a dispatch', async (
   assert.deepEqual([a.getState().list, b.getState().list], [[1, 2, 3], [1, 2, 3]])
 })
 
-it('keeps what is dispatched on a server, also after an action that changes nothing', (t) => {
+it('keeps what is dispatched on a server, also after an action that changes nothing', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   const store = make(imported, { cluster: 'rendered', channel: { name: 'broadcast', channel: 'rendered' } })
   for (const action of [{ type: 'list/load/pending' }, added(1)]) {
     store.dispatch(action)
+    await turn()
     t.mock.timers.tick(1000)
   }
   assert.deepEqual(store.getState().list, [1])
@@ -147,4 +148,12 @@ it('does not compare every item of a large collection, unless an action has repl
   }
   await receive(items.map((item) => Object.freeze({ ...item })).with(0, { id: 0 }))
   assert.ok(store.getState().list.slice(1).every((item, i) => item === items[i + 1]))
+})
+
+it('compares a collection again once it is small', async (t) => {
+  const { store, commit } = await stub(t)
+  const receive = (items) => commit(freeze(items, true), { action: added() })
+  const items = Array.from({ length: 2000 }, (_, id) => ({ id }))
+  for (const next of [items, items.with(0, { id: 0, x: 1 }), items.slice(1, 3), [{ id: 1 }, { id: 2, x: 1 }]]) await receive(next)
+  assert.equal(store.getState().list[0], items[1])
 })

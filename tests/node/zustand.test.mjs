@@ -55,6 +55,7 @@ it('rolls a rejected change back, and names mistakes', async (t) => {
   for (const by of [1, 2]) store.getState().increment(by)
   await settle(store)
   assert.deepEqual([store.getState().count, rejected], [1, [['REJECTED', { type: 'increment', payload: [2] }]]])
+  await assert.rejects(store.conflux.node.perform('dispatch', [{ type: ['increment'], payload: [-1] }]), /is not shared/)
   assert.throws(store.getState().wrong, /changes `open`, which is not in `keys`/)
   assert.throws(() => make(t, share({ keys: ['cuont'] })), /`cuont`/)
 })

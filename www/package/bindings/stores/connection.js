@@ -69,7 +69,7 @@ const createConnection = (model, host, isFirst) => {
     })
   }
   /** What the store should show. */
-  const current = (slices = shown()) => reuse(slices, node && !closed ? received() : model.initial, twins, commits.length > 0)
+  const current = (slices = shown()) => reuse(slices, node && !closed ? received() : model.initial, twins, commits.length)
   const updateLater = () => (timer ||= setTimeout(update, COMMIT_DELAY))
   const update = () => {
     clearTimeout(timer)

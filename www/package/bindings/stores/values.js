@@ -55,7 +55,7 @@ const samples = new WeakMap()
  * Returns a value equal to `next` that reuses every unchanged part of `shown`, so that nothing renders again without need.
  * An `undefined` property equals a missing one. `twins` remembers earlier results, so only new parts of `next` are compared.
  * The order of keys counts only with `isOrdered`: a field that was cleared and set again has moved in the node, but not in the store.
- * @type {(shown: any, next: any, twins?: WeakMap<object, object>, isOrdered?: boolean) => any}
+ * @type {(shown: any, next: any, twins?: WeakMap<object, object>, isOrdered?: unknown) => any}
  */
 export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
   if (shown === next || twins.get(next) === shown && shown) return shown
@@ -69,6 +69,7 @@ export const reuse = (shown, next, twins = new WeakMap(), isOrdered) => {
     samples.set(next, sample)
     return next
   }
+  sample = undefined
   /** Items move when another one is inserted before them. @type {Map<unknown, unknown> | undefined} */
   let items
   const moved = (/** @type {any} */ item) =>

@@ -52,7 +52,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
   /** @type {Model['reduce']} */
   const reduce = (state, { type, payload, expected = {} }) => {
     const stale = Object.keys(expected).find((key) => reuse(expected[key], state[key]) !== expected[key])
-    if (stale) throw fail('REDUCER_FAILED', `\`set\` computed \`${stale}\` before the shared state loaded: use an operation, or wait for \`ready\``)
+    if (stale) throw fail('REDUCER_FAILED', `\`set\` computed \`${stale}\` before the shared state loaded: use an operation or await \`ready\``)
     const changes = type === SET ? payload : reducers.get(initial[type])?.(pick(state, keys), ...payload)
     if (!changes || changes.then) throw fail('REDUCER_FAILED', `the operation \`${type}\` must exist and return the changed keys`)
     const local = Object.keys(changes).find((key) => !keys.includes(key))
@@ -60,7 +60,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     return { ...changes }
   }
   /** @type {Model['accepts']} */
-  const accepts = ({ type, payload }) => (type === SET ? Object.keys(payload).every((key) => keys.includes(key)) : reducers.has(initial[type]))
+  const accepts = ({ type, payload }) => (type === SET ? Object.keys(payload).every((key) => keys.includes(key)) : typeof type === 'string' && reducers.has(initial[type]))
   api.operation = (/** @type {Function} */ reducer) => {
     const run = (/** @type {unknown[]} */ ...args) => {
       // Other nodes find the reducer by this name.
@@ -101,7 +101,7 @@ export const shared = (creator, { conflux, keys, onRejected, ...options }) => (s
     api.persist.onFinishHydration(() => link?.connection.update())
     const persisted = keys.find((key) => key in api.persist.getOptions().partialize(get()))
     if (persisted && options.allowImport === undefined) {
-      console.warn(`conflux: the shared state replaces the persisted \`${persisted}\`: keep it with importState(), or set \`allowImport: false\``)
+      console.warn(`conflux: the shared state replaces the persisted \`${persisted}\`: use importState() or set \`allowImport: false\``)
     }
   })
   return state
