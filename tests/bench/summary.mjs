@@ -100,7 +100,9 @@ const appBudgets = (find) => {
       budget(`Own paint (${workload}, ${place}) within a frame of plain Redux`, paint(workload, 'own', `Conflux, ${place}`), paint(workload, 'own', floor) + 1000 / 60, 'ms'),
     ),
   )
-  const imports = [WORKER, 'Yjs'].map((who) => budget(`Rate of 5,000 appends, vs. ${who}`, paint(IMPORT, 'other', who) / paint(IMPORT, 'other', TABS), 2, '×', '≥'))
+  const imports = [['Rate of 5,000 appends', TABS], ['Its floor, minimal replication with validation', `${MINIMAL}, validated`]].flatMap(([label, own]) =>
+    [WORKER, 'Yjs'].map((who) => budget(`${label}, vs. ${who}`, paint(IMPORT, 'other', who) / paint(IMPORT, 'other', own), 2, '×', '≥')),
+  )
   const sizes = SIZES.flatMap((size) => {
     const [own, reducer, counter] = ['Conflux', 'the reducer', 'a counter’s perform'].map((who) => large(`${size}: a single perform`, who))
     return [
