@@ -35,8 +35,16 @@ impl Servers {
         Self { postgres, redis: Redis::start(), database }
     }
 
-    fn relay(&self) -> Relay {
-        Relay::start(&["--database", &self.database, "--bus", &self.redis.address()])
+    /// Starts a relay and waits until it is ready: before that it misses what others send it.
+    async fn relay(&self) -> Relay {
+        let relay = Relay::start(&["--database", &self.database, "--bus", &self.redis.address()]);
+        let ready = async {
+            while !relay.get("/readyz").await.starts_with("HTTP/1.1 200") {
+                sleep(Duration::from_millis(10)).await;
+            }
+        };
+        timeout(Duration::from_secs(30), ready).await.expect("the relay becomes ready");
+        relay
     }
 }
 
@@ -52,7 +60,7 @@ fn signal(relay: &Relay, name: &str) {
 #[tokio::test]
 async fn guests_of_one_room_are_at_different_relays() {
     let servers = Servers::start();
-    let relays = [servers.relay(), servers.relay(), servers.relay()];
+    let relays = [servers.relay().await, servers.relay().await, servers.relay().await];
     let mut judge = Guest::judge(&relays[0], "r", "judge").await;
     judge.append(&["one", "two"]).await;
     let mut here = Guest::join(&relays[0], "r", "here").await;
@@ -78,7 +86,7 @@ async fn guests_of_one_room_are_at_different_relays() {
 #[tokio::test]
 async fn a_guest_at_another_relay_can_judge() {
     let servers = Servers::start();
-    let relays = [servers.relay(), servers.relay()];
+    let relays = [servers.relay().await, servers.relay().await];
     let mut first = Guest::join(&relays[0], "r", "a").await;
     let mut judge = Guest::judge(&relays[1], "r", "b").await;
     judge.append(&["one"]).await;
@@ -94,7 +102,7 @@ async fn when_a_standby_takes_over_everything_acknowledged_is_there() {
     let mut servers = Servers::start();
     let standby = servers.postgres.standby();
     servers.database = servers.postgres.address_with(&standby, "test0");
-    let relay = Arc::new(servers.relay());
+    let relay = Arc::new(servers.relay().await);
     let mut judge = Guest::judge(&relay, "r", "a").await;
     for number in 0..200 {
         judge.append(&[&number.to_string()]).await;
@@ -135,7 +143,7 @@ async fn rooms_go_from_a_folder_into_a_database() {
     assert!(list.stdout.ends_with(b"\tr\n"), "{list:?}");
     let backup = run(&[&["backup", archive], &database[..]].concat());
     assert!(String::from_utf8_lossy(&backup.stderr).contains("pg_dump"), "{backup:?}");
-    assert_eq!(Guest::join(&servers.relay(), "r", "b").await.texts(), ["one"]);
+    assert_eq!(Guest::join(&servers.relay().await, "r", "b").await.texts(), ["one"]);
 }
 
 /// The relays, each of which another one can replace.
@@ -177,13 +185,25 @@ async fn live(
     guest
 }
 
+/// Listens until the guest has `count` entries, and reconnects to `relay` when it is disconnected.
+async fn follow(mut guest: Guest, name: &str, relay: &Arc<Relay>, count: usize) -> Guest {
+    while guest.entries.len() < count {
+        if matches!(guest.next().await, Heard::Closed(..)) {
+            guest = guest.come_back(|| relay.clone(), "r", name).await;
+        }
+    }
+    guest
+}
+
 /// What was acknowledged is there once, at the same place, whatever ends and comes back. With
 /// `$CONFLUX_ROUNDS` more of it does.
 #[tokio::test(flavor = "multi_thread")]
 async fn relays_database_and_bus_fail_in_turn_and_nothing_is_lost() {
     let rounds = std::env::var("CONFLUX_ROUNDS").map_or(1, |all| all.parse().expect("a number"));
     let mut servers = Servers::start();
-    let relays: Vec<_> = (0..3).map(|_| Arc::new(servers.relay())).collect();
+    let relays = Vec::from(
+        [servers.relay().await, servers.relay().await, servers.relay().await].map(Arc::new),
+    );
     let (relays, is_over) = (Arc::new(Mutex::new(relays)), Arc::new(AtomicBool::new(false)));
     let mut living = JoinSet::new();
     let relay = |which: usize| lock(&relays)[which % 3].clone();
@@ -194,15 +214,14 @@ async fn relays_database_and_bus_fail_in_turn_and_nothing_is_lost() {
     }
     let second = relay(1);
     let mut watcher = Guest::join(&second, "r", "watcher").await;
+    let mut visitor = Guest::join(&second, "r", "visitor").await;
     for fault in 0..4 * rounds {
-        // What happens after the fault counts, not what was on its way.
         let which = fault % 3;
         let victim = relay(which);
-        let before = watcher.entries.len();
         match fault % 4 {
             0 => {
                 signal(&victim, "-KILL");
-                let next = Arc::new(servers.relay());
+                let next = Arc::new(servers.relay().await);
                 lock(&relays)[which] = next;
             }
             1 => {
@@ -220,17 +239,19 @@ async fn relays_database_and_bus_fail_in_turn_and_nothing_is_lost() {
             }
         }
         let since = Instant::now();
-        while watcher.entries.len() < before + 300 {
-            if matches!(watcher.next().await, Heard::Closed(..)) {
-                watcher = watcher.come_back(|| relay(which + 1), "r", "watcher").await;
-            }
+        // The watcher may have a backlog, or sit at the room's owner and never need the bus. So a
+        // visitor goes to every relay, and counts only the actions that follow its arrival.
+        for relay in [0, 1, 2].map(relay) {
+            visitor = visitor.come_back(|| relay.clone(), "r", "visitor").await;
+            let count = visitor.entries.len() + 100;
+            visitor = follow(visitor, "visitor", &relay, count).await;
         }
-        println!("fault {fault}: {:?} until 300 more actions had arrived", since.elapsed());
+        watcher = follow(watcher, "watcher", &relay(which + 1), visitor.entries.len()).await;
+        println!("fault {fault}: {:?} until every relay had delivered actions", since.elapsed());
     }
     is_over.store(true, Ordering::Relaxed);
     let guests = living.join_all().await;
-    let first = relay(0);
-    let new = Guest::join(&first, "r", "new").await;
+    let new = Guest::join_after_fault(&relay(0), "r", "new").await;
     let texts = new.texts();
     assert_eq!(texts.iter().collect::<BTreeSet<_>>().len(), texts.len(), "nothing is there twice");
     for guest in guests {

@@ -120,13 +120,31 @@ impl Guest {
     /// does. It has everything that it has now.
     pub async fn come_back(
         self,
-        mut choose: impl FnMut() -> Arc<Relay>,
+        choose: impl FnMut() -> Arc<Relay>,
         room: &str,
         name: &str,
     ) -> Self {
-        let hello = format!("{{\"secret\": \"{}\"}}", secret(name));
         let Self { end, entries, .. } = self;
+        Self::keep_connecting(choose, room, name, end, entries).await
+    }
+
+    /// Joins at a relay that may still be recovering, and then tells its guests to connect again.
+    pub async fn join_after_fault(relay: &Arc<Relay>, room: &str, name: &str) -> Self {
+        Self::keep_connecting(|| relay.clone(), room, name, Position::default(), BTreeMap::new())
+            .await
+    }
+
+    async fn keep_connecting(
+        mut choose: impl FnMut() -> Arc<Relay>,
+        room: &str,
+        name: &str,
+        end: Position,
+        entries: BTreeMap<u64, String>,
+    ) -> Self {
+        let hello = format!("{{\"secret\": \"{}\"}}", secret(name));
+        let too_late = Instant::now() + Duration::from_secs(60);
         loop {
+            assert!(Instant::now() < too_late, "{name} cannot enter room {room}");
             let relay = choose();
             let new = Self::try_connect_with(&relay, room, &hello);
             if let Ok(Some(mut guest)) = tokio::time::timeout(Duration::from_secs(2), new).await {
