@@ -1,12 +1,12 @@
 //! PostgreSQL servers for tests, each with a folder of its own.
 
-use std::fs;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, Weak};
-use std::thread::{self, sleep};
+use std::thread::{self, JoinHandle, sleep};
 use std::time::{Duration, Instant};
+use std::{fs, io};
 
 use postgres::{Client, NoTls};
 use tempfile::TempDir;
@@ -18,6 +18,8 @@ pub struct Postgres {
     folder: TempDir,
     port: u16,
     process: Mutex<Option<Child>>,
+    /// Reads the server's log, which ends when the last of its processes has exited.
+    log: Mutex<Option<JoinHandle<String>>>,
     databases: AtomicUsize,
 }
 
@@ -57,6 +59,7 @@ impl Postgres {
             folder,
             port: free_port(),
             process: Mutex::default(),
+            log: Mutex::default(),
             databases: AtomicUsize::new(0),
         }
     }
@@ -141,25 +144,41 @@ impl Postgres {
     /// Kills the server as a crash does.
     pub fn kill(&self) {
         if let Some(mut process) = self.process.lock().expect("no panic in here").take() {
-            // Its children end by themselves, and the next server waits for that.
+            // Its children exit when they notice.
             let _ = process.kill();
             let _ = process.wait();
         }
     }
 
+    /// Waits until all processes of a killed server have exited, and returns their log.
+    fn wait_for_exit(&self) -> String {
+        let log = self.log.lock().expect("no panic in here").take();
+        log.map(|log| log.join().expect("no panic in there")).unwrap_or_default()
+    }
+
     /// Starts the server, after [`Postgres::kill`].
     pub fn restart(&self) {
+        // A server refuses to start while a child of the previous one uses the shared memory.
+        self.wait_for_exit();
         let mut start = command("postgres");
         start.arg("-D").arg(self.data()).arg("-k").arg(self.folder.path());
         start.arg("-p").arg(self.port.to_string());
         for setting in ["listen_addresses=127.0.0.1", "max_connections=200"] {
             start.args(["-c", setting]);
         }
-        let process = start.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("postgres");
+        start.stdout(Stdio::null()).stderr(Stdio::piped());
+        let mut process = start.spawn().expect("postgres");
+        let stderr = process.stderr.take().expect("its log");
+        let log =
+            thread::spawn(|| io::read_to_string(stderr).unwrap_or_else(|why| why.to_string()));
+        *self.log.lock().expect("no panic in here") = Some(log);
         *self.process.lock().expect("no panic in here") = Some(process);
         let started = Instant::now();
         while self.execute("SELECT 1").is_err() {
-            assert!(started.elapsed() < Duration::from_secs(30), "the database does not start");
+            if started.elapsed() > Duration::from_secs(30) {
+                self.kill();
+                panic!("the database does not start:\n{}", self.wait_for_exit());
+            }
             sleep(Duration::from_millis(20));
         }
     }
