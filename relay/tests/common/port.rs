@@ -7,7 +7,8 @@ use std::sync::atomic::{AtomicU16, Ordering};
 /// still free when the server comes to use it.
 pub fn free_port() -> u16 {
     static NEXT: AtomicU16 = AtomicU16::new(0);
-    let first = 25_000 + (std::process::id() % 5_000) as u16;
+    // Processes that start together have consecutive ids, and each needs several ports.
+    let first = 25_000 + (std::process::id() % 250) as u16 * 20;
     loop {
         let port = first + NEXT.fetch_add(1, Ordering::Relaxed);
         if TcpListener::bind(("127.0.0.1", port)).is_ok() {
