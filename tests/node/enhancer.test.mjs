@@ -176,7 +176,7 @@ it('needs a new `version` for other keys, and preserves slices that it does not 
   const release = (slices, options) =>
     make(t, { ...members(1)[0], cluster: 'app', storage, shared: Object.fromEntries(slices.map(({ name, reducer }) => [name, reducer])), ...options }, { reducer: combineSlices(...slices) })
   const first = release([cart, notes])
-  first.dispatch(notes.actions.added('kept'))
+  for (const text of ['kept', 'too']) first.dispatch(notes.actions.added(text))
   await first.disconnect()
   for (const slices of [[cart], [cart, notes, ui]]) {
     const wrong = release(slices)
@@ -191,7 +191,7 @@ it('needs a new `version` for other keys, and preserves slices that it does not 
   await second.disconnect()
   const third = release([cart, notes, ui], { version: 3, migrate: (state, from) => ({ ...state, ui: [from] }) })
   await third.node.ready
-  assert.deepEqual(third.getState(), { cart: [1], notes: ['kept'], ui: [2] })
+  assert.deepEqual(third.getState(), { cart: [1], notes: ['kept', 'too'], ui: [2] })
 })
 
 it('takes over the data of `reduxOptions` with a new `version`', async (t) => {

@@ -33,12 +33,14 @@ const split = ({ shared, predicate, ...options }) => {
   const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
   /** @type {Model['accepts']} */
   const accepts = (action) => prefixes.some((prefix) => action.type.startsWith(prefix)) || predicate?.(action)
-  /** @type {Model['misses']} */
-  const misses = (state, action) => {
+  /** @type {Model['missed']} */
+  const missed = (state, action, encoded) => {
     const [slice] = action.type.split('/')
-    return Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !accepts(action)
+    const earlier = state[META]?.missed ?? []
+    const isMissed = Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !accepts(action)
+    return isMissed ? [...earlier, encoded] : earlier
   }
-  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts, misses, encode: encodeAction }, options]
+  return [{ keys, initial: reduce({}, { type: '@@conflux/INIT' }), reduce, accepts, missed, encode: encodeAction }, options]
 }
 
 /** @param {Record<string, any>} options */

@@ -19,7 +19,7 @@ export const IMPORT = '@@conflux/import'
  * @property {Slices} initial
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have changed.
  * @property {(action: Action) => unknown} accepts Whether an action is shared.
- * @property {(state: Slices, action: Action) => boolean} [misses] Whether an action belongs to a stored slice that is no longer shared.
+ * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of `missed` after an action.
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
  */
 
@@ -31,10 +31,10 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   /** @type {(state: Slices, encoded: Action) => Slices} */
   const apply = (state, encoded) => {
     const action = decode(encoded)
-    const { unused = [], missed = [] } = state[META] ?? {}
+    const { unused = [] } = state[META] ?? {}
     const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
     const isUnused = (/** @type {string} */ key) => !(key in changes) || changes[key] === state[key]
-    return { ...state, ...changes, [META]: { keys, unused: unused.filter(isUnused), missed: model.misses?.(state, action) ? [...missed, encoded] : missed } }
+    return { ...state, ...changes, [META]: { keys, unused: unused.filter(isUnused), missed: model.missed?.(state, action, encoded) ?? [] } }
   }
   /** @type {(slices: Slices, meta?: Slices) => Slices} */
   const complete = (slices, { missed = [] } = {}) =>
