@@ -26,12 +26,12 @@ const start = async (t, size, options) => {
 /** A node whose commits the test controls. */
 const stub = async (t, options) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
-  const [listeners, performs] = [{}, []]
+  const [listeners, performs, settlers] = [{}, [], []]
   const node = {
     ready: Promise.resolve(),
     state: { list: [] },
     getProvisionalState: t.mock.fn(() => node.state),
-    perform: () => (performs[performs.length] = new Promise(() => {})),
+    perform: () => (performs[performs.length] = new Promise((resolve, reject) => settlers.push({ resolve, reject }))),
     subscribe: (callback) => node.on('state', callback),
     on(name, callback) {
       listeners[name] = callback
@@ -42,12 +42,25 @@ const stub = async (t, options) => {
     node.state = { list: items }
     listeners.commit(event)
     listeners.state()
+    settlers[performs.indexOf(event.perform)]?.resolve()
     await null
   }
   const store = make(() => node, options)
   await node.ready
   node.getProvisionalState.mock.resetCalls()
-  return { store, node, reads: node.getProvisionalState.mock, listeners, performs, commit }
+  return { store, node, reads: node.getProvisionalState.mock, listeners, performs, settlers, commit }
+}
+
+/** The delay of each timer that has neither fired nor been cleared. */
+const activeTimers = (t) => {
+  const [delays, { setTimeout, clearTimeout }] = [new Map(), globalThis]
+  t.mock.method(globalThis, 'setTimeout', (callback, ms, ...args) => {
+    const timer = setTimeout(() => (delays.delete(timer), callback(...args)), ms)
+    delays.set(timer, ms)
+    return timer
+  })
+  t.mock.method(globalThis, 'clearTimeout', (timer) => (delays.delete(timer), clearTimeout(timer)))
+  return delays
 }
 
 it('leaves the node’s reducer out of `dispatch`, and runs it once per action and node', async (t) => {
@@ -68,12 +81,62 @@ it('compares the states only when the newest action commits, or after a pause', 
     t.mock.timers.tick(20)
   }
   assert.deepEqual([reads.callCount(), store.getState().list.length, listeners.provisional], [0, 10, undefined])
-  t.mock.timers.tick(30)
+  t.mock.timers.tick(31)
   assert.deepEqual([store.getState().list, typeof listeners.provisional], [['corrected'], 'function'])
   store.dispatch(added(10))
+  await commit(['corrected'], { isOwn: true, action: added(9), perform: performs[9] })
   await commit(['again'], { isOwn: true, action: added(10), perform: performs[10] })
   assert.deepEqual(store.getState().list, ['again'])
 })
+
+it('does not reduce a burst again while it is being committed', async (t) => {
+  const { store, reads, performs, commit } = await stub(t)
+  for (let i = 0; i < 500; i++) store.dispatch(added(i))
+  // The first commit comes late, and all of them take longer than any one delay.
+  t.mock.timers.tick(500)
+  for (const [i, perform] of performs.entries()) {
+    assert.equal(reads.callCount(), 0, `before commit ${i}`)
+    await commit(['committed', i], { isOwn: true, action: added(i), perform })
+    t.mock.timers.tick(40)
+  }
+  assert.deepEqual(store.getState().list, ['committed', 499])
+})
+
+it('compares the states when the commits of a burst stall', async (t) => {
+  const { store, performs, commit } = await stub(t)
+  for (let i = 0; i < 500; i++) store.dispatch(added(i))
+  await commit(['corrected'], { isOwn: true, action: added(0), perform: performs[0] })
+  t.mock.timers.tick(550)
+  assert.deepEqual(store.getState().list, ['corrected'])
+})
+
+it('does not wait for an action that was rejected', async (t) => {
+  const { store, performs, settlers, commit } = await stub(t)
+  store.dispatch(added(0))
+  settlers[0].reject(Object.assign(new Error(), { code: 'REJECTED' }))
+  await turn()
+  store.dispatch(added(1))
+  await commit(['corrected'], { isOwn: true, action: added(1), perform: performs[1] })
+  assert.deepEqual(store.getState().list, ['corrected'])
+})
+
+it('has rolled a rejected action back when `settled` resolves', async (t) => {
+  const [store] = await start(t, 1, { validate: () => false })
+  store.dispatch(added(1))
+  await store.node.settled()
+  assert.deepEqual(store.getState().list, [])
+})
+
+for (const [name, close] of [['the store disconnects', (store) => store.disconnect()], ['its node closes', (store) => store.node.close()]]) {
+  it(`leaves no long timer that keeps Node.js running when ${name} during a burst`, async (t) => {
+    const [store] = await start(t, 1, { validate: ({ payload }) => payload < 100 })
+    t.mock.method(console, 'warn', () => {})
+    const delays = activeTimers(t)
+    for (let i = 0; i < 300; i++) store.dispatch(added(i))
+    await close(store)
+    assert.deepEqual([...delays.values()].filter((ms) => ms > 50), [])
+  })
+}
 
 it('shows a remote action, another method’s action and a snapshot at once', async (t) => {
   const { store, listeners, performs, commit } = await stub(t)

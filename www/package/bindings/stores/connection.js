@@ -4,7 +4,7 @@
 // differ: after a remote action, a rejection or a reload.
 //
 // Reading the provisional state reduces the pending actions again. So while the app keeps dispatching, as in a drag, its own
-// actions cause no comparison until the newest one commits.
+// actions cause no comparison until the newest one commits, or until commits stall.
 import { call, fail } from '../../common/errors.js'
 import { finish, jobs } from '../../common/finishing.js'
 import { IMPORT, nodeOptions } from './slices.js'
@@ -28,14 +28,13 @@ const CLOSE_DELAY = 10_000
  * The connection of a store to one cluster or room.
  * @param {Model} model
  * @param {Host} host
- * @param {boolean} isFirst Whether the store may show preloaded slices, which stay until the cluster's state arrives.
+ * @param {boolean} isWaiting Whether the store may show preloaded slices, which stay until the cluster's state arrives.
  */
-const createConnection = (model, host, isFirst) => {
+const createConnection = (model, host, isWaiting) => {
   const twins = new WeakMap()
   const clones = new WeakMap()
-  /** The promises of all dispatched actions but the newest. */
-  const superseded = new WeakSet()
-  let newest = {}
+  /** The promises of the dispatched actions that are not committed yet. */
+  const pending = new Set()
   /** Sends what was dispatched while there was no node, or while an import was loading. @type {(() => void)[]} */
   const queued = []
   /** @type {unknown[]} */
@@ -46,7 +45,7 @@ const createConnection = (model, host, isFirst) => {
   let timer
   /** Removes the `provisional` listener. @type {(() => void) | void} */
   let unwatch
-  /** Whether the commit that subscribers are called for is in `superseded`. @type {boolean | undefined} */
+  /** Whether subscribers are called for a dispatched action while others are still pending. @type {unknown} */
   let isSuperseded
   /** @type {Promise<void> | undefined} */
   let closed
@@ -57,7 +56,6 @@ const createConnection = (model, host, isFirst) => {
   let isScheduled = false
   /** @type {unknown} */
   let isOffline
-  let isWaiting = isFirst
 
   const shown = () => pick(host.read(), model.keys)
   /** The node's slices. The store's reducers may mutate, so a slice stays frozen only if it began so, as in Redux Toolkit. */
@@ -69,24 +67,33 @@ const createConnection = (model, host, isFirst) => {
     })
   }
   /** What the store should show. */
-  const current = (slices = shown()) => reuse(slices, node && !closed ? received() : model.initial, twins, commits.length)
-  const updateLater = () => (timer ||= setTimeout(update, COMMIT_DELAY))
-  const update = () => {
+  const current = (slices = shown()) => (isWaiting ? slices : reuse(slices, node && !closed ? received() : model.initial, twins, commits.length))
+  /** Restarts the timer. A long queue is slow to commit and costly to reduce again, so each action adds a millisecond. */
+  const postpone = () => {
     clearTimeout(timer)
-    timer = isScheduled = false
-    unwatch ??= node?.on('provisional', updateLater)
+    timer = setTimeout(update, COMMIT_DELAY + pending.size)
+  }
+  const watch = () => (unwatch ??= node?.on('provisional', () => timer || postpone()))
+  const update = () => {
+    timer = clearTimeout(timer)
+    watch()
     // The node lacks the queued actions, so they would disappear for a moment.
     if (closed || queued.length) return
     const slices = shown()
     isWaiting &&= reuse(slices, model.initial) !== slices
-    if (!isWaiting && (commits.length || current(slices) !== slices)) call(host.changed, commits)
+    if (commits.length || current(slices) !== slices) call(host.changed, commits)
     commits = []
   }
-  /** The node has the cluster's state. All commits of one turn make one update. */
+  /** The node has the cluster's state. */
+  const sync = () => {
+    hasState = true
+    isWaiting = isScheduled = false
+    update()
+  }
+  /** All commits of one turn make one update. */
   const schedule = () => {
-    if (!isScheduled) queueMicrotask(update)
-    isScheduled = hasState = true
-    isWaiting = false
+    if (!isScheduled) queueMicrotask(sync)
+    isScheduled = true
   }
   /** @type {Host['rejected']} */
   const reject = (action, error) => {
@@ -99,23 +106,28 @@ const createConnection = (model, host, isFirst) => {
     // A node on a server never gets a state, and an update would undo the action.
     if (hasState) {
       unwatch = unwatch?.()
-      timer = clearTimeout(timer)
-      updateLater()
+      postpone()
     }
-    superseded.add(newest)
     const promise = node.perform('dispatch', args, { optimistic })
-    if (optimistic) newest = promise
+    const settle = () => {
+      pending.delete(promise)
+      if (timer) postpone()
+    }
+    if (optimistic) pending.add(promise)
+    promise.then(settle, settle)
     return promise
   }
   /** @type {(action: Action) => Promise<any>} */
   const perform = (action) => {
     const args = [model.encode(action)]
-    const isImport = action.type === IMPORT
+    const optimistic = action.type !== IMPORT
+    const isOpen = !closed
     return new Promise((resolve, reject) => {
-      // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
-      const refuse = () => setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
-      if (closed) refuse()
-      else queued[isImport ? 'unshift' : 'push'](() => (node ? resolve(start(args, !isImport)) : refuse()))
+      queued[optimistic ? 'push' : 'unshift'](() => {
+        if (isOpen && node) resolve(start(args, optimistic))
+        // From a timer, or a subscriber that dispatches again after each rollback would freeze the page.
+        else setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
+      })
       drain()
     })
   }
@@ -127,7 +139,7 @@ const createConnection = (model, host, isFirst) => {
     const isStored = isOffline && !closed && /forming|member/.test(node.status().phase)
     perform(action).catch((error) => {
       // What is stored stays visible and is sent by the next page. A server only renders.
-      if (isStored && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)) clearTimeout(timer)
+      if (isStored && /^(CLOSED|CRASHED|OUTDATED)$/.test(error.code)) timer = clearTimeout(timer)
       else if (hasState || error.code !== 'UNSUPPORTED') reject(action, error)
     })
   }
@@ -136,7 +148,7 @@ const createConnection = (model, host, isFirst) => {
     model,
     send,
     update,
-    current: () => (isWaiting ? shown() : current()),
+    current,
     hasState: () => hasState,
     isClosed: () => closed,
     node: () => node,
@@ -146,18 +158,14 @@ const createConnection = (model, host, isFirst) => {
       isOffline = options.offline
       logouts = jobs().logouts
       // At once, so that the store has the state when the app's `await node.ready` continues.
-      node.ready.then(() => {
-        hasState = true
-        isWaiting = false
-        update()
-      }, () => {})
+      node.ready.then(sync, () => {})
       node.subscribe(() => {
         if (!isSuperseded) schedule()
         isSuperseded = false
       })
-      unwatch = node.on('provisional', updateLater)
+      watch()
       node.on('commit', (/** @type {any} */ { isOwn, action, performer, perform }) => {
-        isSuperseded = superseded.has(perform)
+        isSuperseded = pending.delete(perform) && pending.size
         if (action && !isOwn) commits.push({ action: decode(action), performer })
       })
       node.on('refused', (/** @type {any} */ { args, error }) => reject(decode(args[0]), error))
@@ -177,7 +185,7 @@ const createConnection = (model, host, isFirst) => {
     },
     close() {
       isWaiting = false
-      clearTimeout(timer)
+      timer = clearTimeout(timer)
       closed ??= node ? finish(node, node.settled(), logouts === jobs().logouts ? CLOSE_DELAY : 0) : Promise.resolve()
       drain()
       return closed
