@@ -128,7 +128,7 @@ impl Guest {
         Self::keep_connecting(choose, room, name, end, entries).await
     }
 
-    /// Joins at a relay that may still be recovering, and then tells its guests to connect again.
+    /// Joins, and connects again for as long as a recovering relay closes the connection.
     pub async fn join_after_fault(relay: &Arc<Relay>, room: &str, name: &str) -> Self {
         Self::keep_connecting(|| relay.clone(), room, name, Position::default(), BTreeMap::new())
             .await
