@@ -1,2 +1,3 @@
-// For pages without a bundler: they name this file by its path, also when the package was installed from git.
+// For pages without a bundler: they name this file by its path, also when the package was installed
+// from git.
 export { conflux, default } from './dist/browser.js'

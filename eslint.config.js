@@ -1,5 +1,5 @@
-// Linters check what is new. The files in older-files.json were there before the linters, and each leaves that list when
-// it is split or written anew.
+// Linters check what is new. The files in older-files.json were there before the linters, and each
+// leaves that list when it is split or written anew.
 import { readFileSync } from 'node:fs'
 import js from '@eslint/js'
 import globals from 'globals'
@@ -14,6 +14,9 @@ export default [
     rules: { 'no-unused-vars': ['error', { varsIgnorePattern: '^_', argsIgnorePattern: '^_' }] },
   },
   // These run a part of their code in a page, which has a node.
-  { files: ['tests/released/*.mjs'], languageOptions: { globals: { app: 'readonly', node: 'readonly' } } },
+  {
+    files: ['tests/released/*.mjs'],
+    languageOptions: { globals: { app: 'readonly', node: 'readonly' } },
+  },
   { files: ['**/*.cjs'], languageOptions: { sourceType: 'commonjs' } },
 ]

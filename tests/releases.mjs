@@ -1,5 +1,6 @@
-// Earlier releases, for tests that run them beside the current build. `cargo xtask compat` builds them all and runs those
-// tests; `cargo xtask test --full` builds the last one. A test whose release is not built reports a skip.
+// Earlier releases, for tests that run them beside the current build. `cargo xtask compat` builds
+// them all and runs those tests; `cargo xtask test --full` builds the last one. A test whose
+// release is not built reports a skip.
 import { createRequire } from 'node:module'
 import path from 'node:path'
 
@@ -11,8 +12,17 @@ export const release = (name) => {
   if (!folder) return { name, skip: `needs release ${name}: run \`cargo xtask compat\`` }
   const packageDir = path.join(folder, 'conflux-wasm')
   const conflux = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm')
-  return { name, skip: false, packageDir, conflux, relay: path.join(folder, 'conflux-relay'), source: path.join(folder, 'source') }
+  return {
+    name,
+    skip: false,
+    packageDir,
+    conflux,
+    relay: path.join(folder, 'conflux-relay'),
+    source: path.join(folder, 'source'),
+  }
 }
 
-/** The releases that must work beside the current build. The same list is in xtask/src/releases.rs. */
+/**
+ * The releases that must work beside the current build. The same list is in xtask/src/releases.rs.
+ */
 export const RELEASES = ['1d45822', '65ffa68'].map(release)

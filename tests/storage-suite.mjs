@@ -1,5 +1,6 @@
-// What a storage must do for a node, whoever it is from. Also pages run these functions. `start(id, size, cluster, storage)`
-// makes a node, and `storage(name)` a function that opens the storage of this name. All of `states` must be `expected`.
+// What a storage must do for a node, whoever it is from. Also pages run these functions.
+// `start(id, size, cluster, storage)` makes a node, and `storage(name)` a function that opens the
+// storage of this name. All of `states` must be `expected`.
 export const SUITE = {
   'goes on where it stopped': async (start, storage) => {
     const open = storage('alone')
@@ -7,7 +8,10 @@ export const SUITE = {
     for (let round = 1; round <= 3; round++) {
       const node = start('a', 1, 'alone', open())
       await node.perform('append', [round])
-      states.push([...node.getState(), ...Array.from({ length: 3 - round }, (_, i) => round + 1 + i)])
+      states.push([
+        ...node.getState(),
+        ...Array.from({ length: 3 - round }, (_, i) => round + 1 + i),
+      ])
       await node.close()
     }
     return { states, expected: [1, 2, 3] }
@@ -29,7 +33,10 @@ export const SUITE = {
     return { states, expected }
   },
 
-  'keeps what three nodes have acknowledged when all of them stop at once': async (start, storage) => {
+  'keeps what three nodes have acknowledged when all of them stop at once': async (
+    start,
+    storage,
+  ) => {
     const open = Object.fromEntries(['a', 'b', 'c'].map((id) => [id, storage(`three-${id}`)]))
     const all = () => Object.entries(open).map(([id, storage]) => start(id, 3, 'three', storage()))
     const nodes = all()

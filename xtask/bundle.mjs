@@ -1,5 +1,5 @@
-// Bundles the flattened ES modules, so that a page without a bundler needs few requests.
-// Deployed servers list the package's files by name, so the output must not introduce chunks with new names.
+// Bundles the flattened ES modules, so that a page without a bundler needs few requests. Deployed
+// servers list the package's files by name, so the output must not introduce chunks with new names.
 import { rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -23,7 +23,19 @@ const SHARED = {
   './weblock.js': 'tryLock',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
-const STANDALONE = ['background.js', 'bindings.js', 'edge.js', 'redux.js', 'zustand.js', 'undo.js', 'text.js', 'collection.js', 'history.js', 'effects.js', 'yjs.js']
+const STANDALONE = [
+  'background.js',
+  'bindings.js',
+  'edge.js',
+  'redux.js',
+  'zustand.js',
+  'undo.js',
+  'text.js',
+  'collection.js',
+  'history.js',
+  'effects.js',
+  'yjs.js',
+]
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 
@@ -31,7 +43,9 @@ const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 const useShared = {
   name: 'shared',
   setup: ({ onResolve }) =>
-    onResolve({ filter: /^\./ }, (file) => (file.path in SHARED ? { path: './conflux.js', external: true } : undefined)),
+    onResolve({ filter: /^\./ }, (file) =>
+      file.path in SHARED ? { path: './conflux.js', external: true } : undefined,
+    ),
 }
 
 /**
@@ -40,20 +54,50 @@ const useShared = {
  */
 export const bundle = async (folder) => {
   const common = /** @type {const} */ ({
-    absWorkingDir: folder, bundle: true, format: 'esm', sourcemap: true, metafile: true, write: false, allowOverwrite: true, nodePaths: /** @type {string[]} */ ([NODE_MODULES]),
+    absWorkingDir: folder,
+    bundle: true,
+    format: 'esm',
+    sourcemap: true,
+    metafile: true,
+    write: false,
+    allowOverwrite: true,
+    nodePaths: /** @type {string[]} */ ([NODE_MODULES]),
     // Left for the app's bundler to replace.
     define: { 'process.env.NODE_ENV': 'process.env.NODE_ENV' },
   })
   // Names stay, for readable stack traces.
   const compact = { minifyWhitespace: true, minifySyntax: true }
-  const contents = Object.entries(SHARED).map(([file, names]) => `export { ${names} } from '${file}'`).join('\n')
+  const contents = Object.entries(SHARED)
+    .map(([file, names]) => `export { ${names} } from '${file}'`)
+    .join('\n')
   const results = await Promise.all([
-    build({ ...common, stdin: { contents, resolveDir: folder }, outfile: 'conflux.js', external: ['./offline.js'], ...compact }),
-    build({ ...common, entryPoints: ENTRIES, outdir: '.', external: ['./conflux_bg.inline.js'], plugins: [useShared] }),
+    build({
+      ...common,
+      stdin: { contents, resolveDir: folder },
+      outfile: 'conflux.js',
+      external: ['./offline.js'],
+      ...compact,
+    }),
+    build({
+      ...common,
+      entryPoints: ENTRIES,
+      outdir: '.',
+      external: ['./conflux_bg.inline.js'],
+      plugins: [useShared],
+    }),
     build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
-    build({ ...common, entryPoints: ['server.js'], outdir: '.', platform: 'node', external: ['./node.cjs'] }),
+    build({
+      ...common,
+      entryPoints: ['server.js'],
+      outdir: '.',
+      platform: 'node',
+      external: ['./node.cjs'],
+    }),
   ])
-  const inputs = results.flatMap(({ metafile }) => Object.keys(metafile.inputs)).filter((name) => name !== '<stdin>' && !name.includes('node_modules/'))
+  const inputs = results
+    .flatMap(({ metafile }) => Object.keys(metafile.inputs))
+    .filter((name) => name !== '<stdin>' && !name.includes('node_modules/'))
   for (const name of new Set([...inputs, ...NODE_ONLY])) rmSync(path.join(folder, name))
-  for (const file of results.flatMap(({ outputFiles }) => outputFiles)) writeFileSync(file.path, file.contents)
+  for (const file of results.flatMap(({ outputFiles }) => outputFiles))
+    writeFileSync(file.path, file.contents)
 }

@@ -1,5 +1,5 @@
-// Minifies the names that link the WebAssembly module to its script. Pages download each name twice, and no JavaScript
-// minifier can change them.
+// Minifies the names that link the WebAssembly module to its script. Pages download each name
+// twice, and no JavaScript minifier can change them.
 import { createHash } from 'node:crypto'
 import { HEADER_BYTES, leb, sections, sized } from './wasm-format.mjs'
 
@@ -15,10 +15,12 @@ export const minifyLinkNames = (wasm, script) => {
   const links = [...WebAssembly.Module.imports(module), ...WebAssembly.Module.exports(module)]
   const names = links.filter(({ kind }) => kind !== 'memory').map(({ name }) => name)
   const short = new Map(names.map((name, i) => [name, `$${i.toString(36)}`]))
-  // Numbers would also match in another release's module, so one import identifies the interface: a mix fails to link.
+  // Numbers would also match in another release's module, so one import identifies the interface: a
+  // mix fails to link.
   short.set(names[0], `abi_${createHash('sha256').update(names.join()).digest('hex').slice(0, 8)}`)
   const parts = [...sections(wasm)].map(({ id, body }) => {
-    if (LINK_SECTIONS.includes(id)) for (const [from, to] of short) body = body.replaceAll(sized(from), () => sized(to))
+    if (LINK_SECTIONS.includes(id))
+      for (const [from, to] of short) body = body.replaceAll(sized(from), () => sized(to))
     return Buffer.from(leb(id) + sized(body), 'latin1')
   })
   return {

@@ -1,4 +1,5 @@
-// `node xtask/pack-create.mjs VERSION FOLDER`: packs `create-conflux`, whose projects depend on the packages of that version.
+// `node xtask/pack-create.mjs VERSION FOLDER`: packs `create-conflux`, whose projects depend on the
+// packages of that version.
 import { execFileSync } from 'node:child_process'
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -10,6 +11,12 @@ const folder = path.join(into, 'create-conflux')
 cpSync(new URL('../www/create', import.meta.url), folder, { recursive: true })
 cpSync(new URL('../LICENSE', import.meta.url), path.join(folder, 'LICENSE'))
 const manifest = path.join(folder, 'package.json')
-writeFileSync(manifest, `${JSON.stringify({ ...JSON.parse(readFileSync(manifest, 'utf8')), version, ...links() }, null, 2)}\n`)
-execFileSync('npm', ['pack', '--silent', '--pack-destination', path.resolve(into)], { cwd: folder, stdio: 'inherit' })
+writeFileSync(
+  manifest,
+  `${JSON.stringify({ ...JSON.parse(readFileSync(manifest, 'utf8')), version, ...links() }, null, 2)}\n`,
+)
+execFileSync('npm', ['pack', '--silent', '--pack-destination', path.resolve(into)], {
+  cwd: folder,
+  stdio: 'inherit',
+})
 rmSync(folder, { recursive: true })

@@ -1,5 +1,6 @@
-// `node xtask/pack-relay.mjs PROGRAM VERSION FOLDER`: packs the relay for npm into two tarballs. One has the program for
-// this platform. The other one has a script that runs it, and lets npm choose the platform.
+// `node xtask/pack-relay.mjs PROGRAM VERSION FOLDER`: packs the relay for npm into two tarballs.
+// One has the program for this platform. The other one has a script that runs it, and lets npm
+// choose the platform.
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -7,11 +8,21 @@ import { fileURLToPath } from 'node:url'
 import { links, project } from './project.mjs'
 
 /** The platforms for which `.github/workflows/release.yml` builds the relay. */
-export const PLATFORMS = ['darwin-arm64', 'darwin-x64', 'linux-arm64', 'linux-x64', 'win32-arm64', 'win32-x64']
+export const PLATFORMS = [
+  'darwin-arm64',
+  'darwin-x64',
+  'linux-arm64',
+  'linux-x64',
+  'win32-arm64',
+  'win32-x64',
+]
 
 const { scope } = project()
 
-/** npm's spam filter often refuses such names without a scope. @param {string} platform */
+/**
+ * npm's spam filter often refuses such names without a scope.
+ * @param {string} platform
+ */
 export const packageOf = (platform) => `${scope ? `${scope}/` : ''}conflux-relay-${platform}`
 
 const root = fileURLToPath(new URL('..', import.meta.url))
@@ -24,7 +35,14 @@ const common = { description, license: 'MIT', ...links() }
  */
 export const manifestOf = (version, platform) => {
   const [os, cpu] = platform.split('-')
-  return { name: packageOf(platform), version, ...common, os: [os], cpu: [cpu], preferUnplugged: true }
+  return {
+    name: packageOf(platform),
+    version,
+    ...common,
+    os: [os],
+    cpu: [cpu],
+    preferUnplugged: true,
+  }
 }
 
 /** @param {string} version */
@@ -35,7 +53,9 @@ export const launcher = (version) => ({
   type: 'module',
   bin: 'conflux-relay.mjs',
   engines: { node: '>=20' },
-  optionalDependencies: Object.fromEntries(PLATFORMS.map((platform) => [packageOf(platform), version])),
+  optionalDependencies: Object.fromEntries(
+    PLATFORMS.map((platform) => [packageOf(platform), version]),
+  ),
 })
 
 /**
@@ -47,16 +67,24 @@ const pack = (manifest, into, files) => {
   const folder = path.join(into, path.basename(manifest.name))
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
-  for (const file of [path.join(root, 'LICENSE'), ...files]) cpSync(file, path.join(folder, path.basename(file)))
+  for (const file of [path.join(root, 'LICENSE'), ...files])
+    cpSync(file, path.join(folder, path.basename(file)))
   writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
   // On Windows npm is a script, which only a shell starts.
   const options = { cwd: folder, shell: process.platform === 'win32' }
-  execFileSync('npm', ['pack', '--silent', '--pack-destination', into], { ...options, stdio: 'inherit' })
+  execFileSync('npm', ['pack', '--silent', '--pack-destination', into], {
+    ...options,
+    stdio: 'inherit',
+  })
   rmSync(folder, { recursive: true })
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [program, version, into] = process.argv.slice(2)
   pack(manifestOf(version, `${process.platform}-${process.arch}`), into, [program])
-  pack(launcher(version), into, ['conflux-relay.mjs', 'README.md'].map((name) => path.join(root, 'relay/npm', name)))
+  pack(
+    launcher(version),
+    into,
+    ['conflux-relay.mjs', 'README.md'].map((name) => path.join(root, 'relay/npm', name)),
+  )
 }

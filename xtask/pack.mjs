@@ -1,5 +1,5 @@
-// `node xtask/pack.mjs FOLDER VERSION [--between-releases]`: makes an npm package of a folder that has the
-// WebAssembly bindings, and packs it into a tarball beside the folder.
+// `node xtask/pack.mjs FOLDER VERSION [--between-releases]`: makes an npm package of a folder that
+// has the WebAssembly bindings, and packs it into a tarball beside the folder.
 import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
@@ -19,11 +19,28 @@ const inside = (name) => path.join(folder, name)
 
 flatten(folder)
 orderFunctions(inside('conflux_bg.wasm'))
-const linked = minifyLinkNames(readFileSync(inside('conflux_bg.wasm')), readFileSync(inside('conflux.js'), 'utf8'))
+const linked = minifyLinkNames(
+  readFileSync(inside('conflux_bg.wasm')),
+  readFileSync(inside('conflux.js'), 'utf8'),
+)
 writeFileSync(inside('conflux_bg.wasm'), linked.wasm)
 writeFileSync(inside('conflux.js'), linked.script)
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
-for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redux', 'zustand', 'undo', 'text', 'collection', 'effects', 'yjs', 'server']) {
+for (const name of [
+  'shell',
+  'redis',
+  'memoryroom',
+  'background',
+  'react',
+  'redux',
+  'zustand',
+  'undo',
+  'text',
+  'collection',
+  'effects',
+  'yjs',
+  'server',
+]) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
     outfile: inside(`${name}.cjs`),
@@ -34,9 +51,11 @@ for (const name of ['shell', 'redis', 'memoryroom', 'background', 'react', 'redu
     nodePaths: [NODE_MODULES],
   })
 }
-// Timers must neither keep a test runner waiting nor stand still when a test replaces the global ones.
+// Timers must neither keep a test runner waiting nor stand still when a test replaces the global
+// ones.
 for (const name of ['conflux.cjs', 'shell.cjs', 'redis.cjs', 'memoryroom.cjs']) {
-  const own = "const { clearTimeout, performance, queueMicrotask, setImmediate, setTimeout } = require('./idle.cjs')"
+  const own =
+    "const { clearTimeout, performance, queueMicrotask, setImmediate, setTimeout } = require('./idle.cjs')"
   writeFileSync(inside(name), `${own}\n${readFileSync(inside(name), 'utf8')}`)
 }
 // For tools that cannot copy files, the WebAssembly module is also a script.
@@ -48,20 +67,30 @@ buildSync({
   target: 'es2022',
   loader: { '.wasm': 'binary' },
 })
-const [own, bundled] = [root, path.join(NODE_MODULES, 'diff')].map((place) => readFileSync(path.join(place, 'LICENSE'), 'utf8'))
-writeFileSync(inside('LICENSE'), `${own}\n---\n\nThe entry \`conflux-wasm/text\` includes a part of the package \`diff\`, under this license:\n\n${bundled}`)
+const [own, bundled] = [root, path.join(NODE_MODULES, 'diff')].map((place) =>
+  readFileSync(path.join(place, 'LICENSE'), 'utf8'),
+)
+writeFileSync(
+  inside('LICENSE'),
+  `${own}\n---\n\nThe entry \`conflux-wasm/text\` includes a part of the package \`diff\`, under this license:\n\n${bundled}`,
+)
 
 /** Builds between two releases differ, so that npm replaces one by the other. */
 const version = () => {
   const hash = createHash('sha256')
   hash.update(readFileSync(new URL('bundle.mjs', import.meta.url)))
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())
-  const names = files.map(({ parentPath, name }) => path.relative(folder, path.join(parentPath, name)))
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) =>
+    entry.isFile(),
+  )
+  const names = files.map(({ parentPath, name }) =>
+    path.relative(folder, path.join(parentPath, name)),
+  )
   for (const name of names.sort()) hash.update(name).update(readFileSync(inside(name)))
   return `${release}-dev-${hash.digest('hex').slice(0, 8)}`
 }
 
-// The repository is a package, too, for whoever installs it from git; there the same files are in `dist`.
+// The repository is a package, too, for whoever installs it from git; there the same files are in
+// `dist`.
 const source = readFileSync(path.join(root, 'package.json'), 'utf8').replaceAll('"./dist/', '"./')
 const manifest = { ...JSON.parse(source), ...links() }
 delete manifest.scripts
@@ -76,5 +105,8 @@ cpSync(folder, modules, { recursive: true })
 await bundle(path.resolve(folder))
 
 const destination = path.dirname(folder)
-const tarball = execFileSync('npm', ['pack', '--silent', '--pack-destination', destination], { cwd: folder, encoding: 'utf8' })
+const tarball = execFileSync('npm', ['pack', '--silent', '--pack-destination', destination], {
+  cwd: folder,
+  encoding: 'utf8',
+})
 console.log(path.join(destination, tarball.trim()))

@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, rmSync } from 'node:fs'
 import path from 'node:path'
 
-const cargo = (/** @type {string[]} */ ...words) => spawnSync('cargo', words, { stdio: ['ignore', 'inherit', 'inherit'] })
+const cargo = (/** @type {string[]} */ ...words) =>
+  spawnSync('cargo', words, { stdio: ['ignore', 'inherit', 'inherit'] })
 if (cargo('--version').error) {
   console.error(
     'conflux-wasm is written in Rust, and installing it from git compiles it, which needs Cargo: install rustup ' +

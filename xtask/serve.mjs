@@ -18,10 +18,13 @@ const server = http.createServer((request, response) => {
   const address = `http://localhost${request.url}`
   const pathname = URL.canParse(address) ? new URL(address).pathname : ''
   const file = path.join(folder, pathname.endsWith('/') ? `${pathname}index.html` : pathname)
-  if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return response.writeHead(404).end('not found\n')
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile())
+    return response.writeHead(404).end('not found\n')
   const type = TYPES[path.extname(file)] ?? 'application/octet-stream'
   response.writeHead(200, { 'content-type': type, 'cache-control': 'no-cache' })
-  createReadStream(file).on('error', () => response.destroy()).pipe(response)
+  createReadStream(file)
+    .on('error', () => response.destroy())
+    .pipe(response)
 })
 // Whoever is in the middle of a file gets the rest of it.
 process.on('SIGTERM', () => server.close())

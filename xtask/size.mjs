@@ -1,5 +1,6 @@
-// `node xtask/size.mjs FOLDER [--check]`: prints what a browser downloads of the package in this folder, and compares it
-// with size.txt, which records how large that may be. With --check, fails if it has grown by more than two percent.
+// `node xtask/size.mjs FOLDER [--check]`: prints what a browser downloads of the package in this
+// folder, and compares it with size.txt, which records how large that may be. With --check, fails
+// if it has grown by more than two percent.
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -14,14 +15,24 @@ const FILES = ['conflux_bg.wasm', 'browser.js', 'timer.js', 'ports.js']
  * @param {string} folder The package.
  */
 export const downloads = (folder) =>
-  Promise.all(FILES.map(async (name) => {
-    const file = path.join(folder, name)
-    if (name.endsWith('.wasm')) return { name, bytes: await readFile(file) }
-    // What few programs need is loaded by those.
-    const external = ['./offline.js']
-    const { outputFiles } = await build({ entryPoints: [file], external, bundle: true, minify: true, format: 'esm', write: false, logLevel: 'error' })
-    return { name, bytes: Buffer.from(outputFiles[0].contents) }
-  }))
+  Promise.all(
+    FILES.map(async (name) => {
+      const file = path.join(folder, name)
+      if (name.endsWith('.wasm')) return { name, bytes: await readFile(file) }
+      // What few programs need is loaded by those.
+      const external = ['./offline.js']
+      const { outputFiles } = await build({
+        entryPoints: [file],
+        external,
+        bundle: true,
+        minify: true,
+        format: 'esm',
+        write: false,
+        logLevel: 'error',
+      })
+      return { name, bytes: Buffer.from(outputFiles[0].contents) }
+    }),
+  )
 
 /** @param {Uint8Array} bytes */
 export const gzipped = (bytes) => gzipSync(bytes, { level: 9 }).length
@@ -32,7 +43,9 @@ const report = async (folder) => {
   console.log('what a browser downloads, minified, gzip -9:')
   for (const { name, bytes } of await downloads(folder)) {
     total += gzipped(bytes)
-    console.log(`  ${name.padEnd(16)}${String(bytes.length).padStart(8)} bytes, ${String(gzipped(bytes)).padStart(7)} gzipped`)
+    console.log(
+      `  ${name.padEnd(16)}${String(bytes.length).padStart(8)} bytes, ${String(gzipped(bytes)).padStart(7)} gzipped`,
+    )
   }
   console.log(`  ${'total'.padEnd(16)}${' '.repeat(16)}${String(total).padStart(7)} gzipped`)
   const recorded = Number(await readFile(new URL('size.txt', import.meta.url), 'utf8'))

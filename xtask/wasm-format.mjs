@@ -2,8 +2,12 @@
 
 export const HEADER_BYTES = 8
 
-/** Encodes a number as unsigned LEB128. @type {(n: number) => string} */
-export const leb = (n) => (n < 128 ? String.fromCharCode(n) : String.fromCharCode((n & 127) | 128) + leb(n >> 7))
+/**
+ * Encodes a number as unsigned LEB128.
+ * @type {(n: number) => string}
+ */
+export const leb = (n) =>
+  n < 128 ? String.fromCharCode(n) : String.fromCharCode((n & 127) | 128) + leb(n >> 7)
 
 /** Prefixes bytes with their length. */
 export const sized = (/** @type {string} */ bytes) => leb(bytes.length) + bytes

@@ -1,5 +1,6 @@
 #!/usr/bin/env node
-// Runs the relay. The program itself is in a package of its own for each platform, of which npm installs one.
+// Runs the relay. The program itself is in a package of its own for each platform, of which npm
+// installs one.
 import { spawn } from 'node:child_process'
 import { createRequire } from 'node:module'
 
@@ -9,7 +10,9 @@ const find = () => {
   const file = process.platform === 'win32' ? 'conflux-relay.exe' : 'conflux-relay'
   try {
     const require = createRequire(import.meta.url)
-    const name = Object.keys(require('./package.json').optionalDependencies).find((name) => name.endsWith(platform))
+    const name = Object.keys(require('./package.json').optionalDependencies).find((name) =>
+      name.endsWith(platform),
+    )
     return require.resolve(`${name}/${file}`)
   } catch {
     console.error(
@@ -26,8 +29,8 @@ relay.on('error', ({ message }) => {
   console.error(`conflux-relay cannot be started: ${message}`)
   process.exit(1)
 })
-// Whoever ends this script means the relay, which then has connections to close. On Windows Ctrl-C reaches both, and
-// `kill` would leave the relay no time.
+// Whoever ends this script means the relay, which then has connections to close. On Windows Ctrl-C
+// reaches both, and `kill` would leave the relay no time.
 for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])) {
   process.on(signal, () => process.platform === 'win32' || relay.kill(signal))
 }

@@ -1,4 +1,5 @@
-// The CPU time of one action as the state grows. Unlike paint times, it varies little between rounds.
+// The CPU time of one action as the state grows. Unlike paint times, it varies little between
+// rounds.
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -10,25 +11,44 @@ export const compares =
   'each move. The Conflux nodes are an optimistic cluster in memory. The Yjs documents pass updates to each other directly.'
 
 const Y = createRequire(`${process.env.CONFLUX_COMPETITORS}/`)('yjs')
-const { empty, setMany, update } = await import(pathToFileURL(path.join(packageDir, 'collection.js')).href)
+const { empty, setMany, update } = await import(
+  pathToFileURL(path.join(packageDir, 'collection.js')).href
+)
 
-const shapesOf = (count) => Array.from({ length: count }, (_, i) => [`shape-${i}`, { x: i, y: i, color: 'teal' }])
+const shapesOf = (count) =>
+  Array.from({ length: count }, (_, i) => [`shape-${i}`, { x: i, y: i, color: 'teal' }])
 let clusters = 0
 
 const withReducer = (fill, move) => async (count) => {
-  const reduce = (shapes = null, action) => (!action ? shapes : action.count ? fill(shapesOf(action.count)) : move(shapes, action))
-  const options = { clusterSize: 3, channel: { name: 'memory', channel: `actions-${++clusters}` }, optimistic: true, methods: { run: (action) => action }, reduce }
+  const reduce = (shapes = null, action) =>
+    !action ? shapes : action.count ? fill(shapesOf(action.count)) : move(shapes, action)
+  const options = {
+    clusterSize: 3,
+    channel: { name: 'memory', channel: `actions-${++clusters}` },
+    optimistic: true,
+    methods: { run: (action) => action },
+    reduce,
+  }
   const nodes = ['a', 'b', 'c'].map((id) => conflux({ ...options, id }))
   for (const node of nodes) node.subscribe(() => node.getProvisionalState())
   await nodes[0].perform('run', [{ count }])
   await Promise.all(nodes.map((node) => node.read()))
   const follower = nodes.find((node) => node.status().role !== 'leader')
-  return { move: (id, x) => follower.perform('run', [{ id, x }]), close: () => Promise.all(nodes.map((node) => node.close())) }
+  return {
+    move: (id, x) => follower.perform('run', [{ id, x }]),
+    close: () => Promise.all(nodes.map((node) => node.close())),
+  }
 }
 
 const SUBJECTS = {
-  'conflux-wasm, collection': withReducer((shapes) => setMany(empty, shapes), (shapes, { id, x }) => update(shapes, id, (shape) => ({ ...shape, x }))),
-  'conflux-wasm, spread': withReducer(Object.fromEntries, (shapes, { id, x }) => ({ ...shapes, [id]: { ...shapes[id], x } })),
+  'conflux-wasm, collection': withReducer(
+    (shapes) => setMany(empty, shapes),
+    (shapes, { id, x }) => update(shapes, id, (shape) => ({ ...shape, x })),
+  ),
+  'conflux-wasm, spread': withReducer(Object.fromEntries, (shapes, { id, x }) => ({
+    ...shapes,
+    [id]: { ...shapes[id], x },
+  })),
   Yjs(count) {
     const [doc, ...others] = [1, 2, 3].map(() => new Y.Doc())
     doc.on('update', (bytes) => others.forEach((other) => Y.applyUpdate(other, bytes)))
@@ -42,7 +62,8 @@ const SUBJECTS = {
 const measure = async ({ move }, count, moves) => {
   const [before, end] = [process.cpuUsage(), performance.now() + moves * 25]
   let done = 0
-  while (done < moves && performance.now() < end) await Promise.all([move(`shape-${(done * 7919) % count}`, Math.random()), sleep(16, done++)])
+  while (done < moves && performance.now() < end)
+    await Promise.all([move(`shape-${(done * 7919) % count}`, Math.random()), sleep(16, done++)])
   const { user, system } = process.cpuUsage(before)
   return (user + system) / 1000 / done
 }
@@ -55,7 +76,13 @@ export default async ({ results, rounds, quick }) => {
         if (count > 10_000 && name.endsWith('spread')) continue
         const subject = await start(count)
         await measure(subject, count, 60)
-        results.add(`CPU per move, ${count.toLocaleString('en')} shapes`, name, 'ms', await measure(subject, count, 120), 'Yjs')
+        results.add(
+          `CPU per move, ${count.toLocaleString('en')} shapes`,
+          name,
+          'ms',
+          await measure(subject, count, 120),
+          'Yjs',
+        )
         await subject.close()
       }
     }

@@ -1,4 +1,5 @@
-// What users of an app feel: the time from an input to its paint, in their own tab and in another one.
+// What users of an app feel: the time from an input to its paint, in their own tab and in another
+// one.
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { BUILDS } from './builds.mjs'
@@ -19,7 +20,12 @@ export const compares =
 const [FLOOR, YJS] = ['Redux', 'Yjs with y-indexeddb']
 
 const subjectsOf = ({ name, path: url, folder }) => [
-  { who: name, store: 'conflux', path: url, entries: ['browser', ...(existsSync(path.join(folder, 'text.js')) ? ['text'] : [])] },
+  {
+    who: name,
+    store: 'conflux',
+    path: url,
+    entries: ['browser', ...(existsSync(path.join(folder, 'text.js')) ? ['text'] : [])],
+  },
   { who: `${name}, Toolkit`, store: 'enhancer', path: url, entries: ['browser', 'redux'] },
 ]
 
@@ -33,7 +39,8 @@ const SUBJECTS = [
 
 const measure = async ({ results }, profile, setup) => {
   const { who, workloadName, isAlone } = setup
-  const add = (what, unit, samples, reference) => results.add(`${workloadName}: ${what}`, who, unit, samples, reference)
+  const add = (what, unit, samples, reference) =>
+    results.add(`${workloadName}: ${what}`, who, unit, samples, reference)
   const open = async (isFirst) => {
     const tab = await profile.open('app')
     await tab.load({ entries: [], ...setup, isFirst })
@@ -54,14 +61,24 @@ const measure = async ({ results }, profile, setup) => {
   const [cpu, calls] = [await profile.cpuSeconds(), await own.reducerCalls()]
   const times = await own.schedule(Date.now() + 100)
   const made = await own.run(times)
-  for (const [where, tab, reference] of [['own', own, FLOOR], ['other', other, YJS]].slice(0, isAlone ? 1 : 2)) {
+  for (const [where, tab, reference] of [
+    ['own', own, FLOOR],
+    ['other', other, YJS],
+  ].slice(0, isAlone ? 1 : 2)) {
     const delays = (await tab.paintTimes(times.length)).map((time, i) => time - times[i])
     const isBurst = times[0] === times.at(-1)
-    results.add(paintIn(workloadName, where), who, 'ms', isBurst ? delays.at(-1) : delays, reference)
+    results.add(
+      paintIn(workloadName, where),
+      who,
+      'ms',
+      isBurst ? delays.at(-1) : delays,
+      reference,
+    )
   }
   await waitFor(() => own.isSettled())
   add('CPU per input', 'ms', (1000 * ((await profile.cpuSeconds()) - cpu)) / made, YJS)
-  if (who !== YJS) add('reducer calls per input', 'calls', ((await own.reducerCalls()) - calls) / made)
+  if (who !== YJS)
+    add('reducer calls per input', 'calls', ((await own.reducerCalls()) - calls) / made)
   add('longest task', 'ms', Math.max(await own.longestTask(), await other.longestTask()))
   add('memory', 'MB', (await own.memory()) / 1e6, FLOOR)
   await profile.closeTabs()
@@ -73,10 +90,17 @@ export default async (bench) => {
   let runs = 0
   for (const round of bench.rounds(bench.quick ? 1 : 3)) {
     for (const workloadName of [...WORKLOADS, ...COLLECTIONS]) {
-      const isWanted = ({ who }) => only.test(`${workloadName}: ${who}`) && (!COLLECTIONS.includes(workloadName) || /^(Conflux(,|$)|Yjs)/.test(who))
+      const isWanted = ({ who }) =>
+        only.test(`${workloadName}: ${who}`) &&
+        (!COLLECTIONS.includes(workloadName) || /^(Conflux(,|$)|Yjs)/.test(who))
       for (const subject of inTurn(SUBJECTS, round).filter(isWanted)) {
         const name = `apps-${runs++}`
-        await measure(bench, profile, { ...subject, workloadName, name, options: { cluster: name, channel: { name: 'broadcast', channel: name } } })
+        await measure(bench, profile, {
+          ...subject,
+          workloadName,
+          name,
+          options: { cluster: name, channel: { name: 'broadcast', channel: name } },
+        })
       }
     }
   }

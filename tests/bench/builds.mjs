@@ -1,11 +1,19 @@
-// The builds of Conflux that a run compares: this one, and those that `cargo xtask bench --against` names.
+// The builds of Conflux that a run compares: this one, and those that `cargo xtask bench --against`
+// names.
 import { packageDir } from '../node/support.mjs'
 
 /** `CONFLUX_BUILDS` has a line `REVISION=FOLDER` for each other build. */
-const others = (process.env.CONFLUX_BUILDS ?? '').split('\n').filter(Boolean).map((line) => line.split(/=(.*)/))
+const others = (process.env.CONFLUX_BUILDS ?? '')
+  .split('\n')
+  .filter(Boolean)
+  .map((line) => line.split(/=(.*)/))
 
 /** `name` is for the tables, and `path` is where the site serves the package. */
 export const BUILDS = [
   { name: 'Conflux', path: '/conflux-wasm', folder: packageDir },
-  ...others.map(([revision, folder], i) => ({ name: `Conflux at ${revision}`, path: `/build-${i}`, folder })),
+  ...others.map(([revision, folder], i) => ({
+    name: `Conflux at ${revision}`,
+    path: `/build-${i}`,
+    folder,
+  })),
 ]

@@ -1,14 +1,17 @@
 // Draws horizontal bar charts as one SVG image.
 import { number } from './table.mjs'
 
-/** @typedef {{ title: string, bars: { label: string, value: number, highlight: boolean }[] }} Panel */
+/**
+ * @typedef {{ title: string, bars: { label: string, value: number, highlight: boolean }[] }} Panel
+ */
 
 const WIDTH = 720
 const LABEL_WIDTH = 250
 const BAR_WIDTH = 390
 const ROW_HEIGHT = 24
 
-// The image has its own background, because a site's theme can differ from the system's color scheme.
+// The image has its own background, because a site's theme can differ from the system's color
+// scheme.
 const STYLE = `
 svg { font: 14px system-ui, sans-serif; fill: #1f2328 }
 .background { fill: #fff } .bar { fill: #8c959f } .highlight { fill: #0969da }

@@ -21,22 +21,31 @@ const [WINDOW, PAUSE, BATCH] = [500, 40, 250]
 const COMPETITORS = process.env.CONFLUX_COMPETITORS
 
 /** Not part of the site, because earlier builds have no provider. */
-const bundle = () => build({
-  entryPoints: [fileURLToPath(new URL('page/editor.js', import.meta.url))],
-  outdir: path.resolve(process.env.CONFLUX_BENCH, 'site'),
-  bundle: true,
-  format: 'esm',
-  minify: true,
-  external: ['./conflux-wasm/*'],
-  nodePaths: [COMPETITORS],
-  // Everything must use one copy of Yjs.
-  absWorkingDir: path.dirname(COMPETITORS),
-  alias: { 'conflux-wasm/yjs': path.join(packageDir, 'yjs.js'), yjs: 'yjs', 'y-protocols': 'y-protocols' },
-})
+const bundle = () =>
+  build({
+    entryPoints: [fileURLToPath(new URL('page/editor.js', import.meta.url))],
+    outdir: path.resolve(process.env.CONFLUX_BENCH, 'site'),
+    bundle: true,
+    format: 'esm',
+    minify: true,
+    external: ['./conflux-wasm/*'],
+    nodePaths: [COMPETITORS],
+    // Everything must use one copy of Yjs.
+    absWorkingDir: path.dirname(COMPETITORS),
+    alias: {
+      'conflux-wasm/yjs': path.join(packageDir, 'yjs.js'),
+      yjs: 'yjs',
+      'y-protocols': 'y-protocols',
+    },
+  })
 
 const startPeerServer = async () => {
   const port = await freePort()
-  const child = spawn(process.execPath, [path.join(COMPETITORS, '@y/websocket-server/src/server.js')], { env: { HOST: '127.0.0.1', PORT: port } })
+  const child = spawn(
+    process.execPath,
+    [path.join(COMPETITORS, '@y/websocket-server/src/server.js')],
+    { env: { HOST: '127.0.0.1', PORT: port } },
+  )
   await once(child.stdout, 'data')
   return { address: `127.0.0.1:${port}`, stop: () => child.kill() }
 }
@@ -47,19 +56,29 @@ const openEditor = async ({ browser, origin }) => {
   const session = await context.newCDPSession(page)
   await session.send('Performance.enable')
   return {
-    call: (name, ...args) => page.evaluate(async ([name, args]) => (await import('/editor.js'))[name](...args), [name, args]),
-    cpu: async () => 1000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ProcessTime').value,
+    call: (name, ...args) =>
+      page.evaluate(
+        async ([name, args]) => (await import('/editor.js'))[name](...args),
+        [name, args],
+      ),
+    cpu: async () =>
+      1000 *
+      (await session.send('Performance.getMetrics')).metrics.find(
+        ({ name }) => name === 'ProcessTime',
+      ).value,
     close: () => context.close(),
   }
 }
 
 const measure = async (results, site, who, url, keys) => {
   const pages = [await openEditor(site), await openEditor(site)]
-  for (const page of pages) await page.call('start', who === CONFLUX, url, `editor-${results.round}`)
+  for (const page of pages)
+    await page.call('start', who === CONFLUX, url, `editor-${results.round}`)
   const [, writer] = pages
   const all = (read) => Promise.all(pages.map(read))
   const total = async (read) => (await all(read)).reduce((sum, value) => sum + value)
-  const agree = () => waitFor(async () => new Set(await all((page) => page.call('content'))).size === 1)
+  const agree = () =>
+    waitFor(async () => new Set(await all((page) => page.call('content'))).size === 1)
   const cpuPerKey = async () => {
     await agree()
     const before = await total((page) => page.cpu())
@@ -79,17 +98,28 @@ const measure = async (results, site, who, url, keys) => {
   await agree()
   results.add('CPU per key, after 500 keys', who, 'ms', first, PEER)
   results.add('CPU per key, last 500 keys', who, 'ms', last, PEER)
-  results.add('upload per key', who, 'bytes', (await total((page) => page.call('upload'))) / keys, PEER)
-  if (who === CONFLUX) results.add('state, vs. the encoded document', who, '×', Math.max(...overheads))
+  results.add(
+    'upload per key',
+    who,
+    'bytes',
+    (await total((page) => page.call('upload'))) / keys,
+    PEER,
+  )
+  if (who === CONFLUX)
+    results.add('state, vs. the encoded document', who, '×', Math.max(...overheads))
   await all((page) => page.close())
 }
 
 export default async ({ results, rounds, quick }) => {
   const site = await openSite()
   await bundle()
-  const servers = { [CONFLUX]: await startRelay({ args: ['--memory', '--allow-origin', site.origin] }), [PEER]: await startPeerServer() }
+  const servers = {
+    [CONFLUX]: await startRelay({ args: ['--memory', '--allow-origin', site.origin] }),
+    [PEER]: await startPeerServer(),
+  }
   for (const round of rounds(quick ? 1 : 3)) {
-    for (const who of inTurn([CONFLUX, PEER], round)) await measure(results, site, who, `ws://${servers[who].address}/ws`, quick ? 3_000 : 20_000)
+    for (const who of inTurn([CONFLUX, PEER], round))
+      await measure(results, site, who, `ws://${servers[who].address}/ws`, quick ? 3_000 : 20_000)
   }
   await Promise.all([site, ...Object.values(servers)].map((one) => (one.close ?? one.stop)()))
 }

@@ -12,7 +12,12 @@ export const compares =
   'Chromium with an empty cache, throttled to 1.6 Mbit/s and 150 ms, gzip. Requests include the page itself. Without a ' +
   'preload link, the page, `browser.js`, `conflux.js` and the `.wasm` file load in sequence: “downloads only” is that floor.'
 
-export const NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 200_000 }
+export const NETWORK = {
+  offline: false,
+  latency: 150,
+  downloadThroughput: 200_000,
+  uploadThroughput: 200_000,
+}
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm' }
 const PACKAGE = '/node_modules/conflux-wasm/'
 const WASM = 'the .wasm file alone'
@@ -21,14 +26,25 @@ const CLICK = 'button.onclick().then(() => console.log("committed", performance.
 
 /** Serves the page, which clicks its own button, and the package. */
 const serve = async () => {
-  const [, page] = /```html\n([^]*?)```/.exec(readFileSync(new URL('../../README.md', import.meta.url), 'utf8'))
-  const files = new Map(readdirSync(packageDir).map((name) => [PACKAGE + name, gzipSync(readFileSync(path.join(packageDir, name)))]))
-  const plain = page.replace(/<link rel="preload".*?>/, '').replace('</script>', `${CLICK}</script>`)
+  const [, page] = /```html\n([^]*?)```/.exec(
+    readFileSync(new URL('../../README.md', import.meta.url), 'utf8'),
+  )
+  const files = new Map(
+    readdirSync(packageDir).map((name) => [
+      PACKAGE + name,
+      gzipSync(readFileSync(path.join(packageDir, name))),
+    ]),
+  )
+  const plain = page
+    .replace(/<link rel="preload".*?>/, '')
+    .replace('</script>', `${CLICK}</script>`)
   files.set('/plain.html', gzipSync(plain))
   files.set('/preload.html', gzipSync(plain.replace('<script', `${PRELOAD}<script`)))
   const server = createServer(({ url }, response) => {
     if (!files.has(url)) return response.writeHead(404).end()
-    return response.writeHead(200, { 'Content-Type': TYPES[path.extname(url)], 'Content-Encoding': 'gzip' }).end(files.get(url))
+    return response
+      .writeHead(200, { 'Content-Type': TYPES[path.extname(url)], 'Content-Encoding': 'gzip' })
+      .end(files.get(url))
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   return server
@@ -50,7 +66,9 @@ export default async ({ results, rounds }) => {
     const session = await page.context().newCDPSession(page)
     await session.send('Network.enable')
     await session.send('Network.emulateNetworkConditions', NETWORK)
-    const committed = page.waitForEvent('console', (message) => message.text().startsWith('committed'))
+    const committed = page.waitForEvent('console', (message) =>
+      message.text().startsWith('committed'),
+    )
     await page.goto(`http://127.0.0.1:${server.address().port}/${file}`)
     results.add('load time', who, 'ms', Number((await committed).text().split(' ')[1]), WASM)
     // The workers may load after the first action.
@@ -61,7 +79,10 @@ export default async ({ results, rounds }) => {
   for (const _ of rounds()) {
     await (await open('preload.html', 'first page with preload link')).close()
     const page = await open('plain.html', 'first page')
-    const chain = ['/plain.html', ...['browser.js', 'conflux.js', 'conflux_bg.wasm'].map((name) => PACKAGE + name)]
+    const chain = [
+      '/plain.html',
+      ...['browser.js', 'conflux.js', 'conflux_bg.wasm'].map((name) => PACKAGE + name),
+    ]
     results.add('load time', 'downloads only', 'ms', await page.evaluate(download, chain), WASM)
     results.add('load time', WASM, 'ms', await page.evaluate(download, chain.slice(-1)), WASM)
     await page.close()

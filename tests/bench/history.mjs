@@ -19,21 +19,40 @@ const collection = await import(pathToFileURL(path.join(packageDir, 'collection.
 
 /** The page runs these too, so they get the collection's functions as an argument. */
 const REDUCERS = {
-  collection: ({ empty, set }) => (strokes = empty, stroke) => (stroke ? set(strokes, stroke.id, stroke) : strokes),
-  'copied list': () => (strokes = [], stroke) => (stroke ? [...strokes, stroke] : strokes),
+  collection:
+    ({ empty, set }) =>
+    (strokes = empty, stroke) =>
+      stroke ? set(strokes, stroke.id, stroke) : strokes,
+  'copied list':
+    () =>
+    (strokes = [], stroke) =>
+      stroke ? [...strokes, stroke] : strokes,
 }
 
-const join = (relay, reduce) => conflux({ channel: { name: 'websocket', url: `ws://${relay.address}/ws`, room: 'board', WebSocket }, methods: { draw: (it) => it }, reduce })
+const join = (relay, reduce) =>
+  conflux({
+    channel: { name: 'websocket', url: `ws://${relay.address}/ws`, room: 'board', WebSocket },
+    methods: { draw: (it) => it },
+    reduce,
+  })
 
 /** Runs in the page. */
 const explore = async ([url, source]) => {
-  const [{ default: conflux }, { openHistory, timeline }, collection] = await Promise.all(['browser', 'history', 'collection'].map((name) => import(`/conflux-wasm/${name}.js`)))
-  const node = conflux({ channel: { name: 'websocket', url, room: 'board' }, storage: 'memory', methods: {}, reduce: (0, eval)(source)(collection) })
+  const [{ default: conflux }, { openHistory, timeline }, collection] = await Promise.all(
+    ['browser', 'history', 'collection'].map((name) => import(`/conflux-wasm/${name}.js`)),
+  )
+  const node = conflux({
+    channel: { name: 'websocket', url, room: 'board' },
+    storage: 'memory',
+    methods: {},
+    reduce: (0, eval)(source)(collection),
+  })
   await node.ready
   const time = async (work, begin = performance.now()) => [await work(), performance.now() - begin]
   const [history, first] = await time(() => openHistory(node))
   const [{ last }, jumps, frames] = [await history.range(), [], []]
-  for (let i = 1; i <= 20; i++) jumps.push((await time(() => history.goTo(last.index * ((i * 0.618) % 1))))[1])
+  for (let i = 1; i <= 20; i++)
+    jumps.push((await time(() => history.goTo(last.index * ((i * 0.618) % 1))))[1])
   await history.goTo(last.index / 2)
   const { shadowRoot } = document.body.appendChild(timeline(history))
   while (!shadowRoot.querySelector('li')) await new Promise(requestAnimationFrame)
@@ -56,14 +75,28 @@ export default async ({ results, rounds }) => {
   for (const [who, reducerOf] of Object.entries(REDUCERS)) {
     await withRelay(['--history', '1', '--allow-origin', site.origin], async (relay, folder) => {
       const node = join(relay, reducerOf(collection))
-      const stroke = (id) => ({ id, points: Array.from({ length: 40 }, (_, i) => (id * 7 + i * 13) % 1200) })
-      for (let id = 0; id < STROKES; id += 250) await Promise.all(Array.from({ length: 250 }, (_, i) => node.perform('draw', [stroke(id + i)])))
+      const stroke = (id) => ({
+        id,
+        points: Array.from({ length: 40 }, (_, i) => (id * 7 + i * 13) % 1200),
+      })
+      for (let id = 0; id < STROKES; id += 250)
+        await Promise.all(
+          Array.from({ length: 250 }, (_, i) => node.perform('draw', [stroke(id + i)])),
+        )
       await node.close()
       const page = await openPage(await site.browser.newContext(), `${site.origin}/app.html`)
-      const { first, jumps, rate } = await page.evaluate(explore, [`ws://${relay.address}/ws`, String(reducerOf)])
+      const { first, jumps, rate } = await page.evaluate(explore, [
+        `ws://${relay.address}/ws`,
+        String(reducerOf),
+      ])
       await page.context().close()
       await run(process.env.CONFLUX_RELAY, ['backup', '--data', folder, path.join(folder, 'copy')])
-      results.add('disk space', who, 'MB', (await stat(path.join(folder, 'copy/rooms.sqlite'))).size / 1e6)
+      results.add(
+        'disk space',
+        who,
+        'MB',
+        (await stat(path.join(folder, 'copy/rooms.sqlite'))).size / 1e6,
+      )
       results.add('first picture', who, 'ms', first)
       results.add('random jump', who, 'ms', jumps)
       results.add('playback', who, 'frames per s', rate)
@@ -71,7 +104,13 @@ export default async ({ results, rounds }) => {
   }
   await site.close()
   for (const round of rounds(21)) {
-    for (const [who, args] of inTurn([['with --history', ['--history', '1']], ['without', []]], round)) {
+    for (const [who, args] of inTurn(
+      [
+        ['with --history', ['--history', '1']],
+        ['without', []],
+      ],
+      round,
+    )) {
       await withRelay(args, async (relay) => {
         const node = join(relay, (count = 0) => count + 1)
         await node.ready

@@ -1,4 +1,5 @@
-// Large states in real tabs: a perform beside its reducer, the longest task, and a new tab after heavy work.
+// Large states in real tabs: a perform beside its reducer, the longest task, and a new tab after
+// heavy work.
 import { BUILDS } from './builds.mjs'
 import { openProfile, waitFor } from './profile.mjs'
 import { inTurn } from './table.mjs'
@@ -20,7 +21,8 @@ const TOGETHER = 'the reducer in three tabs at once'
 const all = (tabs, call) => Promise.all(tabs.map(call))
 
 const measure = async (results, profile, build, { size, shapes, singles, series }, cluster) => {
-  const add = (what, who, samples, reference) => results.add(`${size}: ${what}`, who, 'ms', samples, reference)
+  const add = (what, who, samples, reference) =>
+    results.add(`${size}: ${what}`, who, 'ms', samples, reference)
   const isCurrent = build === BUILDS[0]
   const open = async () => {
     const tab = await profile.open('large')
@@ -29,16 +31,26 @@ const measure = async (results, profile, build, { size, shapes, singles, series 
   }
   const tabs = [await open(), await open(), await open()]
   await profile.quiet()
-  if (isCurrent) add('performs in a row', TOGETHER, (await all(tabs, (tab) => tab.reducer(shapes, series))).flat(), TOGETHER)
+  if (isCurrent)
+    add(
+      'performs in a row',
+      TOGETHER,
+      (await all(tabs, (tab) => tab.reducer(shapes, series))).flat(),
+      TOGETHER,
+    )
 
   for (const tab of tabs) await tab.join(cluster)
   const hasThreeVoters = ({ members, learners }) => members.length === 3 && learners.length === 0
-  const settled = () => waitFor(async () => (await all(tabs, (tab) => tab.status())).every(hasThreeVoters))
+  const settled = () =>
+    waitFor(async () => (await all(tabs, (tab) => tab.status())).every(hasThreeVoters))
   const idle = () => all(tabs, (tab) => tab.read())
   /** A long task can cost the leader its role. */
   const leader = async () => {
     await idle()
-    return tabs[(await all(tabs, (tab) => tab.status())).findIndex(({ role }) => role === 'leader')] ?? leader()
+    return (
+      tabs[(await all(tabs, (tab) => tab.status())).findIndex(({ role }) => role === 'leader')] ??
+      leader()
+    )
   }
   await settled()
   const counter = await (await leader()).performs(30)
@@ -64,7 +76,14 @@ const measure = async (results, profile, build, { size, shapes, singles, series 
     await settled()
   }
   for (let i = 0; i < 3; i++) {
-    await joinAfter('right after performs', async () => add('performs in a row', build.name, await (await leader()).performs(series + i, true), TOGETHER))
+    await joinAfter('right after performs', async () =>
+      add(
+        'performs in a row',
+        build.name,
+        await (await leader()).performs(series + i, true),
+        TOGETHER,
+      ),
+    )
   }
 
   // Every 1,024 entries the tabs check the state, and then store it.
@@ -81,7 +100,9 @@ export default async ({ results, rounds, quick }) => {
   const profile = await openProfile()
   let runs = 0
   for (const round of rounds(quick ? 1 : 3)) {
-    for (const size of SIZES) for (const build of inTurn(BUILDS, round)) await measure(results, profile, build, size, `large-${runs++}`)
+    for (const size of SIZES)
+      for (const build of inTurn(BUILDS, round))
+        await measure(results, profile, build, size, `large-${runs++}`)
   }
   await profile.close()
 }

@@ -1,4 +1,5 @@
-// Chromium with a profile on disk. Playwright's own contexts are private windows, whose IndexedDB is in memory.
+// Chromium with a profile on disk. Playwright's own contexts are private windows, whose IndexedDB
+// is in memory.
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { chromium } from 'playwright-core'
@@ -13,22 +14,42 @@ export const openProfile = async () => {
   const site = await serveSite()
   // Otherwise measuring memory waits up to 20 s for a garbage collection.
   const eager = '--enable-blink-features=ForceEagerMeasureMemory'
-  const context = await chromium.launchPersistentContext('', { executablePath, args: [...args, eager], viewport: { width: 640, height: 400 } })
+  const context = await chromium.launchPersistentContext('', {
+    executablePath,
+    args: [...args, eager],
+    viewport: { width: 640, height: 400 },
+  })
   const session = await context.browser().newBrowserCDPSession()
   const pages = []
-  const cpuSeconds = async () => (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0)
+  const cpuSeconds = async () =>
+    (await session.send('SystemInfo.getProcessInfo')).processInfo.reduce(
+      (sum, { cpuTime }) => sum + cpuTime,
+      0,
+    )
   return {
     cpuSeconds,
     origin: site.origin,
-    /** Opens a window with a module of page/apps. The result calls that module's functions in the tab. */
+    /**
+     * Opens a window with a module of page/apps. The result calls that module's functions in the
+     * tab.
+     */
     async open(module) {
       // A tab behind another one paints once a second.
-      const [page] = await Promise.all([context.waitForEvent('page'), session.send('Target.createTarget', { url: 'about:blank', newWindow: true })])
+      const [page] = await Promise.all([
+        context.waitForEvent('page'),
+        session.send('Target.createTarget', { url: 'about:blank', newWindow: true }),
+      ])
       page.on('pageerror', (error) => assert.fail(error))
       await page.goto(`${site.origin}/app.html`)
       pages.push(page)
       const url = `/apps/${module}.js`
-      const call = (name) => (...args) => page.evaluate(async ([url, name, args]) => (await import(url))[name](...args), [url, name, args])
+      const call =
+        (name) =>
+        (...args) =>
+          page.evaluate(
+            async ([url, name, args]) => (await import(url))[name](...args),
+            [url, name, args],
+          )
       const names = await page.evaluate(async (url) => Object.keys(await import(url)), url)
       return { ...Object.fromEntries(names.map((name) => [name, call(name)])), page }
     },

@@ -7,9 +7,15 @@ export const compares =
   'store and in the node, and with `sync` it compares the states. For the last rows, the tabs concurrently append 1,000 items to one list.'
 
 const PLAIN = 'Redux Toolkit'
-const WAYS = [[PLAIN, 'plain'], ['redux-state-sync', 'sync'], ['conflux-wasm', 'conflux'], ['conflux-wasm, `sync`', 'changes']]
+const WAYS = [
+  [PLAIN, 'plain'],
+  ['redux-state-sync', 'sync'],
+  ['conflux-wasm', 'conflux'],
+  ['conflux-wasm, `sync`', 'changes'],
+]
 
-const call = (page, name, ...args) => page.evaluate(async ([name, args]) => (await import('/redux.js'))[name](...args), [name, args])
+const call = (page, name, ...args) =>
+  page.evaluate(async ([name, args]) => (await import('/redux.js'))[name](...args), [name, args])
 
 export default async ({ results, rounds, quick }) => {
   const site = await openSite()
@@ -19,11 +25,28 @@ export default async ({ results, rounds, quick }) => {
       for (const page of pages) await call(page, 'start', way, `redux-${way}-${round}`)
       const times = await call(pages[0], 'shared', quick ? 10 : 30)
       results.add('a local dispatch', who, 'µs', await call(pages[0], 'local'), PLAIN)
-      results.add('a shared dispatch, 10,000 entities', who, 'ms', times.map(({ returned }) => returned), PLAIN)
-      if (['conflux', 'changes'].includes(way)) results.add('a shared dispatch, until committed', who, 'ms', times.map(({ committed }) => committed))
+      results.add(
+        'a shared dispatch, 10,000 entities',
+        who,
+        'ms',
+        times.map(({ returned }) => returned),
+        PLAIN,
+      )
+      if (['conflux', 'changes'].includes(way))
+        results.add(
+          'a shared dispatch, until committed',
+          who,
+          'ms',
+          times.map(({ committed }) => committed),
+        )
       if (way !== 'plain') {
         const states = await Promise.all(pages.map((page, tab) => call(page, 'race', tab)))
-        results.add('different states in 3 tabs after 1,000 actions', who, 'states', new Set(states).size)
+        results.add(
+          'different states in 3 tabs after 1,000 actions',
+          who,
+          'states',
+          new Set(states).size,
+        )
       }
       await close()
     }

@@ -1,4 +1,5 @@
-// A server of the `services` benchmark, in its own process: `conflux URL KEY` or `hocuspocus DATABASE PORT`.
+// A server of the `services` benchmark, in its own process: `conflux URL KEY` or
+// `hocuspocus DATABASE PORT`.
 import { createRequire } from 'node:module'
 import pg from 'pg'
 import { app, serveRooms } from '../relay/service.mjs'
@@ -14,11 +15,17 @@ const servers = {
   },
   async hocuspocus(connectionString, port) {
     const require = createRequire(`${process.env.CONFLUX_COMPETITORS}/`)
-    const [{ Server }, { Database }] = [require('@hocuspocus/server'), require('@hocuspocus/extension-database')]
+    const [{ Server }, { Database }] = [
+      require('@hocuspocus/server'),
+      require('@hocuspocus/extension-database'),
+    ]
     const pool = new pg.Pool({ connectionString })
     const database = new Database({
-      fetch: async ({ documentName }) => (await pool.query('SELECT data FROM documents WHERE name = $1', [documentName])).rows[0].data,
-      store: ({ documentName, state }) => pool.query('UPDATE documents SET data = $2 WHERE name = $1', [documentName, state]),
+      fetch: async ({ documentName }) =>
+        (await pool.query('SELECT data FROM documents WHERE name = $1', [documentName])).rows[0]
+          .data,
+      store: ({ documentName, state }) =>
+        pool.query('UPDATE documents SET data = $2 WHERE name = $1', [documentName, state]),
     })
     const server = new Server({ extensions: [database], quiet: true, stopOnSignals: false })
     // Its own `listen` ignores the address.

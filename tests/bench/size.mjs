@@ -38,7 +38,14 @@ const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 
 
 export default async ({ results, rounds }) => {
   for (const _ of rounds(1)) {
-    results.add('gzipped', OWN, 'KB', kilobytes((await downloads(packageDir)).map(({ bytes }) => bytes)), OWN)
-    for (const [who, contents] of Object.entries(PAGES)) results.add('gzipped', who, 'KB', kilobytes(await bundle(contents)), OWN)
+    results.add(
+      'gzipped',
+      OWN,
+      'KB',
+      kilobytes((await downloads(packageDir)).map(({ bytes }) => bytes)),
+      OWN,
+    )
+    for (const [who, contents] of Object.entries(PAGES))
+      results.add('gzipped', who, 'KB', kilobytes(await bundle(contents)), OWN)
   }
 }

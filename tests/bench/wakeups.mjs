@@ -14,22 +14,28 @@ const measureLateness = async (t, results, [total, soon, span]) => {
   const lateness = []
   let finish
   const finished = new Promise((resolve) => (finish = resolve))
-  const service = await serve(t, server, timers(({ due }, now) => lateness.push(now - due) === soon && finish()))
+  const service = await serve(
+    t,
+    server,
+    timers(({ due }, now) => lateness.push(now - due) === soon && finish()),
+  )
   const schedule = (count, dueOf) => {
     let next = 0
-    return Promise.all(Array.from({ length: 25 }, async () => {
-      for (let n; (n = next++) < count;) {
-        const node = user(t, server, `doc-${count}-${n}`)
-        await node.perform('append', [{ id: 'timer', due: dueOf(n) }])
-        await node.close()
-      }
-    }))
+    return Promise.all(
+      Array.from({ length: 25 }, async () => {
+        for (let n; (n = next++) < count;) {
+          const node = user(t, server, `doc-${count}-${n}`)
+          await node.perform('append', [{ id: 'timer', due: dueOf(n) }])
+          await node.close()
+        }
+      }),
+    )
   }
   const began = Date.now()
   await schedule(total - soon, () => Date.now() + DAY)
   // Late enough that these rooms are asleep too.
-  const first = Date.now() + 2 * (Date.now() - began) * soon / (total - soon) + 5_000
-  await schedule(soon, (n) => Math.round(first + n * span / soon))
+  const first = Date.now() + (2 * (Date.now() - began) * soon) / (total - soon) + 5_000
+  await schedule(soon, (n) => Math.round(first + (n * span) / soon))
   await idle(service)
   await finished
   for (const ms of lateness) results.add('effect of a sleeping room, lateness', OWN, 'ms', ms)
@@ -41,13 +47,26 @@ const measureGuard = async (t, results, rounds) => {
   const server = await secured(t, ['--memory'])
   for (const round of rounds(5)) {
     for (const methodTimeout of [0, 10_000]) {
-      const service = await serve(t, server, { methodTimeout, idleTimeout: 10_000, reduce: (count = 0) => count + 1 })
-      const perform = () => server.perform({ method: 'pid' }, { room: `doc-${round}-${methodTimeout}`, token: judgeToken() })
+      const service = await serve(t, server, {
+        methodTimeout,
+        idleTimeout: 10_000,
+        reduce: (count = 0) => count + 1,
+      })
+      const perform = () =>
+        server.perform(
+          { method: 'pid' },
+          { room: `doc-${round}-${methodTimeout}`, token: judgeToken() },
+        )
       await perform()
       const before = process.cpuUsage()
       for (let i = 0; i < 300; i++) await perform()
       const { user, system } = process.cpuUsage(before)
-      results.add(`CPU per HTTP perform, methodTimeout: ${methodTimeout}`, OWN, 'ms', (user + system) / 300_000)
+      results.add(
+        `CPU per HTTP perform, methodTimeout: ${methodTimeout}`,
+        OWN,
+        'ms',
+        (user + system) / 300_000,
+      )
       await service.close()
     }
   }

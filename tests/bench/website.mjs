@@ -18,9 +18,15 @@ const serve = async () => {
   const zipped = new Map()
   const gzip = ({ path: name }, response) => {
     if (!zipped.has(name)) zipped.set(name, gzipSync(readFileSync(path.join(folder, name))))
-    response.type(path.extname(name)).set({ 'Content-Encoding': 'gzip', 'Cache-Control': 'max-age=600' }).end(zipped.get(name))
+    response
+      .type(path.extname(name))
+      .set({ 'Content-Encoding': 'gzip', 'Cache-Control': 'max-age=600' })
+      .end(zipped.get(name))
   }
-  const server = express().use('/gzip', gzip).use('/plain', express.static(folder, { maxAge: 600_000 })).listen(0, '127.0.0.1')
+  const server = express()
+    .use('/gzip', gzip)
+    .use('/plain', express.static(folder, { maxAge: 600_000 }))
+    .listen(0, '127.0.0.1')
   await once(server, 'listening')
   return server
 }
@@ -35,21 +41,43 @@ const openThrottled = async (context, url, isReady = 'window.node !== undefined'
   return page
 }
 
-const whenCommitted = async (page) => (await page.waitForFunction('Object.keys(node.getState().notes).length > 0 && performance.now()')).jsonValue()
+const whenCommitted = async (page) =>
+  (
+    await page.waitForFunction('Object.keys(node.getState().notes).length > 0 && performance.now()')
+  ).jsonValue()
 
 export default async ({ results, rounds }) => {
   const [server, browser] = await Promise.all([serve(), launch()])
   const origin = `http://127.0.0.1:${server.address().port}`
   for (const _ of rounds()) {
-    for (const [prefix, who] of [['gzip', 'with gzip'], ['plain', 'without gzip']]) {
+    for (const [prefix, who] of [
+      ['gzip', 'with gzip'],
+      ['plain', 'without gzip'],
+    ]) {
       const [context, url] = [await browser.newContext(), `${origin}/${prefix}/demo/index.html`]
-      const home = await openThrottled(context, `${origin}/${prefix}/index.html`, "performance.getEntriesByName('first-contentful-paint').length > 0")
-      results.add('home page, first text', who, 'ms', await home.evaluate("performance.getEntriesByName('first-contentful-paint')[0].startTime"), 'with gzip')
+      const home = await openThrottled(
+        context,
+        `${origin}/${prefix}/index.html`,
+        "performance.getEntriesByName('first-contentful-paint').length > 0",
+      )
+      results.add(
+        'home page, first text',
+        who,
+        'ms',
+        await home.evaluate("performance.getEntriesByName('first-contentful-paint')[0].startTime"),
+        'with gzip',
+      )
       await home.close()
       const first = await openThrottled(context, url)
       await first.evaluate("document.querySelector('#add-note').click()")
       results.add('demo, first action', who, 'ms', await whenCommitted(first), 'with gzip')
-      results.add('demo, second tab', who, 'ms', await whenCommitted(await openThrottled(context, url)), 'with gzip')
+      results.add(
+        'demo, second tab',
+        who,
+        'ms',
+        await whenCommitted(await openThrottled(context, url)),
+        'with gzip',
+      )
       await context.close()
     }
     const page = await browser.newPage()
@@ -59,9 +87,19 @@ export default async ({ results, rounds }) => {
     await page.keyboard.press('Control+End')
     await page.keyboard.insertText("methods.cheer = () => ({ type: 'ADD', item: 'hooray' })")
     const typed = await page.evaluate('performance.now()')
-    await (await page.waitForFunction("document.querySelector('#A form:nth-child(3)')")).evaluate((form) => form.requestSubmit())
-    const shown = await page.waitForFunction("document.querySelector('#B pre').textContent.includes('hooray') && performance.now()")
-    results.add('playground, edit', 'playground', 'ms', (await shown.jsonValue()) - typed, 'playground')
+    await (
+      await page.waitForFunction("document.querySelector('#A form:nth-child(3)')")
+    ).evaluate((form) => form.requestSubmit())
+    const shown = await page.waitForFunction(
+      "document.querySelector('#B pre').textContent.includes('hooray') && performance.now()",
+    )
+    results.add(
+      'playground, edit',
+      'playground',
+      'ms',
+      (await shown.jsonValue()) - typed,
+      'playground',
+    )
     await page.close()
   }
   await browser.close()

@@ -1,4 +1,5 @@
-// What React, Vue, Svelte, Solid and react-redux expect of a store: every row runs with every library, in a browser.
+// What React, Vue, Svelte, Solid and react-redux expect of a store: every row runs with every
+// library, in a browser.
 import assert from 'node:assert/strict'
 import { createHmac } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -12,13 +13,17 @@ import { openPage, openSite } from './support.mjs'
 
 const LIBRARIES = ['react', 'vue', 'svelte', 'solid', 'redux']
 
-const compileSvelte = async ({ path }) => ({ contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code })
+const compileSvelte = async ({ path }) => ({
+  contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code,
+})
 const { outputFiles } = await build({
   entryPoints: ['tests/browser/bindings/page.js'],
   alias: { 'conflux-wasm': packageDir },
   external: ['/conflux-wasm/*'],
   nodePaths: [path.resolve('node_modules')],
-  plugins: [{ name: 'svelte', setup: ({ onLoad }) => onLoad({ filter: /\.svelte$/ }, compileSvelte) }],
+  plugins: [
+    { name: 'svelte', setup: ({ onLoad }) => onLoad({ filter: /\.svelte$/ }, compileSvelte) },
+  ],
   bundle: true,
   format: 'esm',
   write: false,
@@ -33,13 +38,25 @@ await page.waitForFunction('globalThis.reset')
 const KEY = 'a key that only this test uses for its tokens'
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
 await writeFile(path.join(folder, 'key'), KEY)
-const guarded = await startRelay({ args: ['--memory', '--allow-origin', site.origin, '--auth-key', path.join(folder, 'key')] })
+const guarded = await startRelay({
+  args: ['--memory', '--allow-origin', site.origin, '--auth-key', path.join(folder, 'key')],
+})
 after(() => guarded.stop().then(() => rm(folder, { recursive: true })))
 const channelFor = (room, role) => {
-  const parts = [{ alg: 'HS256' }, { room, role, sub: role, exp: Math.floor(Date.now() / 1000) + 600 }]
-  const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
+  const parts = [
+    { alg: 'HS256' },
+    { room, role, sub: role, exp: Math.floor(Date.now() / 1000) + 600 },
+  ]
+  const text = parts
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.')
   const token = `${text}.${createHmac('sha256', KEY).update(text).digest('base64url')}`
-  return JSON.stringify({ name: 'websocket', url: `ws://127.0.0.1:${guarded.port}/ws`, room, token })
+  return JSON.stringify({
+    name: 'websocket',
+    url: `ws://127.0.0.1:${guarded.port}/ws`,
+    room,
+    token,
+  })
 }
 
 const run = (code) => page.evaluate(code)
@@ -65,7 +82,10 @@ const typeInTheMiddle = async () => {
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.type('Miss Smith', { delay: 10 })
   await run('app.node.settled()')
-  assert.deepEqual(await page.$eval('input', (input) => [input.value, input.selectionStart]), ['Dear Miss Smith,', 15])
+  assert.deepEqual(await page.$eval('input', (input) => [input.value, input.selectionStart]), [
+    'Dear Miss Smith,',
+    15,
+  ])
 }
 
 const ROWS = {
@@ -83,7 +103,10 @@ const ROWS = {
     await shows('0:')
     await run("app.transition(); app.set({ title: 'one' }).then(() => app.set({ title: 'two' }))")
     await shows('1:two')
-    assert.deepEqual([await page.inputValue('input'), await run('app.selections')], ['two', ['first']])
+    assert.deepEqual(
+      [await page.inputValue('input'), await run('app.selections')],
+      ['two', ['first']],
+    )
   },
   async "late hydration keeps the server's element and updates its text, class and href"(library) {
     const html = '<a href="#first" class="first">first</a>'
@@ -92,7 +115,11 @@ const ROWS = {
     const served = { svelte, solid: html.replace('<a', '<a data-hk="0"') }[library] ?? html
     await run(`app.link('${served}')`)
     await until("app.served.textContent === 'late'")
-    assert.deepEqual(await run('[app.served.isConnected, app.served.className, app.served.hash]'), [true, 'late', '#late'])
+    assert.deepEqual(await run('[app.served.isConnected, app.served.className, app.served.hash]'), [
+      true,
+      'late',
+      '#late',
+    ])
     assert.doesNotMatch(await run('app.served.outerHTML'), /first/)
   },
   async 'a bound field drops a rejected character'() {
@@ -112,7 +139,9 @@ const ROWS = {
     await shows('0:hi you')
   },
   async 'a bound field drops what a read-only user types'(library) {
-    await run(`app.create({ channel: ${channelFor(library, 'write')} }).then(() => app.set({ title: 'hi' }))`)
+    await run(
+      `app.create({ channel: ${channelFor(library, 'write')} }).then(() => app.set({ title: 'hi' }))`,
+    )
     await run(`app.field(${channelFor(library, 'read')})`)
     await shows('0:hi')
     await page.fill('input', 'mine')
@@ -127,7 +156,8 @@ const ROWS = {
     await editAndLeave('edit', 'b')
     await firstCloses()
     assert.deepEqual(await run("app.saved('a')"), ['edit'])
-    const isMixed = ({ room, nodeRoom = room, note }) => nodeRoom !== room || (room === 'b' && note === 'of a')
+    const isMixed = ({ room, nodeRoom = room, note }) =>
+      nodeRoom !== room || (room === 'b' && note === 'of a')
     assert.deepEqual([(await run('app.seen')).filter(isMixed), await run('app.lost')], [[], []])
   },
   async 'going back during an outage keeps the order'() {
@@ -142,7 +172,10 @@ const ROWS = {
   async 'an edit that the old node gives up is reported'(library) {
     await openEditor({ isolated: true }, 50)
     // A store's time limit is fixed, so its timer is shortened.
-    if (library === 'redux') await run('app.timer = setTimeout.bind(window); void (setTimeout = (f, ms, ...rest) => app.timer(f, ms === 10000 ? 50 : ms, ...rest))')
+    if (library === 'redux')
+      await run(
+        'app.timer = setTimeout.bind(window); void (setTimeout = (f, ms, ...rest) => app.timer(f, ms === 10000 ? 50 : ms, ...rest))',
+      )
     await editAndLeave('edit', 'b')
     await run('void (setTimeout = app.timer ?? setTimeout)')
     await firstCloses()
@@ -151,7 +184,9 @@ const ROWS = {
   async 'logout closes background nodes, and those that are left afterwards'() {
     await openEditor({ isolated: true })
     await editAndLeave('one', 'b')
-    await run("app.node.simulate({ isolated: true }); import('/conflux-wasm/background.js').then(({ logout }) => logout())")
+    await run(
+      "app.node.simulate({ isolated: true }); import('/conflux-wasm/background.js').then(({ logout }) => logout())",
+    )
     assert.deepEqual(await run('[app.first.status().phase, app.lost]'), ['closed', ['one']])
     await editAndLeave('two', 'a')
     await page.waitForFunction('app.lost.length === 2', null, { timeout: 9000 }) // Below every time limit.
@@ -175,20 +210,29 @@ for (const [row, test] of Object.entries(ROWS)) {
 
 describe('components show a history as they show a node', () => {
   for (const library of LIBRARIES.filter((it) => it !== 'redux')) {
-    it(library, cell(library, async () => {
-      await run("app.past(['one', 'two'])")
-      await shows('0:two')
-      await run('app.history.entries().then(([{ index }]) => app.history.goTo(index))')
-      await shows('0:one')
-    }))
+    it(
+      library,
+      cell(library, async () => {
+        await run("app.past(['one', 'two'])")
+        await shows('0:two')
+        await run('app.history.entries().then(([{ index }]) => app.history.goTo(index))')
+        await shows('0:one')
+      }),
+    )
   }
 })
 
-it('useStatus does not turn a React transition into a blocking render', cell('react', async () => {
-  assert.equal(await run('app.slowTransition()'), 1)
-}))
+it(
+  'useStatus does not turn a React transition into a blocking render',
+  cell('react', async () => {
+    assert.equal(await run('app.slowTransition()'), 1)
+  }),
+)
 
-it('a provisional createStore keeps characters in place through react-redux', cell('redux', async () => {
-  await run('app.replicatedField()')
-  await typeInTheMiddle()
-}))
+it(
+  'a provisional createStore keeps characters in place through react-redux',
+  cell('redux', async () => {
+    await run('app.replicatedField()')
+    await typeInTheMiddle()
+  }),
+)

@@ -19,13 +19,27 @@ const allowsDataUrl = (page) =>
   })`)
 
 it('names the current version exactly, because a CDN caches each file of a range separately', async () => {
-  assert.equal(JSON.parse(await readFile(path.join(packageDir, 'package.json'), 'utf8')).version.split('-')[0], pinned)
+  assert.equal(
+    JSON.parse(await readFile(path.join(packageDir, 'package.json'), 'utf8')).version.split('-')[0],
+    pinned,
+  )
 })
 
 it('shares a state between two tabs, and starts the workers that the browser allows', async (t) => {
-  const names = ['browser.js', 'conflux.js', 'conflux_bg.wasm', 'offline.js', 'timer.js', 'ports.js']
+  const names = [
+    'browser.js',
+    'conflux.js',
+    'conflux_bg.wasm',
+    'offline.js',
+    'timer.js',
+    'ports.js',
+  ]
   const cors = (response) => void response.setHeader('access-control-allow-origin', '*')
-  const cdn = await serve(t, packageDir, Object.fromEntries(names.map((name) => [`/${name}`, cors])))
+  const cdn = await serve(
+    t,
+    packageDir,
+    Object.fromEntries(names.map((name) => [`/${name}`, cors])),
+  )
   // Records the workers that have answered.
   const spy = `<script>
     answered = new Set()
@@ -41,12 +55,15 @@ it('shares a state between two tabs, and starts the workers that the browser all
     // Only hidden pages use the timer.
     Object.defineProperty(document, 'hidden', { value: true })
   </script>`
-  const origin = await serve(t, 'no-files', { '/': html.replace(CDN, cdn).replace('<button', `${spy}$&`) })
+  const origin = await serve(t, 'no-files', {
+    '/': html.replace(CDN, cdn).replace('<button', `${spy}$&`),
+  })
   const browser = await launch()
   const context = await browser.newContext()
   t.after(() => context.close().then(() => browser.close()))
   const tabs = [await openPage(context, origin), await openPage(context, origin)]
-  for (const tab of tabs) await tab.waitForFunction("document.querySelector('button').onclick !== null")
+  for (const tab of tabs)
+    await tab.waitForFunction("document.querySelector('button').onclick !== null")
   await tabs[1].evaluate("document.querySelector('button').click()")
   const workers = (await allowsDataUrl(await openPage(context, cdn))) ? 2 : 1
   const isDone = `document.querySelector('button').textContent === '1' && answered.size === ${workers}`

@@ -8,15 +8,30 @@ const { site, browser } = await openSite()
 
 /** Runs in a page. The hash depends on every action and their order. */
 const startNode = async ({ version, maxBytes, ballast }) => {
-  const [{ default: conflux }, { openHistory, recordHistory }] = await Promise.all([import('/conflux-wasm/browser.js'), import('/conflux-wasm/history.js')])
-  const reduce = (state = { hash: 0, ...(ballast && { ballast: 'x'.repeat(ballast) }) }, action) => (action ? { ...state, hash: (state.hash * 31 + action.id) % 1e9 } : state)
-  const node = conflux({ cluster: 'history', channel: { name: 'broadcast' }, version, migrate: (state) => ({ ...state, migrated: true }), methods: { add: (action) => action }, reduce })
+  const [{ default: conflux }, { openHistory, recordHistory }] = await Promise.all([
+    import('/conflux-wasm/browser.js'),
+    import('/conflux-wasm/history.js'),
+  ])
+  const reduce = (state = { hash: 0, ...(ballast && { ballast: 'x'.repeat(ballast) }) }, action) =>
+    action ? { ...state, hash: (state.hash * 31 + action.id) % 1e9 } : state
+  const node = conflux({
+    cluster: 'history',
+    channel: { name: 'broadcast' },
+    version,
+    migrate: (state) => ({ ...state, migrated: true }),
+    methods: { add: (action) => action },
+    reduce,
+  })
   recordHistory(node, { maxBytes })
   const truth = {}
   node.on('commit', ({ action, isOwn }) => isOwn && (truth[action.id] = node.getState()))
   const add = async (first, count) => {
     // The padding makes nodes take snapshots often.
-    await Promise.all(Array.from({ length: count }, (_, i) => node.perform('add', [{ id: first + i, padding: 'x'.repeat(500) }])))
+    await Promise.all(
+      Array.from({ length: count }, (_, i) =>
+        node.perform('add', [{ id: first + i, padding: 'x'.repeat(500) }]),
+      ),
+    )
     return ballast ? {} : truth
   }
   Object.assign(globalThis, { node, add, open: () => openHistory(node) })
@@ -41,9 +56,13 @@ const world = async (t, options) => {
     },
     /** Checks the state at the chosen entries. Returns the ids of all actions, and the gaps. */
     async check(page, choose) {
-      const [entries, { gaps }] = await page.evaluate('open().then((it) => Promise.all([(globalThis.past = it).entries({ limit: Infinity }), it.range()]))')
+      const [entries, { gaps }] = await page.evaluate(
+        'open().then((it) => Promise.all([(globalThis.past = it).entries({ limit: Infinity }), it.range()]))',
+      )
       for (const { index, action } of choose(entries)) {
-        const [moment, state] = await page.evaluate(`past.goTo(${index}).then(() => [past.moment, past.getState()])`)
+        const [moment, state] = await page.evaluate(
+          `past.goTo(${index}).then(() => [past.moment, past.getState()])`,
+        )
         const isOld = self.version > 1 && !self.truth[action.id].migrated
         if (isOld) assert.deepEqual([moment.isMigrated, state.migrated], [true, true])
         else assert.deepEqual([moment.index, state], [index, self.truth[action.id]])
@@ -66,7 +85,8 @@ for (let seed = 1; seed <= 2 * ROUNDS; seed++) {
     const atRisk = new Set()
     const end = async (how, page = random.pick(pages)) => {
       await Promise.all(pages.map((other) => other !== page && written(other)))
-      if (!pages.some((other) => other !== page && other.since <= page.unwritten)) for (const id of upTo(app.id, page.unwritten)) atRisk.add(id)
+      if (!pages.some((other) => other !== page && other.since <= page.unwritten))
+        for (const id of upTo(app.id, page.unwritten)) atRisk.add(id)
       pages = pages.filter((other) => other !== page)
       await how(page)
     }
@@ -85,18 +105,31 @@ for (let seed = 1; seed <= 2 * ROUNDS; seed++) {
     }
     for (const deck = [...Object.keys(steps), 'open', 'open', 'kill']; ;) {
       if (pages.length === 0) await steps.open()
-      for (const page of pages) Object.assign(page, { since: page.since ?? app.id + 1, unwritten: page.unwritten ?? app.id + 1 })
+      for (const page of pages)
+        Object.assign(page, {
+          since: page.since ?? app.id + 1,
+          unwritten: page.unwritten ?? app.id + 1,
+        })
       await app.add(random.pick(pages), 1 + random.below(300))
       await Promise.all(pages.map((page) => page.evaluate('node.read()')))
       if (deck.length === 0) break
-      if (random.chance(2, 3)) for (const page of pages) page.unwritten = await written(page).then(() => app.id + 1)
+      if (random.chance(2, 3))
+        for (const page of pages) page.unwritten = await written(page).then(() => app.id + 1)
       await steps[deck.splice(random.below(deck.length), 1)[0]]()
     }
     await Promise.all(pages.map(written))
-    const { ids, gaps } = await app.check(pages[0], (entries) => Array.from({ length: 40 }, () => random.pick(entries)))
+    const { ids, gaps } = await app.check(pages[0], (entries) =>
+      Array.from({ length: 40 }, () => random.pick(entries)),
+    )
     const missing = upTo(app.id).filter((id) => !ids.includes(id))
-    assert.deepEqual(ids, upTo(app.id).filter((id) => !missing.includes(id)))
-    assert.deepEqual(missing.filter((id) => !atRisk.has(id)), [])
+    assert.deepEqual(
+      ids,
+      upTo(app.id).filter((id) => !missing.includes(id)),
+    )
+    assert.deepEqual(
+      missing.filter((id) => !atRisk.has(id)),
+      [],
+    )
     assert.ok(gaps.length === 0 || missing.length > 0)
     t.diagnostic(`${ids.length} actions, ${missing.length} missing, ${gaps.length} gaps`)
   })
@@ -109,7 +142,8 @@ it('has a gap after storage has failed, and the cluster continues', async (t) =>
   await written(page)
   await page.evaluate(() => {
     const real = indexedDB.open.bind(indexedDB)
-    indexedDB.open = (name, version) => (name.includes('-history:') ? real(name, 0) : real(name, version))
+    indexedDB.open = (name, version) =>
+      name.includes('-history:') ? real(name, 0) : real(name, version)
   })
   await app.add(page, 50)
   assert.equal(await page.evaluate('open().catch(({ code }) => code)'), 'STORAGE_FAILED')
@@ -119,15 +153,22 @@ it('has a gap after storage has failed, and the cluster continues', async (t) =>
   assert.deepEqual([ids, gaps.length], [[...upTo(50), ...upTo(150, 101)], 1])
 })
 
-/** Holds back the timers of a page's recorder, as a browser does in a hidden tab. `release()` runs them. */
-const throttle = (page) => page.evaluate(() => {
-  const [real, held] = [setTimeout, []]
-  globalThis.setTimeout = (run, ...rest) => (new Error().stack.includes('/history.js') ? held.push(run) && real(() => {}) : real(run, ...rest))
-  globalThis.release = () => {
-    globalThis.setTimeout = real
-    return Promise.all(held.map((run) => run()))
-  }
-})
+/**
+ * Holds back the timers of a page's recorder, as a browser does in a hidden tab. `release()` runs
+ * them.
+ */
+const throttle = (page) =>
+  page.evaluate(() => {
+    const [real, held] = [setTimeout, []]
+    globalThis.setTimeout = (run, ...rest) =>
+      new Error().stack.includes('/history.js')
+        ? held.push(run) && real(() => {})
+        : real(run, ...rest)
+    globalThis.release = () => {
+      globalThis.setTimeout = real
+      return Promise.all(held.map((run) => run()))
+    }
+  })
 
 it('closes a gap when the tab that has the missing actions writes late', async (t) => {
   const app = await world(t)
@@ -162,15 +203,19 @@ it('of the next cluster is not touched by a tab that learns of destroy() late', 
   await stale.evaluate('release()')
   assert.deepEqual((await app.check(next, some)).ids, upTo(10, 6))
   // The recorder's last transaction decides whether it deletes.
-  const deletes = await stale.evaluate(() => new Promise((resolve) => {
-    indexedDB.deleteDatabase = () => resolve(true)
-    const { close } = IDBDatabase.prototype
-    IDBDatabase.prototype.close = function () {
-      if (this.name.includes('-history:')) setTimeout(resolve, 0, false)
-      close.call(this)
-    }
-    for (const listener of globalThis.late) listener.callback({ code: 'DESTROYED', message: '' })
-  }))
+  const deletes = await stale.evaluate(
+    () =>
+      new Promise((resolve) => {
+        indexedDB.deleteDatabase = () => resolve(true)
+        const { close } = IDBDatabase.prototype
+        IDBDatabase.prototype.close = function () {
+          if (this.name.includes('-history:')) setTimeout(resolve, 0, false)
+          close.call(this)
+        }
+        for (const listener of globalThis.late)
+          listener.callback({ code: 'DESTROYED', message: '' })
+      }),
+  )
   assert.equal(deletes, false)
 })
 
@@ -179,14 +224,21 @@ it('keeps states of at most three times the size of its actions', async (t) => {
   const page = await app.open()
   for (let i = 0; i < 12; i++) await app.add(page, 200).then(() => written(page))
   const [actions, states] = await page.evaluate(async () => {
-    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+    const done = (request) =>
+      new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
     const database = await done(indexedDB.open('conflux-history:history'))
     const read = (store) => done(database.transaction(store).objectStore(store).getAll())
-    return [(await read('actions')).map((row) => JSON.stringify(row).length), (await read('contents')).map(({ length }) => length)]
+    return [
+      (await read('actions')).map((row) => JSON.stringify(row).length),
+      (await read('contents')).map(({ length }) => length),
+    ]
   })
   const sum = (sizes) => sizes.reduce((a, b) => a + b)
   // The first state is the one that the history begins with.
-  assert.ok(states.length > 2 && sum(states.slice(1)) <= 3 * sum(actions), `${states} for ${sum(actions)}`)
+  assert.ok(
+    states.length > 2 && sum(states.slice(1)) <= 3 * sum(actions),
+    `${states} for ${sum(actions)}`,
+  )
 })
 
 it('goes to a time, stays within its limit, forgets on request, and is deleted by destroy()', async (t) => {
@@ -202,12 +254,18 @@ it('goes to a time, stays within its limit, forgets on request, and is deleted b
   const { ids } = await app.check(page, some)
   assert.deepEqual(ids, upTo(600, 601 - ids.length))
   assert.ok(ids.length > 150 && ids.length < 400, `${ids.length} actions`)
-  assert.deepEqual(await page.evaluate(`past.goTo(new Date(${time})).then(() => past.getState())`), app.truth[550])
+  assert.deepEqual(
+    await page.evaluate(`past.goTo(new Date(${time})).then(() => past.getState())`),
+    app.truth[550],
+  )
   await page.evaluate('past.entries({ limit: 20 }).then(([first]) => past.forget(first.index))')
   assert.deepEqual((await app.check(page, (entries) => entries)).ids, upTo(600, 581))
 
   await app.add(await app.open(), 5)
   await page.evaluate('node.destroy()')
-  await eventually(page, "indexedDB.databases().then((all) => !all.some(({ name }) => name.includes('-history:')))")
+  await eventually(
+    page,
+    "indexedDB.databases().then((all) => !all.some(({ name }) => name.includes('-history:')))",
+  )
   assert.deepEqual(await (await app.open()).evaluate('open().then((it) => it.entries())'), [])
 })

@@ -1,4 +1,5 @@
-// Loading the package in Chromium: failed requests, strict policies, service workers and prerendering.
+// Loading the package in Chromium: failed requests, strict policies, service workers and
+// prerendering.
 /* global make, errors */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -16,7 +17,8 @@ const browser = await launch()
 const relay = await startRelay({ args: ['--memory', '--allow-origin', '*'] })
 after(() => Promise.all([browser.close(), relay.stop()]))
 
-const room = (name) => JSON.stringify({ name: 'websocket', url: `ws://127.0.0.1:${relay.port}/ws`, room: name })
+const room = (name) =>
+  JSON.stringify({ name: 'websocket', url: `ws://127.0.0.1:${relay.port}/ws`, room: name })
 const open = async (t, routes) => {
   const context = await browser.newContext()
   t.after(() => context.close())
@@ -44,7 +46,9 @@ describe('the WebAssembly module', () => {
 
   it('may stay unavailable: the import succeeds, conflux() names the cause, and recovers', async (t) => {
     let requests = 0
-    const page = await open(t, { '/conflux_bg.wasm': (response) => void (response.statusCode = ++requests > 3 ? 200 : 503) })
+    const page = await open(t, {
+      '/conflux_bg.wasm': (response) => void (response.statusCode = ++requests > 3 ? 200 : 503),
+    })
     await importApp(page)
     assert.match(await page.evaluate(add), /^CANNOT_LOAD: .*503.*conflux_bg\.wasm/)
     await page.waitForFunction('try { Boolean(make()) } catch { false }')
@@ -56,16 +60,25 @@ describe('the WebAssembly module', () => {
       const page = await open(t, { '/app.js': counterApp(entry) })
       await page.evaluate('delete globalThis.WebAssembly')
       await importApp(page)
-      assert.match(await page.evaluate(add), /^CANNOT_LOAD: .*WebAssembly is disabled in this browser$/)
+      assert.match(
+        await page.evaluate(add),
+        /^CANNOT_LOAD: .*WebAssembly is disabled in this browser$/,
+      )
     })
   }
 })
 
 describe('the workers', () => {
-  const trusted = (name) => ['content-security-policy', `require-trusted-types-for 'script'; trusted-types ${name}`]
+  const trusted = (name) => [
+    'content-security-policy',
+    `require-trusted-types-for 'script'; trusted-types ${name}`,
+  ]
   const COEP = ['cross-origin-embedder-policy', 'require-corp']
 
-  /** Starts a node in a page with this header. The page claims to be hidden, so that the node needs both workers. */
+  /**
+   * Starts a node in a page with this header. The page claims to be hidden, so that the node needs
+   * both workers.
+   */
   const start = async (t, header, { routes, script = '' } = {}) => {
     const html = `<script>
       ${script}
@@ -80,7 +93,10 @@ describe('the workers', () => {
           }
         }
       })</script>`
-    const page = await open(t, { '/': (response) => response.setHeader(...header) && html, ...routes })
+    const page = await open(t, {
+      '/': (response) => response.setHeader(...header) && html,
+      ...routes,
+    })
     await importApp(page)
     assert.equal(await page.evaluate(add), 7)
     // A node that looks for its peer sets short timers.
@@ -88,7 +104,8 @@ describe('the workers', () => {
     return [await page.evaluate('outcome'), await page.evaluate('warnings')]
   }
 
-  it('run under Trusted Types', async (t) => assert.deepEqual(await start(t, trusted('conflux')), ['message', []]))
+  it('run under Trusted Types', async (t) =>
+    assert.deepEqual(await start(t, trusted('conflux')), ['message', []]))
 
   it("run with only the page's default policy", async (t) => {
     const script = "trustedTypes.createPolicy('default', { createScriptURL: String })"
@@ -97,10 +114,16 @@ describe('the workers', () => {
 
   it('run under COEP if their files have the header too', async (t) => {
     const route = (response) => void response.setHeader(...COEP)
-    assert.deepEqual(await start(t, COEP, { routes: { '/timer.js': route, '/ports.js': route } }), ['message', []])
+    assert.deepEqual(await start(t, COEP, { routes: { '/timer.js': route, '/ports.js': route } }), [
+      'message',
+      [],
+    ])
   })
 
-  for (const [name, header] of [['Trusted Types', trusted('other')], ['COEP', COEP]]) {
+  for (const [name, header] of [
+    ['Trusted Types', trusted('other')],
+    ['COEP', COEP],
+  ]) {
     it(`cause one warning when refused by ${name}`, async (t) => {
       const [outcome, warnings] = await start(t, header)
       assert.deepEqual([outcome, warnings.length], ['error', 1])
@@ -117,7 +140,9 @@ it('a service worker joins a room with the inline entry', async (t) => {
     await navigator.serviceWorker.register('/worker.js', { type: 'module' })
     const { active } = await navigator.serviceWorker.ready
     active.postMessage(0)
-    return new Promise((resolve) => (navigator.serviceWorker.onmessage = ({ data }) => resolve(data)))
+    return new Promise(
+      (resolve) => (navigator.serviceWorker.onmessage = ({ data }) => resolve(data)),
+    )
   })
   assert.equal(answer, 7)
 })
@@ -127,15 +152,28 @@ it('a release that adds a nested field without a new version is reported', async
   const release = async (initial, version) => {
     await page.reload()
     await importApp(page)
-    return page.evaluate(async ([initial, version]) => {
-      await make({ version, migrate: () => initial, reduce: (state = initial) => state }).ready
-      return errors.join()
-    }, [initial, version])
+    return page.evaluate(
+      async ([initial, version]) => {
+        await make({ version, migrate: () => initial, reduce: (state = initial) => state }).ready
+        return errors.join()
+      },
+      [initial, version],
+    )
   }
   assert.equal(await release({ view: { font: {} }, days: { '2026-01-01': 0 }, user: null }), '')
-  assert.equal(await release({ view: { font: {} }, days: { '2026-01-02': 0 }, user: { name: '' } }), '', 'data is not shape')
-  assert.match(await release({ view: { font: { size: 1 } }, days: {}, user: null }), /^VERSION_FORGOTTEN: the initial state has changed its shape/)
-  assert.equal(await release({ view: { font: { size: 1, bold: true } }, days: {}, user: null }, 2), '')
+  assert.equal(
+    await release({ view: { font: {} }, days: { '2026-01-02': 0 }, user: { name: '' } }),
+    '',
+    'data is not shape',
+  )
+  assert.match(
+    await release({ view: { font: { size: 1 } }, days: {}, user: null }),
+    /^VERSION_FORGOTTEN: the initial state has changed its shape/,
+  )
+  assert.equal(
+    await release({ view: { font: { size: 1, bold: true } }, days: {}, user: null }, 2),
+    '',
+  )
 })
 
 it('a prerendered page connects only when it is opened', async (t) => {
@@ -158,7 +196,12 @@ it('a prerendered page connects only when it is opened', async (t) => {
   })
   // Without Playwright, because an attached debugger disables prerendering.
   const profile = await mkdtemp(path.join(os.tmpdir(), 'conflux-profile-'))
-  const flags = ['--headless', '--remote-debugging-port=0', '--disable-features=Prerender2MemoryControls', `--user-data-dir=${profile}`]
+  const flags = [
+    '--headless',
+    '--remote-debugging-port=0',
+    '--disable-features=Prerender2MemoryControls',
+    `--user-data-dir=${profile}`,
+  ]
   const chrome = spawn(executablePath, [...args, ...flags, origin], { stdio: 'ignore' })
   t.after(async () => {
     if (chrome.kill()) await once(chrome, 'exit')

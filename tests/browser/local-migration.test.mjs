@@ -20,7 +20,8 @@ it('shows the stored copy migrated, and never stores or sends that state', async
         optimistic: true,
         migrate: (state) => ({ ...state, migratedAs: globalThis.node.status().role }),
         methods: { add: (text) => text },
-        reduce: (state = { texts: [] }, text) => (text ? { ...state, texts: [...state.texts, text] } : state),
+        reduce: (state = { texts: [] }, text) =>
+          text ? { ...state, texts: [...state.texts, text] } : state,
       })
     }, version)
     await page.waitForFunction('node.status().hasState')
@@ -32,7 +33,15 @@ it('shows the stored copy migrated, and never stores or sends that state', async
     assert.deepEqual(await start(2), { texts: ['a'], migratedAs: 'guest' })
     assert.deepEqual(await start(1), { texts: ['a'] })
     await start(2)
-    assert.deepEqual(await page.evaluate("globalThis.pending = node.perform('add', ['b']), node.getProvisionalState().texts"), ['a', 'b'])
+    assert.deepEqual(
+      await page.evaluate(
+        "globalThis.pending = node.perform('add', ['b']), node.getProvisionalState().texts",
+      ),
+      ['a', 'b'],
+    )
   })
-  assert.deepEqual(await page.evaluate('pending.then(() => node.getState())'), { texts: ['a', 'b'], migratedAs: 'judge' })
+  assert.deepEqual(await page.evaluate('pending.then(() => node.getState())'), {
+    texts: ['a', 'b'],
+    migratedAs: 'judge',
+  })
 })

@@ -1,8 +1,19 @@
-// Tabs of an earlier release and of this build in one browser: they work together, and finish each other's stored performs.
+// Tabs of an earlier release and of this build in one browser: they work together, and finish each
+// other's stored performs.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { RELEASES, release } from '../releases.mjs'
-import { KINDS, PAUSED, append, blank, expectState, newContext, open, prepare, room } from './saving.mjs'
+import {
+  KINDS,
+  PAUSED,
+  append,
+  blank,
+  expectState,
+  newContext,
+  open,
+  prepare,
+  room,
+} from './saving.mjs'
 import { openPage, unlocked } from './support.mjs'
 
 /** Like `open`, with an earlier release's package. */
@@ -11,7 +22,11 @@ const openOld = async ({ packageDir }, context, options, script = 'start().ready
   await page.route('**/conflux-wasm/*', (route) => {
     const name = route.request().url().split('/').pop()
     // 1d45822 has no such entry.
-    return route.fulfill(name === 'background.js' ? { contentType: 'text/javascript', body: '' } : { path: `${packageDir}/${name}` })
+    return route.fulfill(
+      name === 'background.js'
+        ? { contentType: 'text/javascript', body: '' }
+        : { path: `${packageDir}/${name}` },
+    )
   })
   await prepare(page, options)
   await page.evaluate(script)
@@ -19,35 +34,47 @@ const openOld = async ({ packageDir }, context, options, script = 'start().ready
   return page
 }
 
-const as = (sub, name) => ({ ...room(name, `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`), offline: true })
+const as = (sub, name) => ({
+  ...room(name, `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`),
+  offline: true,
+})
 
 for (const old of RELEASES) {
-  it(`a tab of ${old.name} sends a journal with replaced performs`, { skip: old.skip }, async (t) => {
-    const [context, options] = [await newContext(t), KINDS.offline(`earlier-${old.name}`)]
-    const page = await open(context, options, "start().perform('append', ['first'])")
-    await page.evaluate(`(async () => {
+  it(
+    `a tab of ${old.name} sends a journal with replaced performs`,
+    { skip: old.skip },
+    async (t) => {
+      const [context, options] = [await newContext(t), KINDS.offline(`earlier-${old.name}`)]
+      const page = await open(context, options, "start().perform('append', ['first'])")
+      await page.evaluate(`(async () => {
       node.simulate({ isolated: true })
       for (let i = 1; i <= 100; i++) await void node.perform('append', [i], { latest: 'text' }).catch(() => {})
       ${append('last')}
       await node[Symbol.for('conflux.context')].journals.stored()
       await node.close()
     })()`)
-    await unlocked(page)
-    await expectState(await openOld(old, context, options), ['first', 100, 'last'])
-  })
+      await unlocked(page)
+      await expectState(await openOld(old, context, options), ['first', 100, 'last'])
+    },
+  )
 }
 
 const last = release('65ffa68')
 describe('beside tabs of 65ffa68', { skip: last.skip }, () => {
-  const outbox = "Object.keys(localStorage).filter((key) => key.startsWith('conflux:outbox:')).length"
+  const outbox =
+    "Object.keys(localStorage).filter((key) => key.startsWith('conflux:outbox:')).length"
 
   for (const kind of ['elastic', 'room', 'offline']) {
     for (const isOldFirst of [true, false]) {
       it(`${kind}: the last clicks of both releases arrive once, with ${isOldFirst ? 'an old' : 'a new'} tab leading`, async (t) => {
         const [context, options] = [await newContext(t), KINDS[kind](`mixed-${kind}-${isOldFirst}`)]
-        const openers = [(...more) => openOld(last, context, options, ...more), (...more) => open(context, options, ...more)]
+        const openers = [
+          (...more) => openOld(last, context, options, ...more),
+          (...more) => open(context, options, ...more),
+        ]
         const pages = []
-        for (const opener of isOldFirst ? openers : openers.toReversed()) pages.push(await opener("start().perform('append', ['open'])"))
+        for (const opener of isOldFirst ? openers : openers.toReversed())
+          pages.push(await opener("start().perform('append', ['open'])"))
         const words = ['open', 'open']
         for (const opener of openers) {
           words.push(`left-${words.length}`)
@@ -61,7 +88,9 @@ describe('beside tabs of 65ffa68', { skip: last.skip }, () => {
 
   it('a new tab alone sends the outbox of a closed one', async (t) => {
     const context = await newContext(t)
-    await (await openOld(last, context, room('outbox'), `${PAUSED}; ${append('a')}; ${append('b')}`)).close()
+    await (
+      await openOld(last, context, room('outbox'), `${PAUSED}; ${append('a')}; ${append('b')}`)
+    ).close()
     await expectState(await open(context, room('outbox')), ['a', 'b'])
   })
 
@@ -78,7 +107,9 @@ describe('beside tabs of 65ffa68', { skip: last.skip }, () => {
     })()`)
     await old.close()
     const page = await open(context, options, '0')
-    await page.waitForFunction("Object.keys(localStorage).some((key) => key.startsWith('conflux:backup:'))")
+    await page.waitForFunction(
+      "Object.keys(localStorage).some((key) => key.startsWith('conflux:backup:'))",
+    )
     await unlocked(page)
     await page.evaluate('start().ready')
     await expectState(page, ['a', 'b'])
@@ -86,12 +117,27 @@ describe('beside tabs of 65ffa68', { skip: last.skip }, () => {
 
   it('a queue of `offline: true` gets the current user at the next logout', async (t) => {
     const context = await newContext(t)
-    const old = await openOld(last, context, as('ann', 'unnamed'), `start().ready.then(() => { node.simulate({ isolated: true }); ${append('a')} })`)
-    await old.evaluate("node[Symbol.for('conflux.context')].offline.then((queue) => queue.stored())")
+    const old = await openOld(
+      last,
+      context,
+      as('ann', 'unnamed'),
+      `start().ready.then(() => { node.simulate({ isolated: true }); ${append('a')} })`,
+    )
+    await old.evaluate(
+      "node[Symbol.for('conflux.context')].offline.then((queue) => queue.stored())",
+    )
     await old.close()
-    const page = await open(context, as('ann', 'home'), 'start().ready.then(() => node.close()).then(background.logout)')
+    const page = await open(
+      context,
+      as('ann', 'home'),
+      'start().ready.then(() => node.close()).then(background.logout)',
+    )
     await unlocked(page)
-    const bob = await open(context, as('bob', 'unnamed'), 'start().settled().then(() => node.ready).then(() => node.close()).then(background.logout)')
+    const bob = await open(
+      context,
+      as('bob', 'unnamed'),
+      'start().settled().then(() => node.ready).then(() => node.close()).then(background.logout)',
+    )
     assert.deepEqual(await bob.evaluate('node.getState()'), [])
     await expectState(await open(context, as('ann', 'unnamed')), ['a'])
   })

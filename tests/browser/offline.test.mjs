@@ -1,4 +1,5 @@
-// Performs of a room that outlive their page: made without a connection, and sent by the next page, in order and once.
+// Performs of a room that outlive their page: made without a connection, and sent by the next page,
+// in order and once.
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { snippets } from '../node/support.mjs'
@@ -15,13 +16,19 @@ describe('performs that outlive their page', () => {
     await site.stop()
   })
 
-  /** Opens a page of the room. `node` is there at once, `refused` has what was refused of earlier pages. */
+  /**
+   * Opens a page of the room. `node` is there at once, `refused` has what was refused of earlier
+   * pages.
+   */
   const open = async (context, room, offline = true) => {
     const page = await openPage(context, `${site.origin}/blank.html`)
     await start(page, room, offline)
     return page
   }
-  /** The same after the room's earlier pages have closed: the new node can take their queues at once. */
+  /**
+   * The same after the room's earlier pages have closed: the new node can take their queues at
+   * once.
+   */
   const reopen = async (context, room) => {
     const page = await openPage(context, `${site.origin}/blank.html`)
     await unlocked(page, room)
@@ -30,40 +37,59 @@ describe('performs that outlive their page', () => {
   }
   /** Makes a node of the room in a page. */
   const start = (page, room, offline = true) =>
-    page.evaluate(async ([room, offline]) => {
-      const { default: conflux } = await import('/conflux-wasm/browser.js')
-      const node = conflux({
-        channel: { name: 'websocket', url: `ws://${location.host}/ws`, room },
-        offline,
-        optimistic: true,
-        methods: {
-          append: (word) => word,
-          once(word) {
-            return this.getProvisionalState().includes(word) ? new Error(`${word} is there already`) : word
+    page.evaluate(
+      async ([room, offline]) => {
+        const { default: conflux } = await import('/conflux-wasm/browser.js')
+        const node = conflux({
+          channel: { name: 'websocket', url: `ws://${location.host}/ws`, room },
+          offline,
+          optimistic: true,
+          methods: {
+            append: (word) => word,
+            once(word) {
+              return this.getProvisionalState().includes(word)
+                ? new Error(`${word} is there already`)
+                : word
+            },
           },
-        },
-        reduce: (state = [], action) => (action === null ? state : [...state, action]),
-      })
-      globalThis.refused = []
-      node.on('refused', ({ name, args, error }) => globalThis.refused.push([name, args, error.message]))
-      globalThis.node = node
-    }, [room, offline])
+          reduce: (state = [], action) => (action === null ? state : [...state, action]),
+        })
+        globalThis.refused = []
+        node.on('refused', ({ name, args, error }) =>
+          globalThis.refused.push([name, args, error.message]),
+        )
+        globalThis.node = node
+      },
+      [room, offline],
+    )
   const state = (page) => page.evaluate('node.getState()')
-  /** Waits until storage has what was performed last in a page, a call with this text, or until that call is committed. */
+  /**
+   * Waits until storage has what was performed last in a page, a call with this text, or until that
+   * call is committed.
+   */
   const stored = (page, word) =>
     page.evaluate(async (word) => {
-      const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-      for (let text = ''; !text.includes(JSON.stringify([word])) && !globalThis.node.getState().includes(word); ) {
-        const queues = (await indexedDB.databases()).filter(({ name }) => name.startsWith('conflux:queue:'))
+      const done = (request) =>
+        new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+      for (
+        let text = '';
+        !text.includes(JSON.stringify([word])) && !globalThis.node.getState().includes(word);
+      ) {
+        const queues = (await indexedDB.databases()).filter(({ name }) =>
+          name.startsWith('conflux:queue:'),
+        )
         for (const { name } of queues) {
           const database = await done(indexedDB.open(name))
-          const records = await done(database.transaction('records').objectStore('records').getAll())
+          const records = await done(
+            database.transaction('records').objectStore('records').getAll(),
+          )
           database.close()
           text += records.map((bytes) => new TextDecoder().decode(bytes)).join()
         }
       }
     }, word)
-  const settled = (page) => page.waitForFunction("node.status().phase === 'member' && node.status().pending === 0")
+  const settled = (page) =>
+    page.waitForFunction("node.status().phase === 'member' && node.status().pending === 0")
 
   it('closed in the train, opened at home: they arrive in order, and a refusal is told', async () => {
     const context = await browser.newContext()
@@ -72,7 +98,12 @@ describe('performs that outlive their page', () => {
     await site.restart('SIGKILL', async () => {
       await page.waitForFunction('!node.status().connected')
       await page.evaluate(() => {
-        for (const [name, word] of [['append', 'b'], ['once', 'a'], ['append', 'c']]) globalThis.node.perform(name, [word]).catch(() => {})
+        for (const [name, word] of [
+          ['append', 'b'],
+          ['once', 'a'],
+          ['append', 'c'],
+        ])
+          globalThis.node.perform(name, [word]).catch(() => {})
       })
       assert.equal(await page.evaluate('node.status().pending'), 3)
       assert.deepEqual(await page.evaluate('node.getProvisionalState()'), ['a', 'b', 'c'])
@@ -117,7 +148,9 @@ describe('performs that outlive their page', () => {
     const context = await browser.newContext()
     const page = await open(context, 'left')
     await page.evaluate(() => globalThis.node.perform('append', ['a']))
-    await page.evaluate(() => addEventListener('pagehide', () => void globalThis.node.perform('append', ['b'])))
+    await page.evaluate(() =>
+      addEventListener('pagehide', () => void globalThis.node.perform('append', ['b'])),
+    )
     await page.reload()
     await start(page, 'left')
     await settled(page)
@@ -131,7 +164,9 @@ describe('performs that outlive their page', () => {
     for (let i = 0; i < 4; i++) pages.push(await open(context, 'own'))
     for (const page of pages) await page.evaluate('node.ready')
     let isOffline = true
-    await context.routeWebSocket(/./, (socket) => (isOffline ? socket.close() : socket.connectToServer()))
+    await context.routeWebSocket(/./, (socket) =>
+      isOffline ? socket.close() : socket.connectToServer(),
+    )
     for (const [i, page] of pages.entries()) {
       await page.evaluate((word) => {
         globalThis.node.simulate({ isolated: true })
@@ -162,7 +197,7 @@ describe('performs that outlive their page', () => {
         await node.perform('append', ['x'])
         // The answers come in several turns.
         node.subscribe(() => {
-          for (const end = performance.now() + 3; performance.now() < end; );
+          for (const end = performance.now() + 3; performance.now() < end;);
         })
         for (let i = 0; i < 60; i++) {
           node.perform(i % 3 ? 'append' : 'once', ['x', i]).catch(() => {
@@ -174,7 +209,13 @@ describe('performs that outlive their page', () => {
       await page.reload()
       await start(page, room)
       await settled(page)
-      const told = await page.evaluate((room) => [...localStorage[room].trim().split(' ').map(Number), ...globalThis.refused.map(([, [, i]]) => i)], room)
+      const told = await page.evaluate(
+        (room) => [
+          ...localStorage[room].trim().split(' ').map(Number),
+          ...globalThis.refused.map(([, [, i]]) => i),
+        ],
+        room,
+      )
       assert.equal(new Set(told).size, 20)
       await page.close()
     }
@@ -183,10 +224,17 @@ describe('performs that outlive their page', () => {
 
   it('a page that closes before anything has arrived leaves it to the next one, and reports no refusal', async () => {
     const context = await browser.newContext()
-    const [one, two, three] = [await open(context, 'relayed'), await open(context, 'relayed'), await open(context, 'other')]
+    const [one, two, three] = [
+      await open(context, 'relayed'),
+      await open(context, 'relayed'),
+      await open(context, 'other'),
+    ]
     for (const page of [one, two]) await page.evaluate('node.ready')
     await site.restart('SIGKILL', async () => {
-      for (const [page, word] of [[one, 'a'], [two, 'b']]) {
+      for (const [page, word] of [
+        [one, 'a'],
+        [two, 'b'],
+      ]) {
         await page.waitForFunction('!node.status().connected')
         await page.evaluate((word) => {
           globalThis.node.perform('append', [word]).catch(() => {})
@@ -207,7 +255,9 @@ describe('performs that outlive their page', () => {
   })
 
   it('does so with the code of docs/saving.md', async () => {
-    const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.startsWith('// offline.js'))
+    const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
+      code.startsWith('// offline.js'),
+    )
     const content = `${code.replace("'conflux-wasm'", "'/conflux-wasm/browser.js'").replace('wss://relay.example', `ws://${new URL(site.origin).host}`)}
       globalThis.node = node`
     const open = async (context) => {
@@ -269,7 +319,8 @@ describe('performs that outlive their page', () => {
         let count = 0
         // Some wait for their outcome, some do not, and the connection comes and goes.
         setInterval(() => {
-          for (let i = 0; i < Math.random() * 4; i++) globalThis.node.perform('append', [`${page} ${count++}`]).catch(() => {})
+          for (let i = 0; i < Math.random() * 4; i++)
+            globalThis.node.perform('append', [`${page} ${count++}`]).catch(() => {})
           globalThis.node.simulate({ isolated: Math.random() < 0.5 })
         }, 5)
       }, page)
@@ -307,10 +358,16 @@ describe('performs that outlive their page', () => {
       const told = new Promise((resolve) => globalThis.node.on('error', resolve))
       await globalThis.node.ready
       await globalThis.node.perform('append', ['a'])
-      const { name } = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:queue:'))
-      const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+      const { name } = (await indexedDB.databases()).find(({ name }) =>
+        name.startsWith('conflux:queue:'),
+      )
+      const done = (request) =>
+        new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
       const database = await done(indexedDB.open(name))
-      return [(await told).code, await done(database.transaction('records').objectStore('records').count())]
+      return [
+        (await told).code,
+        await done(database.transaction('records').objectStore('records').count()),
+      ]
     })
     assert.deepEqual(left, ['STORAGE_FAILED', 0])
     await context.close()
@@ -322,7 +379,13 @@ describe('performs that outlive their page', () => {
     const why = await page.evaluate(async () => {
       const { default: conflux } = await import('/conflux-wasm/browser.js')
       try {
-        conflux({ cluster: 'x', channel: { name: 'broadcast' }, offline: true, methods: {}, reduce: () => 0 })
+        conflux({
+          cluster: 'x',
+          channel: { name: 'broadcast' },
+          offline: true,
+          methods: {},
+          reduce: () => 0,
+        })
       } catch (error) {
         return error.message
       }

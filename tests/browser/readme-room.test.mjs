@@ -1,5 +1,6 @@
-// Follows the README's room example: installs the tarballs, runs its command, and opens its page in two browser profiles.
-// Only the address differs: the relay listens on 127.0.0.1, on a free port. CONFLUX_SHOTS names a folder for screenshots.
+// Follows the README's room example: installs the tarballs, runs its command, and opens its page in
+// two browser profiles. Only the address differs: the relay listens on 127.0.0.1, on a free port.
+// CONFLUX_SHOTS names a folder for screenshots.
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -23,7 +24,10 @@ const INSTALLERS = {
   pnpm: ['npx', '--yes', 'pnpm@10', 'add', '--offline', '--store-dir', '../pnpm-store'],
 }
 
-const tarballsIn = async (folder) => (await readdir(folder)).filter((name) => name.endsWith('.tgz')).map((name) => path.join(folder, name))
+const tarballsIn = async (folder) =>
+  (await readdir(folder))
+    .filter((name) => name.endsWith('.tgz'))
+    .map((name) => path.join(folder, name))
 const shows = (tab, count) => tab.waitForSelector(`button:text-is("${count}")`)
 
 /** Runs the README's command while `use` runs, then stops it as Ctrl-C does. */
@@ -33,7 +37,10 @@ const withRelay = async (cwd, use) => {
   let log = ''
   relay.stderr.on('data', (text) => (log += text))
   const closed = once(relay, 'close')
-  const [greeting] = await Promise.race([once(relay.stdout, 'data'), closed.then(() => assert.fail(log))])
+  const [greeting] = await Promise.race([
+    once(relay.stdout, 'data'),
+    closed.then(() => assert.fail(log)),
+  ])
   try {
     await use(`http://localhost:${/:(\d+)\//.exec(greeting)[1]}/`)
   } finally {
@@ -66,7 +73,10 @@ describe('the README’s room example', () => {
       await mkdir(cwd)
       await run('npm', ['init', '-y'], { cwd })
       await run(installer, [...args, ...tarballs], { cwd })
-      assert.equal((await lstat(path.join(cwd, 'node_modules/conflux-wasm'))).isSymbolicLink(), name === 'pnpm')
+      assert.equal(
+        (await lstat(path.join(cwd, 'node_modules/conflux-wasm'))).isSymbolicLink(),
+        name === 'pnpm',
+      )
       await writeFile(path.join(cwd, 'index.html'), page)
       let count = 0
       for (const start of ['first', 'second']) {
@@ -78,7 +88,10 @@ describe('the README’s room example', () => {
             count++
             for (const other of tabs) await shows(other, count)
           }
-          if (process.env.CONFLUX_SHOTS) await tabs[0].screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `${name}-${start}.png`) })
+          if (process.env.CONFLUX_SHOTS)
+            await tabs[0].screenshot({
+              path: path.join(process.env.CONFLUX_SHOTS, `${name}-${start}.png`),
+            })
           await Promise.all(tabs.map((tab) => tab.close()))
         })
       }

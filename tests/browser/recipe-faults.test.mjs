@@ -1,4 +1,5 @@
-// The recipes that hold a user's work, as they are written, under a lost connection, a reload and a rejection.
+// The recipes that hold a user's work, as they are written, under a lost connection, a reload and a
+// rejection.
 import { resolve } from 'node:path'
 import { it } from 'node:test'
 import { build } from 'esbuild'
@@ -8,7 +9,8 @@ import { openPage, openSite } from './support.mjs'
 const { site, browser } = await openSite()
 
 /** The first code block of a page that has this text. */
-const block = async (page, text) => (await snippets(`docs/${page}.md`, 'jsx?|ts')).find(({ code }) => code.includes(text)).code
+const block = async (page, text) =>
+  (await snippets(`docs/${page}.md`, 'jsx?|ts')).find(({ code }) => code.includes(text)).code
 const withoutStore = (code) => code.replace("import { node } from './store.js'", '')
 
 const REDUCER = `
@@ -18,66 +20,169 @@ const REDUCER = `
   const [reducer, fetchNotes] = [combineSlices(notes, cartSlice), 'notes/fetch']`
 const withReducer = (code) => code.replace(/.*reducer\.js'/, REDUCER)
 let rooms = 0
-const inOwnRoom = (code) => code.replace('wss://relay.example', site.origin.replace('http', 'ws')).replace(/room: '\w+'/, `room: 'recipe-${++rooms}'`)
+const inOwnRoom = (code) =>
+  code
+    .replace('wss://relay.example', site.origin.replace('http', 'ws'))
+    .replace(/room: '\w+'/, `room: 'recipe-${++rooms}'`)
 const board = await block('loading', "cluster: 'board'")
 
-const TYPING = ["(input.focus(), input.setSelectionRange(1e9, 1e9), document.execCommand('insertText', false, ` ${word}`))", "input.value.split(' ').slice(1)"]
-const bound = (options) => `\nimport { bindText } from 'conflux-wasm/text'\nconst input = document.querySelector('input')\nbindText(input, ${options})`
+const TYPING = [
+  "(input.focus(), input.setSelectionRange(1e9, 1e9), document.execCommand('insertText', false, ` ${word}`))",
+  "input.value.split(' ').slice(1)",
+]
+const bound = (options) =>
+  `\nimport { bindText } from 'conflux-wasm/text'\nconst input = document.querySelector('input')\nbindText(input, ${options})`
 const chat = (await block('concepts', "cluster: 'chat'")).replace(/await node.perform.*/, '')
-const withApp = (app) => `import conflux from 'conflux-wasm'\nconst node = conflux({ cluster: 'app', channel: { name: 'broadcast' }, ${app} })\n`
+const withApp = (app) =>
+  `import conflux from 'conflux-wasm'\nconst node = conflux({ cluster: 'app', channel: { name: 'broadcast' }, ${app} })\n`
 const asFunction = (name, code) => `const add = (${name}) => ${code.trim()}.catch(() => {})`
 
 /** Each recipe, and its `node`, how a user adds a word, and the words that the page shows. */
 const RECIPES = {
-  'Zustand, sync': [await block('zustand', 'useBoard'), 'useBoard.conflux.node', 'useBoard.getState().add(word)', 'useBoard.getState().cards.map(({ text }) => text)'],
-  'Zustand, keys': [await block('zustand', 'usePoll'), 'usePoll.conflux.node', 'usePoll.getState().rename(`${usePoll.getState().title} ${word}`)', "usePoll.getState().title.split(' ').slice(1)"],
-  'Redux, sync': [withReducer(await block('redux', 'load: fetchNotes')), 'store.node', 'store.dispatch(notes.actions.added(word))', 'store.getState().notes.items.map(({ id }) => id)'],
-  'Redux, shared': [withReducer(await block('redux', "cluster: 'shop'")), 'store.node', 'store.dispatch(cartSlice.actions.added(word))', 'store.getState().cart'],
+  'Zustand, sync': [
+    await block('zustand', 'useBoard'),
+    'useBoard.conflux.node',
+    'useBoard.getState().add(word)',
+    'useBoard.getState().cards.map(({ text }) => text)',
+  ],
+  'Zustand, keys': [
+    await block('zustand', 'usePoll'),
+    'usePoll.conflux.node',
+    'usePoll.getState().rename(`${usePoll.getState().title} ${word}`)',
+    "usePoll.getState().title.split(' ').slice(1)",
+  ],
+  'Redux, sync': [
+    withReducer(await block('redux', 'load: fetchNotes')),
+    'store.node',
+    'store.dispatch(notes.actions.added(word))',
+    'store.getState().notes.items.map(({ id }) => id)',
+  ],
+  'Redux, shared': [
+    withReducer(await block('redux', "cluster: 'shop'")),
+    'store.node',
+    'store.dispatch(cartSlice.actions.added(word))',
+    'store.getState().cart',
+  ],
   collection: [
     `const drawn = new Map(); const draw = (key, shape) => drawn.set(key, shape)\n${await block('collections', "cluster: 'canvas'")}`,
-    'node', "node.perform('add', [word, 0])", '[...drawn.values()].map(({ x }) => x).sort()',
+    'node',
+    "node.perform('add', [word, 0])",
+    '[...drawn.values()].map(({ x }) => x).sort()',
   ],
   effects: [
     `const fetch = async (_, { body }) => new Response(localStorage[JSON.parse(body)] = 'mailed')\n${await block('effects', 'runEffects(node')}`,
-    'node', "node.perform('order', [word])", 'node.getState().orders.map(({ product }) => product).filter((product) => localStorage[product])',
+    'node',
+    "node.perform('order', [word])",
+    'node.getState().orders.map(({ product }) => product).filter((product) => localStorage[product])',
   ],
-  'loading screen': [board + withoutStore(await block('loading', 'loading.hidden')), 'node', "node.perform('add', [word])", '[...list.children].map(({ textContent }) => textContent)'],
+  'loading screen': [
+    board + withoutStore(await block('loading', 'loading.hidden')),
+    'node',
+    "node.perform('add', [word])",
+    '[...list.children].map(({ textContent }) => textContent)',
+  ],
   'form control': [
-    inOwnRoom(await block('instant', "room: 'notes'")) + withoutStore(await block('instant', "field.addEventListener('input'")),
-    'node', "(field.value += ` ${word}`, field.dispatchEvent(new Event('input')))", "field.value.split(' ').slice(1)",
+    inOwnRoom(await block('instant', "room: 'notes'")) +
+      withoutStore(await block('instant', "field.addEventListener('input'")),
+    'node',
+    "(field.value += ` ${word}`, field.dispatchEvent(new Event('input')))",
+    "field.value.split(' ').slice(1)",
   ],
-  'text field': [inOwnRoom(await block('collaborative-text', "room: 'notes'")) + bound('title'), 'node', ...TYPING],
-  'text field with undo': [inOwnRoom(await block('undo', "room: 'card'")) + bound('title'), 'node', ...TYPING],
-  'Redux, text field': [(await block('redux', 'titleField')).replace(/.*reducer\.js'/, 'const notes = (state = { items: [] }) => state') + bound('titleField'), 'store.node', ...TYPING],
+  'text field': [
+    inOwnRoom(await block('collaborative-text', "room: 'notes'")) + bound('title'),
+    'node',
+    ...TYPING,
+  ],
+  'text field with undo': [
+    inOwnRoom(await block('undo', "room: 'card'")) + bound('title'),
+    'node',
+    ...TYPING,
+  ],
+  'Redux, text field': [
+    (await block('redux', 'titleField')).replace(
+      /.*reducer\.js'/,
+      'const notes = (state = { items: [] }) => state',
+    ) + bound('titleField'),
+    'store.node',
+    ...TYPING,
+  ],
   'Redux, createStore': [
     `${REDUCER}\nconst notify = () => {}\n${await block('redux', "cluster: 'my-app', channel: { name: 'broadcast' } }))")}`,
-    'node', 'store.dispatch(cartSlice.actions.added(word))', 'store.getState().cart',
+    'node',
+    'store.dispatch(cartSlice.actions.added(word))',
+    'store.getState().cart',
   ],
-  'Redux Toolkit, createStore': [await block('redux', "cluster: 'todos'"), 'node', 'store.dispatch(add(word)).catch(() => {})', 'store.getState().map(({ text }) => text)'],
-  'quick start': [`import conflux from 'conflux-wasm'\n${await block('quick-start', "cluster: 'seats'")}`, 'node', "node.perform('book', [word])", 'Object.keys(node.getState())'],
-  'tab ids': [chat, 'node', "node.perform('say', [me, word])", 'node.getState().map(({ text }) => text)'],
+  'Redux Toolkit, createStore': [
+    await block('redux', "cluster: 'todos'"),
+    'node',
+    'store.dispatch(add(word)).catch(() => {})',
+    'store.getState().map(({ text }) => text)',
+  ],
+  'quick start': [
+    `import conflux from 'conflux-wasm'\n${await block('quick-start', "cluster: 'seats'")}`,
+    'node',
+    "node.perform('book', [word])",
+    'Object.keys(node.getState())',
+  ],
+  'tab ids': [
+    chat,
+    'node',
+    "node.perform('say', [me, word])",
+    'node.getState().map(({ text }) => text)',
+  ],
   latest: [
-    withApp("methods: { write: (_, text) => text }, reduce: (state = '', text) => text ?? state") + asFunction('text', await block('instant', "['title', text]")),
-    'node', 'add(`${node.getState()} ${word}`)', "node.getState().split(' ').slice(1)",
+    withApp("methods: { write: (_, text) => text }, reduce: (state = '', text) => text ?? state") +
+      asFunction('text', await block('instant', "['title', text]")),
+    'node',
+    'add(`${node.getState()} ${word}`)',
+    "node.getState().split(' ').slice(1)",
   ],
   // Adding strings shows the order and any repetition.
   combine: [
-    withApp("methods: { moveBy: (by) => by }, reduce: (state = '', by) => state + (by ?? '')") + asFunction('distance', await block('instant', 'combine:')),
-    'node', "(add(' '), add(word))", "node.getState().split(' ').filter(Boolean)",
+    withApp("methods: { moveBy: (by) => by }, reduce: (state = '', by) => state + (by ?? '')") +
+      asFunction('distance', await block('instant', 'combine:')),
+    'node',
+    "(add(' '), add(word))",
+    "node.getState().split(' ').filter(Boolean)",
   ],
-  devtools: [board + withoutStore(await block('testing', 'devtools(node')).replace('import.meta.env.DEV', 'true'), 'node', "node.perform('add', [word])", 'node.getState()'],
+  devtools: [
+    board +
+      withoutStore(await block('testing', 'devtools(node')).replace('import.meta.env.DEV', 'true'),
+    'node',
+    "node.perform('add', [word])",
+    'node.getState()',
+  ],
   'restoring a version': [
     `${await block('history', '// restore.js')}\n${withApp('methods, reduce')}`,
-    'node', 'restore(node, { getState: () => ({ items: [...node.getState().items, word] }) })', 'node.getState().items',
+    'node',
+    'restore(node, { getState: () => ({ items: [...node.getState().items, word] }) })',
+    'node.getState().items',
   ],
 }
 
 /** Opens two tabs that run this code. */
 const openTabs = async (t, contents) => {
   // The provider is bundled, because it imports Yjs.
-  const locate = (entry = 'browser') => (entry === 'yjs' ? { path: resolve(packageDir, 'yjs.js') } : { path: `/conflux-wasm/${entry}.js`, external: true })
-  const served = { name: 'served', setup: ({ onResolve }) => onResolve({ filter: /^conflux-wasm/ }, ({ path }) => locate(path.split('/')[1])) }
-  const { outputFiles: [{ text }] } = await build({ stdin: { contents, loader: 'tsx', resolveDir: '.' }, nodePaths: [resolve('node_modules')], bundle: true, format: 'esm', minify: true, write: false, plugins: [served] })
+  const locate = (entry = 'browser') =>
+    entry === 'yjs'
+      ? { path: resolve(packageDir, 'yjs.js') }
+      : { path: `/conflux-wasm/${entry}.js`, external: true }
+  const served = {
+    name: 'served',
+    setup: ({ onResolve }) =>
+      onResolve({ filter: /^conflux-wasm/ }, ({ path }) => locate(path.split('/')[1])),
+  }
+  const {
+    outputFiles: [{ text }],
+  } = await build({
+    stdin: { contents, loader: 'tsx', resolveDir: '.' },
+    nodePaths: [resolve('node_modules')],
+    bundle: true,
+    format: 'esm',
+    minify: true,
+    write: false,
+    plugins: [served],
+  })
   const context = await browser.newContext()
   t.after(() => context.close())
   const load = async (page) => {
@@ -89,12 +194,21 @@ const openTabs = async (t, contents) => {
   const open = async () => load(await openPage(context, `${site.origin}/blank.html`))
   return [await open(), await open(), (page) => page.reload().then(() => load(page))]
 }
-const isolate = (page, isolated) => page.evaluate((isolated) => globalThis.app.node.simulate({ isolated }), isolated)
+const isolate = (page, isolated) =>
+  page.evaluate((isolated) => globalThis.app.node.simulate({ isolated }), isolated)
 
 /** Opens a recipe, and adds `a` during a lost connection and `b` before a reload. */
 const addThroughFaults = async (t, [code, node, add, shown]) => {
-  const [other, own, reload] = await openTabs(t, `${code}\nglobalThis.app = { node: ${node}, add: (word) => void ${add}, shown: () => String(${shown}) }`)
-  const allShow = (words) => Promise.all([own, other].map((page) => page.waitForFunction(`app.shown() === '${words}' && app.node.status().pending === 0`)))
+  const [other, own, reload] = await openTabs(
+    t,
+    `${code}\nglobalThis.app = { node: ${node}, add: (word) => void ${add}, shown: () => String(${shown}) }`,
+  )
+  const allShow = (words) =>
+    Promise.all(
+      [own, other].map((page) =>
+        page.waitForFunction(`app.shown() === '${words}' && app.node.status().pending === 0`),
+      ),
+    )
   await isolate(own, true)
   await own.evaluate("app.add('a')")
   await isolate(own, false)
@@ -109,7 +223,9 @@ const addThroughFaults = async (t, [code, node, add, shown]) => {
 for (const [name, recipe] of Object.entries(RECIPES)) {
   it(`${name}: keeps what was done offline or before a reload, and drops only what was rejected`, async (t) => {
     const { own, allShow } = await addThroughFaults(t, recipe)
-    await own.evaluate("new Promise((resolve) => { app.node.on('rejected', () => resolve()); app.add('x'.repeat(2 ** 21)) })")
+    await own.evaluate(
+      "new Promise((resolve) => { app.node.on('rejected', () => resolve()); app.add('x'.repeat(2 ** 21)) })",
+    )
     await allShow('a,b')
     await own.evaluate("app.add('c')")
     await allShow('a,b,c')
@@ -117,8 +233,14 @@ for (const [name, recipe] of Object.entries(RECIPES)) {
 }
 
 it('live cursors: a cursor is shown once, also after a lost connection or a reload', async (t) => {
-  const [other, own, reload] = await openTabs(t, `${board}${withoutStore(await block('presence', 'pointermove'))}\nglobalThis.app = { node }`)
-  const shows = (x) => other.waitForFunction(`String([...document.querySelectorAll('b')].map(({ style }) => style.left)) === '${x}px'`)
+  const [other, own, reload] = await openTabs(
+    t,
+    `${board}${withoutStore(await block('presence', 'pointermove'))}\nglobalThis.app = { node }`,
+  )
+  const shows = (x) =>
+    other.waitForFunction(
+      `String([...document.querySelectorAll('b')].map(({ style }) => style.left)) === '${x}px'`,
+    )
   await isolate(own, true)
   await own.mouse.move(10, 10)
   await isolate(own, false)
@@ -130,9 +252,16 @@ it('live cursors: a cursor is shown once, also after a lost connection or a relo
 
 it('a document inside the state: keeps what was typed offline or before a reload, and continues after a rejection', async (t) => {
   const code = `${inOwnRoom(await block('editors', "room: 'article'"))}\nconst text = doc.getText()\nglobalThis.provider = provider`
-  const { other, own, allShow } = await addThroughFaults(t, [code, 'node', 'text.insert(text.length, word)', '[...String(text)]'])
+  const { other, own, allShow } = await addThroughFaults(t, [
+    code,
+    'node',
+    'text.insert(text.length, word)',
+    '[...String(text)]',
+  ])
   await other.evaluate("app.node.perform('lock', [true])")
-  await own.evaluate("new Promise((resolve) => { provider.on('rejected', () => resolve()); app.add('c') })")
+  await own.evaluate(
+    "new Promise((resolve) => { provider.on('rejected', () => resolve()); app.add('c') })",
+  )
   await other.evaluate("app.node.perform('lock', [false])")
   await own.evaluate('provider.retry()')
   await allShow('a,b,c')

@@ -13,7 +13,10 @@ const SLOW = `
   })
   start().ready`
 
-/** Returns a tab that has the journal of a closed page, with the perform `a`, and a script that lets it send. */
+/**
+ * Returns a tab that has the journal of a closed page, with the perform `a`, and a script that lets
+ * it send.
+ */
 const holdJournal = async (context, options) => {
   if (!options.offline) {
     const holder = await open(context, options, SLOW)
@@ -28,27 +31,39 @@ const holdJournal = async (context, options) => {
   return [holder, 'node.simulate({ isolated: false })']
 }
 
-/** Opens the next page, which performs `b` as soon as it has a state. Returns it, and that state. */
+/**
+ * Opens the next page, which performs `b` as soon as it has a state. Returns it, and that state.
+ */
 const openNext = async (context, options) => {
   const page = await open(context, options, '0')
-  const first = await page.evaluate(`new Promise((resolve) => start().on('status', ({ hasState }) => hasState && resolve(node.getProvisionalState())))`)
+  const first = await page.evaluate(
+    `new Promise((resolve) => start().on('status', ({ hasState }) => hasState && resolve(node.getProvisionalState())))`,
+  )
   await page.evaluate(`${append('b')}; node.read()`)
   return [page, first]
 }
 
 for (const kind of ['elastic', 'room', 'offline']) {
   const setUp = async (t, name) => {
-    const [context, options] = [await newContext(t), { ...KINDS[kind](`${name}-${kind}`), optimistic: true }]
+    const [context, options] = [
+      await newContext(t),
+      { ...KINDS[kind](`${name}-${kind}`), optimistic: true },
+    ]
     const [holder, proceed] = await holdJournal(context, options)
     const [page, first] = await openNext(context, options)
     assert.deepEqual(first, ['a'])
-    assert.deepEqual(await page.evaluate('[node.getState(), node.getProvisionalState()]'), [[], ['a', 'b']])
+    assert.deepEqual(await page.evaluate('[node.getState(), node.getProvisionalState()]'), [
+      [],
+      ['a', 'b'],
+    ])
     return { holder, proceed, page }
   }
 
   it(`${kind}: the next page shows a perform that another tab sends, and sends its own after it`, async (t) => {
     const { holder, proceed, page } = await setUp(t, 'sends')
-    await page.evaluate("globalThis.own = []; void node.on('commit', ({ isOwn, action }) => isOwn && own.push(action))")
+    await page.evaluate(
+      "globalThis.own = []; void node.on('commit', ({ isOwn, action }) => isOwn && own.push(action))",
+    )
     await holder.evaluate(proceed)
     await expectState(page, ['a', 'b'])
     // An effect for own actions must run in one tab only.
@@ -67,7 +82,7 @@ it('a page stops waiting for a tab that is stuck, and does not start again', asy
   const [holder, proceed] = await holdJournal(context, options)
   const [page] = await openNext(context, options)
   await page.waitForFunction('node.getState().length > 0', undefined, { timeout: 60_000 })
-  await holder.evaluate("void (navigator.locks.request = () => new Promise(() => {}))")
+  await holder.evaluate('void (navigator.locks.request = () => new Promise(() => {}))')
   await (await open(context, options, `${PAUSED}; ${append('c')}`)).close()
   await page.waitForFunction("node.getState().includes('c')")
   assert.deepEqual(await page.evaluate('node.getProvisionalState()'), ['b', 'c'])
@@ -81,7 +96,7 @@ it('an older journal that a page finds late goes before the one that it follows'
   const [context, options] = [await newContext(t), { ...KINDS.room('late'), optimistic: true }]
   const older = await open(context, options, `${PAUSED}; ${append('older')}`)
   const [holder] = await holdJournal(context, options)
-  await holder.evaluate("void (navigator.locks.request = () => new Promise(() => {}))")
+  await holder.evaluate('void (navigator.locks.request = () => new Promise(() => {}))')
   const page = await open(context, options)
   await older.close()
   await page.waitForFunction("node.getProvisionalState().includes('older')")

@@ -14,13 +14,27 @@ const isFirefox = engine === 'firefox'
 /** The value of both browsers' cookie setting that blocks all cookies. */
 const BLOCK = 2
 
-/** Launches a browser, and returns a function that loads the app in its tab. Uncaught errors are added to `errors`. */
+/**
+ * Launches a browser, and returns a function that loads the app in its tab. Uncaught errors are
+ * added to `errors`.
+ */
 const launch = async (t, cookies) => {
   const userDataDir = await mkdtemp(path.join(os.tmpdir(), 'conflux-profile-'))
   await mkdir(path.join(userDataDir, 'Default'))
-  await writeFile(path.join(userDataDir, 'Default/Preferences'), JSON.stringify({ profile: { default_content_setting_values: { cookies } } }))
-  const firefox = { browser: 'firefox', executablePath: firefoxPath, extraPrefsFirefox: { 'network.cookie.cookieBehavior': cookies ?? 0 } }
-  const browser = await puppeteer.launch({ userDataDir, timeout: 0, ...(isFirefox ? firefox : { executablePath, args }) })
+  await writeFile(
+    path.join(userDataDir, 'Default/Preferences'),
+    JSON.stringify({ profile: { default_content_setting_values: { cookies } } }),
+  )
+  const firefox = {
+    browser: 'firefox',
+    executablePath: firefoxPath,
+    extraPrefsFirefox: { 'network.cookie.cookieBehavior': cookies ?? 0 },
+  }
+  const browser = await puppeteer.launch({
+    userDataDir,
+    timeout: 0,
+    ...(isFirefox ? firefox : { executablePath, args }),
+  })
   t.after(() => browser.close().then(() => rm(userDataDir, { recursive: true, maxRetries: 20 })))
   const app = `${counterApp()}
     for (const name of ['error', 'unhandledrejection']) addEventListener(name, (event) => errors.push('uncaught ' + (event.error ?? event.reason)))`
@@ -37,34 +51,59 @@ it('with cookies blocked', async (t) => {
   const load = await launch(t, BLOCK)
   const run = async (...script) => (await load()).evaluate(...script)
 
-  await t.test("an elastic cluster's node shows the initial state and rejects with the reason", async () => {
-    const outcome = await run(async () => {
-      const node = make()
-      const rejections = await Promise.all([node.ready, node.perform('add', [7])].map((call) => call.catch(({ code, message }) => `${code}: ${message}`)))
-      const { phase } = node.status()
-      await node.close()
-      return [node.getState(), phase, ...rejections, ...errors]
-    })
-    assert.deepEqual(outcome, [0, 'refused', ...Array(3).fill('UNSUPPORTED: the browser denies storage to this page: are cookies blocked?')])
-  })
+  await t.test(
+    "an elastic cluster's node shows the initial state and rejects with the reason",
+    async () => {
+      const outcome = await run(async () => {
+        const node = make()
+        const rejections = await Promise.all(
+          [node.ready, node.perform('add', [7])].map((call) =>
+            call.catch(({ code, message }) => `${code}: ${message}`),
+          ),
+        )
+        const { phase } = node.status()
+        await node.close()
+        return [node.getState(), phase, ...rejections, ...errors]
+      })
+      assert.deepEqual(outcome, [
+        0,
+        'refused',
+        ...Array(3).fill(
+          'UNSUPPORTED: the browser denies storage to this page: are cookies blocked?',
+        ),
+      ])
+    },
+  )
 
-  await t.test('a fixed cluster works, or names the reason if BroadcastChannel is denied too', async () => {
-    const outcome = await run(async () => {
-      try {
-        return String(await make({ id: 'a', clusterSize: 1, channel: { name: 'broadcast', channel: 'c' } }).perform('add', [7]))
-      } catch ({ code, message }) {
-        return `${code}: ${message}`
-      }
-    })
-    assert.match(outcome, isFirefox ? /^UNSUPPORTED: .*SecurityError.*cookies/ : /^7$/)
-  })
+  await t.test(
+    'a fixed cluster works, or names the reason if BroadcastChannel is denied too',
+    async () => {
+      const outcome = await run(async () => {
+        try {
+          return String(
+            await make({
+              id: 'a',
+              clusterSize: 1,
+              channel: { name: 'broadcast', channel: 'c' },
+            }).perform('add', [7]),
+          )
+        } catch ({ code, message }) {
+          return `${code}: ${message}`
+        }
+      })
+      assert.match(outcome, isFirefox ? /^UNSUPPORTED: .*SecurityError.*cookies/ : /^7$/)
+    },
+  )
 
   await t.test('a room works, and reports once that offline performs are not stored', async (t) => {
     const relay = await startRelay({ args: ['--memory', '--allow-origin', '*'] })
     t.after(() => relay.stop())
     for (const offline of [false, true]) {
       const channel = { name: 'websocket', url: `ws://127.0.0.1:${relay.port}/ws`, room: 'r' }
-      const outcome = await run(async (options) => [await make(options).perform('add', [7]), ...errors].join('\n'), { channel, offline })
+      const outcome = await run(
+        async (options) => [await make(options).perform('add', [7]), ...errors].join('\n'),
+        { channel, offline },
+      )
       assert.match(outcome, offline ? /^7\nSTORAGE_FAILED: .*$/ : /^7$/)
     }
   })
@@ -83,6 +122,12 @@ it('persistent storage is requested on each visit, only once where that prompts,
     await page.mouse.click(10, 10)
     return page.evaluate('requests')
   }
-  assert.deepEqual([await visit({ persistentStorage: false }), await visit({}), await visit({})], [0, 1, isFirefox ? 0 : 1])
-  await assert.rejects(visit({ persistentStorage: 'no' }), /`persistentStorage` must be true or false, and is "no"/)
+  assert.deepEqual(
+    [await visit({ persistentStorage: false }), await visit({}), await visit({})],
+    [0, 1, isFirefox ? 0 : 1],
+  )
+  await assert.rejects(
+    visit({ persistentStorage: 'no' }),
+    /`persistentStorage` must be true or false, and is "no"/,
+  )
 })

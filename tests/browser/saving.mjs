@@ -4,10 +4,16 @@ import { openPage, openSite } from './support.mjs'
 
 export const { site, browser } = await openSite()
 export const blank = `${site.origin}/blank.html`
-export const room = (name, token) => ({ channel: { name: 'websocket', url: `${site.origin.replace('http', 'ws')}/ws`, room: name, token } })
+export const room = (name, token) => ({
+  channel: { name: 'websocket', url: `${site.origin.replace('http', 'ws')}/ws`, room: name, token },
+})
 export const KINDS = {
   elastic: (name) => ({ cluster: name, channel: { name: 'broadcast' } }),
-  fixed: (name) => ({ clusterSize: 3, channel: { name: 'broadcast', channel: name }, electionTimeout: { min: 2_000, max: 3_000 } }),
+  fixed: (name) => ({
+    clusterSize: 3,
+    channel: { name: 'broadcast', channel: name },
+    electionTimeout: { min: 2_000, max: 3_000 },
+  }),
   room,
   offline: (name) => ({ ...room(name), offline: true }),
 }
@@ -26,7 +32,8 @@ export const prepare = (page, options) =>
     globalThis.refused = []
     globalThis.errors = []
     globalThis.options = options
-    globalThis.stored = () => Object.keys(localStorage).filter((key) => key.startsWith('conflux:journal:')).length
+    globalThis.stored = () =>
+      Object.keys(localStorage).filter((key) => key.startsWith('conflux:journal:')).length
     globalThis.background = await import('/conflux-wasm/background.js')
     const slow = (word) => {
       for (const end = performance.now() + 15; performance.now() < end;);
@@ -40,7 +47,12 @@ export const prepare = (page, options) =>
     }
     globalThis.start = () => {
       const reduce = (state = [], action) => (action ? [...state, action] : state)
-      const node = conflux({ ...options, ...(options.clusterSize && { id: crypto.randomUUID() }), methods: { append: (word) => word, slow, id, refuse }, reduce })
+      const node = conflux({
+        ...options,
+        ...(options.clusterSize && { id: crypto.randomUUID() }),
+        methods: { append: (word) => word, slow, id, refuse },
+        reduce,
+      })
       node.on('error', ({ code }) => globalThis.errors.push(code))
       node.on('refused', ({ args, error }) => globalThis.refused.push([error.code, ...args]))
       return (globalThis.node = node)
@@ -56,7 +68,10 @@ export const open = async (context, options, script = 'start().ready') => {
 
 /** Opens a popup, in which one click runs `script` and closes the window. */
 export const clickAndClose = async (opener, options, before, script) => {
-  const [popup] = await Promise.all([opener.waitForEvent('popup'), opener.evaluate(`void window.open('${blank}')`)])
+  const [popup] = await Promise.all([
+    opener.waitForEvent('popup'),
+    opener.evaluate(`void window.open('${blank}')`),
+  ])
   await popup.waitForURL(blank)
   await prepare(popup, options)
   await popup.evaluate(before)
@@ -66,8 +81,13 @@ export const clickAndClose = async (opener, options, before, script) => {
 }
 
 export const expectState = async (page, words) => {
-  await page.waitForFunction(`node.getState().length >= ${words.length} && stored() === 0 && node.status().pending === 0`)
-  assert.deepEqual(await page.evaluate('node.read().then(() => [node.getState(), refused])'), [words, []])
+  await page.waitForFunction(
+    `node.getState().length >= ${words.length} && stored() === 0 && node.status().pending === 0`,
+  )
+  assert.deepEqual(await page.evaluate('node.read().then(() => [node.getState(), refused])'), [
+    words,
+    [],
+  ])
 }
 
 export const PAUSED = 'start().simulate({ paused: true })'

@@ -13,7 +13,13 @@ const prepare = (page, room) =>
     globalThis.background = await import('/conflux-wasm/background.js')
     globalThis.url = `ws://${location.host}/ws`
     const reduce = (state = [], word) => (word ? [...state, word] : state)
-    globalThis.start = () => (globalThis.node = conflux({ channel: { name: 'websocket', url, room }, offline: 'ann', methods: { append: (word) => word }, reduce }))
+    globalThis.start = () =>
+      (globalThis.node = conflux({
+        channel: { name: 'websocket', url, room },
+        offline: 'ann',
+        methods: { append: (word) => word },
+        reduce,
+      }))
   }, room)
 
 const open = async (context, room) => {
@@ -22,20 +28,29 @@ const open = async (context, room) => {
   return page
 }
 
-/** Keeps a transaction open on the queue's database, so that no other one starts. Returns a function that ends it. */
+/**
+ * Keeps a transaction open on the queue's database, so that no other one starts. Returns a function
+ * that ends it.
+ */
 const stallDisk = async (page, room) => {
-  await page.evaluate((room) => new Promise((resolve) => {
-    indexedDB.open(`conflux:queue:${url}:${room}:ann`).onsuccess = ({ target: { result: database } }) => {
-      const store = database.transaction('records', 'readwrite').objectStore('records')
-      const hold = () => {
-        resolve()
-        if (globalThis.isStalled) store.get(0).onsuccess = hold
-        else database.close()
-      }
-      globalThis.isStalled = true
-      store.get(0).onsuccess = hold
-    }
-  }), room)
+  await page.evaluate(
+    (room) =>
+      new Promise((resolve) => {
+        indexedDB.open(`conflux:queue:${url}:${room}:ann`).onsuccess = ({
+          target: { result: database },
+        }) => {
+          const store = database.transaction('records', 'readwrite').objectStore('records')
+          const hold = () => {
+            resolve()
+            if (globalThis.isStalled) store.get(0).onsuccess = hold
+            else database.close()
+          }
+          globalThis.isStalled = true
+          store.get(0).onsuccess = hold
+        }
+      }),
+    room,
+  )
   return () => page.evaluate('isStalled = false')
 }
 
@@ -52,7 +67,9 @@ const leaveWhileStalled = async (t, room, script, leave = (page) => page.reload(
   const [other, page] = await openTwo(t, room)
   await page.evaluate("start().perform('append', ['first'])")
   const resume = await stallDisk(other, room)
-  await page.evaluate(`(async () => { const append = (word, options) => void node.perform('append', [word], options).catch(() => {}); ${script} })()`)
+  await page.evaluate(
+    `(async () => { const append = (word, options) => void node.perform('append', [word], options).catch(() => {}); ${script} })()`,
+  )
   await leave(page)
   await unlocked(other, room)
   await resume()
@@ -74,14 +91,21 @@ const reopen = (page) =>
 
 const SCRIPTS = {
   'equal clicks': ["for (const word of 'ää😀') await append(word)", ['ä', 'ä', '😀']],
-  'offline typing': ["node.simulate({ isolated: true }); for (const text of 'abc') await append(text, { latest: 1 }); append('d')", ['c', 'd']],
-  'a perform on pagehide': ["await append('a'); addEventListener('pagehide', () => append('b'))", ['a', 'b']],
+  'offline typing': [
+    "node.simulate({ isolated: true }); for (const text of 'abc') await append(text, { latest: 1 }); append('d')",
+    ['c', 'd'],
+  ],
+  'a perform on pagehide': [
+    "await append('a'); addEventListener('pagehide', () => append('b'))",
+    ['a', 'b'],
+  ],
   'a perform before close()': ["await append('a'); await node.close()", ['a']],
 }
 for (const [name, [script, words]] of Object.entries(SCRIPTS)) {
   it(`the next page sends ${name}, once`, async (t) => {
     const page = await leaveWhileStalled(t, name.replace(/\W/g, '-'), script)
-    for (let visit = 0; visit < 2; visit++) assert.deepEqual(await reopen(page), [['first', ...words], []])
+    for (let visit = 0; visit < 2; visit++)
+      assert.deepEqual(await reopen(page), [['first', ...words], []])
     assert.equal(await page.evaluate(hasTail), false)
   })
 }
@@ -96,27 +120,35 @@ it('a tail that comes back after it was used is ignored', async (t) => {
 })
 
 it('listUnsent() counts the performs of a tail, and destroy() deletes it', async (t) => {
-  const page = await leaveWhileStalled(t, 'listed', "append('a')", (page) => page.evaluate('void setTimeout(() => (location.search = "left"))'))
-  assert.deepEqual(await page.evaluate(() => background.listUnsent(conflux, { url, user: 'ann' })), [{ room: 'listed', pending: 1 }])
+  const page = await leaveWhileStalled(t, 'listed', "append('a')", (page) =>
+    page.evaluate('void setTimeout(() => (location.search = "left"))'),
+  )
+  assert.deepEqual(
+    await page.evaluate(() => background.listUnsent(conflux, { url, user: 'ann' })),
+    [{ room: 'listed', pending: 1 }],
+  )
   await page.evaluate('start().destroy()')
   assert.equal(await page.evaluate(hasTail), false)
 })
 
 it("the next page sends a perform of a new queue's first write", async (t) => {
   const [, page] = await openTwo(t, 'new')
-  await page.evaluate(() => new Promise((resolve) => {
-    const { put } = IDBObjectStore.prototype
-    // The transaction with the perform never ends.
-    IDBObjectStore.prototype.put = function (value, key) {
-      if (ArrayBuffer.isView(value) && new TextDecoder().decode(value).includes('early')) {
-        const hold = () => (this.get(0).onsuccess = hold)
-        hold()
-        this.transaction.commit = resolve
-      }
-      return put.call(this, value, key)
-    }
-    start().perform('append', ['early'], () => {})
-  }))
+  await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const { put } = IDBObjectStore.prototype
+        // The transaction with the perform never ends.
+        IDBObjectStore.prototype.put = function (value, key) {
+          if (ArrayBuffer.isView(value) && new TextDecoder().decode(value).includes('early')) {
+            const hold = () => (this.get(0).onsuccess = hold)
+            hold()
+            this.transaction.commit = resolve
+          }
+          return put.call(this, value, key)
+        }
+        start().perform('append', ['early'], () => {})
+      }),
+  )
   await page.reload()
   await prepare(page, 'new')
   await unlocked(page, 'new')
@@ -135,7 +167,8 @@ it('destroy() leaves nothing of a perform in the same click', async (t) => {
     dispatchEvent(new Event('pagehide'))
     const keys = Object.keys(localStorage)
     await destroyed
-    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+    const done = (request) =>
+      new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
     const database = await done(indexedDB.open(`conflux:queue:${url}:destroyed:ann`))
     return [keys, await done(database.transaction('records').objectStore('records').count())]
   })

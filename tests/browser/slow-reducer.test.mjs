@@ -31,7 +31,10 @@ const start = () => {
 it('a new tab gets a fresh snapshot instead of replaying a slow action', async (t) => {
   const browser = await launch()
   t.after(() => browser.close())
-  const [context, origin] = [await browser.newContext(), await serve(t, packageDir, { '/app.js': counterApp() })]
+  const [context, origin] = [
+    await browser.newContext(),
+    await serve(t, packageDir, { '/app.js': counterApp() }),
+  ]
   const open = async () => {
     const page = await openPage(context, origin)
     await importApp(page)

@@ -12,10 +12,16 @@ const { site, browser } = await openSite()
 const page = await openPage(browser, `${site.origin}/conflux-wasm/package.json`)
 
 // The package does not export this class.
-const { outputFiles } = buildSync({ entryPoints: [path.join(modulesDir, 'indexeddb.js')], bundle: true, format: 'esm', write: false })
+const { outputFiles } = buildSync({
+  entryPoints: [path.join(modulesDir, 'indexeddb.js')],
+  bundle: true,
+  format: 'esm',
+  write: false,
+})
 const records = `data:text/javascript,${encodeURIComponent(outputFiles[0].text)}`
 
-// Browsers keep large values in separate files, which may still be loading when the transaction commits.
+// Browsers keep large values in separate files, which may still be loading when the transaction
+// commits.
 it('reads large records whole', async () => {
   const matching = await page.evaluate(async (records) => {
     const { IndexedDbRecords } = await import(records)

@@ -33,7 +33,8 @@ const node = conflux({
   ...(parameters.has('follows') && { electionTimeout: { min: 60_000, max: 120_000 } }),
   channel,
   methods: { append: (thing) => thing },
-  // With `count` the state is only the number of actions, so that benchmarks do not measure the copying of a list.
+  // With `count` the state is only the number of actions, so that benchmarks do not measure the
+  // copying of a list.
   reduce: parameters.has('count')
     ? (state = 0, action) => (action === null ? state : state + 1)
     : (state = [], action) => (action === null ? state : [...state, action]),
@@ -79,7 +80,10 @@ window.tab = {
   first: () => node.perform('append', [`first-${id}`]),
   /** Performs `n` actions at once. */
   burst: (n) => Promise.all(Array.from({ length: n }, (_, i) => perform(`${id}-burst-${i}`))),
-  /** Performs again and again, four at a time, until `stop`. After a hundred, pauses (ms) after each perform. */
+  /**
+   * Performs again and again, four at a time, until `stop`. After a hundred, pauses (ms) after each
+   * perform.
+   */
   run(pause = 0) {
     running = true
     load = Promise.all(

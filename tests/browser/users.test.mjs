@@ -14,41 +14,63 @@ const newContext = async (t) => {
   return context
 }
 
-/** Opens a page whose `start(room)` creates `node`. The token is in a cookie, and the network is down while `down` is in one. */
+/**
+ * Opens a page whose `start(room)` creates `node`. The token is in a cookie, and the network is
+ * down while `down` is in one.
+ */
 const open = async (context, offline) => {
   const page = await openPage(context, `${site.origin}/blank.html`)
-  await page.evaluate(async ([url, offline]) => {
-    const cookie = (name) => new RegExp(`${name}=([^;]+)`).exec(document.cookie)?.[1]
-    const sockets = []
-    class Socket extends WebSocket {
-      constructor(address) {
-        sockets.push(super(cookie('down') ? address.replace('/ws?', '/nothing?') : address))
+  await page.evaluate(
+    async ([url, offline]) => {
+      const cookie = (name) => new RegExp(`${name}=([^;]+)`).exec(document.cookie)?.[1]
+      const sockets = []
+      class Socket extends WebSocket {
+        constructor(address) {
+          sockets.push(super(cookie('down') ? address.replace('/ws?', '/nothing?') : address))
+        }
       }
-    }
-    const methods = {
-      add(word) {
-        return this.optimistic ? word : `${this.performer.claims.sub}:${word}`
-      },
-    }
-    Object.assign(globalThis, {
-      conflux: (await import('/conflux-wasm/browser.js')).default,
-      background: await import('/conflux-wasm/background.js'),
-      errors: [],
-      cut: () => sockets.forEach((socket) => socket.close()),
-      start(room) {
-        const channel = { name: 'websocket', url, room, token: async () => cookie('token'), WebSocket: Socket }
-        const reduce = (state = [], word) => (word ? [...state, word] : state)
-        globalThis.node = conflux({ channel, offline: offline === 'named' ? cookie('user') : offline, optimistic: true, methods, reduce })
-        node.on('error', ({ code }) => errors.push(code))
-        return node
-      },
-    })
-  }, [url, offline])
+      const methods = {
+        add(word) {
+          return this.optimistic ? word : `${this.performer.claims.sub}:${word}`
+        },
+      }
+      Object.assign(globalThis, {
+        conflux: (await import('/conflux-wasm/browser.js')).default,
+        background: await import('/conflux-wasm/background.js'),
+        errors: [],
+        cut: () => sockets.forEach((socket) => socket.close()),
+        start(room) {
+          const channel = {
+            name: 'websocket',
+            url,
+            room,
+            token: async () => cookie('token'),
+            WebSocket: Socket,
+          }
+          const reduce = (state = [], word) => (word ? [...state, word] : state)
+          globalThis.node = conflux({
+            channel,
+            offline: offline === 'named' ? cookie('user') : offline,
+            optimistic: true,
+            methods,
+            reduce,
+          })
+          node.on('error', ({ code }) => errors.push(code))
+          return node
+        },
+      })
+    },
+    [url, offline],
+  )
   return page
 }
 
-const setCookies = (context, cookies) => context.addCookies(Object.entries(cookies).map(([name, value]) => ({ name, value, url: site.origin })))
-const logIn = async (context, user, claims = { roomPrefix: '' }) => setCookies(context, { user, token: await sign({ sub: user, role: 'judge', ...claims }) })
+const setCookies = (context, cookies) =>
+  context.addCookies(
+    Object.entries(cookies).map(([name, value]) => ({ name, value, url: site.origin })),
+  )
+const logIn = async (context, user, claims = { roomPrefix: '' }) =>
+  setCookies(context, { user, token: await sign({ sub: user, role: 'judge', ...claims }) })
 const logOut = (page) => page.evaluate('background.logout()')
 const setNetwork = (context, isUp) => setCookies(context, { down: isUp ? '' : '1' })
 const stored = (page) => page.evaluate("node[Symbol.for('conflux.context')].journals.stored()")
@@ -61,12 +83,17 @@ const workOffline = async (context, offline, room) => {
   await setNetwork(context, false)
   await page.evaluate('cut()')
   await page.waitForFunction('!node.status().connected')
-  await page.evaluate("void (globalThis.outcome = node.perform('add', ['unsent']).catch((error) => error.code))")
+  await page.evaluate(
+    "void (globalThis.outcome = node.perform('add', ['unsent']).catch((error) => error.code))",
+  )
   await stored(page)
   return page
 }
 
-/** Opens the room in a new page, and returns its state once everything that the page may send is there. */
+/**
+ * Opens the room in a new page, and returns its state once everything that the page may send is
+ * there.
+ */
 const visit = async (context, offline, room) => {
   const page = await open(context, offline)
   const state = await page.evaluate(async (room) => {
@@ -108,7 +135,11 @@ for (const offline of [false, true, 'named']) {
     await setNetwork(context, true)
     await page.evaluate("errors.length = 0; dispatchEvent(new Event('online'))")
     // A node with a name does not connect as somebody else.
-    await page.waitForFunction(offline === 'named' ? '/different user/.test(node.status().reason)' : 'node.status().connected')
+    await page.waitForFunction(
+      offline === 'named'
+        ? '/different user/.test(node.status().reason)'
+        : 'node.status().connected',
+    )
     assert.deepEqual(await visit(context, offline, room), ['ann:saved'])
     await page.close()
     await logOut(other)
@@ -135,9 +166,15 @@ it('offline: true: without a logout, work is sent under a new `sub`, with one wa
   await logIn(context, 'visit-2')
   await setNetwork(context, true)
   const warnings = []
-  context.on('console', (message) => /another token's `sub`/.test(message.text()) && warnings.push(message))
+  context.on(
+    'console',
+    (message) => /another token's `sub`/.test(message.text()) && warnings.push(message),
+  )
   await unlocked(await open(context))
-  assert.deepEqual([await visit(context, true, 'visits'), warnings.length], [['ann:saved', 'visit-2:unsent'], 1])
+  assert.deepEqual(
+    [await visit(context, true, 'visits'), warnings.length],
+    [['ann:saved', 'visit-2:unsent'], 1],
+  )
 })
 
 it("a page that performs before its first token sends as that token's user", async (t) => {
@@ -153,7 +190,13 @@ it("a page that performs before its first token sends as that token's user", asy
 const cache = async (context, room) => {
   await logIn(context, 'ann')
   const page = await open(context, false)
-  await page.evaluate((room) => start(room).perform('add', ['private']).then(() => node.close()), room)
+  await page.evaluate(
+    (room) =>
+      start(room)
+        .perform('add', ['private'])
+        .then(() => node.close()),
+    room,
+  )
   await setNetwork(context, false)
   await page.evaluate((room) => void start(room), room)
   await page.waitForFunction('node.getState().length === 1')
@@ -162,11 +205,16 @@ const cache = async (context, room) => {
 
 /** The bytes of all cached rooms. */
 const cachedBytes = async () => {
-  const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+  const done = (request) =>
+    new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
   let text = ''
-  for (const { name } of (await indexedDB.databases()).filter(({ name }) => name.startsWith('conflux:room:'))) {
+  for (const { name } of (await indexedDB.databases()).filter(({ name }) =>
+    name.startsWith('conflux:room:'),
+  )) {
     const database = await done(indexedDB.open(name))
-    text += (await done(database.transaction('records').objectStore('records').getAll())).map((bytes) => new TextDecoder().decode(bytes)).join()
+    text += (await done(database.transaction('records').objectStore('records').getAll()))
+      .map((bytes) => new TextDecoder().decode(bytes))
+      .join()
     database.close()
   }
   return text
@@ -183,19 +231,33 @@ it('logout() empties the copies of rooms that are not open', async (t) => {
 it('a page that the relay refuses stops showing its copy, but not one whose token has expired', async (t) => {
   const context = await newContext(t)
   const page = await cache(context, 'refused')
-  await setCookies(context, { token: await sign({ sub: 'ann', role: 'judge', roomPrefix: '' }, -600) })
+  await setCookies(context, {
+    token: await sign({ sub: 'ann', role: 'judge', roomPrefix: '' }, -600),
+  })
   await setNetwork(context, true)
-  await page.waitForFunction("dispatchEvent(new Event('online')) && errors.includes('UNAUTHORIZED')", null, { polling: 100 })
+  await page.waitForFunction(
+    "dispatchEvent(new Event('online')) && errors.includes('UNAUTHORIZED')",
+    null,
+    { polling: 100 },
+  )
   assert.deepEqual(await page.evaluate('node.getState()'), ['ann:private'])
   await logIn(context, 'ann', { room: 'another' })
-  await page.waitForFunction("dispatchEvent(new Event('online')) && node.getState().length === 0", null, { polling: 100 })
+  await page.waitForFunction(
+    "dispatchEvent(new Event('online')) && node.getState().length === 0",
+    null,
+    { polling: 100 },
+  )
   assert.equal(await page.evaluate('node.status().hasState'), false)
   await eventually(page, `(${cachedBytes})().then((text) => !text.includes('private'))`)
 })
 
 const change = async (method, room) => {
   const headers = { authorization: `Bearer ${await sign({ sub: 'server', role: 'judge', room })}` }
-  assert.equal((await fetch(new URL(`/api/rooms/${room}`, url.replace('ws', 'http')), { method, headers })).status, 200)
+  assert.equal(
+    (await fetch(new URL(`/api/rooms/${room}`, url.replace('ws', 'http')), { method, headers }))
+      .status,
+    200,
+  )
 }
 
 it('an open page drops its copy of a deleted room', async (t) => {
@@ -203,7 +265,11 @@ it('an open page drops its copy of a deleted room', async (t) => {
   const page = await cache(context, 'deleted')
   await change('DELETE', 'deleted')
   await setNetwork(context, true)
-  await page.waitForFunction("dispatchEvent(new Event('online')) && errors.includes('ROOM_DELETED')", null, { polling: 100 })
+  await page.waitForFunction(
+    "dispatchEvent(new Event('online')) && errors.includes('ROOM_DELETED')",
+    null,
+    { polling: 100 },
+  )
   await eventually(page, `(${cachedBytes})().then((text) => !text.includes('private'))`)
 })
 
@@ -219,12 +285,22 @@ for (const offline of [false, true]) {
     const visit = (room) => {
       globalThis.refused ??= []
       start(room).on('refused', ({ error }) => globalThis.refused.push(error.code))
-      return node.perform('add', ['new']).then(() => node.getState(), ({ code }) => node.close().then(() => code))
+      return node.perform('add', ['new']).then(
+        () => node.getState(),
+        ({ code }) => node.close().then(() => code),
+      )
     }
     // A node that has shown the deleted room's copy stops, and the next one starts empty.
     let outcome = await next.evaluate(visit, room)
     if (outcome === 'ROOM_DELETED') outcome = await next.evaluate(visit, room)
     await next.waitForFunction('refused.length > 0')
-    assert.deepEqual([outcome, await next.evaluate('refused'), await next.evaluate('node.read().then(() => node.getState())')], [['ann:new'], ['ROOM_DELETED'], ['ann:new']])
+    assert.deepEqual(
+      [
+        outcome,
+        await next.evaluate('refused'),
+        await next.evaluate('node.read().then(() => node.getState())'),
+      ],
+      [['ann:new'], ['ROOM_DELETED'], ['ann:new']],
+    )
   })
 }

@@ -1,4 +1,5 @@
-// Installs what `cargo xtask release` has made, in the ways that the README names, outside of the repository.
+// Installs what `cargo xtask release` has made, in the ways that the README names, outside of the
+// repository.
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -23,7 +24,13 @@ const [, example] = /```js\n(import [\s\S]*?)```/.exec(readme)
 
 let browser
 before(async () => {
-  const args = ['--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
+  const args = [
+    '--disable-quic',
+    '--no-first-run',
+    '--disable-background-networking',
+    '--disable-component-update',
+    '--disable-sync',
+  ]
   browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args })
 })
 after(() => browser.close())
@@ -57,10 +64,18 @@ const countsInTwoTabs = async (address) => {
 /** The README's example for Node.js, and its first page. */
 const runsTheReadme = async (folder) => {
   await writeFile(path.join(folder, 'example.mjs'), example)
-  const { stdout } = await run(process.execPath, ['example.mjs'], { cwd: folder, env: { ...process.env, NODE_PATH: '' } })
+  const { stdout } = await run(process.execPath, ['example.mjs'], {
+    cwd: folder,
+    env: { ...process.env, NODE_PATH: '' },
+  })
   assert.match(stdout, /^c sees a b c$/m)
   await writeFile(path.join(folder, 'index.html'), page)
-  const { server, address } = await serve(process.execPath, ['xtask/serve.mjs', '127.0.0.1', '0', folder])
+  const { server, address } = await serve(process.execPath, [
+    'xtask/serve.mjs',
+    '127.0.0.1',
+    '0',
+    folder,
+  ])
   await countsInTwoTabs(address)
   server.kill()
 }
@@ -83,9 +98,14 @@ describe('the package', () => {
 
   it('says what is missing where it has to be built and there is no Cargo', () =>
     inProject(async (folder) => {
-      const tools = (process.env.PATH ?? '').split(path.delimiter).filter((one) => !one.includes('.cargo'))
+      const tools = (process.env.PATH ?? '')
+        .split(path.delimiter)
+        .filter((one) => !one.includes('.cargo'))
       const env = { ...process.env, PATH: tools.join(path.delimiter) }
-      await assert.rejects(run('npm', ['install', `git+${repository}`], { cwd: folder, env }), /install rustup/)
+      await assert.rejects(
+        run('npm', ['install', `git+${repository}`], { cwd: folder, env }),
+        /install rustup/,
+      )
     }))
 })
 
@@ -94,7 +114,11 @@ describe('the relay', () => {
     const registry = await startRegistry(release, version)
     await inProject(async (folder) => {
       await writeFile(path.join(folder, 'index.html'), 'the app')
-      const env = { ...process.env, npm_config_registry: registry.url, npm_config_cache: path.join(folder, 'cache') }
+      const env = {
+        ...process.env,
+        npm_config_registry: registry.url,
+        npm_config_cache: path.join(folder, 'cache'),
+      }
       await run('npm', ['install', 'conflux-relay'], { cwd: folder, env })
       // Ctrl-C reaches all that runs in a terminal, and a service manager only what it has started.
       for (const [command, end] of [
@@ -106,7 +130,13 @@ describe('the relay', () => {
         assert.equal(await (await fetch(address)).text(), 'the app')
         end(server)
         await once(server, 'exit')
-        while (await fetch(address).then(() => true, () => false)) await new Promise((resolve) => setTimeout(resolve, 50))
+        while (
+          await fetch(address).then(
+            () => true,
+            () => false,
+          )
+        )
+          await new Promise((resolve) => setTimeout(resolve, 50))
       }
     })
     assert.deepEqual(registry.missing, [])
@@ -115,7 +145,11 @@ describe('the relay', () => {
 
   it('installs with Cargo from git', () =>
     inProject(async (folder) => {
-      await run('cargo', ['install', '--locked', '--root', folder, '--git', repository, 'conflux-relay'], { maxBuffer: 2 ** 26 })
+      await run(
+        'cargo',
+        ['install', '--locked', '--root', folder, '--git', repository, 'conflux-relay'],
+        { maxBuffer: 2 ** 26 },
+      )
       const { stdout } = await run(path.join(folder, 'bin/conflux-relay'), ['--version'])
       assert.equal(stdout.trim(), `conflux-relay ${version}`)
     }))

@@ -9,11 +9,20 @@ import { shot } from '../site/host.mjs'
 
 export const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid', 'none']
 
-export const npm = (args, options) => promisify(execFile)('npm', args, options).catch(({ message, stdout }) => assert.fail(message + stdout))
+export const npm = (args, options) =>
+  promisify(execFile)('npm', args, options).catch(({ message, stdout }) =>
+    assert.fail(message + stdout),
+  )
 
-/** Starts a script that serves the app, and calls `use` with its address. Ends it as Ctrl-C does. */
+/**
+ * Starts a script that serves the app, and calls `use` with its address. Ends it as Ctrl-C does.
+ */
 export const serving = async (script, options, use) => {
-  const child = spawn('npm', ['run', script, '--', '--port', await freePort()], { ...options, detached: true, stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn('npm', ['run', script, '--', '--port', await freePort()], {
+    ...options,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
   const closed = once(child, 'close')
   let output = ''
   const address = await new Promise((resolve, reject) => {
@@ -35,7 +44,10 @@ export const serving = async (script, options, use) => {
 export const sharesTodos = async (browser, address, share) => {
   const contexts = [await browser.newContext()]
   if (share === 'devices') contexts.push(await browser.newContext())
-  const [one, two] = [await openPage(contexts[0], address), await openPage(contexts.at(-1), address)]
+  const [one, two] = [
+    await openPage(contexts[0], address),
+    await openPage(contexts.at(-1), address),
+  ]
   for (const text of ['milk', '<b>tea</b>']) {
     await one.fill('form input', text)
     await one.press('form input', 'Enter')

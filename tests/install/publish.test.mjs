@@ -21,15 +21,21 @@ const install = async (...specs) => {
 }
 const verdaccio = path.join(await install('verdaccio@6.1'), 'verdaccio')
 
-/** Verdaccio behind a proxy that can refuse or hide a package. `events` has each upload, and the end of each delay. */
+/**
+ * Verdaccio behind a proxy that can refuse or hide a package. `events` has each upload, and the end
+ * of each delay.
+ */
 const startRegistry = async (t) => {
   const port = await freePort()
   const config = `{ storage: storage, max_body_size: 100mb, packages: { '**': { access: $all, publish: $all } }, log: { type: stdout, level: warn } }`
-  await start(t, verdaccio, ['--config', 'config.yaml', '--listen', `127.0.0.1:${port}`], { cwd: folderWith({ 'config.yaml': config }) }).logged(/http address/)
+  await start(t, verdaccio, ['--config', 'config.yaml', '--listen', `127.0.0.1:${port}`], {
+    cwd: folderWith({ 'config.yaml': config }),
+  }).logged(/http address/)
   const registry = { events: [], refused: undefined, hidden: undefined, looks: 0 }
   const proxy = http.createServer((request, response) => {
     const name = decodeURIComponent(request.url.slice(1))
-    if (request.method === 'PUT' && name === registry.refused) return response.writeHead(403).end('{"error": "spam"}')
+    if (request.method === 'PUT' && name === registry.refused)
+      return response.writeHead(403).end('{"error": "spam"}')
     if (request.method === 'PUT') registry.events.push(name)
     else if (name === registry.hidden) {
       if (--registry.looks > 0) return response.writeHead(404).end('{}')
@@ -37,17 +43,30 @@ const startRegistry = async (t) => {
       registry.hidden = undefined
     }
     const { authorization: _, ...headers } = request.headers
-    return request.pipe(http.request({ host: '127.0.0.1', port, path: request.url, method: request.method, headers }, (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers))))
+    return request.pipe(
+      http.request(
+        { host: '127.0.0.1', port, path: request.url, method: request.method, headers },
+        (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
+      ),
+    )
   })
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
   t.after(() => proxy.close().closeAllConnections())
   const url = `http://127.0.0.1:${proxy.address().port}/`
   const home = folderWith({ npmrc: `${url.slice('http:'.length)}:_authToken=test\n` })
-  const env = { ...process.env, NODE_PATH: '', npm_config_registry: url, npm_config_userconfig: path.join(home, 'npmrc'), npm_config_cache: path.join(home, 'cache'), npm_config_update_notifier: 'false' }
+  const env = {
+    ...process.env,
+    NODE_PATH: '',
+    npm_config_registry: url,
+    npm_config_userconfig: path.join(home, 'npmrc'),
+    npm_config_cache: path.join(home, 'cache'),
+    npm_config_update_notifier: 'false',
+  }
   return Object.assign(registry, {
     url,
     env,
-    publish: (folder, version, cwd) => run(process.execPath, ['xtask/publish.mjs', folder, version], { cwd, env }),
+    publish: (folder, version, cwd) =>
+      run(process.execPath, ['xtask/publish.mjs', folder, version], { cwd, env }),
     tags: async (name) => (await (await fetch(url + name)).json())['dist-tags'],
   })
 }
@@ -55,14 +74,24 @@ const startRegistry = async (t) => {
 /** A folder of tarballs that have only these manifests. */
 const pack = async (manifests, folder = folderWith()) => {
   for (const [i, manifest] of manifests.entries()) {
-    await run('tar', ['-czf', path.join(folder, `${i}.tgz`), 'package'], { cwd: folderWith({ 'package/package.json': JSON.stringify(manifest) }) })
+    await run('tar', ['-czf', path.join(folder, `${i}.tgz`), 'package'], {
+      cwd: folderWith({ 'package/package.json': JSON.stringify(manifest) }),
+    })
   }
   return folder
 }
-const emptyRelease = (version) => pack([...PLATFORMS.map((platform) => manifestOf(version, platform)), ...OTHERS.map((name) => ({ name, version }))])
+const emptyRelease = (version) =>
+  pack([
+    ...PLATFORMS.map((platform) => manifestOf(version, platform)),
+    ...OTHERS.map((name) => ({ name, version })),
+  ])
 
 it('publishes in order, continues after a failure, and waits for a delayed package', async (t) => {
-  const [registry, folder, platforms] = [await startRegistry(t), await emptyRelease('1.0.0'), PLATFORMS.map(packageOf)]
+  const [registry, folder, platforms] = [
+    await startRegistry(t),
+    await emptyRelease('1.0.0'),
+    PLATFORMS.map(packageOf),
+  ]
   await assert.rejects(registry.publish(folder, '1.0.1'), /lacks version 1.0.1/)
   registry.refused = platforms[4]
   await assert.rejects(registry.publish(folder, '1.0.0'), /403/)
@@ -70,34 +99,72 @@ it('publishes in order, continues after a failure, and waits for a delayed packa
   Object.assign(registry, { refused: undefined, hidden: platforms[0], looks: 6 })
   await registry.publish(folder, '1.0.0')
   // It cannot know that the hidden package exists, and tries it again.
-  assert.deepEqual([...new Set(registry.events)], [platforms[0], ...platforms.slice(4), `${platforms[0]} is visible`, ...OTHERS])
+  assert.deepEqual(
+    [...new Set(registry.events)],
+    [platforms[0], ...platforms.slice(4), `${platforms[0]} is visible`, ...OTHERS],
+  )
 })
 
 it('tags prereleases and backports', async (t) => {
   const registry = await startRegistry(t)
-  for (const version of ['1.10.0', '2.0.0-rc.1', '1.9.1']) await registry.publish(await emptyRelease(version), version)
-  for (const name of [packageOf(PLATFORMS[0]), ...OTHERS]) assert.deepEqual(await registry.tags(name), { latest: '1.10.0', next: '2.0.0-rc.1', 'release-1.9': '1.9.1' })
+  for (const version of ['1.10.0', '2.0.0-rc.1', '1.9.1'])
+    await registry.publish(await emptyRelease(version), version)
+  for (const name of [packageOf(PLATFORMS[0]), ...OTHERS])
+    assert.deepEqual(await registry.tags(name), {
+      latest: '1.10.0',
+      next: '2.0.0-rc.1',
+      'release-1.9': '1.9.1',
+    })
 })
 
 it('takes the platform packages’ scope and every repository from Cargo.toml', async (t) => {
-  const [registry, folder, here] = [await startRegistry(t), folderWith(), `${process.platform}-${process.arch}`]
-  const manifest = '[package]\nname = "conflux-wasm"\nrepository = "https://example.org/owner/conflux"\n[package.metadata.npm]\nscope = "owner"\n'
-  const cwd = folderWith({ 'Cargo.toml': manifest, 'src/lib.rs': '', 'conflux-relay': '#!/bin/sh\necho scoped\n' })
-  for (const file of ['xtask/project.mjs', 'xtask/pack-relay.mjs', 'xtask/publish.mjs', 'relay/npm', 'LICENSE']) cpSync(file, path.join(cwd, file), { recursive: true })
+  const [registry, folder, here] = [
+    await startRegistry(t),
+    folderWith(),
+    `${process.platform}-${process.arch}`,
+  ]
+  const manifest =
+    '[package]\nname = "conflux-wasm"\nrepository = "https://example.org/owner/conflux"\n[package.metadata.npm]\nscope = "owner"\n'
+  const cwd = folderWith({
+    'Cargo.toml': manifest,
+    'src/lib.rs': '',
+    'conflux-relay': '#!/bin/sh\necho scoped\n',
+  })
+  for (const file of [
+    'xtask/project.mjs',
+    'xtask/pack-relay.mjs',
+    'xtask/publish.mjs',
+    'relay/npm',
+    'LICENSE',
+  ])
+    cpSync(file, path.join(cwd, file), { recursive: true })
   chmodSync(path.join(cwd, 'conflux-relay'), 0o755)
   await run(process.execPath, ['xtask/pack-relay.mjs', 'conflux-relay', '1.0.0', folder], { cwd })
-  const others = PLATFORMS.filter((platform) => platform !== here).map((platform) => ({ ...manifestOf('1.0.0', platform), name: `@owner/conflux-relay-${platform}` }))
-  await pack([...others, ...['conflux-wasm', 'create-conflux'].map((name) => ({ name, version: '1.0.0' }))], folder)
+  const others = PLATFORMS.filter((platform) => platform !== here).map((platform) => ({
+    ...manifestOf('1.0.0', platform),
+    name: `@owner/conflux-relay-${platform}`,
+  }))
+  await pack(
+    [...others, ...['conflux-wasm', 'create-conflux'].map((name) => ({ name, version: '1.0.0' }))],
+    folder,
+  )
   await registry.publish(folder, '1.0.0', cwd)
   const options = { cwd: folderWith({ 'package.json': '{}' }), env: registry.env }
   await run('npm', ['install', 'conflux-relay'], options)
   assert.equal(await run('node_modules/.bin/conflux-relay', [], options), 'scoped')
-  assert.equal(await run('npm', ['view', `@owner/conflux-relay-${here}`, 'repository.url'], options), 'git+https://example.org/owner/conflux.git')
+  assert.equal(
+    await run('npm', ['view', `@owner/conflux-relay-${here}`, 'repository.url'], options),
+    'git+https://example.org/owner/conflux.git',
+  )
 })
 
 it('the published packages install and run', async (t) => {
   const registry = await startRegistry(t)
-  const folder = await pack(PLATFORMS.filter((platform) => platform !== `${process.platform}-${process.arch}`).map((platform) => manifestOf(version, platform)))
+  const folder = await pack(
+    PLATFORMS.filter((platform) => platform !== `${process.platform}-${process.arch}`).map(
+      (platform) => manifestOf(version, platform),
+    ),
+  )
   cpSync(release, folder, { recursive: true })
   await registry.publish(folder, version)
   const [, example] = /```js\n(import [\s\S]*?)```/.exec(readFileSync('README.md', 'utf8'))
@@ -105,12 +172,24 @@ it('the published packages install and run', async (t) => {
   const node = await install('node@24')
   for (const spec of ['npm@10', 'npm@11', 'npm@12', 'pnpm@10', 'yarn@1', 'bun@1']) {
     await t.test(`with ${spec}`, async () => {
-      const [tools, cwd] = [await install(spec), folderWith({ 'package.json': '{"private": true}', '.npmrc': `registry=${registry.url}` })]
-      const env = { ...registry.env, PATH: [tools, node, process.env.PATH].join(path.delimiter), YARN_REGISTRY: registry.url, YARN_CACHE_FOLDER: folderWith(), BUN_INSTALL_CACHE_DIR: folderWith() }
+      const [tools, cwd] = [
+        await install(spec),
+        folderWith({ 'package.json': '{"private": true}', '.npmrc': `registry=${registry.url}` }),
+      ]
+      const env = {
+        ...registry.env,
+        PATH: [tools, node, process.env.PATH].join(path.delimiter),
+        YARN_REGISTRY: registry.url,
+        YARN_CACHE_FOLDER: folderWith(),
+        BUN_INSTALL_CACHE_DIR: folderWith(),
+      }
       await run(spec.split('@')[0], ['add', 'conflux-wasm', 'conflux-relay'], { cwd, env })
       writeFileSync(path.join(cwd, 'example.mjs'), example)
       assert.match(await run(process.execPath, ['example.mjs'], { cwd, env }), /^c sees a b c$/m)
-      assert.equal(await run('node_modules/.bin/conflux-relay', ['--version'], { cwd, env }), `conflux-relay ${version}`)
+      assert.equal(
+        await run('node_modules/.bin/conflux-relay', ['--version'], { cwd, env }),
+        `conflux-relay ${version}`,
+      )
       if (!spec.startsWith('npm')) return
       // The README's way before the packages are published.
       await run('npm', ['install', path.join(release, `conflux-wasm-${version}.tgz`)], { cwd, env })

@@ -17,15 +17,31 @@ it('is `no` for what was refused, and `unknown` for what was pending when it tim
     return node
   }
   const node = await enter()
-  const refusals = [['refuse', []], ['refuse', ['SEAT_TAKEN']], ['missing', []], ['append', 'x'], ['append', [1n]], ['append', ['x'.repeat(2 ** 21)]], ['append', [1], { sendAs: Promise.reject(new Error('own')) }]]
-  await Promise.all(refusals.map((call) => assert.rejects(node.perform(...call), { applied: 'no' })))
-  await assert.rejects((await enter(sign({ room: 'doc-1', role: 'read' }))).perform('append', [1]), { code: 'FORBIDDEN', applied: 'no' })
+  const refusals = [
+    ['refuse', []],
+    ['refuse', ['SEAT_TAKEN']],
+    ['missing', []],
+    ['append', 'x'],
+    ['append', [1n]],
+    ['append', ['x'.repeat(2 ** 21)]],
+    ['append', [1], { sendAs: Promise.reject(new Error('own')) }],
+  ]
+  await Promise.all(
+    refusals.map((call) => assert.rejects(node.perform(...call), { applied: 'no' })),
+  )
+  await assert.rejects(
+    (await enter(sign({ room: 'doc-1', role: 'read' }))).perform('append', [1]),
+    { code: 'FORBIDDEN', applied: 'no' },
+  )
   assert.deepEqual(node.getState(), [])
 
   const [closing, revoked] = [await enter(), await enter(judgeToken({ sub: 'gone' }))]
   for (const one of [closing, revoked]) one.simulate({ isolated: true })
   await assert.rejects(closing.perform('append', [1], 1), { code: 'TIMEOUT', applied: 'unknown' })
-  await Promise.all([assert.rejects(closing.perform('append', [1]), { code: 'CLOSED', applied: 'unknown' }), closing.close()])
+  await Promise.all([
+    assert.rejects(closing.perform('append', [1]), { code: 'CLOSED', applied: 'unknown' }),
+    closing.close(),
+  ])
   const pending = assert.rejects(revoked.perform('append', [1]), { applied: 'unknown' })
   await call(server, 'POST /api/revocations', { token: judgeToken(), body: { sub: 'gone' } })
   await pending

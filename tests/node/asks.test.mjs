@@ -1,9 +1,12 @@
-// What the core asks of a browser, and the answers, are written down twice: in Rust and for JavaScript.
+// What the core asks of a browser, and the answers, are written down twice: in Rust and for
+// JavaScript.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
 
-const [rust, script] = await Promise.all(['src/host/web/asks.rs', 'www/package/types/asks.d.ts'].map((file) => readFile(file, 'utf8')))
+const [rust, script] = await Promise.all(
+  ['src/host/web/asks.rs', 'www/package/types/asks.d.ts'].map((file) => readFile(file, 'utf8')),
+)
 
 /** The names in an interface of the declarations. */
 const declared = (name) => {
@@ -23,5 +26,8 @@ it('the core and the browser know the same questions', () => {
 
 it('the core and the browser know the same answers', () => {
   // The core takes what is durable before it looks for the others.
-  assert.deepEqual([...written('read_answer', /^ {8}"(\w+)" =>/gm), 'persisted'].toSorted(), declared('Answers'))
+  assert.deepEqual(
+    [...written('read_answer', /^ {8}"(\w+)" =>/gm), 'persisted'].toSorted(),
+    declared('Answers'),
+  )
 })

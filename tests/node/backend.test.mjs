@@ -15,7 +15,10 @@ const program = path.resolve(process.env.CONFLUX_RELAY ?? 'target/debug/conflux-
 
 describe('a program without Conflux', () => {
   let folder, relay, node
-  const methods = { add: (text) => (text === 'no' ? new Error('not that') : text), look: () => undefined }
+  const methods = {
+    add: (text) => (text === 'no' ? new Error('not that') : text),
+    look: () => undefined,
+  }
   const join = (room = 'r') => {
     const token = sign(key, { room, sub: 'page', role: 'write' })
     const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, room, token, WebSocket }
@@ -24,14 +27,18 @@ describe('a program without Conflux', () => {
   const request = async (address, { body, claims, headers } = {}) => {
     const token = sign(key, { room: 'r', sub: 'backend', role: 'write', ...claims })
     const init = body && { method: 'POST', body: JSON.stringify(body) }
-    const response = await fetch(`http://${relay.address}/api/rooms/${address}`, { ...init, headers: { authorization: `Bearer ${token}`, ...headers } })
+    const response = await fetch(`http://${relay.address}/api/rooms/${address}`, {
+      ...init,
+      headers: { authorization: `Bearer ${token}`, ...headers },
+    })
     return [response.status, await response.json()]
   }
   const state = async () => {
     await node.read()
     return node.getState()
   }
-  const perform = (method, args, headers) => request('r/perform', { body: { method, args }, headers })
+  const perform = (method, args, headers) =>
+    request('r/perform', { body: { method, args }, headers })
 
   before(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-backend-'))
@@ -66,7 +73,10 @@ describe('a program without Conflux', () => {
     node.simulate({ isolated: false })
     assert.deepEqual((await Promise.all(both)).map(([status]) => status).sort(), [200, 409])
     assert.deepEqual(await perform('add', ['once'], headers), [200, { action: 'once' }])
-    assert.deepEqual(await perform('add', ['no'], { 'idempotency-key': 'order 8' }), await perform('add', ['no'], { 'idempotency-key': 'order 8' }))
+    assert.deepEqual(
+      await perform('add', ['no'], { 'idempotency-key': 'order 8' }),
+      await perform('add', ['no'], { 'idempotency-key': 'order 8' }),
+    )
     assert.deepEqual(await state(), ['once'])
   })
 
@@ -75,14 +85,19 @@ describe('a program without Conflux', () => {
     await node.perform('add', ['two'])
     const [status, { state: first, version, actions, at }] = await request('r')
     assert.deepEqual([status, first, version], [200, [], 1])
-    assert.deepEqual(actions.map(({ action }) => action), ['one', 'two'])
+    assert.deepEqual(
+      actions.map(({ action }) => action),
+      ['one', 'two'],
+    )
     assert.equal(at, actions[1].at)
   })
 
   it('hears of each action, and goes on where it was', async () => {
     const listen = async (after) => {
       const token = sign(key, { room: 'r', sub: 'listener', role: 'read' })
-      const response = await fetch(`http://${relay.address}/api/rooms/r/actions`, { headers: { authorization: `Bearer ${token}`, ...after } })
+      const response = await fetch(`http://${relay.address}/api/rooms/r/actions`, {
+        headers: { authorization: `Bearer ${token}`, ...after },
+      })
       assert.equal(response.headers.get('content-type'), 'text/event-stream')
       const reader = response.body.pipeThrough(new TextDecoderStream()).getReader()
       let text = ''
@@ -93,7 +108,9 @@ describe('a program without Conflux', () => {
           text = rest.join('\n\n')
           const fields = Object.fromEntries(event.split('\n').map((line) => line.split(/: ?(.*)/)))
           // The first page in a room also gives it its first state.
-          return fields.event === 'state' ? this.next() : { id: fields.id, action: JSON.parse(fields.data).action }
+          return fields.event === 'state'
+            ? this.next()
+            : { id: fields.id, action: JSON.parse(fields.data).action }
         },
         end: () => reader.cancel(),
       }
@@ -112,10 +129,16 @@ describe('a program without Conflux', () => {
 
   it('is told when nobody is there to run the methods', async () => {
     const claims = { room: 'empty' }
-    const [status, { error }] = await request('empty/perform', { body: { method: 'add', args: ['one'], timeout: 300 }, claims })
+    const [status, { error }] = await request('empty/perform', {
+      body: { method: 'add', args: ['one'], timeout: 300 },
+      claims,
+    })
     assert.deepEqual([status, error.code], [503, 'NO_JUDGE'])
     const other = join('empty')
-    assert.deepEqual(await request('empty/perform', { body: { method: 'add', args: ['two'] }, claims }), [200, { action: 'two' }])
+    assert.deepEqual(
+      await request('empty/perform', { body: { method: 'add', args: ['two'] }, claims }),
+      [200, { action: 'two' }],
+    )
     await other.read()
     assert.deepEqual(other.getState(), ['two'])
     await closeAll([other])
@@ -130,7 +153,9 @@ describe('a program without Conflux', () => {
     await judge.ready
     const post = async (text) => {
       const body = JSON.stringify({ method: 'add', args: [text] })
-      return (await fetch(`http://${other.address}/api/rooms/r/perform`, { method: 'POST', body })).json()
+      return (
+        await fetch(`http://${other.address}/api/rooms/r/perform`, { method: 'POST', body })
+      ).json()
     }
     assert.deepEqual(await post('one'), { action: 'one' })
     execFileSync(program, ['room', 'delete', 'r', '--data', data])
@@ -149,10 +174,19 @@ describe('a program without Conflux', () => {
       return [status, error.code]
     }
     const body = { method: 'add', args: ['x'] }
-    assert.deepEqual(await codes('r', { headers: { authorization: 'Bearer x' } }), [401, 'UNAUTHORIZED'])
+    assert.deepEqual(await codes('r', { headers: { authorization: 'Bearer x' } }), [
+      401,
+      'UNAUTHORIZED',
+    ])
     assert.deepEqual(await codes('other'), [403, 'FORBIDDEN'])
-    assert.deepEqual(await codes('r/perform', { body, claims: { role: 'read' } }), [403, 'READ_ONLY'])
-    assert.deepEqual(await codes('r/perform', { body, headers: { origin: 'https://elsewhere.example' } }), [403, 'FORBIDDEN'])
+    assert.deepEqual(await codes('r/perform', { body, claims: { role: 'read' } }), [
+      403,
+      'READ_ONLY',
+    ])
+    assert.deepEqual(
+      await codes('r/perform', { body, headers: { origin: 'https://elsewhere.example' } }),
+      [403, 'FORBIDDEN'],
+    )
     assert.deepEqual(await codes('r/perform', { body: 'x' }), [400, 'INVALID_ARGUMENT'])
     assert.deepEqual(await state(), [])
   })
@@ -164,10 +198,17 @@ describe('a relay without tokens', () => {
     const ask = (host) =>
       new Promise((resolve, reject) => {
         const [hostname, port] = relay.address.split(':')
-        http.get({ hostname, port, path: '/api/rooms/r', headers: { host } }, (response) => resolve(response.resume().statusCode)).on('error', reject)
+        http
+          .get({ hostname, port, path: '/api/rooms/r', headers: { host } }, (response) =>
+            resolve(response.resume().statusCode),
+          )
+          .on('error', reject)
       })
     // A page can give its own name the address of this machine.
-    assert.deepEqual(await Promise.all(['localhost:8080', '127.0.0.1', 'relay.example', 'page.example'].map(ask)), [200, 200, 200, 403])
+    assert.deepEqual(
+      await Promise.all(['localhost:8080', '127.0.0.1', 'relay.example', 'page.example'].map(ask)),
+      [200, 200, 200, 403],
+    )
     await relay.stop()
   })
 })

@@ -8,16 +8,29 @@ const recorded = async () => JSON.parse(await readFile('docs/benchmarks.json', '
 
 it('the headlines, budgets, chart and full results match the recorded run', async () => {
   for (const [name, text] of Object.entries(await renderReport(await recorded()))) {
-    assert.equal(await readFile(`docs/${name}`, 'utf8'), text, `docs/${name} is out of date: run node tests/bench/report.mjs`)
+    assert.equal(
+      await readFile(`docs/${name}`, 'utf8'),
+      text,
+      `docs/${name} is out of date: run node tests/bench/report.mjs`,
+    )
   }
 })
 
 it('a budget is met at its limit and missed beyond it', async () => {
-  for (const [p50, result] of [[190, 'met'], [191, '**missed**']]) {
+  for (const [p50, result] of [
+    [190, 'met'],
+    [191, '**missed**'],
+  ]) {
     const run = await recorded()
     for (const row of run.contests.flatMap(({ rows }) => rows)) row.p50 = p50
     const lines = (await renderReport(run))['performance.md'].split('\n')
-    assert.equal(lines.find((line) => line.includes('≤ 190 KB')).split('|')[4].trim(), result)
+    assert.equal(
+      lines
+        .find((line) => line.includes('≤ 190 KB'))
+        .split('|')[4]
+        .trim(),
+      result,
+    )
   }
 })
 
@@ -30,8 +43,14 @@ it('a failed or partial run is rejected', async () => {
 
 it("the README's figures agree with the recorded run", async () => {
   const [readme, { contests }] = [await readFile('README.md', 'utf8'), await recorded()]
-  const find = (what, who) => contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who).p50
-  assert.deepEqual(readme.match(/[\d.]+ (KB|ms)\b/g), [`${Math.round(find('gzipped', 'conflux-wasm'))} KB`])
+  const find = (what, who) =>
+    contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who).p50
+  assert.deepEqual(readme.match(/[\d.]+ (KB|ms)\b/g), [
+    `${Math.round(find('gzipped', 'conflux-wasm'))} KB`,
+  ])
   assert.match(readme, /of 100,000 items costs no more than on one of 100\./)
-  assert.ok(find('CPU per move, 100,000 shapes', 'conflux-wasm, collection') <= find('CPU per move, 100 shapes', 'conflux-wasm, collection'))
+  assert.ok(
+    find('CPU per move, 100,000 shapes', 'conflux-wasm, collection') <=
+      find('CPU per move, 100 shapes', 'conflux-wasm, collection'),
+  )
 })

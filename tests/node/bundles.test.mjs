@@ -1,4 +1,5 @@
-// Constraints on the package's layout: published file names, number of requests, shared module state and import direction.
+// Constraints on the package's layout: published file names, number of requests, shared module
+// state and import direction.
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
@@ -15,23 +16,55 @@ const loadedBy = (...entries) => {
   for (const name of found) {
     if (name.startsWith('conflux_bg')) continue
     const code = read(name).replace(/\/\*\*[^]*?\*\//g, '')
-    for (const [, file] of code.matchAll(/(?:from ?|import[ (]?|new URL\()["'](?:\.\/)?([\w.-]+\.(?:js|wasm))["']/g)) found.add(file)
+    for (const [, file] of code.matchAll(
+      /(?:from ?|import[ (]?|new URL\()["'](?:\.\/)?([\w.-]+\.(?:js|wasm))["']/g,
+    ))
+      found.add(file)
   }
   return [...found].sort()
 }
 
 it('a page loads at most five files, and a sixth for the offline option', () => {
-  assert.deepEqual(loadedBy('browser.js'), ['browser.js', 'conflux.js', 'conflux_bg.wasm', 'offline.js', 'ports.js', 'timer.js'])
+  assert.deepEqual(loadedBy('browser.js'), [
+    'browser.js',
+    'conflux.js',
+    'conflux_bg.wasm',
+    'offline.js',
+    'ports.js',
+    'timer.js',
+  ])
 })
 
 it('entries load only file names that deployed servers know', () => {
-  const entries = ['browser', 'inline', 'slim', 'react', 'vue', 'svelte', 'solid', 'redux', 'undo', 'effects', 'devtools'].map((name) => `${name}.js`)
-  const released = ['bindings.js', 'conflux.js', 'conflux_bg.inline.js', 'conflux_bg.wasm', 'offline.js', 'ports.js', 'timer.js']
+  const entries = [
+    'browser',
+    'inline',
+    'slim',
+    'react',
+    'vue',
+    'svelte',
+    'solid',
+    'redux',
+    'undo',
+    'effects',
+    'devtools',
+  ].map((name) => `${name}.js`)
+  const released = [
+    'bindings.js',
+    'conflux.js',
+    'conflux_bg.inline.js',
+    'conflux_bg.wasm',
+    'offline.js',
+    'ports.js',
+    'timer.js',
+  ]
   assert.deepEqual(loadedBy(...entries), [...entries, ...released].sort())
 })
 
 it('entries that create nodes share one copy of each module', () => {
-  const sources = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap((name) => JSON.parse(read(`${name}.js.map`)).sources)
+  const sources = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap(
+    (name) => JSON.parse(read(`${name}.js.map`)).sources,
+  )
   assert.ok(sources.includes('channels.js'))
   assert.deepEqual(sources, [...new Set(sources)])
 })
@@ -54,13 +87,18 @@ it('source folders import only lower layers', () => {
   const sources = new URL('../../www/package/', import.meta.url)
   const folderOf = (url) => url.href.slice(sources.href.length).split('/')[0]
   const edges = new Set()
-  for (const name of readdirSync(sources, { recursive: true }).filter((name) => /\.c?js$/.test(name))) {
+  for (const name of readdirSync(sources, { recursive: true }).filter((name) =>
+    /\.c?js$/.test(name),
+  )) {
     const file = new URL(name, sources)
     const from = folderOf(file)
     assert.ok(from in LAYERS, `${name} is in no layer`)
     for (const [, target] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[^']+\.c?js)'/g)) {
       const to = folderOf(new URL(target, file))
-      assert.ok([from, 'common', 'types', ...LAYERS[from]].includes(to), `${name} must not import ${target}`)
+      assert.ok(
+        [from, 'common', 'types', ...LAYERS[from]].includes(to),
+        `${name} must not import ${target}`,
+      )
       edges.add(`${from} > ${to}`)
     }
   }
@@ -71,25 +109,53 @@ it('only four source files use the IndexedDB API, apart from feature detection',
   const sources = new URL('../../www/package/', import.meta.url)
   const detection = /typeof indexedDB|!globalThis\.indexedDB.*/g
   // `Database.run` hands out object stores, and `done` takes a request.
-  const api = /\bindexedDB\b|\bIDB[A-Z]|[oO]bjectStore|\.run\('read(only|write)'|\bdone\b.*database\.js/
-  const users = readdirSync(sources, { recursive: true })
-    .filter((name) => /\.c?js$/.test(name) && api.test(readFileSync(new URL(name, sources), 'utf8').replace(detection, '')))
-  assert.deepEqual(users.sort(), ['history/tabhistory.js', 'storage/database.js', 'storage/indexeddb.js', 'storage/nodes.js'].map(path.normalize))
+  const api =
+    /\bindexedDB\b|\bIDB[A-Z]|[oO]bjectStore|\.run\('read(only|write)'|\bdone\b.*database\.js/
+  const users = readdirSync(sources, { recursive: true }).filter(
+    (name) =>
+      /\.c?js$/.test(name) &&
+      api.test(readFileSync(new URL(name, sources), 'utf8').replace(detection, '')),
+  )
+  assert.deepEqual(
+    users.sort(),
+    [
+      'history/tabhistory.js',
+      'storage/database.js',
+      'storage/indexeddb.js',
+      'storage/nodes.js',
+    ].map(path.normalize),
+  )
 })
 
 it('each framework binding adds less than 3 KB to a bundle, and shared text or history less than 10 KB', (t) => {
   for (const name of ['react', 'vue', 'svelte', 'solid', 'text', 'history', 'undo']) {
     const entryPoints = [path.join(packageDir, `${name}.js`)]
-    const bytes = gzipped(buildSync({ entryPoints, packages: 'external', bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0].contents)
+    const bytes = gzipped(
+      buildSync({
+        entryPoints,
+        packages: 'external',
+        bundle: true,
+        minify: true,
+        format: 'esm',
+        write: false,
+      }).outputFiles[0].contents,
+    )
     t.diagnostic(`${name}: ${bytes} bytes`)
     assert.ok(bytes < (['text', 'history'].includes(name) ? 10_000 : 3000), name)
   }
 })
 
 it('the main entry has no binding and no add-on', () => {
-  const optional = ['bindings', 'addons'].flatMap((folder) => readdirSync(new URL(`../../www/package/${folder}`, import.meta.url), { recursive: true }))
+  const optional = ['bindings', 'addons'].flatMap((folder) =>
+    readdirSync(new URL(`../../www/package/${folder}`, import.meta.url), { recursive: true }),
+  )
   const names = optional.map((file) => path.basename(file))
-  const sources = ['conflux', 'browser'].flatMap((name) => JSON.parse(read(`${name}.js.map`)).sources)
+  const sources = ['conflux', 'browser'].flatMap(
+    (name) => JSON.parse(read(`${name}.js.map`)).sources,
+  )
   assert.ok(names.includes('textfield.js'))
-  assert.deepEqual(sources.filter((name) => names.includes(name)), [])
+  assert.deepEqual(
+    sources.filter((name) => names.includes(name)),
+    [],
+  )
 })

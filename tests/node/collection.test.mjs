@@ -9,16 +9,30 @@ import { Random } from '../package-sim/random.mjs'
 import { imported as conflux, packageDir, snippets } from './support.mjs'
 
 const collection = await import(pathToFileURL(path.join(packageDir, 'collection.js')).href)
-const { changes, empty, entries, get, remove, removeMany, set, setMany, size, update, values } = collection
+const { changes, empty, entries, get, remove, removeMany, set, setMany, size, update, values } =
+  collection
 
-const byKey = ([a], [b]) => (typeof a !== typeof b ? (typeof a === 'number' ? -1 : 1) : a < b ? -1 : 1)
-const numbered = (count) => setMany(empty, Array.from({ length: count }, (_, i) => [i, { x: i }]))
+const byKey = ([a], [b]) =>
+  typeof a !== typeof b ? (typeof a === 'number' ? -1 : 1) : a < b ? -1 : 1
+const numbered = (count) =>
+  setMany(
+    empty,
+    Array.from({ length: count }, (_, i) => [i, { x: i }]),
+  )
 
-/** Checks that all leaves are equally deep and no node is too full or too empty. Returns the depth. */
+/**
+ * Checks that all leaves are equally deep and no node is too full or too empty. Returns the depth.
+ */
 const depthOf = ({ keys, children, size: count }, isRoot = true) => {
-  assert.ok(keys.length <= 32 && keys.length >= (!isRoot ? 8 : children ? 2 : 0), `${keys.length} keys`)
+  assert.ok(
+    keys.length <= 32 && keys.length >= (!isRoot ? 8 : children ? 2 : 0),
+    `${keys.length} keys`,
+  )
   if (!children) return 1
-  assert.deepEqual([keys, count], [children.map(({ keys }) => keys[0]), children.reduce((sum, child) => sum + size(child), 0)])
+  assert.deepEqual(
+    [keys, count],
+    [children.map(({ keys }) => keys[0]), children.reduce((sum, child) => sum + size(child), 0)],
+  )
   const depths = new Set(children.map((child) => depthOf(child, false)))
   assert.equal(depths.size, 1)
   return [...depths][0] + 1
@@ -30,7 +44,8 @@ const KEYS = {
   descending: (_, step) => -step,
   random: (random) => `k${random.below(3_000)}`,
   'one long prefix': (random) => 'a'.repeat(random.below(1_500)),
-  odd: (random) => (random.below(4) ? random.below(2_000) : ODD_KEYS[random.below(ODD_KEYS.length)]),
+  odd: (random) =>
+    random.below(4) ? random.below(2_000) : ODD_KEYS[random.below(ODD_KEYS.length)],
 }
 
 /** Grows a collection and empties it again, and yields it with its model after each round. */
@@ -39,10 +54,17 @@ function* evolve(seed, keyOf) {
   let [tree, step] = [empty, 0]
   for (let round = 0; round < 40; round++) {
     const count = random.below(2) ? 3 : 250
-    const known = [...model.keys()].filter(() => random.below(model.size) < count * (round < 25 ? 0.2 : 3))
-    const added = Array.from({ length: round < 25 ? count : 1 }, () => [keyOf(random, ++step), { step }])
+    const known = [...model.keys()].filter(
+      () => random.below(model.size) < count * (round < 25 ? 0.2 : 3),
+    )
+    const added = Array.from({ length: round < 25 ? count : 1 }, () => [
+      keyOf(random, ++step),
+      { step },
+    ])
     tree = random.below(2) ? removeMany(tree, known) : known.reduce(remove, tree)
-    tree = random.below(2) ? setMany(tree, added) : added.reduce((tree, [key, value]) => set(tree, key, value), tree)
+    tree = random.below(2)
+      ? setMany(tree, added)
+      : added.reduce((tree, [key, value]) => set(tree, key, value), tree)
     known.forEach((key) => model.delete(key))
     added.forEach(([key, value]) => model.set(key, value))
     for (const key of [added[0][0], 'missing']) {
@@ -59,10 +81,18 @@ for (const [name, keyOf] of Object.entries(KEYS)) {
     let [old, oldModel] = [empty, new Map()]
     for (const [tree, model] of evolve(1, keyOf)) {
       const sorted = [...model].sort(byKey)
-      assert.deepEqual([[...entries(tree)], values(tree), size(tree)], [sorted, sorted.map(([, value]) => value), model.size])
-      const all = [...new Map([...oldModel, ...model])].sort(byKey).map(([key]) => ({ key, before: oldModel.get(key), after: model.get(key) }))
+      assert.deepEqual(
+        [[...entries(tree)], values(tree), size(tree)],
+        [sorted, sorted.map(([, value]) => value), model.size],
+      )
+      const all = [...new Map([...oldModel, ...model])]
+        .sort(byKey)
+        .map(([key]) => ({ key, before: oldModel.get(key), after: model.get(key) }))
       for (const { key, after } of all) assert.equal(get(tree, key), after)
-      assert.deepEqual(changes(old, tree), all.filter(({ before, after }) => before !== after))
+      assert.deepEqual(
+        changes(old, tree),
+        all.filter(({ before, after }) => before !== after),
+      )
       assert.deepEqual(JSON.parse(JSON.stringify(tree)), tree)
       depthOf(tree)
       ;[old, oldModel] = [tree, model]
@@ -73,22 +103,42 @@ for (const [name, keyOf] of Object.entries(KEYS)) {
 
 it('has the layout that released states have', () => {
   const hash = createHash('sha256')
-  for (const keyOf of Object.values(KEYS)) for (const [tree] of evolve(2, keyOf)) hash.update(JSON.stringify(tree))
+  for (const keyOf of Object.values(KEYS))
+    for (const [tree] of evolve(2, keyOf)) hash.update(JSON.stringify(tree))
   assert.equal(hash.digest('hex').slice(0, 16), 'a4bce1c4504a9d57')
 })
 
 it('returns the same collection if nothing changes, and refuses what JSON would change', () => {
   const tree = numbered(100)
-  for (const same of [set(tree, 5, get(tree, 5)), update(tree, 500, assert.fail), remove(tree, '5'), remove(tree, undefined), setMany(tree, [])]) assert.equal(same, tree)
+  for (const same of [
+    set(tree, 5, get(tree, 5)),
+    update(tree, 500, assert.fail),
+    remove(tree, '5'),
+    remove(tree, undefined),
+    setMany(tree, []),
+  ])
+    assert.equal(same, tree)
   assert.deepEqual(set(empty, -0, 1).keys, [0])
-  for (const bad of [() => set(tree, NaN, 1), () => set(tree, undefined, 1), () => set(tree, 1, undefined), () => update(tree, 1, () => {}), () => get({}, 1), () => size([])]) {
+  for (const bad of [
+    () => set(tree, NaN, 1),
+    () => set(tree, undefined, 1),
+    () => set(tree, 1, undefined),
+    () => update(tree, 1, () => {}),
+    () => get({}, 1),
+    () => size([]),
+  ]) {
     assert.throws(bad, { code: 'INVALID_ARGUMENT' })
   }
 })
 
 it('has the same layout in a Redux Toolkit reducer', () => {
-  const apply = (tree, [key, value]) => (value ? update(set(tree, key, value), 7, (item) => ({ ...item, key })) : remove(tree, key))
-  const { reducer, actions } = createSlice({ name: 's', initialState: { tree: empty }, reducers: { apply: (state, { payload }) => void (state.tree = apply(state.tree, payload)) } })
+  const apply = (tree, [key, value]) =>
+    value ? update(set(tree, key, value), 7, (item) => ({ ...item, key })) : remove(tree, key)
+  const { reducer, actions } = createSlice({
+    name: 's',
+    initialState: { tree: empty },
+    reducers: { apply: (state, { payload }) => void (state.tree = apply(state.tree, payload)) },
+  })
   const [store, random] = [configureStore({ reducer, middleware: () => [] }), new Random(3)]
   let plain = empty
   for (let i = 0; i < 1_500; i++) {
@@ -101,8 +151,20 @@ it('has the same layout in a Redux Toolkit reducer', () => {
 
 it('a move visits no more values among 30,000 items than twice those among 1,000, also in a tab that has loaded them', async (t) => {
   const visits = async (count) => {
-    const reduce = (state = { shapes: empty }, id) => ({ shapes: id === null ? state.shapes : id === 'fill' ? numbered(count) : update(state.shapes, id, ({ x }) => ({ x: x + 1 })) })
-    const join = () => conflux({ channel: { name: 'memory', room: `visits-${count}` }, methods: { run: (id) => id }, reduce })
+    const reduce = (state = { shapes: empty }, id) => ({
+      shapes:
+        id === null
+          ? state.shapes
+          : id === 'fill'
+            ? numbered(count)
+            : update(state.shapes, id, ({ x }) => ({ x: x + 1 })),
+    })
+    const join = () =>
+      conflux({
+        channel: { name: 'memory', room: `visits-${count}` },
+        methods: { run: (id) => id },
+        reduce,
+      })
     const first = join()
     await first.perform('run', ['fill'])
     const nodes = [first, join()]
@@ -133,11 +195,19 @@ it('a move visits no more values among 30,000 items than twice those among 1,000
 it('docs/collections.md draws what changes', async (t) => {
   const [{ code }] = await snippets('docs/collections.md', 'js')
   const drawn = []
-  const create = (options) => conflux({ ...options, cluster: undefined, channel: { name: 'memory', room: 'canvas' } })
+  const create = (options) =>
+    conflux({ ...options, cluster: undefined, channel: { name: 'memory', room: 'canvas' } })
   const body = `const { ${Object.keys(collection)} } = collection\n${code.replace(/^import .*/gm, '')}\nreturn node`
-  const node = new Function('conflux', 'collection', 'draw', body)(create, collection, (_, shape) => drawn.push(shape))
+  const node = new Function('conflux', 'collection', 'draw', body)(create, collection, (_, shape) =>
+    drawn.push(shape),
+  )
   t.after(() => node.close())
   const { id } = await node.perform('add', [1, 2])
-  for (const [method, args] of [['move', [id, 3, 4]], ['remove', [id]], ['move', [id, 5, 6]]]) await node.perform(method, args)
+  for (const [method, args] of [
+    ['move', [id, 3, 4]],
+    ['remove', [id]],
+    ['move', [id, 5, 6]],
+  ])
+    await node.perform(method, args)
   assert.deepEqual(drawn, [{ x: 1, y: 2 }, { x: 3, y: 4 }, undefined])
 })

@@ -2,7 +2,16 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { it } from 'node:test'
@@ -21,20 +30,45 @@ const sandbox = (t) => {
   }
 }
 
-it('asks for the name, the framework and what to share', { skip: process.platform !== 'linux' }, async (t) => {
-  const { cwd, read } = sandbox(t)
-  // `script` gives the program a terminal.
-  const child = spawn('script', ['-qec', `stty cols 80 rows 24; "${process.execPath}" "${program}"`, '/dev/null'], { cwd })
-  const answers = [['Project name', 'shop\r'], ['Framework', '\x1b[B\x1b[B\r'], ['Share the state', '\x1b[B\r']]
-  let output = ''
-  child.stdout.on('data', (chunk) => (output += chunk).includes(answers[0]?.[0] ?? '\0') && child.stdin.write(answers.shift()[1]))
-  assert.deepEqual(await once(child, 'exit'), [0, null])
-  assert.deepEqual(Object.keys(JSON.parse(read('shop/package.json')).dependencies), ['conflux-wasm', 'svelte', 'conflux-relay'])
-})
+it(
+  'asks for the name, the framework and what to share',
+  { skip: process.platform !== 'linux' },
+  async (t) => {
+    const { cwd, read } = sandbox(t)
+    // `script` gives the program a terminal.
+    const child = spawn(
+      'script',
+      ['-qec', `stty cols 80 rows 24; "${process.execPath}" "${program}"`, '/dev/null'],
+      { cwd },
+    )
+    const answers = [
+      ['Project name', 'shop\r'],
+      ['Framework', '\x1b[B\x1b[B\r'],
+      ['Share the state', '\x1b[B\r'],
+    ]
+    let output = ''
+    child.stdout.on(
+      'data',
+      (chunk) =>
+        (output += chunk).includes(answers[0]?.[0] ?? '\0') &&
+        child.stdin.write(answers.shift()[1]),
+    )
+    assert.deepEqual(await once(child, 'exit'), [0, null])
+    assert.deepEqual(Object.keys(JSON.parse(read('shop/package.json')).dependencies), [
+      'conflux-wasm',
+      'svelte',
+      'conflux-relay',
+    ])
+  },
+)
 
 it('derives a safe name from any folder, and writes beside other files', (t) => {
   const { at, read, create } = sandbox(t)
-  for (const [folder, name] of [["Zoë's <App> $&", 'zoe-s-app'], ['a/b/日本', 'conflux-app'], ['existing', 'existing']]) {
+  for (const [folder, name] of [
+    ["Zoë's <App> $&", 'zoe-s-app'],
+    ['a/b/日本', 'conflux-app'],
+    ['existing', 'existing'],
+  ]) {
     if (folder === 'existing') mkdirSync(at('existing/.git'), { recursive: true })
     assert.equal(create(folder, '--', ...FLAGS).status, 0)
     assert.equal(JSON.parse(read(`${folder}/package.json`)).name, name)
@@ -42,19 +76,29 @@ it('derives a safe name from any folder, and writes beside other files', (t) => 
   }
 })
 
-it('prints a `cd` that a shell can run, and ignores secrets', { skip: process.platform === 'win32' }, (t) => {
-  const { cwd, at, read, create } = sandbox(t)
-  for (const folder of ['cost$HOME', 'a`echo b`', "it's"]) {
-    const [cd] = /cd .*/.exec(create(folder, ...FLAGS).stdout)
-    assert.equal(spawnSync('sh', ['-c', `${cd} && pwd`], { cwd, encoding: 'utf8' }).stdout.trim(), realpathSync(at(folder)))
-    assert.match(read(`${folder}/.gitignore`), /^\*\.local\n\*\.key$/m)
-  }
-})
+it(
+  'prints a `cd` that a shell can run, and ignores secrets',
+  { skip: process.platform === 'win32' },
+  (t) => {
+    const { cwd, at, read, create } = sandbox(t)
+    for (const folder of ['cost$HOME', 'a`echo b`', "it's"]) {
+      const [cd] = /cd .*/.exec(create(folder, ...FLAGS).stdout)
+      assert.equal(
+        spawnSync('sh', ['-c', `${cd} && pwd`], { cwd, encoding: 'utf8' }).stdout.trim(),
+        realpathSync(at(folder)),
+      )
+      assert.match(read(`${folder}/.gitignore`), /^\*\.local\n\*\.key$/m)
+    }
+  },
+)
 
 it('understands the values that npm passes when the separator is missing', (t) => {
   const { read, create } = sandbox(t)
   create('app', 'tabs', 'vue')
-  assert.deepEqual(Object.keys(JSON.parse(read('app/package.json')).dependencies), ['conflux-wasm', 'vue'])
+  assert.deepEqual(Object.keys(JSON.parse(read('app/package.json')).dependencies), [
+    'conflux-wasm',
+    'vue',
+  ])
 })
 
 it('writes nothing if a file exists', (t) => {
@@ -63,20 +107,36 @@ it('writes nothing if a file exists', (t) => {
   for (const name of ['one/src/store.ts', 'two/src', 'file']) writeFileSync(at(name), 'mine')
   symlinkSync(at('elsewhere'), at('three/index.html'))
   const before = readdirSync(at('.'), { recursive: true })
-  for (const [folder, named] of [['one', 'store.ts'], ['two', 'src'], ['three', 'index.html'], ['file', 'file']]) {
+  for (const [folder, named] of [
+    ['one', 'store.ts'],
+    ['two', 'src'],
+    ['three', 'index.html'],
+    ['file', 'file'],
+  ]) {
     const { status, stderr } = create(folder, ...FLAGS)
-    assert.deepEqual([status, stderr.startsWith('FILES_EXIST'), stderr.includes(named)], [1, true, true], stderr)
+    assert.deepEqual(
+      [status, stderr.startsWith('FILES_EXIST'), stderr.includes(named)],
+      [1, true, true],
+      stderr,
+    )
   }
-  assert.deepEqual([readdirSync(at('.'), { recursive: true }), read('one/src/store.ts')], [before, 'mine'])
+  assert.deepEqual(
+    [readdirSync(at('.'), { recursive: true }), read('one/src/store.ts')],
+    [before, 'mine'],
+  )
 })
 
 it('explains bad arguments', (t) => {
   const { cwd, create } = sandbox(t)
   for (const [args, message] of [
-    [['app', '--framework', 'angular'], /^INVALID_ARGUMENT: --framework must be one of react, .* but is "angular"/],
+    [
+      ['app', '--framework', 'angular'],
+      /^INVALID_ARGUMENT: --framework must be one of react, .* but is "angular"/,
+    ],
     [['my', 'app'], /^INVALID_ARGUMENT: Expected one name/],
     [['app', '--template', 'react'], /^INVALID_ARGUMENT: .*--template/],
     [['app', '--framework', 'react'], /^MISSING_ARGUMENT: --share/],
-  ]) assert.match(create(...args).stderr, message)
+  ])
+    assert.match(create(...args).stderr, message)
   assert.deepEqual(readdirSync(cwd), [])
 })

@@ -6,7 +6,15 @@ import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import WebSocket from 'ws'
 import { RELEASES, release } from '../releases.mjs'
-import { closeAll, imported as current, leaderOf, methods, reduce, startRelay, until } from './support.mjs'
+import {
+  closeAll,
+  imported as current,
+  leaderOf,
+  methods,
+  reduce,
+  startRelay,
+  until,
+} from './support.mjs'
 
 const root = await mkdtemp(path.join(os.tmpdir(), 'conflux-deployments-'))
 after(() => rm(root, { recursive: true }))
@@ -34,7 +42,16 @@ class Site {
 
   start(id, options = {}, conflux = current) {
     const storage = { name: 'file', path: this.folder(id) }
-    const node = conflux({ id, clusterSize: 3, channel: this.#channel(id), storage, durability: 'relaxed', methods, reduce, ...options })
+    const node = conflux({
+      id,
+      clusterSize: 3,
+      channel: this.#channel(id),
+      storage,
+      durability: 'relaxed',
+      methods,
+      reduce,
+      ...options,
+    })
     this.#errorsOf.set(node, [])
     node.on('error', ({ code }) => {
       this.errors.push(code)
@@ -59,7 +76,8 @@ class Site {
   }
 
   async reports(node, code) {
-    while (!this.#errorsOf.get(node).includes(code)) await new Promise((resolve) => node.on('error', resolve))
+    while (!this.#errorsOf.get(node).includes(code))
+      await new Promise((resolve) => node.on('error', resolve))
   }
 
   /** Copies a node's log files, and returns a function that restores them. */
@@ -77,7 +95,8 @@ class Site {
     const send = (to, frame) => {
       for (const other of this.#receivers) {
         const isCut = this.partitioned && BLUE.includes(id) !== BLUE.includes(other.id)
-        if (other !== self && !isCut && (to ?? other.id) === other.id) setImmediate(other.receive, frame)
+        if (other !== self && !isCut && (to ?? other.id) === other.id)
+          setImmediate(other.receive, frame)
       }
     }
     return {
@@ -97,7 +116,12 @@ const voters = (node) => {
   return members.filter((id) => !learners.includes(id)).sort()
 }
 
-const hasVoters = (nodes, ids) => until(nodes, () => nodes.every((node) => String(voters(node)) === String(ids)), `the voters ${ids}`)
+const hasVoters = (nodes, ids) =>
+  until(
+    nodes,
+    () => nodes.every((node) => String(voters(node)) === String(ids)),
+    `the voters ${ids}`,
+  )
 
 /** Checks that green alone is the cluster, has this state and takes performs. */
 const assertTakenOver = async (green, state) => {
@@ -115,7 +139,9 @@ describe('blue/green', { timeout: 120_000 }, () => {
     const closed = closeAll(blue)
     const acknowledged = ['old']
     while (blue.some((node) => node.status().phase !== 'closed')) {
-      acknowledged.push(await green[acknowledged.length % 3].perform('append', [acknowledged.length]))
+      acknowledged.push(
+        await green[acknowledged.length % 3].perform('append', [acknowledged.length]),
+      )
     }
     await closed
     await assertTakenOver(green, acknowledged)
@@ -126,7 +152,9 @@ describe('blue/green', { timeout: 120_000 }, () => {
     const site = new Site(test)
     const relay = await startRelay({ args: ['--memory'] })
     test.after(() => relay.stop())
-    const options = { channel: { name: 'websocket', url: `ws://${relay.address}/ws`, room: 'deploy', WebSocket } }
+    const options = {
+      channel: { name: 'websocket', url: `ws://${relay.address}/ws`, room: 'deploy', WebSocket },
+    }
     const blue = await site.blue(options)
     const green = await site.startAll(GREEN, options)
     await hasVoters(green, BLUE)
@@ -144,7 +172,11 @@ describe('blue/green', { timeout: 120_000 }, () => {
     const green = await site.startAll(GREEN)
     assert.deepEqual(voters(green[0]), GREEN)
     site.partitioned = false
-    await until(green, () => green.every((node) => node.getState().includes('old')), 'the old state')
+    await until(
+      green,
+      () => green.every((node) => node.getState().includes('old')),
+      'the old state',
+    )
     await closeAll(blue)
     await assertTakenOver(green, ['old'])
     await closeAll(green)
@@ -183,7 +215,12 @@ describe('a rolling update', { timeout: 120_000 }, () => {
     const site = new Site(test)
     const green = []
     for (const [nth, old] of (await site.blue()).entries()) {
-      green.push(...(await site.startAll([GREEN[nth]], { version: 2, migrate: (state) => [...state, 'migrated'] })))
+      green.push(
+        ...(await site.startAll([GREEN[nth]], {
+          version: 2,
+          migrate: (state) => [...state, 'migrated'],
+        })),
+      )
       await old.close()
     }
     await assertTakenOver(green, ['old', 'migrated'])
@@ -247,7 +284,9 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
     await witness.close()
     const folder = site.folder('blue2')
     const files = (await readdir(folder, { withFileTypes: true })).filter((entry) => entry.isFile())
-    const contents = await Promise.all(files.map(({ name }) => readFile(path.join(folder, name), 'utf8')))
+    const contents = await Promise.all(
+      files.map(({ name }) => readFile(path.join(folder, name), 'utf8')),
+    )
     assert.match(contents.join(), /tuesday/)
   })
 
@@ -257,46 +296,50 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
   })
 })
 
-for (const { name, skip, conflux: released } of RELEASES) describe(`members of ${name}`, { timeout: 120_000, skip }, () => {
-  for (const order of [[0, 1, 2], [2, 1, 0]]) {
-    it(`are replaced one by one, in the order ${order}`, async (test) => {
+for (const { name, skip, conflux: released } of RELEASES)
+  describe(`members of ${name}`, { timeout: 120_000, skip }, () => {
+    for (const order of [
+      [0, 1, 2],
+      [2, 1, 0],
+    ]) {
+      it(`are replaced one by one, in the order ${order}`, async (test) => {
+        const site = new Site(test)
+        const blue = await site.blue({}, released)
+        const green = []
+        for (const nth of order) {
+          await blue[nth].close()
+          const [node] = await site.startAll([GREEN[nth]])
+          await until([node], () => voters(node).includes(GREEN[nth]), 'its vote')
+          await node.perform('append', [nth])
+          green.push(node)
+        }
+        await assertTakenOver(green, ['old', ...order])
+        assert.deepEqual(site.errors, [])
+      })
+    }
+
+    it('are upgraded and downgraded in their folders', async (test) => {
       const site = new Site(test)
-      const blue = await site.blue({}, released)
-      const green = []
-      for (const nth of order) {
-        await blue[nth].close()
-        const [node] = await site.startAll([GREEN[nth]])
-        await until([node], () => voters(node).includes(GREEN[nth]), 'its vote')
-        await node.perform('append', [nth])
-        green.push(node)
+      const nodes = await site.blue({}, released)
+      for (const conflux of [current, released]) {
+        for (const [nth, id] of BLUE.entries()) {
+          await nodes[nth].close()
+          nodes[nth] = site.start(id, {}, conflux)
+          await nodes[nth].perform('append', [nth])
+        }
       }
-      await assertTakenOver(green, ['old', ...order])
+      assert.deepEqual((await states(nodes))[0], ['old', 0, 1, 2, 0, 1, 2])
       assert.deepEqual(site.errors, [])
     })
-  }
 
-  it('are upgraded and downgraded in their folders', async (test) => {
-    const site = new Site(test)
-    const nodes = await site.blue({}, released)
-    for (const conflux of [current, released]) {
-      for (const [nth, id] of BLUE.entries()) {
-        await nodes[nth].close()
-        nodes[nth] = site.start(id, {}, conflux)
-        await nodes[nth].perform('append', [nth])
-      }
-    }
-    assert.deepEqual((await states(nodes))[0], ['old', 0, 1, 2, 0, 1, 2])
-    assert.deepEqual(site.errors, [])
+    it('found a cluster with current nodes, and follow one as a learner', async (test) => {
+      const site = new Site(test)
+      const blue = BLUE.map((id, nth) => site.start(id, {}, nth === 2 ? released : current))
+      await blue[2].perform('append', ['old'])
+      assert.deepEqual(await states([site.start('green1', {}, released)]), [['old']])
+      assert.deepEqual(site.errors, [])
+    })
   })
-
-  it('found a cluster with current nodes, and follow one as a learner', async (test) => {
-    const site = new Site(test)
-    const blue = BLUE.map((id, nth) => site.start(id, {}, nth === 2 ? released : current))
-    await blue[2].perform('append', ['old'])
-    assert.deepEqual(await states([site.start('green1', {}, released)]), [['old']])
-    assert.deepEqual(site.errors, [])
-  })
-})
 
 const { skip, conflux: released } = release('1d45822')
 describe('members of 1d45822, which admits no learners', { timeout: 120_000, skip }, () => {

@@ -1,4 +1,5 @@
-// The panel for developers, on a DOM that is written in JavaScript (happy-dom), and the slow line that it can simulate.
+// The panel for developers, on a DOM that is written in JavaScript (happy-dom), and the slow line
+// that it can simulate.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
@@ -10,7 +11,8 @@ import { closeAll, cluster, imported as conflux, leaderOf, packageDir, until } f
 const window = new Window()
 for (const name of ['document', 'HTMLElement', 'customElements']) globalThis[name] = window[name]
 globalThis.requestAnimationFrame = setImmediate
-const module = (name, folder = packageDir) => import(pathToFileURL(path.join(folder, `${name}.js`)).href)
+const module = (name, folder = packageDir) =>
+  import(pathToFileURL(path.join(folder, `${name}.js`)).href)
 const { changes, devtools } = await module('devtools')
 const { Delay } = await module('delay', modulesDir)
 
@@ -18,13 +20,16 @@ it('changes() names what differs between two states', () => {
   const same = { deep: 1 }
   const before = { same, count: 1, list: ['a', 'b'], gone: true, kind: [] }
   const now = { same, count: 2, list: ['a', 'c', 'd'], kind: {} }
-  assert.deepEqual([...changes(before, now)], [
-    ['count', 1, 2],
-    ['list[1]', 'b', 'c'],
-    ['list[2]', undefined, 'd'],
-    ['gone', true, undefined],
-    ['kind', [], {}],
-  ])
+  assert.deepEqual(
+    [...changes(before, now)],
+    [
+      ['count', 1, 2],
+      ['list[1]', 'b', 'c'],
+      ['list[2]', undefined, 'd'],
+      ['gone', true, undefined],
+      ['kind', [], {}],
+    ],
+  )
   assert.deepEqual([...changes({ a: { b: 1 } }, { a: { b: 1 } })], [])
   assert.deepEqual([...changes(1, 2)], [['state', 1, 2]])
 })
@@ -41,11 +46,15 @@ describe('devtools', () => {
   })
   after(() => closeAll(nodes))
   const frame = () => new Promise((resolve) => setImmediate(() => setImmediate(resolve)))
-  const text = (selector) => [...panel.shadowRoot.querySelectorAll(selector)].map((element) => element.textContent)
+  const text = (selector) =>
+    [...panel.shadowRoot.querySelectorAll(selector)].map((element) => element.textContent)
 
   it('shows who takes part, and each action with what it has changed', async () => {
     await frame()
-    assert.deepEqual(text('.who b'), nodes.map((one) => one.status().id))
+    assert.deepEqual(
+      text('.who b'),
+      nodes.map((one) => one.status().id),
+    )
     assert.equal(text('.who span').filter((doing) => doing === 'leader').length, 1)
     assert.deepEqual(text('.log li'), ['No actions yet.'])
     await node.perform('append', ['<b>milk</b>'])
@@ -60,7 +69,9 @@ describe('devtools', () => {
   })
 
   it('cuts the node off and connects it again', async () => {
-    const button = [...panel.shadowRoot.querySelectorAll('button')].find(({ textContent }) => textContent === 'Offline')
+    const button = [...panel.shadowRoot.querySelectorAll('button')].find(
+      ({ textContent }) => textContent === 'Offline',
+    )
     button.onclick()
     assert.equal(node.status().isolated, true)
     const waits = node.perform('append', ['later'])
@@ -84,7 +95,10 @@ describe('devtools', () => {
     document.body.append(old, other)
     await node.close()
     document.body.append(current)
-    assert.deepEqual([old, other, current].map(({ isConnected }) => isConnected), [false, true, true])
+    assert.deepEqual(
+      [old, other, current].map(({ isConnected }) => isConnected),
+      [false, true, true],
+    )
     for (const panel of [other, current]) panel.remove()
   })
 })
@@ -115,7 +129,10 @@ it('a slow line keeps the order, also when it becomes fast again', async (test) 
 })
 
 it('a cluster works on slow lines', async () => {
-  const nodes = cluster(conflux, 3, { heartbeatInterval: 50, electionTimeout: { min: 1000, max: 1500 } })
+  const nodes = cluster(conflux, 3, {
+    heartbeatInterval: 50,
+    electionTimeout: { min: 1000, max: 1500 },
+  })
   await Promise.all(nodes.map((node) => node.ready))
   for (const node of nodes) node.simulate({ latency: 20 })
   await Promise.all(nodes.map((node, i) => node.perform('append', [i])))

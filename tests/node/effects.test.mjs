@@ -12,12 +12,16 @@ const methods = {
     return { type: 'ORDER', id: this.performId, what }
   },
   sent(id) {
-    return this.getProvisionalState().outbox.some((mail) => mail.id === id) ? { type: 'SENT', id } : null
+    return this.getProvisionalState().outbox.some((mail) => mail.id === id)
+      ? { type: 'SENT', id }
+      : null
   },
 }
 const reduce = (state = { outbox: [], sent: 0 }, action) => {
-  if (action?.type === 'ORDER') return { ...state, outbox: [...state.outbox, { id: action.id, what: action.what }] }
-  if (action?.type === 'SENT') return { outbox: state.outbox.filter(({ id }) => id !== action.id), sent: state.sent + 1 }
+  if (action?.type === 'ORDER')
+    return { ...state, outbox: [...state.outbox, { id: action.id, what: action.what }] }
+  if (action?.type === 'SENT')
+    return { outbox: state.outbox.filter(({ id }) => id !== action.id), sent: state.sent + 1 }
   return state
 }
 const make = async (size) => {
@@ -29,7 +33,10 @@ const outbox = (state) => state.outbox
 
 describe('runEffects', () => {
   it('says which option is missing', () => {
-    assert.throws(() => runEffects({}, { outbox, run: () => {} }), { code: 'INVALID_OPTIONS', message: /`done` must be the name of a method, and is nothing/ })
+    assert.throws(() => runEffects({}, { outbox, run: () => {} }), {
+      code: 'INVALID_OPTIONS',
+      message: /`done` must be the name of a method, and is nothing/,
+    })
   })
 
   it('carries out each item once, on the leader', async (test) => {
@@ -37,11 +44,18 @@ describe('runEffects', () => {
     test.after(() => closeAll(nodes))
     const mails = []
     for (const node of nodes) {
-      runEffects(node, { outbox, done: 'sent', run: async (mail) => mails.push([node.status().role, mail.what, mail.id]) })
+      runEffects(node, {
+        outbox,
+        done: 'sent',
+        run: async (mail) => mails.push([node.status().role, mail.what, mail.id]),
+      })
     }
     await Promise.all(nodes.map((node, i) => node.perform('order', [`tea ${i}`])))
     await until(nodes, () => nodes.every((node) => node.getState().sent === 3))
-    assert.deepEqual(mails.map(([role, what]) => [role, what]).toSorted(), [0, 1, 2].map((i) => ['leader', `tea ${i}`]))
+    assert.deepEqual(
+      mails.map(([role, what]) => [role, what]).toSorted(),
+      [0, 1, 2].map((i) => ['leader', `tea ${i}`]),
+    )
     assert.equal(new Set(mails.map(([, , id]) => id)).size, 3)
   })
 
@@ -101,7 +115,9 @@ describe('runEffects', () => {
     }
     await until([node], () => node.getState().sent === 1)
     // Node.js warns there that it can replace timers.
-    const errors = reported.mock.calls.flatMap(({ arguments: [error] }) => (error instanceof Error ? error.message : []))
+    const errors = reported.mock.calls.flatMap(({ arguments: [error] }) =>
+      error instanceof Error ? error.message : [],
+    )
     assert.deepEqual(errors, Array(2).fill('the mail server is asleep'))
   })
 })

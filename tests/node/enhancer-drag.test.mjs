@@ -1,4 +1,5 @@
-// While an app keeps dispatching, the enhancer avoids reducing pending actions again, and still shows every other change.
+// While an app keeps dispatching, the enhancer avoids reducing pending actions again, and still
+// shows every other change.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
@@ -6,14 +7,21 @@ import { combineSlices, configureStore, createSlice, freeze } from '@reduxjs/too
 import { members, redux, settle } from './stores.mjs'
 import { imported } from './support.mjs'
 
-const list = createSlice({ name: 'list', initialState: [], reducers: { added: (state, { payload }) => void state.push(payload) } })
+const list = createSlice({
+  name: 'list',
+  initialState: [],
+  reducers: { added: (state, { payload }) => void state.push(payload) },
+})
 const { added } = list.actions
 
 const make = (conflux, options) =>
   configureStore({
     reducer: combineSlices(list),
     middleware: () => [],
-    enhancers: (defaults) => defaults().concat(redux.confluxEnhancer(conflux, { shared: { list: list.reducer }, ...options })),
+    enhancers: (defaults) =>
+      defaults().concat(
+        redux.confluxEnhancer(conflux, { shared: { list: list.reducer }, ...options }),
+      ),
   })
 
 const start = async (t, size, options) => {
@@ -31,7 +39,10 @@ const stub = async (t, options) => {
     ready: Promise.resolve(),
     state: { list: [] },
     getProvisionalState: t.mock.fn(() => node.state),
-    perform: () => (performs[performs.length] = new Promise((resolve, reject) => settlers.push({ resolve, reject }))),
+    perform: () =>
+      (performs[performs.length] = new Promise((resolve, reject) =>
+        settlers.push({ resolve, reject }),
+      )),
     subscribe: (callback) => node.on('state', callback),
     on(name, callback) {
       listeners[name] = callback
@@ -48,7 +59,15 @@ const stub = async (t, options) => {
   const store = make(() => node, options)
   await node.ready
   node.getProvisionalState.mock.resetCalls()
-  return { store, node, reads: node.getProvisionalState.mock, listeners, performs, settlers, commit }
+  return {
+    store,
+    node,
+    reads: node.getProvisionalState.mock,
+    listeners,
+    performs,
+    settlers,
+    commit,
+  }
 }
 
 /** The delay of each timer that has neither fired nor been cleared. */
@@ -77,12 +96,19 @@ it('compares the states only when the newest action commits, or after a pause', 
   const { store, reads, listeners, performs, commit } = await stub(t)
   for (let i = 0; i < 10; i++) {
     store.dispatch(added(i))
-    if (i > 0) await commit(['corrected'], { isOwn: true, action: added(i - 1), perform: performs[i - 1] })
+    if (i > 0)
+      await commit(['corrected'], { isOwn: true, action: added(i - 1), perform: performs[i - 1] })
     t.mock.timers.tick(20)
   }
-  assert.deepEqual([reads.callCount(), store.getState().list.length, listeners.provisional], [0, 10, undefined])
+  assert.deepEqual(
+    [reads.callCount(), store.getState().list.length, listeners.provisional],
+    [0, 10, undefined],
+  )
   t.mock.timers.tick(31)
-  assert.deepEqual([store.getState().list, typeof listeners.provisional], [['corrected'], 'function'])
+  assert.deepEqual(
+    [store.getState().list, typeof listeners.provisional],
+    [['corrected'], 'function'],
+  )
   store.dispatch(added(10))
   await commit(['corrected'], { isOwn: true, action: added(9), perform: performs[9] })
   await commit(['again'], { isOwn: true, action: added(10), perform: performs[10] })
@@ -127,20 +153,30 @@ it('has rolled a rejected action back when `settled` resolves', async (t) => {
   assert.deepEqual(store.getState().list, [])
 })
 
-for (const [name, close] of [['the store disconnects', (store) => store.disconnect()], ['its node closes', (store) => store.node.close()]]) {
+for (const [name, close] of [
+  ['the store disconnects', (store) => store.disconnect()],
+  ['its node closes', (store) => store.node.close()],
+]) {
   it(`leaves no long timer that keeps Node.js running when ${name} during a burst`, async (t) => {
     const [store] = await start(t, 1, { validate: ({ payload }) => payload < 100 })
     t.mock.method(console, 'warn', () => {})
     const delays = activeTimers(t)
     for (let i = 0; i < 300; i++) store.dispatch(added(i))
     await close(store)
-    assert.deepEqual([...delays.values()].filter((ms) => ms > 50), [])
+    assert.deepEqual(
+      [...delays.values()].filter((ms) => ms > 50),
+      [],
+    )
   })
 }
 
 it('shows a remote action, another method’s action and a snapshot at once', async (t) => {
   const { store, listeners, performs, commit } = await stub(t)
-  const events = [{ action: added('remote') }, { isOwn: true, action: added('method'), perform: Promise.resolve() }, {}]
+  const events = [
+    { action: added('remote') },
+    { isOwn: true, action: added('method'), perform: Promise.resolve() },
+    {},
+  ]
   for (const [i, event] of events.entries()) {
     store.dispatch(added('a'))
     store.dispatch(added('b'))
@@ -158,7 +194,8 @@ it('shows a remote action, another method’s action and a snapshot at once', as
 
 it('still shows uncommitted performs of other methods after a dispatch', async (t) => {
   const [a, b] = await start(t, 2, { methods: { add: added } })
-  const shown = (length) => new Promise((resolve) => a.subscribe(() => a.getState().list.length === length && resolve()))
+  const shown = (length) =>
+    new Promise((resolve) => a.subscribe(() => a.getState().list.length === length && resolve()))
   a.node.simulate({ isolated: true })
   a.dispatch(added(1))
   for (const item of [2, 3]) {
@@ -167,12 +204,21 @@ it('still shows uncommitted performs of other methods after a dispatch', async (
   }
   a.node.simulate({ isolated: false })
   await settle(a, b)
-  assert.deepEqual([a.getState().list, b.getState().list], [[1, 2, 3], [1, 2, 3]])
+  assert.deepEqual(
+    [a.getState().list, b.getState().list],
+    [
+      [1, 2, 3],
+      [1, 2, 3],
+    ],
+  )
 })
 
 it('keeps what is dispatched on a server, also after an action that changes nothing', async (t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
-  const store = make(imported, { cluster: 'rendered', channel: { name: 'broadcast', channel: 'rendered' } })
+  const store = make(imported, {
+    cluster: 'rendered',
+    channel: { name: 'broadcast', channel: 'rendered' },
+  })
   for (const action of [{ type: 'list/load/pending' }, added(1)]) {
     store.dispatch(action)
     await turn()
@@ -193,8 +239,14 @@ it('keeps stored actions visible if the node crashes', async (t) => {
 
 it('keeps the identity of items when a snapshot replaces them with equal ones', async (t) => {
   const { store, commit } = await stub(t)
-  const items = freeze(Array.from({ length: 2000 }, (_, id) => ({ id })), true)
+  const items = freeze(
+    Array.from({ length: 2000 }, (_, id) => ({ id })),
+    true,
+  )
   await commit(items, { action: added() })
   await commit(freeze(structuredClone(items).with(0, { id: 0, x: 1 }), true), {})
-  assert.deepEqual(store.getState().list.filter((item, i) => item !== items[i]), [{ id: 0, x: 1 }])
+  assert.deepEqual(
+    store.getState().list.filter((item, i) => item !== items[i]),
+    [{ id: 0, x: 1 }],
+  )
 })

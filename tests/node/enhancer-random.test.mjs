@@ -1,41 +1,86 @@
-// Random programs behave with the Redux enhancer as they do without it. CONFLUX_SEEDS says how many to try.
+// Random programs behave with the Redux enhancer as they do without it. CONFLUX_SEEDS says how many
+// to try.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { setImmediate as turn, setTimeout as sleep } from 'node:timers/promises'
-import { combineSlices, configureStore, createAsyncThunk, createEntityAdapter, createListenerMiddleware, createSlice } from '@reduxjs/toolkit'
+import {
+  combineSlices,
+  configureStore,
+  createAsyncThunk,
+  createEntityAdapter,
+  createListenerMiddleware,
+  createSlice,
+} from '@reduxjs/toolkit'
 import { members, redux, settle } from './stores.mjs'
 import { closeAll, imported as conflux } from './support.mjs'
 
 const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 8)
-const generator = (seed) => (below) => ((seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0) >>> 12) % below
+const generator = (seed) => (below) =>
+  ((seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0) >>> 12) % below
 
-const adapter = createEntityAdapter({ sortComparer: (a, b) => a.rank - b.rank || a.id.localeCompare(b.id) })
-const load = createAsyncThunk('count/load', async (n) => n, { condition: (_, { getState }) => !getState().ui.busy })
-const jobs = createSlice({ name: 'jobs', initialState: adapter.getInitialState(), reducers: { put: adapter.upsertOne, update: adapter.updateOne, remove: adapter.removeOne } })
+const adapter = createEntityAdapter({
+  sortComparer: (a, b) => a.rank - b.rank || a.id.localeCompare(b.id),
+})
+const load = createAsyncThunk('count/load', async (n) => n, {
+  condition: (_, { getState }) => !getState().ui.busy,
+})
+const jobs = createSlice({
+  name: 'jobs',
+  initialState: adapter.getInitialState(),
+  reducers: { put: adapter.upsertOne, update: adapter.updateOne, remove: adapter.removeOne },
+})
 const count = createSlice({
   name: 'count',
   initialState: 0,
   reducers: { mix: (n, { payload = 1 }) => (n * 3 + payload) % 1009 },
-  extraReducers: (builder) => builder.addCase(load.fulfilled, (n, { meta }) => n + meta.arg).addCase(jobs.actions.remove, (n) => n + 1),
+  extraReducers: (builder) =>
+    builder
+      .addCase(load.fulfilled, (n, { meta }) => n + meta.arg)
+      .addCase(jobs.actions.remove, (n) => n + 1),
 })
 const ui = createSlice({
   name: 'ui',
   initialState: { busy: false, log: [] },
   reducers: { note: (state, { payload }) => void state.log.push(payload) },
-  extraReducers: (builder) => builder.addCase(load.pending, (state) => void (state.busy = true)).addCase(load.fulfilled, (state) => void (state.busy = false)),
+  extraReducers: (builder) =>
+    builder
+      .addCase(load.pending, (state) => void (state.busy = true))
+      .addCase(load.fulfilled, (state) => void (state.busy = false)),
 })
 const reducer = combineSlices(jobs, count, ui)
 
 /** `sent` collects the actions as the app has dispatched them. Each carries its index there. */
 const make = (member, sent = []) => {
   const { middleware, startListening } = createListenerMiddleware()
-  startListening({ actionCreator: jobs.actions.put, effect: (_, api) => void api.dispatch(count.actions.mix(api.getState().jobs.ids.length)) })
-  startListening({ predicate: (_, now, before) => now.jobs !== before.jobs, effect: (_, api) => void api.dispatch(ui.actions.note(api.getState().count)) })
-  const number = () => (next) => (action) => next(/^(jobs|count)\//.test(action.type) ? { ...action, meta: { ...action.meta, number: sent.push(action) - 1 } } : action)
+  startListening({
+    actionCreator: jobs.actions.put,
+    effect: (_, api) => void api.dispatch(count.actions.mix(api.getState().jobs.ids.length)),
+  })
+  startListening({
+    predicate: (_, now, before) => now.jobs !== before.jobs,
+    effect: (_, api) => void api.dispatch(ui.actions.note(api.getState().count)),
+  })
+  const number = () => (next) => (action) =>
+    next(
+      /^(jobs|count)\//.test(action.type)
+        ? { ...action, meta: { ...action.meta, number: sent.push(action) - 1 } }
+        : action,
+    )
   return configureStore({
     reducer,
-    middleware: (defaults) => defaults({ serializableCheck: false, immutableCheck: false }).prepend(middleware).concat(number),
-    enhancers: (defaults) => defaults().concat(member ? redux.confluxEnhancer(conflux, { shared: { jobs: jobs.reducer, count: count.reducer }, ...member }) : []),
+    middleware: (defaults) =>
+      defaults({ serializableCheck: false, immutableCheck: false })
+        .prepend(middleware)
+        .concat(number),
+    enhancers: (defaults) =>
+      defaults().concat(
+        member
+          ? redux.confluxEnhancer(conflux, {
+              shared: { jobs: jobs.reducer, count: count.reducer },
+              ...member,
+            })
+          : [],
+      ),
   })
 }
 
@@ -49,8 +94,12 @@ const step = (random) => {
     jobs.actions.remove(id),
     count.actions.mix(),
     ui.actions.note(n),
-    (dispatch, getState) => dispatch(count.actions.mix(n)) && dispatch(ui.actions.note(getState().count)),
-    (dispatch, getState) => Promise.all([dispatch(load(n)), dispatch(load(1))]).then(() => dispatch(count.actions.mix(getState().count))),
+    (dispatch, getState) =>
+      dispatch(count.actions.mix(n)) && dispatch(ui.actions.note(getState().count)),
+    (dispatch, getState) =>
+      Promise.all([dispatch(load(n)), dispatch(load(1))]).then(() =>
+        dispatch(count.actions.mix(getState().count)),
+      ),
   ][random(8)]
 }
 
@@ -62,7 +111,8 @@ it('has the state of plain Redux after every step', async (t) => {
     t.after(close)
     const store = stores[random(stores.length)]
     for (let i = 0; i < 100; i++) {
-      const compare = () => assert.deepEqual(store.getState(), plain.getState(), `seed ${seed}, step ${i}`)
+      const compare = () =>
+        assert.deepEqual(store.getState(), plain.getState(), `seed ${seed}, step ${i}`)
       const action = step(random)
       const results = [plain, store].map(({ dispatch }) => dispatch(action))
       compare()
@@ -89,9 +139,14 @@ it('converges in three stores on what plain Redux computes from the committed or
       if (random(4) === 0) await sleep(random(8))
     }
     await settle(...stores)
-    assert.deepEqual(order.toSorted((a, b) => a - b), [...sent.keys()], `seed ${seed}`)
+    assert.deepEqual(
+      order.toSorted((a, b) => a - b),
+      [...sent.keys()],
+      `seed ${seed}`,
+    )
     const expected = sharedPart(order.map((number) => sent[number]).reduce(reducer, undefined))
-    for (const store of stores) assert.deepEqual(sharedPart(store.getState()), expected, `seed ${seed}`)
+    for (const store of stores)
+      assert.deepEqual(sharedPart(store.getState()), expected, `seed ${seed}`)
     await close()
   }
 })

@@ -13,14 +13,31 @@ it('a folder on exFAT keeps the state, and is for one node at a time', async (t)
   const [image, disk] = [path.join(root, 'image'), path.join(root, 'disk')]
   mkdirSync(disk)
   writeFileSync(image, Buffer.alloc(8 << 20))
-  const mounted = spawnSync('sh', ['-c', 'mkfs.exfat "$0" && mount -t exfat-fuse -o loop "$0" "$1"', image, disk])
-  if (mounted.status !== 0) return t.skip(`needs root, exfatprogs and exfat-fuse: ${mounted.stderr}`)
-  const start = () => conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, storage: { name: 'file', path: path.join(disk, 'a') }, methods, reduce })
+  const mounted = spawnSync('sh', [
+    '-c',
+    'mkfs.exfat "$0" && mount -t exfat-fuse -o loop "$0" "$1"',
+    image,
+    disk,
+  ])
+  if (mounted.status !== 0)
+    return t.skip(`needs root, exfatprogs and exfat-fuse: ${mounted.stderr}`)
+  const start = () =>
+    conflux({
+      id: 'a',
+      clusterSize: 1,
+      channel: { name: 'memory' },
+      storage: { name: 'file', path: path.join(disk, 'a') },
+      methods,
+      reduce,
+    })
   const nodes = [start()]
   try {
     await nodes[0].perform('append', [1])
     nodes.push(start())
-    assert.equal((await new Promise((resolve) => nodes[1].on('error', resolve))).code, 'STORAGE_LOCKED')
+    assert.equal(
+      (await new Promise((resolve) => nodes[1].on('error', resolve))).code,
+      'STORAGE_LOCKED',
+    )
     await nodes[0].close()
     await nodes[1].perform('append', [2])
     assert.deepEqual(nodes[1].getState(), [1, 2])

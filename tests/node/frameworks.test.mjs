@@ -1,6 +1,6 @@
-// Tests of the bindings for Vue, Svelte and Solid, with the real frameworks on a DOM that is written in JavaScript
-// (happy-dom), and as a server renders them. What React does is tested in bindings.test.mjs, and text fields in Chromium in
-// tests/packaging/fields.test.mjs.
+// Tests of the bindings for Vue, Svelte and Solid, with the real frameworks on a DOM that is
+// written in JavaScript (happy-dom), and as a server renders them. What React does is tested in
+// bindings.test.mjs, and text fields in Chromium in tests/packaging/fields.test.mjs.
 import assert from 'node:assert/strict'
 import { mkdtemp, rm } from 'node:fs/promises'
 import os from 'node:os'
@@ -13,7 +13,18 @@ import { compile } from 'svelte/compiler'
 import { cluster, imported as conflux, packageDir, until } from './support.mjs'
 
 const window = new Window()
-for (const name of ['document', 'Node', 'Element', 'HTMLElement', 'Text', 'Comment', 'SVGElement', 'MathMLElement', 'DocumentFragment', 'Event']) {
+for (const name of [
+  'document',
+  'Node',
+  'Element',
+  'HTMLElement',
+  'Text',
+  'Comment',
+  'SVGElement',
+  'MathMLElement',
+  'DocumentFragment',
+  'Event',
+]) {
   globalThis[name] = window[name]
 }
 globalThis.window = window
@@ -21,7 +32,10 @@ globalThis.window = window
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-frameworks-'))
 after(() => rm(folder, { recursive: true }))
 
-/** Each shows the same page: the first letters of the words, whether there is a node, who is there, and the newest word. */
+/**
+ * Each shows the same page: the first letters of the words, whether there is a node, who is there,
+ * and the newest word.
+ */
 const programs = {
   vue: {
     browser: `
@@ -143,9 +157,18 @@ const load = async (framework, where) => {
     nodePaths: [path.resolve('node_modules')],
     conditions: where === 'browser' ? ['browser'] : ['node'],
     platform: where === 'browser' ? 'browser' : 'node',
-    banner: where === 'browser' ? {} : { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url)" },
+    banner:
+      where === 'browser'
+        ? {}
+        : {
+            js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url)",
+          },
     plugins: [svelte],
-    define: { __VUE_OPTIONS_API__: 'false', __VUE_PROD_DEVTOOLS__: 'false', __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'true' },
+    define: {
+      __VUE_OPTIONS_API__: 'false',
+      __VUE_PROD_DEVTOOLS__: 'false',
+      __VUE_PROD_HYDRATION_MISMATCH_DETAILS__: 'true',
+    },
     bundle: true,
     format: 'esm',
     outfile,
@@ -183,7 +206,9 @@ for (const framework of Object.keys(programs)) {
 
     it('only reads on a server', async () => {
       const { render } = await load(framework, 'server')
-      const html = await render({ getState: () => ['served'] }, () => assert.fail('a server makes no node'))
+      const html = await render({ getState: () => ['served'] }, () =>
+        assert.fail('a server makes no node'),
+      )
       assert.match(html, /served/)
     })
 

@@ -10,11 +10,19 @@ const slowReduce = (state, action) => {
   return reduce(state, action)
 }
 const join = (t, role, options) => {
-  const node = conflux({ channel: { name: 'memory', room: t.name, role }, methods, reduce, ...options })
+  const node = conflux({
+    channel: { name: 'memory', room: t.name, role },
+    methods,
+    reduce,
+    ...options,
+  })
   t.after(() => node.close())
   return node
 }
-const firstState = (node) => new Promise((resolve) => node.on('status', ({ hasState }) => hasState && resolve(node.getState())))
+const firstState = (node) =>
+  new Promise((resolve) =>
+    node.on('status', ({ hasState }) => hasState && resolve(node.getState())),
+  )
 const append = (node, ...items) => Promise.all(items.map((item) => node.perform('append', [item])))
 
 it('turns true only behind the actions that follow a snapshot', async (t) => {
@@ -22,7 +30,8 @@ it('turns true only behind the actions that follow a snapshot', async (t) => {
   // Several snapshots, so that the relay drops the first entries.
   for (const size of [300_000, 900_000]) {
     await append(judge, 'x'.repeat(size))
-    for (const { lastApplied } = judge.status(); judge.status().snapshotIndex < lastApplied; ) await nextTask()
+    for (const { lastApplied } = judge.status(); judge.status().snapshotIndex < lastApplied;)
+      await nextTask()
     await judge.read()
   }
   await append(judge, 'a', 'b', 'c')

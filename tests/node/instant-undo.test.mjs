@@ -17,12 +17,15 @@ const app = {
     },
     set: (id, text) => ({ type: 'SET', id, text }),
   },
-  reduce: (list = [], action) => (action ? Object.assign([...list], { [action.id]: action.text }) : list),
+  reduce: (list = [], action) =>
+    action ? Object.assign([...list], { [action.id]: action.text }) : list,
 }
 const invert = ({ id }, before) => ['set', [id, before[id] ?? null]]
 
 const open = async (t, options, nodeOptions) => {
-  const [judge, node] = ['judge', 'write'].map((role) => conflux({ ...app, ...nodeOptions, channel: { name: 'memory', room: t.name, role } }))
+  const [judge, node] = ['judge', 'write'].map((role) =>
+    conflux({ ...app, ...nodeOptions, channel: { name: 'memory', room: t.name, role } }),
+  )
   t.after(() => Promise.all([judge.close(), node.close()]))
   await Promise.all([judge.perform('add', ['first']), node.ready])
   await node.read()
@@ -41,8 +44,14 @@ it('undoes and redoes offline before the call returns, and every step is judged'
   const { node, undo, judged, reconnect } = await open(t)
   node.simulate({ isolated: true })
   for (const text of ['a', 'b']) undo.perform('set', [0, text])
-  const shown = ['undo', 'undo', 'redo'].map((step) => [undo[step](), node.getProvisionalState()[0]])
-  assert.deepEqual(shown.map(([, text]) => text), ['a', 'first', 'a'])
+  const shown = ['undo', 'undo', 'redo'].map((step) => [
+    undo[step](),
+    node.getProvisionalState()[0],
+  ])
+  assert.deepEqual(
+    shown.map(([, text]) => text),
+    ['a', 'first', 'a'],
+  )
   assert.deepEqual(undo.status(), { canUndo: true, canRedo: true })
   node.perform('add', ['later'])
   await Promise.all([reconnect(), ...shown.map(([step]) => step)])
@@ -65,7 +74,10 @@ it('drops the undo and redo of a rejected perform', async (t) => {
   const rejected = assert.rejects(undo.perform('add', ['forbidden']), /not allowed/)
   const steps = [undo.undo(), undo.redo(), undo.undo(), node.perform('set', [0, 'later'])]
   await Promise.all([reconnect(), rejected, ...steps])
-  assert.deepEqual([judged, undo.status(), node.status().pending], [['later'], { canUndo: false, canRedo: false }, 0])
+  assert.deepEqual(
+    [judged, undo.status(), node.status().pending],
+    [['later'], { canUndo: false, canRedo: false }, 0],
+  )
 })
 
 it('without a prediction, waits for the perform and keeps the order', async (t) => {
@@ -97,7 +109,14 @@ it('a step ends after a pause or another kind of perform, also when its performs
   t.mock.method(performance, 'now', () => now)
   const shown = []
   node.simulate({ isolated: true })
-  for (const [delay, id, text] of [[0, 0, 'a'], [900, 0, 'ab'], [900, 0, 'abc'], [1000, 0, 'abc d'], [10, 0, 'abc de'], [10, 1, 'other']]) {
+  for (const [delay, id, text] of [
+    [0, 0, 'a'],
+    [900, 0, 'ab'],
+    [900, 0, 'abc'],
+    [1000, 0, 'abc d'],
+    [10, 0, 'abc de'],
+    [10, 1, 'other'],
+  ]) {
     now += delay
     undo.perform('set', [id, text], { latest: id })
   }
@@ -107,14 +126,23 @@ it('a step ends after a pause or another kind of perform, also when its performs
     undo.undo()
     shown.push(node.getProvisionalState())
   }
-  assert.deepEqual(shown, [['abc de', null], ['abc', null], ['first', null]])
+  assert.deepEqual(shown, [
+    ['abc de', null],
+    ['abc', null],
+    ['first', null],
+  ])
   assert.deepEqual(await reconnect(), ['first', null])
-  assert.throws(() => createUndo(node, { invert, pause: '1s' }), { code: 'INVALID_OPTIONS', message: /`pause`/ })
+  assert.throws(() => createUndo(node, { invert, pause: '1s' }), {
+    code: 'INVALID_OPTIONS',
+    message: /`pause`/,
+  })
 })
 
 it('a `sendAs` that rejects or resolves with nonsense fails only its own perform', async (t) => {
   const { node, judged, reconnect } = await open(t)
-  const failures = [Promise.reject(new Error('no')), Promise.resolve(['add', [new Map()]])].map((sendAs) => node.perform('add', ['x'], { sendAs }).catch(String))
+  const failures = [Promise.reject(new Error('no')), Promise.resolve(['add', [new Map()]])].map(
+    (sendAs) => node.perform('add', ['x'], { sendAs }).catch(String),
+  )
   await node.perform('add', ['later'])
   await reconnect()
   assert.deepEqual([judged, await failures[0]], [['later'], 'Error: no'])

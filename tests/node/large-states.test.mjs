@@ -29,12 +29,34 @@ describe('serializing in pieces', () => {
   it('gives the text of JSON.stringify, so that hashes match those of older releases', () => {
     let seed = 1
     const draw = (count) => (seed = (seed * 48_271) % 2_147_483_647) % count
-    const LEAVES = [0, -0, 1e21, NaN, '', 'a"\n', '😀', '\ud800', true, null, undefined, () => {}, new Date(0), new Map(), Object.create(null), { toJSON: () => 1 }, Array(2), [], {}]
+    const LEAVES = [
+      0,
+      -0,
+      1e21,
+      NaN,
+      '',
+      'a"\n',
+      '😀',
+      '\ud800',
+      true,
+      null,
+      undefined,
+      () => {},
+      new Date(0),
+      new Map(),
+      Object.create(null),
+      { toJSON: () => 1 },
+      Array(2),
+      [],
+      {},
+    ]
     const KEYS = ['a', '__proto__', '7', '0', '"', '\udc00']
     const value = (depth) => {
       if (depth === 0 || draw(5) === 0) return LEAVES[draw(LEAVES.length)]
       const parts = Array.from({ length: draw(depth === 5 ? 80 : 7) }, () => value(depth - 1))
-      return draw(2) ? parts : Object.fromEntries(parts.map((part, i) => [KEYS[draw(9)] ?? `key ${i}`, part]))
+      return draw(2)
+        ? parts
+        : Object.fromEntries(parts.map((part, i) => [KEYS[draw(9)] ?? `key ${i}`, part]))
     }
     for (let i = 0; i < 100; i++) {
       const state = [value(5)]
@@ -44,7 +66,9 @@ describe('serializing in pieces', () => {
 
   it('keeps the pieces short, whatever the shape of the state', () => {
     const rows = Array.from({ length: 20_000 }, (_, id) => ({ id, text: 'x'.repeat(50) }))
-    const pages = Array.from({ length: 20 }, (_, page) => ({ rows: rows.slice(page * 1000, page * 1000 + 1000) }))
+    const pages = Array.from({ length: 20 }, (_, page) => ({
+      rows: rows.slice(page * 1000, page * 1000 + 1000),
+    }))
     for (const state of [rows, { app: { table: { byId: { ...rows } } } }, { pages }]) {
       assert.ok(Math.max(...Array.from(stringify(state), (piece) => piece.length)) < 70_000)
     }
@@ -56,22 +80,39 @@ describe('serializing in pieces', () => {
     pieces.next()
     list.length = 0
     assert.equal(pieces.next().value, ']')
-    const deep = Array.from({ length: 20_000 }).reduce((inner) => Object.assign(Object.create(null), { toJSON: inner }), 0)
-    assert.equal([...stringify(deep)].join(''), `${'{"toJSON":'.repeat(20_000)}0${'}'.repeat(20_000)}`)
+    const deep = Array.from({ length: 20_000 }).reduce(
+      (inner) => Object.assign(Object.create(null), { toJSON: inner }),
+      0,
+    )
+    assert.equal(
+      [...stringify(deep)].join(''),
+      `${'{"toJSON":'.repeat(20_000)}0${'}'.repeat(20_000)}`,
+    )
   })
 
   /** `slow` fills a piece. Once `onRead` is set, reading it takes longer than a turn. */
   const slowState = () => {
     const probe = { onRead: undefined }
-    const slow = { get text() { return (probe.onRead && (probe.onRead(), block(20)), 'x'.repeat(100_000)) } }
+    const slow = {
+      get text() {
+        return (probe.onRead && (probe.onRead(), block(20)), 'x'.repeat(100_000))
+      },
+    }
     return { probe, slow }
   }
 
   it('lets other tasks run meanwhile', async (t) => {
     const { probe, slow } = slowState()
     const events = []
-    const last = { get text() { return (events.length > 0 && events.push('last piece'), '') } }
-    const node = open(t, { reduce: (state = {}, action) => (action === 'grow' ? { parts: [slow, slow, slow, slow], last } : state) })
+    const last = {
+      get text() {
+        return (events.length > 0 && events.push('last piece'), '')
+      },
+    }
+    const node = open(t, {
+      reduce: (state = {}, action) =>
+        action === 'grow' ? { parts: [slow, slow, slow, slow], last } : state,
+    })
     for (let i = 0; i < 21; i++) await node.perform('dispatch', ['grow'])
     probe.onRead = () => {
       if (events.length > 0) return
@@ -115,7 +156,15 @@ describe('serializing in pieces', () => {
 describe('normalizing a state', () => {
   it('is left to the leader, unless it changes something', async (t) => {
     let reads = 0
-    const reduce = (state = {}, action) => (action ? { get probe() { return (reads++, 0) }, ...(action.isOdd && { gone: undefined, zero: -0 }) } : state)
+    const reduce = (state = {}, action) =>
+      action
+        ? {
+            get probe() {
+              return (reads++, 0)
+            },
+            ...(action.isOdd && { gone: undefined, zero: -0 }),
+          }
+        : state
     const readsOf = async (size) => {
       const nodes = cluster(conflux, size, { methods, reduce })
       t.after(() => closeAll(nodes))
@@ -137,11 +186,19 @@ describe('normalizing a state', () => {
   })
 
   it('happens before an optimistic state is shown, however large it is', async (t) => {
-    const todos = Object.fromEntries(Array.from({ length: 20_000 }, (_, id) => [`todo-${id}`, { id }]))
-    const node = open(t, { optimistic: true, reduce: (state = todos, id) => (id ? { ...state, [id]: undefined } : state) })
+    const todos = Object.fromEntries(
+      Array.from({ length: 20_000 }, (_, id) => [`todo-${id}`, { id }]),
+    )
+    const node = open(t, {
+      optimistic: true,
+      reduce: (state = todos, id) => (id ? { ...state, [id]: undefined } : state),
+    })
     await node.ready
     const removed = node.perform('dispatch', ['todo-7'])
-    assert.deepEqual(['todo-7' in node.getState(), 'todo-7' in node.getProvisionalState()], [true, false])
+    assert.deepEqual(
+      ['todo-7' in node.getState(), 'todo-7' in node.getProvisionalState()],
+      [true, false],
+    )
     await removed
   })
 
@@ -164,17 +221,30 @@ describe('normalizing a state', () => {
     await node.close()
     const restarted = open(t, options)
     await restarted.perform('dispatch', ['deeper'])
-    await assert.rejects(restarted.perform('dispatch', ['cycle']), { code: 'NOT_JSON', message: /^the state\.last\.self is part of itself/ })
-    await assert.rejects(restarted.perform('dispatch', ['nan']), { code: 'NOT_JSON', message: /^the state\.rows\[1\]\.n is NaN/ })
-    await assert.rejects(restarted.perform('dispatch', ['hole']), { code: 'NOT_JSON', message: /^the state\.rows\[0\] is undefined/ })
+    await assert.rejects(restarted.perform('dispatch', ['cycle']), {
+      code: 'NOT_JSON',
+      message: /^the state\.last\.self is part of itself/,
+    })
+    await assert.rejects(restarted.perform('dispatch', ['nan']), {
+      code: 'NOT_JSON',
+      message: /^the state\.rows\[1\]\.n is NaN/,
+    })
+    await assert.rejects(restarted.perform('dispatch', ['hole']), {
+      code: 'NOT_JSON',
+      message: /^the state\.rows\[0\] is undefined/,
+    })
   })
 })
 
 it('counts the time of optimistic performs towards the next snapshot', async (t) => {
-  const node = open(t, { optimistic: true, reduce: (state = 0, action) => (action ? (block(30), state + 1) : state) })
+  const node = open(t, {
+    optimistic: true,
+    reduce: (state = 0, action) => (action ? (block(30), state + 1) : state),
+  })
   await node.ready
   node.on('provisional', () => {})
-  while (node.status().snapshotIndex === 0 && node.getState() < 100) await node.perform('dispatch', [1])
+  while (node.status().snapshotIndex === 0 && node.getState() < 100)
+    await node.perform('dispatch', [1])
   assert.ok(node.getState() < 100)
 })
 
@@ -182,7 +252,10 @@ it('stops copying the state after a long burst of reads, but not after as many w
   let time = 0
   t.mock.method(performance, 'now', () => time)
   const rows = Array(5_000).fill(0)
-  for (const [pause, isFrozen] of [[11, true], [9, false]]) {
+  for (const [pause, isFrozen] of [
+    [11, true],
+    [9, false],
+  ]) {
     const views = createViews(assert.fail)
     const shown = Array.from({ length: 200 }, (_, count) => {
       time += pause
@@ -193,6 +266,10 @@ it('stops copying the state after a long burst of reads, but not after as many w
     })
     assert.deepEqual(shown.at(-1), { count: 199, rows })
     assert.equal(Object.isFrozen(shown.at(-1)), isFrozen)
-    assert.equal(new Set(shown.map((state) => state.rows)).size, isFrozen ? 1 : 2, 'an unchanged part gets a new identity once at most')
+    assert.equal(
+      new Set(shown.map((state) => state.rows)).size,
+      isFrozen ? 1 : 2,
+      'an unchanged part gets a new identity once at most',
+    )
   }
 })

@@ -1,14 +1,24 @@
-// Lines as people have them: they fall silent, break, and pass on no large messages. A proxy of the test's own stands between
-// the nodes and the relay.
+// Lines as people have them: they fall silent, break, and pass on no large messages. A proxy of the
+// test's own stands between the nodes and the relay.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import net from 'node:net'
 import { after, before, describe, it } from 'node:test'
 import WebSocket, { WebSocketServer } from 'ws'
 import { startRedis, startSocketIo } from './servers.mjs'
-import { closeAll, freePort, imported as conflux, methods, reduce, startRelay, until } from './support.mjs'
+import {
+  closeAll,
+  freePort,
+  imported as conflux,
+  methods,
+  reduce,
+  startRelay,
+  until,
+} from './support.mjs'
 
-/** A proxy that passes bytes on until it is muted: then all sockets stay open, and nothing travels. */
+/**
+ * A proxy that passes bytes on until it is muted: then all sockets stay open, and nothing travels.
+ */
 const lines = async (port) => {
   const [pairs, sockets] = [new Set(), new Set()]
   let connections = 0
@@ -23,7 +33,10 @@ const lines = async (port) => {
       pair.forEach((socket) => socket.destroy())
     }
     for (const [from, to] of [pair, [far, near]]) {
-      from.on('data', (bytes) => pairs.has(pair) && to.write(bytes)).on('error', end).on('close', end)
+      from
+        .on('data', (bytes) => pairs.has(pair) && to.write(bytes))
+        .on('error', end)
+        .on('close', end)
     }
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -53,17 +66,26 @@ const lines = async (port) => {
   }
 }
 
-/** A proxy that closes a connection on which a message of more than `max` bytes comes, as many do. */
+/**
+ * A proxy that closes a connection on which a message of more than `max` bytes comes, as many do.
+ */
 const narrow = async (port, max) => {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1', maxPayload: max })
   server.on('connection', (near, { url }) => {
     const far = new WebSocket(`ws://127.0.0.1:${port}${url}`, { maxPayload: max })
     const early = []
-    const pass = (to) => (data, isBinary) => to.readyState === 1 && to.send(data, { binary: isBinary })
-    near.on('message', (data, isBinary) => (far.readyState === 1 ? pass(far)(data, isBinary) : early.push([data, isBinary])))
+    const pass = (to) => (data, isBinary) =>
+      to.readyState === 1 && to.send(data, { binary: isBinary })
+    near.on('message', (data, isBinary) =>
+      far.readyState === 1 ? pass(far)(data, isBinary) : early.push([data, isBinary]),
+    )
     far.on('open', () => early.splice(0).forEach((message) => pass(far)(...message)))
     far.on('message', pass(near))
-    for (const [one, other] of [[near, far], [far, near]]) one.on('error', () => other.terminate()).on('close', () => other.close())
+    for (const [one, other] of [
+      [near, far],
+      [far, near],
+    ])
+      one.on('error', () => other.terminate()).on('close', () => other.close())
   })
   await once(server, 'listening')
   return { port: server.address().port, stop: () => server.close() }
@@ -78,10 +100,24 @@ describe('a line', () => {
 
   it('that falls silent is noticed, in a room and in a fixed cluster, and nothing waits for ever', async () => {
     const proxy = await lines(relay.port)
-    const channel = (room, port) => ({ name: 'websocket', url: `ws://127.0.0.1:${port}/ws`, room, WebSocket })
-    const guests = [proxy.port, relay.port].map((port) => conflux({ channel: channel('mute', port), methods, reduce }))
+    const channel = (room, port) => ({
+      name: 'websocket',
+      url: `ws://127.0.0.1:${port}/ws`,
+      room,
+      WebSocket,
+    })
+    const guests = [proxy.port, relay.port].map((port) =>
+      conflux({ channel: channel('mute', port), methods, reduce }),
+    )
     const members = ['a', 'b', 'c'].map((id) =>
-      conflux({ id, clusterSize: 3, channel: channel('muted', id === 'a' ? proxy.port : relay.port), methods, reduce }))
+      conflux({
+        id,
+        clusterSize: 3,
+        channel: channel('muted', id === 'a' ? proxy.port : relay.port),
+        methods,
+        reduce,
+      }),
+    )
     const nodes = [...guests, ...members]
     await Promise.all(nodes.map((node) => node.perform('append', ['before'])))
     proxy.mute()
@@ -93,31 +129,51 @@ describe('a line', () => {
   })
 
   const others = {
-    redis: [startRedis, (port) => ({ name: 'redis', channelName: 'mute', connectionString: `redis://127.0.0.1:${port}` })],
-    'socket.io': [startSocketIo, (port) => ({ name: 'socket.io', channel: 'mute', host: `http://127.0.0.1:${port}` })],
+    redis: [
+      startRedis,
+      (port) => ({
+        name: 'redis',
+        channelName: 'mute',
+        connectionString: `redis://127.0.0.1:${port}`,
+      }),
+    ],
+    'socket.io': [
+      startSocketIo,
+      (port) => ({ name: 'socket.io', channel: 'mute', host: `http://127.0.0.1:${port}` }),
+    ],
   }
-  for (const [name, [start, channel]] of Object.entries(others)) it(`that falls silent is noticed on the channel ${name}, too`, async () => {
-    const port = await freePort()
-    const stop = await start(port)
-    const proxy = await lines(port)
-    const join = (id, at) => conflux({ id, clusterSize: 3, channel: channel(at), methods, reduce })
-    const nodes = [join('a', proxy.port), join('b', port), join('c', port)]
-    await Promise.all(nodes.map((node) => node.perform('append', ['before'])))
-    proxy.mute()
-    await nodes[0].perform('append', ['behind'])
-    await closeAll(nodes)
-    proxy.stop()
-    await stop()
-  })
+  for (const [name, [start, channel]] of Object.entries(others))
+    it(`that falls silent is noticed on the channel ${name}, too`, async () => {
+      const port = await freePort()
+      const stop = await start(port)
+      const proxy = await lines(port)
+      const join = (id, at) =>
+        conflux({ id, clusterSize: 3, channel: channel(at), methods, reduce })
+      const nodes = [join('a', proxy.port), join('b', port), join('c', port)]
+      await Promise.all(nodes.map((node) => node.perform('append', ['before'])))
+      proxy.mute()
+      await nodes[0].perform('append', ['behind'])
+      await closeAll(nodes)
+      proxy.stop()
+      await stop()
+    })
 
   it('that carries no message of more than 128 KB carries a state of 600 KB to a newcomer, and large actions', async () => {
     const proxy = await narrow(relay.port, 128_000)
-    const join = (port) => conflux({ channel: { name: 'websocket', url: `ws://127.0.0.1:${port}/ws`, room: 'narrow', WebSocket }, methods, reduce })
+    const join = (port) =>
+      conflux({
+        channel: { name: 'websocket', url: `ws://127.0.0.1:${port}/ws`, room: 'narrow', WebSocket },
+        methods,
+        reduce,
+      })
     const writer = join(relay.port)
     for (const letter of 'abcdef') await writer.perform('append', [letter.repeat(100_000)])
     const newcomer = join(proxy.port)
     await newcomer.perform('append', ['x'.repeat(300_000)])
-    assert.deepEqual(newcomer.getState().map((text) => text.length), [100_000, 100_000, 100_000, 100_000, 100_000, 100_000, 300_000])
+    assert.deepEqual(
+      newcomer.getState().map((text) => text.length),
+      [100_000, 100_000, 100_000, 100_000, 100_000, 100_000, 300_000],
+    )
     await closeAll([writer, newcomer])
     proxy.stop()
   })
@@ -127,49 +183,67 @@ describe('a room whose lines are cut, muted and delayed at random', () => {
   // CI has a short version. The long one: CONFLUX_SOAK=200,600
   const [guests, seconds] = (process.env.CONFLUX_SOAK ?? '8,8').split(',').map(Number)
 
-  it(`loses and doubles nothing that was acknowledged: ${guests} guests, ${seconds} s`, { timeout: (seconds + 120) * 1000 }, async (t) => {
-    const relay = await startRelay({ args: ['--memory'] })
-    const proxy = await lines(relay.port)
-    // The same numbers each time.
-    let state = 1
-    const draw = (below) => {
-      state = (state * 48_271) % 0x7fffffff
-      return state % Math.max(below, 1)
-    }
-    const join = () => conflux({ channel: { name: 'websocket', url: `ws://127.0.0.1:${proxy.port}/ws`, room: 'soak', WebSocket }, methods, reduce })
-    const nodes = Array.from({ length: guests }, join)
-    const end = performance.now() + seconds * 1000
-    const [done, unsure] = [[], []]
-    const work = async (node, who) => {
-      // Ten in a second, whoever they come from: all guests run in this process.
-      for (let i = 0; performance.now() < end; i++) {
-        const what = `${who}/${i}`
-        await node.perform('append', [what]).then(
-          () => done.push(what),
-          // Three judges fell silent over it. It may have happened.
-          ({ code }) => (assert.equal(code, 'OUTCOME_UNKNOWN'), unsure.push(what)),
-        )
-        await new Promise((resolve) => setTimeout(resolve, Math.min(guests * 100, end - performance.now())))
+  it(
+    `loses and doubles nothing that was acknowledged: ${guests} guests, ${seconds} s`,
+    { timeout: (seconds + 120) * 1000 },
+    async (t) => {
+      const relay = await startRelay({ args: ['--memory'] })
+      const proxy = await lines(relay.port)
+      // The same numbers each time.
+      let state = 1
+      const draw = (below) => {
+        state = (state * 48_271) % 0x7fffffff
+        return state % Math.max(below, 1)
       }
-    }
-    const faults = setInterval(() => proxy.disturb(draw), Math.max(20_000 / guests, 300))
-    const works = Promise.all(nodes.map(work))
-    await new Promise((resolve) => setTimeout(resolve, seconds * 1000))
-    clearInterval(faults)
-    const stopped = performance.now()
-    await works
-    await Promise.all(nodes.map((node) => node.read()))
-    const back = (performance.now() - stopped) / 1000
-    t.diagnostic(`${done.length} performs, ${unsure.length} of unknown outcome, ${proxy.connections} connections; all were back after ${back.toFixed(1)} s`)
-    const all = nodes[0].getState()
-    assert.equal(new Set(all).size, all.length, 'nothing is there twice')
-    assert.deepEqual(all.filter((what) => !unsure.includes(what)).toSorted(), done.toSorted())
-    for (const node of nodes) assert.deepEqual(node.getState(), all)
-    assert.ok(done.length > guests && proxy.connections > guests, 'something has happened')
-    await closeAll(nodes)
-    proxy.stop()
-    await relay.stop()
-  })
+      const join = () =>
+        conflux({
+          channel: {
+            name: 'websocket',
+            url: `ws://127.0.0.1:${proxy.port}/ws`,
+            room: 'soak',
+            WebSocket,
+          },
+          methods,
+          reduce,
+        })
+      const nodes = Array.from({ length: guests }, join)
+      const end = performance.now() + seconds * 1000
+      const [done, unsure] = [[], []]
+      const work = async (node, who) => {
+        // Ten in a second, whoever they come from: all guests run in this process.
+        for (let i = 0; performance.now() < end; i++) {
+          const what = `${who}/${i}`
+          await node.perform('append', [what]).then(
+            () => done.push(what),
+            // Three judges fell silent over it. It may have happened.
+            ({ code }) => (assert.equal(code, 'OUTCOME_UNKNOWN'), unsure.push(what)),
+          )
+          await new Promise((resolve) =>
+            setTimeout(resolve, Math.min(guests * 100, end - performance.now())),
+          )
+        }
+      }
+      const faults = setInterval(() => proxy.disturb(draw), Math.max(20_000 / guests, 300))
+      const works = Promise.all(nodes.map(work))
+      await new Promise((resolve) => setTimeout(resolve, seconds * 1000))
+      clearInterval(faults)
+      const stopped = performance.now()
+      await works
+      await Promise.all(nodes.map((node) => node.read()))
+      const back = (performance.now() - stopped) / 1000
+      t.diagnostic(
+        `${done.length} performs, ${unsure.length} of unknown outcome, ${proxy.connections} connections; all were back after ${back.toFixed(1)} s`,
+      )
+      const all = nodes[0].getState()
+      assert.equal(new Set(all).size, all.length, 'nothing is there twice')
+      assert.deepEqual(all.filter((what) => !unsure.includes(what)).toSorted(), done.toSorted())
+      for (const node of nodes) assert.deepEqual(node.getState(), all)
+      assert.ok(done.length > guests && proxy.connections > guests, 'something has happened')
+      await closeAll(nodes)
+      proxy.stop()
+      await relay.stop()
+    },
+  )
 })
 
 describe('a relay that takes small messages only', () => {
@@ -177,13 +251,30 @@ describe('a relay that takes small messages only', () => {
     const relay = await startRelay({ args: ['--memory', '--max-message', '100000'] })
     const proxy = await lines(relay.port)
     const grow = (size) => 'y'.repeat(size)
-    const join = () => conflux({ channel: { name: 'websocket', url: `ws://127.0.0.1:${proxy.port}/ws`, room: 'small', WebSocket }, methods: { ...methods, grow }, reduce })
+    const join = () =>
+      conflux({
+        channel: {
+          name: 'websocket',
+          url: `ws://127.0.0.1:${proxy.port}/ws`,
+          room: 'small',
+          WebSocket,
+        },
+        methods: { ...methods, grow },
+        reduce,
+      })
     const nodes = [join(), join()]
     await Promise.all(nodes.map((node) => node.ready))
     for (const node of nodes) {
       const wrong = node.perform('append', ['x'.repeat(200_000)])
-      await assert.rejects(wrong, { code: 'TOO_LARGE', message: /^the arguments of `append` are 2000\d\d bytes, and the most that the relay takes \(--max-message\) is 75000$/ })
-      await assert.rejects(node.perform('grow', [200_000]), { code: 'TOO_LARGE', message: /^the action of `grow` is 2000\d\d bytes, and the most that the relay takes/ })
+      await assert.rejects(wrong, {
+        code: 'TOO_LARGE',
+        message:
+          /^the arguments of `append` are 2000\d\d bytes, and the most that the relay takes \(--max-message\) is 75000$/,
+      })
+      await assert.rejects(node.perform('grow', [200_000]), {
+        code: 'TOO_LARGE',
+        message: /^the action of `grow` is 2000\d\d bytes, and the most that the relay takes/,
+      })
     }
     // What is together larger than a message arrives, also in a snapshot.
     for (let i = 0; i < 12; i++) await nodes[i % 2].perform('append', [String(i).repeat(30_000)])

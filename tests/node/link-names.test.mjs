@@ -5,11 +5,33 @@ import { minifyLinkNames } from '../../xtask/link-names.mjs'
 const sized = (bytes) => [bytes.length, ...bytes]
 const text = (name) => sized(Buffer.from(name))
 
-/** A minified module that imports a function and exports it as `name`, with a script that calls it. */
+/**
+ * A minified module that imports a function and exports it as `name`, with a script that calls it.
+ */
 const release = (name) => {
-  const [types, imports, exports] = [[1, 0x60, 0, 1, 0x7f], [1, ...text('host'), ...text('answer'), 0, 0], [1, ...text(name), 0, 0]].map(sized)
-  const wasm = Buffer.from([0, ...Buffer.from('asm'), 1, 0, 0, 0, 1, ...types, 2, ...imports, 7, ...exports])
-  return minifyLinkNames(wasm, `return new WebAssembly.Instance(module, { host: { answer: () => 7 } }).exports.${name}()`)
+  const [types, imports, exports] = [
+    [1, 0x60, 0, 1, 0x7f],
+    [1, ...text('host'), ...text('answer'), 0, 0],
+    [1, ...text(name), 0, 0],
+  ].map(sized)
+  const wasm = Buffer.from([
+    0,
+    ...Buffer.from('asm'),
+    1,
+    0,
+    0,
+    0,
+    1,
+    ...types,
+    2,
+    ...imports,
+    7,
+    ...exports,
+  ])
+  return minifyLinkNames(
+    wasm,
+    `return new WebAssembly.Instance(module, { host: { answer: () => 7 } }).exports.${name}()`,
+  )
 }
 const run = ({ script }, { wasm }) => new Function('module', script)(new WebAssembly.Module(wasm))
 

@@ -1,4 +1,5 @@
-// A guest with a newer app version shows the room's state, migrated locally, until a judge upgrades the room.
+// A guest with a newer app version shows the room's state, migrated locally, until a judge upgrades
+// the room.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { imported as conflux, until } from './support.mjs'
@@ -24,7 +25,8 @@ const oldRoom = async (t, ...texts) => {
   await Promise.all([judge.ready, ...texts.map((text) => judge.perform('add', [text]))])
   return judge
 }
-const event = (node, check) => new Promise((resolve) => node.on('status', (status) => check(status) && resolve()))
+const event = (node, check) =>
+  new Promise((resolve) => node.on('status', (status) => check(status) && resolve()))
 
 it("a reader follows the old room, until the room's own migration replaces its state", async (t) => {
   const old = await oldRoom(t, 'a')
@@ -33,8 +35,14 @@ it("a reader follows the old room, until the room's own migration replaces its s
   assert.equal(reader.status().hasState, false)
   await event(reader, ({ hasState }) => hasState)
   assert.deepEqual(reader.getState(), { by: 'reader', texts: ['a'] })
-  await Promise.all([new Promise((resolve) => reader.subscribe(resolve)), old.perform('add', ['b'])])
-  assert.deepEqual([reader.getState().texts, migrate.mock.callCount(), old.status().phase], [['a', 'b'], 1, 'member'])
+  await Promise.all([
+    new Promise((resolve) => reader.subscribe(resolve)),
+    old.perform('add', ['b']),
+  ])
+  assert.deepEqual(
+    [reader.getState().texts, migrate.mock.callCount(), old.status().phase],
+    [['a', 'b'], 1, 'member'],
+  )
   await join(t, 'judge', v2('judge')).perform('add', ['c'])
   await reader.read()
   assert.deepEqual(reader.getState(), { by: 'judge', texts: ['a', 'b', 'c'] })
@@ -53,9 +61,16 @@ it('optimistic performs run on the local state, and commit after the upgrade', a
 
 it('a reducer that handles old actions only on the old state gets that state', async (t) => {
   const old = await oldRoom(t)
-  const reader = join(t, 'read', { ...v2('reader'), reduce: (state = { texts: [] }, text) => (Array.isArray(state) ? [...state, text] : state) })
+  const reader = join(t, 'read', {
+    ...v2('reader'),
+    reduce: (state = { texts: [] }, text) => (Array.isArray(state) ? [...state, text] : state),
+  })
   await event(reader, ({ hasState }) => hasState)
-  for (const text of ['a', 'b']) await Promise.all([old.perform('add', [text]), until([reader], () => reader.getState().texts.includes(text))])
+  for (const text of ['a', 'b'])
+    await Promise.all([
+      old.perform('add', [text]),
+      until([reader], () => reader.getState().texts.includes(text)),
+    ])
   assert.deepEqual(reader.getState(), { by: 'reader', texts: ['a', 'b'] })
 })
 
@@ -63,16 +78,26 @@ it('the last state stays if an old action fails, and the status says why', async
   const old = await oldRoom(t, 'a')
   const early = join(t, 'read', v2('reader'))
   await event(early, ({ hasState }) => hasState)
-  await Promise.all([event(early, ({ migrationError }) => migrationError), old.perform('add', ['unknown']), old.perform('add', ['b'])])
+  await Promise.all([
+    event(early, ({ migrationError }) => migrationError),
+    old.perform('add', ['unknown']),
+    old.perform('add', ['b']),
+  ])
   const late = join(t, 'read', v2('reader'))
   await event(late, ({ migrationError }) => migrationError)
   for (const reader of [early, late]) {
     assert.match(reader.status().migrationError, /no such action/)
     assert.deepEqual([reader.getState().texts, reader.status().hasState], [['a'], true])
   }
-  join(t, 'judge', { ...v2('judge'), reduce: (state = {}, text) => (text ? { ...state, texts: [...state.texts, text] } : state) })
+  join(t, 'judge', {
+    ...v2('judge'),
+    reduce: (state = {}, text) => (text ? { ...state, texts: [...state.texts, text] } : state),
+  })
   await early.read()
-  assert.deepEqual([early.getState().texts, early.status().migrationError], [['a', 'unknown', 'b'], null])
+  assert.deepEqual(
+    [early.getState().texts, early.status().migrationError],
+    [['a', 'unknown', 'b'], null],
+  )
 })
 
 it('a page without `migrate` has no state, and still works after the upgrade', async (t) => {
@@ -94,7 +119,8 @@ it('a cluster node has a state once the cluster has formed', async (t) => {
 
 it('a new nested field without a new version logs a warning', async (t) => {
   const warn = t.mock.method(console, 'warn', () => {})
-  const open = (settings) => join(t, 'write', { methods, reduce: (state = { settings }) => state }).ready
+  const open = (settings) =>
+    join(t, 'write', { methods, reduce: (state = { settings }) => state }).ready
   await open({ theme: 'dark' })
   await open({ theme: 'light' })
   assert.equal(warn.mock.callCount(), 0)
@@ -104,9 +130,15 @@ it('a new nested field without a new version logs a warning', async (t) => {
 
 it("a reader converts the old room's actions as they arrive", async (t) => {
   const old = await oldRoom(t, 'a')
-  const reader = join(t, 'read', { ...v2('reader'), migrateAction: (text, from) => `${text}${from}` })
+  const reader = join(t, 'read', {
+    ...v2('reader'),
+    migrateAction: (text, from) => `${text}${from}`,
+  })
   await event(reader, ({ hasState }) => hasState)
-  await Promise.all([new Promise((resolve) => reader.subscribe(resolve)), old.perform('add', ['b'])])
+  await Promise.all([
+    new Promise((resolve) => reader.subscribe(resolve)),
+    old.perform('add', ['b']),
+  ])
   assert.deepEqual(reader.getState().texts, ['a1', 'b1'])
 })
 

@@ -8,7 +8,13 @@ import { relayWithTokens, sign } from './tokens.mjs'
 const url = await relayWithTokens()
 const channels = {
   memory: (room, role, claims) => ({ name: 'memory', room, role, claims }),
-  relay: (room, role, claims) => ({ name: 'websocket', url, WebSocket, room, token: sign({ room, role, ...claims }) }),
+  relay: (room, role, claims) => ({
+    name: 'websocket',
+    url,
+    WebSocket,
+    room,
+    token: sign({ room, role, ...claims }),
+  }),
 }
 const nodes = []
 const open = (channel, judge) => {
@@ -18,10 +24,13 @@ const open = (channel, judge) => {
       return { judge, name: this.performer.name, claims: this.performer.claims }
     },
   }
-  nodes.push(conflux({ channel, methods, reduce: (count = 0, action) => (action ? count + 1 : count) }))
+  nodes.push(
+    conflux({ channel, methods, reduce: (count = 0, action) => (action ? count + 1 : count) }),
+  )
   return nodes.at(-1)
 }
-const presence = (node, check) => new Promise((resolve) => node.on('presence', (event) => check(event) && resolve(event)))
+const presence = (node, check) =>
+  new Promise((resolve) => node.on('presence', (event) => check(event) && resolve(event)))
 
 for (const [name, channel] of Object.entries(channels)) {
   describe(`a room (${name})`, () => {
@@ -30,14 +39,21 @@ for (const [name, channel] of Object.entries(channels)) {
     it('runs methods on the judge, with the claims of the performer', async () => {
       const ann = open(channel('claims', 'write', { sub: 'a', name: 'Ann', team: ['red'] }), 'ann')
       open(channel('claims', 'judge'), 'server')
-      assert.deepEqual(await ann.perform('who'), { judge: 'server', name: 'Ann', claims: { sub: 'a', team: ['red'] } })
+      assert.deepEqual(await ann.perform('who'), {
+        judge: 'server',
+        name: 'Ann',
+        claims: { sub: 'a', team: ['red'] },
+      })
     })
 
     it('shows the role in status().access, and converts a numeric sub', async () => {
       const roles = ['judge', 'write', 'read']
       const guests = roles.map((role, sub) => open(channel('access', role, { sub })))
       await Promise.all(guests.map((node) => node.ready))
-      assert.deepEqual(guests.map((node) => node.status().access), roles)
+      assert.deepEqual(
+        guests.map((node) => node.status().access),
+        roles,
+      )
       assert.deepEqual((await guests[1].perform('who')).claims, { sub: '1' })
     })
 
@@ -50,7 +66,9 @@ for (const [name, channel] of Object.entries(channels)) {
     })
 
     it('keeps performs pending until the next judge joins', async () => {
-      const [first, writer] = ['judge', 'write'].map((role) => open(channel('failover', role), role))
+      const [first, writer] = ['judge', 'write'].map((role) =>
+        open(channel('failover', role), role),
+      )
       await writer.perform('add', ['a'])
       await first.close()
       await until([writer], () => writer.status().leaderId === null)
@@ -63,7 +81,9 @@ for (const [name, channel] of Object.entries(channels)) {
     it('shares presence', async () => {
       const [judge, writer] = ['judge', 'write'].map((role) => open(channel('presence', role)))
       writer.presence.set({ x: 1 })
-      assert.deepEqual((await presence(judge, ({ joined }) => joined.length)).joined[0].value, { x: 1 })
+      assert.deepEqual((await presence(judge, ({ joined }) => joined.length)).joined[0].value, {
+        x: 1,
+      })
       await Promise.all([presence(judge, ({ left }) => left.length), writer.close()])
       assert.deepEqual(judge.presence.all(), [])
     })
@@ -111,8 +131,18 @@ describe('an in-memory room', () => {
   })
 
   it('names a wrong option', () => {
-    for (const wrong of [{ room: '' }, { room: undefined }, { role: 'admin' }, { claims: 'ann' }, { claims: { id: 1n } }, { claims: { role: 'read' } }]) {
-      assert.throws(() => open({ name: 'memory', room: 'r', ...wrong }), { code: 'INVALID_OPTIONS', message: new RegExp(`channel.${Object.keys(wrong)}`) })
+    for (const wrong of [
+      { room: '' },
+      { room: undefined },
+      { role: 'admin' },
+      { claims: 'ann' },
+      { claims: { id: 1n } },
+      { claims: { role: 'read' } },
+    ]) {
+      assert.throws(() => open({ name: 'memory', room: 'r', ...wrong }), {
+        code: 'INVALID_OPTIONS',
+        message: new RegExp(`channel.${Object.keys(wrong)}`),
+      })
     }
   })
 })

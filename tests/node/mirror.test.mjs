@@ -11,7 +11,11 @@ it('a room is not mirrored while it has an action that subscribers have yet to h
   let state = ['a']
   const status = { role: 'judge', phase: 'member', hasState: true }
   const node = { subscribe() {}, on() {}, status: () => status, getState: () => state }
-  const mirror = new Mirror({ mirror() {}, hello: {}, hookTimeout: 60_000, report: assert.ifError }, 'doc', node)
+  const mirror = new Mirror(
+    { mirror() {}, hello: {}, hookTimeout: 60_000, report: assert.ifError },
+    'doc',
+    node,
+  )
   await mirror.flush()
   assert.equal(mirror.isCurrent, true)
   state = ['a', 'b']

@@ -11,7 +11,12 @@ import { imported as conflux, packageDir } from './support.mjs'
 
 const append = (state = [], action) => (action ? [...state, action] : state)
 const open = (t, options) => {
-  const node = conflux({ ...members(1)[0], methods: { add: (item) => item }, reduce: append, ...options })
+  const node = conflux({
+    ...members(1)[0],
+    methods: { add: (item) => item },
+    reduce: append,
+    ...options,
+  })
   t.after(() => node.close())
   return node
 }
@@ -35,7 +40,15 @@ it('throws where the state is sorted, before and after a restart', async (t) => 
 })
 
 it('protects the initial and the provisional state, in events and methods too', async (t) => {
-  const node = open(t, { optimistic: true, methods: { add: (item) => item, pop() { this.getProvisionalState().pop() } } })
+  const node = open(t, {
+    optimistic: true,
+    methods: {
+      add: (item) => item,
+      pop() {
+        this.getProvisionalState().pop()
+      },
+    },
+  })
   assert.throws(() => node.getState().push(1), TypeError)
   await node.ready
   const states = []
@@ -79,13 +92,19 @@ for (const code of [
     const initial = () => ({ deep: { a: 1, list: [] } })
     for (const earlier of [0, 30]) {
       let own
-      const node = open(t, { reduce: (state = initial(), action) => (own = action === 'mutate' ? sloppy(code)(state) : state) })
+      const node = open(t, {
+        reduce: (state = initial(), action) =>
+          (own = action === 'mutate' ? sloppy(code)(state) : state),
+      })
       await add(node, ...Array(earlier).fill('nothing'))
       node.getState()
       await add(node, 'mutate')
       assert.equal(node.getState(), own)
       assert.equal(JSON.stringify(own), JSON.stringify(sloppy(code)(initial())))
-      assert.match(warned.splice(0).join('\n'), /^conflux: the reducer has changed the old state.*$/)
+      assert.match(
+        warned.splice(0).join('\n'),
+        /^conflux: the reducer has changed the old state.*$/,
+      )
     }
   })
 }
@@ -108,11 +127,17 @@ it('protects up to 10,000 values in production, and any number in development', 
     assert.equal(Object.isFrozen(node.getState()), NODE_ENV === 'development')
     assert.equal(node.getState().at(-1), 'one more')
   }
-  assert.match(await readFile(`${packageDir}/conflux.js`, 'utf8'), /process\.env\.NODE_ENV/, "the app's bundler decides")
+  assert.match(
+    await readFile(`${packageDir}/conflux.js`, 'utf8'),
+    /process\.env\.NODE_ENV/,
+    "the app's bundler decides",
+  )
 })
 
 it('keeps a Zustand store writable and apart from its node', async (t) => {
-  const [a, b] = members(2).map((member) => createStore(zustand.shared(() => ({ items: [] }), { conflux, keys: ['items'], ...member })))
+  const [a, b] = members(2).map((member) =>
+    createStore(zustand.shared(() => ({ items: [] }), { conflux, keys: ['items'], ...member })),
+  )
   t.after(() => Promise.all([a, b].map((store) => store.conflux.node.close())))
   b.getState().items.push('into the initial state')
   await settle(a, b)
@@ -126,9 +151,15 @@ it('keeps a Zustand store writable and apart from its node', async (t) => {
 it('keeps plain Redux slices writable and apart from the node, and those of Redux Toolkit frozen', async (t) => {
   const shared = {
     plain: (state = [], { type, payload }) => (type === 'kit/add' ? [...state, payload] : state),
-    kit: createSlice({ name: 'kit', initialState: [], reducers: { add: (state, { payload }) => void state.push(payload) } }).reducer,
+    kit: createSlice({
+      name: 'kit',
+      initialState: [],
+      reducers: { add: (state, { payload }) => void state.push(payload) },
+    }).reducer,
   }
-  const [first, second] = members(2).map((member) => redux.confluxEnhancer(conflux, { shared, ...member }))
+  const [first, second] = members(2).map((member) =>
+    redux.confluxEnhancer(conflux, { shared, ...member }),
+  )
   const a = configureStore({ reducer: shared, enhancers: (defaults) => defaults().concat(first) })
   const b = legacy_createStore(combineReducers(shared), second)
   t.after(() => Promise.all([a.node.close(), b.node.close()]))
@@ -144,11 +175,15 @@ it("does not let Vue's v-model write into the state", async (t) => {
   const node = open(t)
   await add(node, { title: 'milk' })
   const window = new Window()
-  for (const name of ['window', 'document', 'Document', 'ShadowRoot', 'Element', 'SVGElement']) globalThis[name] = window[name]
+  for (const name of ['window', 'document', 'Document', 'ShadowRoot', 'Element', 'SVGElement'])
+    globalThis[name] = window[name]
   const { createApp } = await import('vue')
   const { useConflux } = await import(`${packageDir}/vue.js`)
   const { body } = window.document
-  createApp({ setup: () => ({ items: useConflux(node) }), template: '<input v-for="item in items" v-model="item.title">' }).mount(body)
+  createApp({
+    setup: () => ({ items: useConflux(node) }),
+    template: '<input v-for="item in items" v-model="item.title">',
+  }).mount(body)
   const input = body.querySelector('input')
   assert.equal(input.value, 'milk')
   input.value = 'beer'

@@ -4,7 +4,15 @@ import { after, before, describe, it } from 'node:test'
 import { setImmediate as nextTask } from 'node:timers/promises'
 import v8 from 'node:v8'
 import vm from 'node:vm'
-import { closeAll, cluster, imported as conflux, leaderOf, methods, reduce, until } from './support.mjs'
+import {
+  closeAll,
+  cluster,
+  imported as conflux,
+  leaderOf,
+  methods,
+  reduce,
+  until,
+} from './support.mjs'
 
 describe('an optimistic perform', () => {
   const runs = []
@@ -95,15 +103,18 @@ describe('an optimistic perform', () => {
     const heard = [[], []]
     const before = follower.getProvisionalState().length
     let inner
-    const stops = heard.map((list) => follower.on('provisional', (state) => {
-      list.push(state.length - before)
-      inner ??= follower.perform('append', ['and this'])
-    }))
+    const stops = heard.map((list) =>
+      follower.on('provisional', (state) => {
+        list.push(state.length - before)
+        inner ??= follower.perform('append', ['and this'])
+      }),
+    )
     await follower.perform('append', ['this'])
     await inner
     await new Promise(setImmediate)
     stops.forEach((stop) => stop())
-    for (const list of heard) assert.deepEqual([list[0], list.at(-1), list.toSorted()], [1, 2, list])
+    for (const list of heard)
+      assert.deepEqual([list[0], list.at(-1), list.toSorted()], [1, 2, list])
   })
 
   it('does not show if it says so, and shows on other nodes if it says so', async () => {
@@ -119,8 +130,12 @@ describe('an optimistic perform', () => {
     const second = plain.perform('append', ['shown'], { optimistic: true, timeout: 5000 })
     assert.deepEqual(plain.getProvisionalState(), ['hidden', 'shown'])
     await second
-    await assert.rejects(plain.perform('append', ['x'], { optimistic: 'yes' }), { code: 'INVALID_ARGUMENT' })
-    await assert.rejects(plain.perform('append', ['x'], { timeout: 'soon' }), { code: 'INVALID_ARGUMENT' })
+    await assert.rejects(plain.perform('append', ['x'], { optimistic: 'yes' }), {
+      code: 'INVALID_ARGUMENT',
+    })
+    await assert.rejects(plain.perform('append', ['x'], { timeout: 'soon' }), {
+      code: 'INVALID_ARGUMENT',
+    })
     await plain.close()
     const wrong = () => cluster(conflux, 1, { optimistic: 'yes' })
     assert.throws(wrong, /`optimistic` must be true or false, and is "yes"/)
@@ -135,7 +150,9 @@ describe('an optimistic perform', () => {
   })
 
   it('shows before the cluster has formed, and disappears when the node closes', async () => {
-    const [alone] = cluster(conflux, 3, { optimistic: true }).map((node, i) => (i === 0 ? node : void node.close()))
+    const [alone] = cluster(conflux, 3, { optimistic: true }).map((node, i) =>
+      i === 0 ? node : void node.close(),
+    )
     const done = alone.perform('append', ['early'])
     assert.deepEqual(alone.getProvisionalState(), ['early'])
     const ends = alone.close()
@@ -171,7 +188,8 @@ describe('an optimistic perform', () => {
 it('a long queue of optimistic performs does not keep a state for each', async (t) => {
   v8.setFlagsFromString('--expose-gc')
   const states = []
-  const watching = (state, action) => states[states.push(new WeakRef(reduce(state, action))) - 1].deref()
+  const watching = (state, action) =>
+    states[states.push(new WeakRef(reduce(state, action))) - 1].deref()
   const [node] = cluster(conflux, 1, { reduce: watching, optimistic: true })
   t.after(() => node.close())
   await node.ready
@@ -189,14 +207,21 @@ it('a long queue of optimistic performs does not keep a state for each', async (
 })
 
 // Mutation is noticed at once only in a small state.
-for (const [count, padding] of [[1100, ''], [1000, 'x'.repeat(20_000)]]) {
+for (const [count, padding] of [
+  [1100, ''],
+  [1000, 'x'.repeat(20_000)],
+]) {
   it(`a reducer that mutates runs once for each of ${count} optimistic performs`, async (t) => {
     t.mock.method(console, 'warn', () => {})
     const mutating = (state = { items: [], padding }, item) => {
       if (item !== null) state.items.push(item)
       return { ...state }
     }
-    const [node] = cluster(conflux, 1, { methods: { add: (item) => item }, reduce: mutating, optimistic: true })
+    const [node] = cluster(conflux, 1, {
+      methods: { add: (item) => item },
+      reduce: mutating,
+      optimistic: true,
+    })
     t.after(() => node.close())
     await node.ready
     const items = Array.from({ length: count }, (_, i) => i)
@@ -217,11 +242,15 @@ it('an optimistic perform stays visible while a slow subscriber interrupts a tur
   const changes = []
   follower.on('provisional', (state) => changes.push(state))
   await Promise.all(done)
-  assert.deepEqual(changes.filter((state) => state.length !== 3), [])
+  assert.deepEqual(
+    changes.filter((state) => state.length !== 3),
+    [],
+  )
 })
 
 it('a guest’s first optimistic perform stays visible when a snapshot arrives before its commit', async (t) => {
-  const join = (role) => conflux({ channel: { name: 'memory', room: t.name, role }, methods, reduce })
+  const join = (role) =>
+    conflux({ channel: { name: 'memory', room: t.name, role }, methods, reduce })
   const [judge, guest] = [join('judge'), join('write')]
   t.after(() => closeAll([judge, guest]))
   await judge.perform('append', ['first'])
@@ -232,7 +261,8 @@ it('a guest’s first optimistic perform stays visible when a snapshot arrives b
   // Several snapshots, so that the relay drops the entries that the guest lacks.
   for (const size of [300_000, 400_000, 800_000]) {
     await judge.perform('append', ['x'.repeat(size)])
-    for (const { lastApplied } = judge.status(); judge.status().snapshotIndex < lastApplied; ) await nextTask()
+    for (const { lastApplied } = judge.status(); judge.status().snapshotIndex < lastApplied;)
+      await nextTask()
     await judge.read()
   }
   judge.simulate({ paused: true })

@@ -14,15 +14,30 @@ it('similar functions become neighbours, and exports keep their results', (t) =>
   const file = path.join(folder, 'module.wasm')
   // Each function returns a float with these eight bytes.
   const constants = ['similar1', 'DISTINCT', 'similar2']
-  writeFileSync(file, [
-    '\0asm\x01\0\0\0',
-    section(1, ['\x60\0\x01\x7c']),
-    section(3, constants.map(() => leb(0))),
-    section(7, constants.map((_, i) => sized(`f${i}`) + leb(0) + leb(i))),
-    section(10, constants.map((bytes) => sized(`\0\x44${bytes}\x0b`))),
-  ].join(''), 'latin1')
+  writeFileSync(
+    file,
+    [
+      '\0asm\x01\0\0\0',
+      section(1, ['\x60\0\x01\x7c']),
+      section(
+        3,
+        constants.map(() => leb(0)),
+      ),
+      section(
+        7,
+        constants.map((_, i) => sized(`f${i}`) + leb(0) + leb(i)),
+      ),
+      section(
+        10,
+        constants.map((bytes) => sized(`\0\x44${bytes}\x0b`)),
+      ),
+    ].join(''),
+    'latin1',
+  )
   orderFunctions(file)
   assert.match(readFileSync(file, 'latin1'), /similar1.*similar2.*DISTINCT/s)
   const { exports } = new WebAssembly.Instance(new WebAssembly.Module(readFileSync(file)))
-  constants.forEach((bytes, i) => assert.equal(exports[`f${i}`](), Buffer.from(bytes).readDoubleLE()))
+  constants.forEach((bytes, i) =>
+    assert.equal(exports[`f${i}`](), Buffer.from(bytes).readDoubleLE()),
+  )
 })

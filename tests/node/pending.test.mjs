@@ -10,7 +10,10 @@ const join = (t, options) => {
 }
 
 it('`pending` counts up, and returns to 0 after an action, a rejection, no action and closing', async (t) => {
-  const [judge, node] = [join(t, { channel: { name: 'memory', room: t.name, role: 'judge' } }), join(t)]
+  const [judge, node] = [
+    join(t, { channel: { name: 'memory', room: t.name, role: 'judge' } }),
+    join(t),
+  ]
   await Promise.all([judge.ready, node.ready])
   let onPending
   node.on('pending', (count) => onPending(count))
@@ -35,7 +38,10 @@ it('`rejected` reports each cause once, and handles the promises', async (t) => 
   }
   await fail()
   await fail()
-  assert.deepEqual(causes, [['bonk', [0], 'METHOD_FAILED'], ['explode', [0], 'METHOD_FAILED']])
+  assert.deepEqual(causes, [
+    ['bonk', [0], 'METHOD_FAILED'],
+    ['explode', [0], 'METHOD_FAILED'],
+  ])
   const later = Date.now() + 3001
   t.mock.method(Date, 'now', () => later)
   await fail()
@@ -48,7 +54,8 @@ it('`presence.update` keeps the other fields, and `undefined` removes one', (t) 
   presence.update({ x: 1 })
   presence.update({ card: undefined })
   assert.deepEqual(presence.all()[0].value, { name: 'Ann', x: 1 })
-  for (const bad of [null, 'Ann', [1]]) assert.throws(() => presence.update(bad), { code: 'INVALID_ARGUMENT' })
+  for (const bad of [null, 'Ann', [1]])
+    assert.throws(() => presence.update(bad), { code: 'INVALID_ARGUMENT' })
 })
 
 it('`hot` closes all nodes of the earlier run, and none of this one', async (t) => {
@@ -56,5 +63,8 @@ it('`hot` closes all nodes of the earlier run, and none of this one', async (t) 
   const run = (hot = { data }) => [join(t, { hot }), join(t, { hot })]
   const [first, second] = [run(), run()]
   await Promise.all(second.map((node) => node.perform('noop')))
-  assert.deepEqual([...first, ...second].map((node) => node.status().phase), ['closed', 'closed', 'member', 'member'])
+  assert.deepEqual(
+    [...first, ...second].map((node) => node.status().phase),
+    ['closed', 'closed', 'member', 'member'],
+  )
 })

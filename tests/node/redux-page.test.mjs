@@ -10,7 +10,8 @@ import { settle } from './stores.mjs'
 import { packageDir, snippets } from './support.mjs'
 
 // guide.test.mjs runs the sixth example.
-const [syncing, enhancer, judge, addons, importing, , whole, ...more] = await snippets('docs/redux.md')
+const [syncing, enhancer, judge, addons, importing, , whole, ...more] =
+  await snippets('docs/redux.md')
 const APP = `
   import { combineSlices, createAsyncThunk, createSlice } from '@reduxjs/toolkit'
   export const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (cart) => void cart.push(1) } })
@@ -25,8 +26,14 @@ const load = async (t, { code }) => {
   const folder = await mkdtemp(path.join(packageDir, '../redux-'))
   t.after(() => rm(folder, { recursive: true }))
   const here = code
-    .replace(/'conflux-wasm\/?(\w*)'/g, (_, entry) => `'${pathToFileURL(path.join(packageDir, `${entry || 'node'}.js`))}'`)
-    .replace(/channel(: { name: 'broadcast' }|(?=,))/, "id: 'a', clusterSize: 1, channel: { name: 'memory' }")
+    .replace(
+      /'conflux-wasm\/?(\w*)'/g,
+      (_, entry) => `'${pathToFileURL(path.join(packageDir, `${entry || 'node'}.js`))}'`,
+    )
+    .replace(
+      /channel(: { name: 'broadcast' }|(?=,))/,
+      "id: 'a', clusterSize: 1, channel: { name: 'memory' }",
+    )
   await writeFile(path.join(folder, 'reducer.js'), APP)
   await writeFile(path.join(folder, 'store.mjs'), transformSync(here, { loader: 'ts' }).code)
   return import(pathToFileURL(path.join(folder, 'store.mjs')))
@@ -40,7 +47,10 @@ it('the enhancer syncs notes, loads them once, and keeps them over a logout', as
   }
   store.dispatch({ type: 'auth/logout' })
   await store.disconnect()
-  assert.deepEqual([store.getState().notes.items, store.node.getState().notes.items], [[], [{ id: 'a' }]])
+  assert.deepEqual(
+    [store.getState().notes.items, store.node.getState().notes.items],
+    [[], [{ id: 'a' }]],
+  )
 })
 
 it('a store has undo, presence and shared text', async (t) => {
@@ -52,8 +62,14 @@ it('a store has undo, presence and shared text', async (t) => {
   await titleField.node.perform(titleField.method, [createEdit('', 'Plan')])
   select('a')
   await settle(store)
-  assert.deepEqual([store.getState().notes.items, plainText(store.getState().title)], [[{ id: 'a' }], 'Plan'])
-  assert.deepEqual(store.node.presence.all().map(({ value }) => value), [{ selected: 'a' }])
+  assert.deepEqual(
+    [store.getState().notes.items, plainText(store.getState().title)],
+    [[{ id: 'a' }], 'Plan'],
+  )
+  assert.deepEqual(
+    store.node.presence.all().map(({ value }) => value),
+    [{ selected: 'a' }],
+  )
   await store.disconnect()
 })
 
@@ -69,9 +85,15 @@ it('the judge rejects the 51st item, and a new author', async (t) => {
   const add = () => node.perform('dispatch', [{ type: 'cart/added' }])
   await Promise.all(Array.from({ length: 50 }, add))
   await assert.rejects(add(), /The cart is full/)
-  const change = (patch, isLoad) => node.perform('dispatch', [{ type: '@@conflux/change', label: '', changes: { 'notes.items': patch }, isLoad }])
+  const change = (patch, isLoad) =>
+    node.perform('dispatch', [
+      { type: '@@conflux/change', label: '', changes: { 'notes.items': patch }, isLoad },
+    ])
   await change({ value: [{ id: 'a1', author: 'ann' }] }, true)
-  await assert.rejects(change({ value: [{ id: 'a1', author: 'eve' }] }, false), /author cannot be changed/)
+  await assert.rejects(
+    change({ value: [{ id: 'a1', author: 'eve' }] }, false),
+    /author cannot be changed/,
+  )
   await node.close()
 })
 
@@ -83,14 +105,22 @@ it('the import is the one that the example runs', async () => {
 
 it('the Zustand store syncs its cards, loads them once, and keeps them over a logout', async (t) => {
   const { useBoard } = await load(t, (await snippets('docs/zustand.md', 'ts'))[0])
-  t.mock.method(globalThis, 'fetch', async () => Response.json([{ id: 'a', text: 'loaded', selected: true }]))
+  t.mock.method(globalThis, 'fetch', async () =>
+    Response.json([{ id: 'a', text: 'loaded', selected: true }]),
+  )
   await useBoard.getState().fetchCards()
   useBoard.getState().add('added')
   await settle(useBoard)
   await useBoard.getState().fetchCards()
   useBoard.getState().signOut()
   await useBoard.conflux.disconnect()
-  assert.deepEqual([useBoard.getState().cards, useBoard.conflux.node.getState().cards.map(({ text, selected }) => selected ?? text)], [[], ['loaded', 'added']])
+  assert.deepEqual(
+    [
+      useBoard.getState().cards,
+      useBoard.conflux.node.getState().cards.map(({ text, selected }) => selected ?? text),
+    ],
+    [[], ['loaded', 'added']],
+  )
 })
 
 it('the Zustand store shares its keys', async (t) => {
@@ -115,14 +145,24 @@ it('a store of Redux Toolkit runs thunks in the page, and shares the actions', a
   const action = { type: 'todos/added', payload: { text: 'bread' } }
   assert.equal(store.dispatch(action), action)
   await node.read()
-  assert.deepEqual(store.getState().map((todo) => todo.text), ['milk', 'bread'])
+  assert.deepEqual(
+    store.getState().map((todo) => todo.text),
+    ['milk', 'bread'],
+  )
   await node.close()
 })
 
 it('each way to share a store adds less than 10 KB to a bundle', (t) => {
-  for (const [names, entry] of [['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux'], ['createStore, reduxOptions', 'redux'], ['shared', 'zustand']]) {
+  for (const [names, entry] of [
+    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux'],
+    ['createStore, reduxOptions', 'redux'],
+    ['shared', 'zustand'],
+  ]) {
     const stdin = { contents: `export { ${names} } from './${entry}.js'`, resolveDir: packageDir }
-    const bytes = gzipped(buildSync({ stdin, bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0].contents)
+    const bytes = gzipped(
+      buildSync({ stdin, bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0]
+        .contents,
+    )
     t.diagnostic(`${names}: ${bytes} bytes`)
     assert.ok(bytes < 10_000, names)
   }

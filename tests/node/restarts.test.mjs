@@ -1,4 +1,5 @@
-// Nodes during deployments, with a real relay: overlapping processes, a relay that turns them away, and a rollback.
+// Nodes during deployments, with a real relay: overlapping processes, a relay that turns them away,
+// and a rollback.
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { EventEmitter, once } from 'node:events'
@@ -8,7 +9,15 @@ import path from 'node:path'
 import { after, afterEach, describe, it } from 'node:test'
 import { promisify } from 'node:util'
 import WebSocket from 'ws'
-import { closeAll, imported as conflux, methods, packageDir, reduce, snippets, startRelay } from './support.mjs'
+import {
+  closeAll,
+  imported as conflux,
+  methods,
+  packageDir,
+  reduce,
+  snippets,
+  startRelay,
+} from './support.mjs'
 
 const root = await mkdtemp(path.join(os.tmpdir(), 'conflux-deploy-'))
 const MAX_MESSAGE = 1 << 20
@@ -18,7 +27,12 @@ after(() => Promise.all([relay.stop(), rm(root, { recursive: true })]))
 const nodes = []
 afterEach(() => closeAll(nodes.splice(0)))
 const start = (options) => nodes[nodes.push(conflux({ methods, reduce, ...options })) - 1]
-const channel = (room, Socket = WebSocket, { address } = relay) => ({ name: 'websocket', url: `ws://${address}/ws`, room, WebSocket: Socket })
+const channel = (room, Socket = WebSocket, { address } = relay) => ({
+  name: 'websocket',
+  url: `ws://${address}/ws`,
+  room,
+  WebSocket: Socket,
+})
 const next = (node, event) => new Promise((resolve) => node.on(event, resolve))
 const collect = (node, event) => {
   const values = []
@@ -26,7 +40,10 @@ const collect = (node, event) => {
   return values
 }
 
-/** A WebSocket class that passes what it sends through `change`, and a function that waits until so many have closed. */
+/**
+ * A WebSocket class that passes what it sends through `change`, and a function that waits until so
+ * many have closed.
+ */
 const watched = (change = (data) => data) => {
   const events = new EventEmitter()
   class Socket extends WebSocket {
@@ -48,7 +65,12 @@ const watched = (change = (data) => data) => {
 }
 
 describe('a second node with the same id and folder', () => {
-  const member = (name) => ({ id: 'a', members: ['a'], storage: { name: 'file', path: path.join(root, name) }, channel: channel(name) })
+  const member = (name) => ({
+    id: 'a',
+    members: ['a'],
+    storage: { name: 'file', path: path.join(root, name) },
+    channel: channel(name),
+  })
   /** A program that makes such a member, as `node`. */
   const program = (name) => `
     const options = ${JSON.stringify(member(name))}
@@ -64,11 +86,17 @@ describe('a second node with the same id and folder', () => {
     await next(second, 'error')
     await first.perform('append', [2])
     const { phase, connected, reason } = second.status()
-    assert.deepEqual([phase, connected, reason], ['forming', false, 'the node is waiting for its storage, its page or an earlier node'])
+    assert.deepEqual(
+      [phase, connected, reason],
+      ['forming', false, 'the node is waiting for its storage, its page or an earlier node'],
+    )
     await first.close()
     await pending
     assert.deepEqual(second.getState(), [1, 2, 3])
-    assert.deepEqual(errors.map((list) => list.map(({ code }) => code)), [[], ['STORAGE_LOCKED']])
+    assert.deepEqual(
+      errors.map((list) => list.map(({ code }) => code)),
+      [[], ['STORAGE_LOCKED']],
+    )
   })
 
   it('keeps its process running while it waits, and takes over when the first process is killed', async (t) => {
@@ -76,7 +104,9 @@ describe('a second node with the same id and folder', () => {
       const code = `${program('killed')}
         node.on('error', ({ code }) => process.send(code))
         node.perform('append', [${value}]).then(() => process.send(node.getState()))`
-      const child = spawn(process.execPath, ['-e', code], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] })
+      const child = spawn(process.execPath, ['-e', code], {
+        stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+      })
       t.after(() => child.kill())
       return child
     }
@@ -90,7 +120,9 @@ describe('a second node with the same id and folder', () => {
 
   it('also waits if both are workers of node:cluster', async () => {
     const file = path.join(root, 'workers.cjs')
-    await writeFile(file, `
+    await writeFile(
+      file,
+      `
       const cluster = require('node:cluster')
       if (cluster.isPrimary) {
         cluster.fork().once('message', () => cluster.fork().once('message', (what) => process.stdout.write(what, () => process.exit())))
@@ -98,7 +130,8 @@ describe('a second node with the same id and folder', () => {
         ${program('workers')}
         node.on('error', ({ code }) => process.send(code))
         node.ready.then(() => process.send('ready'))
-      }`)
+      }`,
+    )
     assert.equal((await promisify(execFile)(process.execPath, [file])).stdout, 'STORAGE_LOCKED')
   })
 
@@ -107,11 +140,17 @@ describe('a second node with the same id and folder', () => {
     const second = start(member('closed'))
     await next(second, 'error')
     await assert.rejects(second.perform('append', [1], 10), { code: 'TIMEOUT' })
-    await Promise.all([assert.rejects(second.perform('append', [2]), { code: 'CLOSED' }), second.close()])
+    await Promise.all([
+      assert.rejects(second.perform('append', [2]), { code: 'CLOSED' }),
+      second.close(),
+    ])
   })
 
   it('stops if its channel cannot connect once it has the folder', async () => {
-    const node = start({ ...member('invalid'), channel: channel('invalid', WebSocket, { address: '127.0.0.1:no-port' }) })
+    const node = start({
+      ...member('invalid'),
+      channel: channel('invalid', WebSocket, { address: '127.0.0.1:no-port' }),
+    })
     node.on('error', () => {})
     await assert.rejects(node.ready, { code: 'CHANNEL_FAILED' })
   })
@@ -121,7 +160,9 @@ describe('a guest that the relay turns away', () => {
   it('emits `outdated` and one error if the relay does not speak its version, and continues once it does', async () => {
     let isTooOld = true
     // The fourth byte of a frame is its version.
-    const { Socket, closes } = watched((data) => (isTooOld && typeof data !== 'string' ? data.with(3, 1) : data))
+    const { Socket, closes } = watched((data) =>
+      isTooOld && typeof data !== 'string' ? data.with(3, 1) : data,
+    )
     const node = start({ channel: channel('old-tab', Socket) })
     const [errors, outdated] = [collect(node, 'error'), collect(node, 'outdated')]
     const pending = node.perform('append', ['kept'])
@@ -158,11 +199,16 @@ describe('a guest that the relay turns away', () => {
 })
 
 describe('rolling back a release as docs/releases.md shows', () => {
-  const second = { version: 2, reduce: (state = { items: [] }, item) => (item === null ? state : { items: [...state.items, item] }) }
+  const second = {
+    version: 2,
+    reduce: (state = { items: [] }, item) =>
+      item === null ? state : { items: [...state.items, item] },
+  }
   const third = {
     version: 3,
     migrate: (state) => ({ ...state, done: [] }),
-    reduce: (state = { items: [], done: [] }, item) => (item === null ? state : { ...state, items: [...state.items, item] }),
+    reduce: (state = { items: [], done: [] }, item) =>
+      item === null ? state : { ...state, items: [...state.items, item] },
   }
 
   for (const staysOpen of [true, false]) {
@@ -171,11 +217,19 @@ describe('rolling back a release as docs/releases.md shows', () => {
       await guest(second).perform('append', ['before'])
       const bad = guest(third)
       await bad.perform('append', ['during'])
-      assert.equal(await next(guest(second), 'outdated'), 3, 'deploying the old build again does not help')
+      assert.equal(
+        await next(guest(second), 'outdated'),
+        3,
+        'deploying the old build again does not help',
+      )
       const outdated = next(bad, 'outdated')
       if (!staysOpen) await bad.close()
-      const { code } = (await snippets('docs/releases.md')).find(({ name }) => name === 'Rolling back')
-      const restored = new Function('conflux', `return ${code}`)((options) => guest({ ...second, ...options }))
+      const { code } = (await snippets('docs/releases.md')).find(
+        ({ name }) => name === 'Rolling back',
+      )
+      const restored = new Function('conflux', `return ${code}`)((options) =>
+        guest({ ...second, ...options }),
+      )
       await restored.perform('append', ['after'])
       assert.deepEqual(restored.getState(), { items: ['before', 'during', 'after'] })
       if (staysOpen) assert.equal(await outdated, 4)

@@ -32,16 +32,27 @@ const join = (t, role, token = () => sign({ room: t.name, role }), Socket = WebS
       if (String(data).startsWith('{"token"')) this.emit('renewed')
     }
   }
-  const node = conflux({ channel: { name: 'websocket', url, room: t.name, token, WebSocket: Recorded }, methods, reduce: (state = 0) => state })
+  const node = conflux({
+    channel: { name: 'websocket', url, room: t.name, token, WebSocket: Recorded },
+    methods,
+    reduce: (state = 0) => state,
+  })
   t.after(() => node.close())
   return Object.assign(node, { sockets })
 }
 const renewed = (node) => new Promise((resolve) => node.sockets.at(-1).once('renewed', resolve))
-const sees = (node, ...values) => new Promise((resolve) => {
-  const check = () => String(node.presence.all().map(({ value }) => value).sort()) === String(values) && resolve()
-  node.on('presence', check)
-  check()
-})
+const sees = (node, ...values) =>
+  new Promise((resolve) => {
+    const check = () =>
+      String(
+        node.presence
+          .all()
+          .map(({ value }) => value)
+          .sort(),
+      ) === String(values) && resolve()
+    node.on('presence', check)
+    check()
+  })
 
 describe('a guest', { concurrency: true }, () => {
   it('has presence in both directions with the read role', async (t) => {
@@ -85,11 +96,19 @@ describe('a guest', { concurrency: true }, () => {
     })
   }
 
-  for (const [what, answer] of [['fails', () => Promise.reject(new Error('down'))], ['returns no token', () => '<html>'], ['returns a cached token', (first) => first]]) {
+  for (const [what, answer] of [
+    ['fails', () => Promise.reject(new Error('down'))],
+    ['returns no token', () => '<html>'],
+    ['returns a cached token', (first) => first],
+  ]) {
     it(`is asked again if the token function ${what}`, async (t) => {
       const first = sign({ room: t.name, role: 'judge' }, 12)
       let calls = 0
-      const answers = [() => first, answer, () => sign({ room: t.name, role: 'judge', fresh: true })]
+      const answers = [
+        () => first,
+        answer,
+        () => sign({ room: t.name, role: 'judge', fresh: true }),
+      ]
       const node = join(t, 'judge', () => answers[calls++](first))
       await node.ready
       while (calls < 3) await renewed(node)
@@ -106,7 +125,13 @@ describe('a guest', { concurrency: true }, () => {
       await node.ready
       token = sign({ room: t.name, role: 'write', ...change })
       await until([node], () => node.sockets.length === 2 && node.status().phase === 'member')
-      assert.equal(await node.perform('claims').then(({ sub }) => sub, ({ code }) => code), change.sub ?? 'FORBIDDEN')
+      assert.equal(
+        await node.perform('claims').then(
+          ({ sub }) => sub,
+          ({ code }) => code,
+        ),
+        change.sub ?? 'FORBIDDEN',
+      )
     })
   }
 })
@@ -126,20 +151,32 @@ describe('the shared clock', () => {
       const before = real()
       const times = [...(await judge.perform('time')), judge.now()]
       assert.equal(times[0], times[1])
-      for (const time of times) assert.ok(time >= before - error && time <= real() + error, `off by ${time - before} ms`)
+      for (const time of times)
+        assert.ok(time >= before - error && time <= real() + error, `off by ${time - before} ms`)
     }
   })
 
   it('is local in a cluster, and with a relay that sends no time', async (t) => {
     class Older extends WebSocket {
       emit(event, data, ...rest) {
-        return super.emit(event, event === 'message' && !rest[0] ? String(data).replace(/,"now":[\d.]+/, '') : data, ...rest)
+        return super.emit(
+          event,
+          event === 'message' && !rest[0] ? String(data).replace(/,"now":[\d.]+/, '') : data,
+          ...rest,
+        )
       }
     }
-    const member = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods, reduce: () => 0 })
+    const member = conflux({
+      id: 'a',
+      clusterSize: 1,
+      channel: { name: 'memory' },
+      methods,
+      reduce: () => 0,
+    })
     t.after(() => member.close())
     const guest = join(t, 'judge', sign({ room: t.name, role: 'judge' }), Older)
     t.mock.method(Date, 'now', () => 1234)
-    for (const node of [member, guest]) assert.deepEqual([...(await node.perform('time')), node.now()], [1234, 1234, 1234])
+    for (const node of [member, guest])
+      assert.deepEqual([...(await node.perform('time')), node.now()], [1234, 1234, 1234])
   })
 })

@@ -1,4 +1,5 @@
-// Presence, token renewal and the shared clock beside earlier releases. 1d45822 has none of them in this form.
+// Presence, token renewal and the shared clock beside earlier releases. 1d45822 has none of them in
+// this form.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { describe, it } from 'node:test'
@@ -9,8 +10,9 @@ import { binaryWithTokens, relayWithTokens, sign } from './tokens.mjs'
 
 /** The URL of each relay that is built, by release. */
 const oldUrls = {}
-for (const { name, relay } of RELEASES) oldUrls[name] = relay && await binaryWithTokens(relay, '--leeway', '0')
-const newUrl = RELEASES.some(({ skip }) => !skip) && await relayWithTokens('--leeway', '0')
+for (const { name, relay } of RELEASES)
+  oldUrls[name] = relay && (await binaryWithTokens(relay, '--leeway', '0'))
+const newUrl = RELEASES.some(({ skip }) => !skip) && (await relayWithTokens('--leeway', '0'))
 
 /** A room for each test and release. */
 const rooms = new Map()
@@ -41,23 +43,39 @@ const join = (t, conflux, url, role, token = () => sign({ room: roomOf(t), role 
       if (String(data).startsWith('{"token"')) this.emit('renewed')
     }
   }
-  const node = conflux({ channel: { name: 'websocket', url, room: roomOf(t), token, WebSocket: Recorded }, methods, reduce })
+  const node = conflux({
+    channel: { name: 'websocket', url, room: roomOf(t), token, WebSocket: Recorded },
+    methods,
+    reduce,
+  })
   t.after(() => node.close())
   return Object.assign(node, { sockets })
 }
-const shown = (node) => String(node.presence.all().map(({ value }) => value).sort())
-const sees = (node, ...values) => new Promise((resolve) => {
-  const check = () => shown(node) === String(values) && resolve()
-  node.on('presence', check)
-  check()
-})
+const shown = (node) =>
+  String(
+    node.presence
+      .all()
+      .map(({ value }) => value)
+      .sort(),
+  )
+const sees = (node, ...values) =>
+  new Promise((resolve) => {
+    const check = () => shown(node) === String(values) && resolve()
+    node.on('presence', check)
+    check()
+  })
 
-/** Lets a writer's token expire. It must get new claims, and lose or repeat nothing. Beside 1d45822 it reconnects for that. */
+/**
+ * Lets a writer's token expire. It must get new claims, and lose or repeat nothing. Beside 1d45822
+ * it reconnects for that.
+ */
 const expire = async (t, conflux, url, beside) => {
   const reconnects = beside === '1d45822'
   const judge = join(t, current, url, 'judge')
   let plan = 'free'
-  const node = join(t, conflux, url, 'write', () => sign({ room: roomOf(t), role: 'write', plan }, 6))
+  const node = join(t, conflux, url, 'write', () =>
+    sign({ room: roomOf(t), role: 'write', plan }, 6),
+  )
   await node.perform('plan')
   plan = 'pro'
   await once(node.sockets[0], reconnects ? 'close' : 'renewed')
@@ -67,14 +85,20 @@ const expire = async (t, conflux, url, beside) => {
 }
 
 for (const { name, skip } of RELEASES) {
-  it(`a guest's next perform has the claims of its next token, with the relay of ${name}`, { timeout: 120_000, skip }, (t) => expire(t, current, oldUrls[name], name))
+  it(
+    `a guest's next perform has the claims of its next token, with the relay of ${name}`,
+    { timeout: 120_000, skip },
+    (t) => expire(t, current, oldUrls[name], name),
+  )
 }
 
 describe('with the relay of 1d45822', { timeout: 120_000, skip: release('1d45822').skip }, () => {
   const oldUrl = oldUrls['1d45822']
 
   it('writers have presence, and a reader only receives it', async (t) => {
-    const [judge, writer, reader] = ['judge', 'write', 'read'].map((role) => join(t, current, oldUrl, role))
+    const [judge, writer, reader] = ['judge', 'write', 'read'].map((role) =>
+      join(t, current, oldUrl, role),
+    )
     reader.presence.set('reader')
     await Promise.all([judge.ready, writer.ready, reader.ready])
     writer.presence.set('writer')
@@ -92,55 +116,66 @@ describe('with the relay of 1d45822', { timeout: 120_000, skip: release('1d45822
   })
 })
 
-for (const { name: commit, skip, conflux: released } of RELEASES) describe(`with the package of ${commit}`, { concurrency: true, timeout: 120_000, skip }, () => {
-  it("its guest's next perform has the claims of its next token", (t) => expire(t, released, newUrl, commit))
+for (const { name: commit, skip, conflux: released } of RELEASES)
+  describe(`with the package of ${commit}`, { concurrency: true, timeout: 120_000, skip }, () => {
+    it("its guest's next perform has the claims of its next token", (t) =>
+      expire(t, released, newUrl, commit))
 
-  for (const [name, ofJudge, ofReader] of [['judge', released, current], ['reader', current, released]]) {
-    it(`its ${name} shares presence in both directions`, async (t) => {
-      const judge = join(t, ofJudge, newUrl, 'judge')
-      judge.presence.set('judge')
-      await judge.ready
-      const reader = join(t, ofReader, newUrl, 'read')
-      reader.presence.set('reader')
-      await Promise.all([sees(judge, 'judge', 'reader'), sees(reader, 'judge', 'reader')])
+    for (const [name, ofJudge, ofReader] of [
+      ['judge', released, current],
+      ['reader', current, released],
+    ]) {
+      it(`its ${name} shares presence in both directions`, async (t) => {
+        const judge = join(t, ofJudge, newUrl, 'judge')
+        judge.presence.set('judge')
+        await judge.ready
+        const reader = join(t, ofReader, newUrl, 'read')
+        reader.presence.set('reader')
+        await Promise.all([sees(judge, 'judge', 'reader'), sees(reader, 'judge', 'reader')])
+      })
+    }
+
+    it('silent guests of both releases leave presence within 20 s by default', async (t) => {
+      const judges = [released, current].map((conflux) => join(t, conflux, newUrl, 'judge'))
+      // Without a token they cannot reconnect.
+      let token = sign({ room: roomOf(t), role: 'write' })
+      const writers = [released, current].map((conflux) =>
+        join(t, conflux, newUrl, 'write', () => token),
+      )
+      const allSee = (...values) => Promise.all(judges.map((judge) => sees(judge, ...values)))
+      writers.forEach((writer, i) => writer.presence.set(i + 1))
+      await Promise.all([allSee(1, 2), ...writers.map((writer) => writer.read())])
+      const started = performance.now()
+      token = new Promise(() => {})
+      for (const {
+        sockets: [socket],
+      } of writers) {
+        // A dead network does not deliver a guest's attempt to close either.
+        t.after(socket.terminate.bind(socket))
+        Object.assign(socket, { send() {}, close() {}, terminate() {} }).pause()
+      }
+      await allSee()
+      assert.ok(performance.now() - started < 20_000)
     })
-  }
 
-  it('silent guests of both releases leave presence within 20 s by default', async (t) => {
-    const judges = [released, current].map((conflux) => join(t, conflux, newUrl, 'judge'))
-    // Without a token they cannot reconnect.
-    let token = sign({ room: roomOf(t), role: 'write' })
-    const writers = [released, current].map((conflux) => join(t, conflux, newUrl, 'write', () => token))
-    const allSee = (...values) => Promise.all(judges.map((judge) => sees(judge, ...values)))
-    writers.forEach((writer, i) => writer.presence.set(i + 1))
-    await Promise.all([allSee(1, 2), ...writers.map((writer) => writer.read())])
-    const started = performance.now()
-    token = new Promise(() => {})
-    for (const { sockets: [socket] } of writers) {
-      // A dead network does not deliver a guest's attempt to close either.
-      t.after(socket.terminate.bind(socket))
-      Object.assign(socket, { send() {}, close() {}, terminate() {} }).pause()
-    }
-    await allSee()
-    assert.ok(performance.now() - started < 20_000)
-  })
-
-  it("its judge runs a guest's first perform once, and sees renewed claims", async (t) => {
-    await join(t, released, newUrl, 'judge').ready
-    let plan = 'free'
-    const node = join(t, current, newUrl, 'write', () => sign({ room: roomOf(t), role: 'write', plan }, 6))
-    await node.perform('plan')
-    for (plan of ['team', 'pro']) {
-      await once(node.sockets[0], 'renewed')
+    it("its judge runs a guest's first perform once, and sees renewed claims", async (t) => {
+      await join(t, released, newUrl, 'judge').ready
+      let plan = 'free'
+      const node = join(t, current, newUrl, 'write', () =>
+        sign({ room: roomOf(t), role: 'write', plan }, 6),
+      )
       await node.perform('plan')
-    }
-    assert.deepEqual([node.getState(), node.sockets.length], [['free', 'team', 'pro'], 1])
-  })
+      for (plan of ['team', 'pro']) {
+        await once(node.sockets[0], 'renewed')
+        await node.perform('plan')
+      }
+      assert.deepEqual([node.getState(), node.sockets.length], [['free', 'team', 'pro'], 1])
+    })
 
-  it("its guest's performs get the relay's time", async (t) => {
-    await join(t, current, newUrl, 'judge').ready
-    const before = Date.now()
-    const time = await join(t, released, newUrl, 'write').perform('time')
-    assert.ok(time > before - 5000 && time < Date.now() + 5000)
+    it("its guest's performs get the relay's time", async (t) => {
+      await join(t, current, newUrl, 'judge').ready
+      const before = Date.now()
+      const time = await join(t, released, newUrl, 'write').perform('time')
+      assert.ok(time > before - 5000 && time < Date.now() + 5000)
+    })
   })
-})

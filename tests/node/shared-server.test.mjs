@@ -10,7 +10,9 @@ import { io } from 'socket.io-client'
 import WebSocket, { WebSocketServer } from 'ws'
 import { closeAll, imported as conflux, methods, packageDir, reduce } from './support.mjs'
 
-const { enhanceServerForSocketIOChannel: enhance } = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm/socket.io')
+const { enhanceServerForSocketIOChannel: enhance } = createRequire(
+  path.join(packageDir, 'package.json'),
+)('conflux-wasm/socket.io')
 
 const listen = async (server) => {
   await once(server.listen(0, '127.0.0.1'), 'listening')
@@ -20,7 +22,14 @@ const listen = async (server) => {
 /** Forms a cluster with one node for each of these `io` functions. */
 const assertClusterWorks = async (host, clients) => {
   const nodes = clients.map((io, index) =>
-    conflux({ id: `n${index}`, clusterSize: clients.length, channel: { name: 'socket.io', host, channel: 'app', io }, methods, reduce }))
+    conflux({
+      id: `n${index}`,
+      clusterSize: clients.length,
+      channel: { name: 'socket.io', host, channel: 'app', io },
+      methods,
+      reduce,
+    }),
+  )
   assert.equal(await nodes[0].perform('append', ['x'], 60_000).finally(() => closeAll(nodes)), 'x')
 }
 
@@ -65,7 +74,9 @@ it('an application may take its time to accept a WebSocket of its own', async (t
   t.after(enhance(server, { destroyUpgradeTimeout: 1 }))
   const sockets = new WebSocketServer({ noServer: true })
   // Timers fire in order, so this one comes after socket.io's.
-  server.on('upgrade', (...request) => setTimeout(() => sockets.handleUpgrade(...request, (socket) => socket.close(4000)), 20))
+  server.on('upgrade', (...request) =>
+    setTimeout(() => sockets.handleUpgrade(...request, (socket) => socket.close(4000)), 20),
+  )
   const [code] = await once(new WebSocket(`${await listen(server)}/live`), 'close')
   assert.equal(code, 4000)
 })

@@ -1,4 +1,5 @@
-// Nodes on storages: a folder, and one of the user's own. Those of a browser are in tests/browser/storage.test.mjs.
+// Nodes on storages: a folder, and one of the user's own. Those of a browser are in
+// tests/browser/storage.test.mjs.
 import assert from 'node:assert/strict'
 import { mkdtemp, rm } from 'node:fs/promises'
 import os from 'node:os'
@@ -39,7 +40,15 @@ const STORAGES = {
 }
 
 const start = (id, size, name, storage) =>
-  conflux({ id, clusterSize: size, cluster: name, channel: { name: 'memory', channel: name }, storage, methods, reduce })
+  conflux({
+    id,
+    clusterSize: size,
+    cluster: name,
+    channel: { name: 'memory', channel: name },
+    storage,
+    methods,
+    reduce,
+  })
 
 for (const [what, storage] of Object.entries(STORAGES)) {
   describe(`a node on ${what}`, () => {
@@ -66,7 +75,10 @@ describe('a storage of the user’s own', () => {
     const node = start('a', 1, 'fails', full)
     const told = new Promise((resolve) => node.on('error', resolve))
     await assert.rejects(node.perform('append', [1]), { code: 'STORAGE_FAILED' })
-    assert.match((await told).message, /your storage cannot be written \(the table is full\): fix that/)
+    assert.match(
+      (await told).message,
+      /your storage cannot be written \(the table is full\): fix that/,
+    )
     await node.close()
   })
 
@@ -84,7 +96,10 @@ describe('a storage of the user’s own', () => {
   it('needs its three functions', () => {
     const { append, ...without } = own({})
     assert.equal(typeof append, 'function')
-    assert.throws(() => start('a', 1, 'wrong', without), { code: 'INVALID_OPTIONS', message: /`storage.append` must be a function, and is nothing/ })
+    assert.throws(() => start('a', 1, 'wrong', without), {
+      code: 'INVALID_OPTIONS',
+      message: /`storage.append` must be a function, and is nothing/,
+    })
   })
 })
 

@@ -19,7 +19,12 @@ export const members = (size) => {
 /** A storage that outlives its node. */
 export const disk = () => {
   let parts
-  return { name: 'custom', read: () => parts && Buffer.concat(parts), append: (bytes) => parts.push(bytes.slice()), replace: (bytes) => (parts = [bytes.slice()]) }
+  return {
+    name: 'custom',
+    read: () => parts && Buffer.concat(parts),
+    append: (bytes) => parts.push(bytes.slice()),
+    replace: (bytes) => (parts = [bytes.slice()]),
+  }
 }
 
 /** Waits until these stores have each other's actions. */
@@ -30,10 +35,15 @@ export const settle = async (...stores) => {
   await Promise.all(nodes.map((node) => node.read()))
 }
 
-/** Waits for two stores to connect, and puts the leader's first: of two concurrent changes, its own commits first. */
+/**
+ * Waits for two stores to connect, and puts the leader's first: of two concurrent changes, its own
+ * commits first.
+ */
 export const leaderFirst = async (stores) => {
   await settle(...stores)
-  return (stores[0].conflux ?? stores[0]).node.status().role === 'leader' ? stores : stores.toReversed()
+  return (stores[0].conflux ?? stores[0]).node.status().role === 'leader'
+    ? stores
+    : stores.toReversed()
 }
 
 /** Collects what is written to `console.warn` during a test. */

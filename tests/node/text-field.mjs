@@ -12,11 +12,14 @@ export const app = {
       const change = text.transformEdit(this.getProvisionalState(), edit)
       const inserted = change.steps.map(({ insert }) => insert).join('')
       // Only the judge knows of the second rule.
-      return inserted.includes('!') || (inserted.includes('?') && !this.optimistic) ? new Error('no punctuation') : { change }
+      return inserted.includes('!') || (inserted.includes('?') && !this.optimistic)
+        ? new Error('no punctuation')
+        : { change }
     },
     replace: (whole) => ({ whole }),
   },
-  reduce: (state = '', action) => (action ? (action.whole ?? text.applyChange(state, action.change)) : state),
+  reduce: (state = '', action) =>
+    action ? (action.whole ?? text.applyChange(state, action.change)) : state,
 }
 
 export class Field extends EventTarget {
@@ -28,7 +31,13 @@ export class Field extends EventTarget {
   constructor(node, options) {
     super()
     this.node = node
-    this.unbind = text.bindText(this, { node, select: (state) => state, method: 'write', onError: (error) => this.errors.push(error.code), ...options })
+    this.unbind = text.bindText(this, {
+      node,
+      select: (state) => state,
+      method: 'write',
+      onError: (error) => this.errors.push(error.code),
+      ...options,
+    })
   }
 
   get value() {
@@ -63,6 +72,7 @@ export class Field extends EventTarget {
   }
 
   backspace(count = 1) {
-    for (let i = 0; i < count; i++) this.setSelectionRange(this.selectionEnd - 1, this.selectionEnd).paste('')
+    for (let i = 0; i < count; i++)
+      this.setSelectionRange(this.selectionEnd - 1, this.selectionEnd).paste('')
   }
 }

@@ -1,5 +1,6 @@
-// Three clients type and delete in one text, with random latency and outages. Every character is unique, so its fate can be checked.
-// The seed decides the keystrokes and how long messages are held. `CONFLUX_SEEDS=100` runs more.
+// Three clients type and delete in one text, with random latency and outages. Every character is
+// unique, so its fate can be checked. The seed decides the keystrokes and how long messages are
+// held. `CONFLUX_SEEDS=100` runs more.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { setImmediate as nextTurn } from 'node:timers/promises'
@@ -19,15 +20,23 @@ const assertSameOrder = (earlier, later) => {
 
 /** Asserts that the caret has the same characters on each side, of those that are in both texts. */
 const assertSameCaret = ([value, caret], field) => {
-  const [left, right] = [field.value.slice(0, field.selectionEnd), field.value.slice(field.selectionEnd)]
+  const [left, right] = [
+    field.value.slice(0, field.selectionEnd),
+    field.value.slice(field.selectionEnd),
+  ]
   assert.ok(left.isWellFormed(), 'the caret is inside an emoji')
   const crossed = (from, to) => [...from].filter(Set.prototype.has, new Set(to))
-  assert.deepEqual([...crossed(value.slice(0, caret), right), ...crossed(value.slice(caret), left)], [])
+  assert.deepEqual(
+    [...crossed(value.slice(0, caret), right), ...crossed(value.slice(caret), left)],
+    [],
+  )
 }
 
 const run = async (t, seed) => {
   const random = new Random(seed)
-  const [judge, ...nodes] = ['judge', 'write', 'write', 'write'].map((role) => conflux({ ...app, channel: { name: 'memory', room: t.name, role } }))
+  const [judge, ...nodes] = ['judge', 'write', 'write', 'write'].map((role) =>
+    conflux({ ...app, channel: { name: 'memory', room: t.name, role } }),
+  )
   t.after(() => Promise.all([judge, ...nodes].map((node) => node.close())))
   await Promise.all(nodes.map((node) => node.ready))
   const clients = nodes.map((node) => ({ field: new Field(node), last: ['', 0], until: 0 }))
@@ -45,7 +54,13 @@ const run = async (t, seed) => {
     assertSameCaret(client.last, field)
     if (step >= client.until) {
       // A paused node receives its messages late, and an isolated one has lost its connection.
-      const [fault, steps] = random.pick([[{}, 10], [{}, 20], [{ paused: true }, 3], [{ paused: true }, 15], [{ isolated: true }, 40]])
+      const [fault, steps] = random.pick([
+        [{}, 10],
+        [{}, 20],
+        [{ paused: true }, 3],
+        [{ paused: true }, 15],
+        [{ isolated: true }, 40],
+      ])
       field.node.simulate({ paused: false, isolated: false, ...fault })
       if (!fault.paused && !fault.isolated) await field.node.read()
       client.until = step + random.between(1, steps)
@@ -57,7 +72,10 @@ const run = async (t, seed) => {
     if (random.chance(1, 8)) caret = random.between(0, all.length)
     // Deleting keeps the text short, so that the clients often meet.
     const count = random.chance(all.length, 400) ? random.pick([1, 1, 1, 2, 12]) : 0
-    const inserted = count > 0 && random.chance(3, 4) ? [] : Array.from({ length: random.pick([1, 1, 1, 5]) }, (_, i) => character(typed.size + i))
+    const inserted =
+      count > 0 && random.chance(3, 4)
+        ? []
+        : Array.from({ length: random.pick([1, 1, 1, 5]) }, (_, i) => character(typed.size + i))
     for (const one of all.slice(Math.max(0, caret - count), caret)) deleted.add(one)
     for (const one of inserted) typed.add(one)
     field.setSelectionRange(offset(caret - count), offset(caret)).paste(inserted.join(''))
@@ -78,7 +96,10 @@ const run = async (t, seed) => {
   }
   for (const sample of samples) assertSameOrder(sample, final)
   assert.ok(transformed > edits / 4, `only ${transformed} of ${edits} edits were concurrent`)
-  t.diagnostic(`${typed.size} typed, ${deleted.size} deleted, ${edits} edits, ${transformed} of them concurrent`)
+  t.diagnostic(
+    `${typed.size} typed, ${deleted.size} deleted, ${edits} edits, ${transformed} of them concurrent`,
+  )
 }
 
-for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 1); seed++) it(`seed ${seed}`, (t) => run(t, seed))
+for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 1); seed++)
+  it(`seed ${seed}`, (t) => run(t, seed))

@@ -1,4 +1,5 @@
-// Shared text fields in an in-memory room. tests/packaging/fields.test.mjs has real fields in each framework.
+// Shared text fields in an in-memory room. tests/packaging/fields.test.mjs has real fields in each
+// framework.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { describe, it } from 'node:test'
@@ -9,7 +10,10 @@ import { Field, app, text } from './text-field.mjs'
 const { createUndo } = await import(pathToFileURL(path.join(packageDir, 'undo.js')).href)
 const invert = ({ change }, before) => ['write', [text.invertChange(before, change)]]
 
-/** Ann's and Ben's fields with this text, a judge, and a function that reconnects everybody and waits for them. */
+/**
+ * Ann's and Ben's fields with this text, a judge, and a function that reconnects everybody and
+ * waits for them.
+ */
 const open = async (t, initial = '') => {
   const join = (role) => conflux({ ...app, channel: { name: 'memory', room: t.name, role } })
   const [judge, ...nodes] = ['judge', 'write', 'write'].map(join)
@@ -69,7 +73,10 @@ describe('a shared text', () => {
     ann.type('!')
     assert.equal(ann.value, 'x'.repeat(99_997) + 'a'.repeat(900))
     await sync()
-    assert.deepEqual([text.plainText(judge.getState()), ann.errors, actions.length], [ann.value, ['METHOD_FAILED'], 1])
+    assert.deepEqual(
+      [text.plainText(judge.getState()), ann.errors, actions.length],
+      [ann.value, ['METHOD_FAILED'], 1],
+    )
     assert.ok(JSON.stringify(actions).length < 1100)
   })
 
@@ -79,7 +86,10 @@ describe('a shared text', () => {
     await null
     ann.paste(' and Madam'.padEnd(1001))
     await sync()
-    assert.deepEqual([`${ann}`.replace(/ +/g, ' '), ann.errors], ['Dear Sir and Madam |, hello', ['METHOD_FAILED']])
+    assert.deepEqual(
+      [`${ann}`.replace(/ +/g, ' '), ann.errors],
+      ['Dear Sir and Madam |, hello', ['METHOD_FAILED']],
+    )
   })
 
   it('takes pasted megabytes, and reports a paste over the limit', async (t) => {
@@ -88,7 +98,10 @@ describe('a shared text', () => {
     for (const length of [1_000_000, 1_200_000, 1_000_000]) ann.paste('x'.repeat(length))
     ann.type('end')
     await sync()
-    assert.deepEqual([ben.value.length, ben.value.slice(-4), ann.errors], [2_000_003, 'xend', ['TOO_LARGE']])
+    assert.deepEqual(
+      [ben.value.length, ben.value.slice(-4), ann.errors],
+      [2_000_003, 'xend', ['TOO_LARGE']],
+    )
   })
 
   it('leaves the field alone during a composition, and merges afterwards', async (t) => {
@@ -105,7 +118,10 @@ describe('a shared text', () => {
   })
 
   it('places an edit by its surroundings once the history is gone, and says so', async (t) => {
-    const { ann, ben, judge, sync } = await open(t, 'Buy milk and bread. Call the dentist. Water the plants.')
+    const { ann, ben, judge, sync } = await open(
+      t,
+      'Buy milk and bread. Call the dentist. Water the plants.',
+    )
     const approximate = []
     judge.on('commit', ({ action }) => action.change.isApproximate && approximate.push(action))
     ann.node.simulate({ isolated: true })
@@ -119,13 +135,19 @@ describe('a shared text', () => {
       await ben.node.settled()
     }
     await sync()
-    assert.deepEqual([`${ann}`.slice(201), approximate.length], ['Buy tea| and bread. Call the vetdoctor. Water the lawn.', 1])
+    assert.deepEqual(
+      [`${ann}`.slice(201), approximate.length],
+      ['Buy tea| and bread. Call the vetdoctor. Water the lawn.', 1],
+    )
     assert.ok(judge.getState().history.length < 5000)
   })
 
   it('merges a long time offline by the whole text, also among equal lines and inside a replaced sentence', async (t) => {
     const line = '- [ ] one more thing that has to be done soon\n'
-    const { ann, ben, sync } = await open(t, `Intro\n${line.repeat(5)}We need a venue and a caterer.`)
+    const { ann, ben, sync } = await open(
+      t,
+      `Intro\n${line.repeat(5)}We need a venue and a caterer.`,
+    )
     ann.node.simulate({ isolated: true })
     ann.setSelectionRange(ann.value.indexOf('We need'), ann.value.length).type('All is booked.')
     const box = 'Intro\n'.length + 3 * line.length + 3
@@ -162,8 +184,17 @@ describe('a shared text', () => {
 
   it('rejects malformed edits', async (t) => {
     const { judge } = await open(t, 'abc')
-    const { id, steps: [step] } = text.createEdit('abc', 'abd')
-    const steps = [[null], [{ ...step, at: 0.5 }], [{ ...step, insert: 1 }], [{ ...step, view: { revision: 0 } }], Array(101).fill(step)]
+    const {
+      id,
+      steps: [step],
+    } = text.createEdit('abc', 'abd')
+    const steps = [
+      [null],
+      [{ ...step, at: 0.5 }],
+      [{ ...step, insert: 1 }],
+      [{ ...step, view: { revision: 0 } }],
+      Array(101).fill(step),
+    ]
     for (const edit of [null, 'abd', { id }, ...steps.map((steps) => ({ id, steps }))]) {
       await assert.rejects(judge.perform('write', [edit]), { code: 'INVALID_ARGUMENT' })
     }

@@ -11,11 +11,14 @@ const key = 'k'.repeat(40)
 /** Signs exactly these claims. By default they expire in ten minutes. */
 export const signWith = (key, claims) => {
   const parts = [{ alg: 'HS256' }, { exp: Date.now() / 1000 + 600, ...claims }]
-  const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
+  const text = parts
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.')
   return `${text}.${createHmac('sha256', key).update(text).digest('base64url')}`
 }
 
-export const sign = (claims, seconds = 600) => signWith(key, { exp: Date.now() / 1000 + seconds, sub: 'user', ...claims })
+export const sign = (claims, seconds = 600) =>
+  signWith(key, { exp: Date.now() / 1000 + seconds, sub: 'user', ...claims })
 
 /** Starts a relay until the end of the file. Only the `judge` role judges. Returns its URL. */
 export const relayWithTokens = (...args) => binaryWithTokens(undefined, ...args)
@@ -24,7 +27,10 @@ export const relayWithTokens = (...args) => binaryWithTokens(undefined, ...args)
 export const binaryWithTokens = async (binary, ...args) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-key-'))
   await writeFile(path.join(folder, 'key'), key)
-  const relay = await startRelay({ binary, args: ['--memory', '--auth-key', path.join(folder, 'key'), '--judges', 'role', ...args] })
+  const relay = await startRelay({
+    binary,
+    args: ['--memory', '--auth-key', path.join(folder, 'key'), '--judges', 'role', ...args],
+  })
   after(async () => {
     await relay.stop()
     await rm(folder, { recursive: true })

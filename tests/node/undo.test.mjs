@@ -64,7 +64,11 @@ describe('undo', () => {
     assert.deepEqual(await now(), { a: 2, b: 7 })
     await undo.undo()
     await undo.perform('put', ['c', 3])
-    assert.deepEqual(undo.status(), { canUndo: true, canRedo: false }, 'who does something else cannot redo')
+    assert.deepEqual(
+      undo.status(),
+      { canUndo: true, canRedo: false },
+      'who does something else cannot redo',
+    )
   })
 
   it('goes back to where something was when it was moved, also if others have moved it before', async () => {
@@ -123,7 +127,10 @@ describe('undo', () => {
   })
 
   it('says which option is missing', () => {
-    assert.throws(() => createUndo(mine, {}), { code: 'INVALID_OPTIONS', message: /`invert` must be a function, and is nothing/ })
+    assert.throws(() => createUndo(mine, {}), {
+      code: 'INVALID_OPTIONS',
+      message: /`invert` must be a function, and is nothing/,
+    })
   })
 
   it('rejects if a method refuses, and goes on with the step before', async () => {
@@ -145,6 +152,10 @@ describe('undo', () => {
     for (let at = 0; at < 8; at++) await undo.perform('put', ['a', at])
     for (let i = 0; i < 8; i++) await undo.undo()
     assert.deepEqual(await now(), { a: 2 })
-    assert.deepEqual(told, [{ canUndo: true, canRedo: false }, { canUndo: true, canRedo: true }, { canUndo: false, canRedo: true }])
+    assert.deepEqual(told, [
+      { canUndo: true, canRedo: false },
+      { canUndo: true, canRedo: true },
+      { canUndo: false, canRedo: true },
+    ])
   })
 })

@@ -1,5 +1,5 @@
-// A new version of an application opens what the old one has stored, and no node of the old one is left. The last actions are
-// in the log only.
+// A new version of an application opens what the old one has stored, and no node of the old one is
+// left. The last actions are in the log only.
 import assert from 'node:assert/strict'
 import { mkdtemp, rm } from 'node:fs/promises'
 import os from 'node:os'
@@ -11,12 +11,21 @@ const root = await mkdtemp(path.join(os.tmpdir(), 'conflux-upgrades-'))
 after(() => rm(root, { recursive: true }))
 let tests = 0
 
-const methods = { add: (text) => ({ type: 'ADD', text }), remove: (text) => ({ type: 'REMOVE', text }) }
+const methods = {
+  add: (text) => ({ type: 'ADD', text }),
+  remove: (text) => ({ type: 'REMOVE', text }),
+}
 
 /** Stores something with the old version, and opens it with the new one. Returns its node. */
 const upgrade = async (old, performs, next) => {
   const place = `upgrades-${++tests}`
-  const options = { id: 'a', clusterSize: 1, channel: { name: 'memory', channel: place }, storage: { name: 'file', path: path.join(root, place) }, methods }
+  const options = {
+    id: 'a',
+    clusterSize: 1,
+    channel: { name: 'memory', channel: place },
+    storage: { name: 'file', path: path.join(root, place) },
+    methods,
+  }
   const node = conflux({ ...options, ...old })
   for (const perform of performs) await node.perform(...perform)
   await node.close()
@@ -34,11 +43,18 @@ describe('a new version of an application', () => {
   it('reduces the old actions on the state that `migrate` has made', async () => {
     const next = {
       migrate: (state) => ({ title: 'My board', texts: state }),
-      reduce: (state = { title: 'My board', texts: [] }, action) => (action === null ? state : { ...state, texts: texts(state.texts, action) }),
+      reduce: (state = { title: 'My board', texts: [] }, action) =>
+        action === null ? state : { ...state, texts: texts(state.texts, action) },
     }
     for (const [performs, expected] of [
       [[['add', ['milk']]], ['milk']],
-      [[['add', ['milk']], ['remove', ['milk']]], []],
+      [
+        [
+          ['add', ['milk']],
+          ['remove', ['milk']],
+        ],
+        [],
+      ],
       // Nothing changes, and the new reducer fails on the old state.
       [[['remove', ['milk']]], []],
       [[], []],
@@ -51,13 +67,27 @@ describe('a new version of an application', () => {
   })
 
   it('does not take an old state for a new one', async () => {
-    const seats = (seat) => (state = {}, action) => (action?.type === 'ADD' ? { ...state, [action.text]: seat(state[action.text]) } : state)
-    const node = await upgrade({ reduce: seats(() => 'taken') }, [['add', ['A']], ['add', ['B']]], {
-      migrate: (state) => Object.fromEntries(Object.entries(state).map(([seat, who]) => [seat, { who, since: 0 }])),
-      reduce: seats(() => ({ who: 'taken', since: 0 })),
-    })
+    const seats =
+      (seat) =>
+      (state = {}, action) =>
+        action?.type === 'ADD' ? { ...state, [action.text]: seat(state[action.text]) } : state
+    const node = await upgrade(
+      { reduce: seats(() => 'taken') },
+      [
+        ['add', ['A']],
+        ['add', ['B']],
+      ],
+      {
+        migrate: (state) =>
+          Object.fromEntries(Object.entries(state).map(([seat, who]) => [seat, { who, since: 0 }])),
+        reduce: seats(() => ({ who: 'taken', since: 0 })),
+      },
+    )
     await node.ready
-    assert.deepEqual(node.getState(), { A: { who: 'taken', since: 0 }, B: { who: 'taken', since: 0 } })
+    assert.deepEqual(node.getState(), {
+      A: { who: 'taken', since: 0 },
+      B: { who: 'taken', since: 0 },
+    })
     await node.close()
   })
 
@@ -68,10 +98,23 @@ describe('a new version of an application', () => {
       const reduce = (state = { texts: [] }, action) => {
         if (action === null) return state
         if (Array.isArray(state)) return texts(state, action)
-        return action.type === 'PUT' ? { texts: [...state.texts, action.text] } : others(state, action)
+        return action.type === 'PUT'
+          ? { texts: [...state.texts, action.text] }
+          : others(state, action)
       }
-      const next = { reduce, migrate: (state) => ({ texts: state }), methods: { put: (text) => ({ type: 'PUT', text }) } }
-      const node = await upgrade({ reduce: texts }, [['add', ['milk']], ['add', ['tea']]], next)
+      const next = {
+        reduce,
+        migrate: (state) => ({ texts: state }),
+        methods: { put: (text) => ({ type: 'PUT', text }) },
+      }
+      const node = await upgrade(
+        { reduce: texts },
+        [
+          ['add', ['milk']],
+          ['add', ['tea']],
+        ],
+        next,
+      )
       await node.perform('put', ['bread'])
       assert.deepEqual(node.getState(), { texts: ['milk', 'tea', 'bread'] })
       await node.close()
@@ -79,16 +122,28 @@ describe('a new version of an application', () => {
   })
 
   it('converts old actions with `migrateAction`, as docs/releases.md shows', async () => {
-    const { code } = (await snippets('docs/releases.md')).find(({ name }) => name === 'What can still arrive')
+    const { code } = (await snippets('docs/releases.md')).find(
+      ({ name }) => name === 'What can still arrive',
+    )
     const documented = new Function('conflux', `return ${code}`)((options) => options)
     assert.deepEqual(documented.migratePerform('add', ['milk'], 1), ['create', ['milk']])
     const reduce = (state = { texts: [] }, action) => {
-      assert.ok(action === null || (action.type === 'CREATE' && state.texts), 'the reducer gets only what it knows')
+      assert.ok(
+        action === null || (action.type === 'CREATE' && state.texts),
+        'the reducer gets only what it knows',
+      )
       return action ? { texts: [...state.texts, action.text] } : state
     }
-    const next = { reduce, migrate: (state) => ({ texts: state }), methods: { create: (text) => ({ type: 'CREATE', text }) } }
+    const next = {
+      reduce,
+      migrate: (state) => ({ texts: state }),
+      methods: { create: (text) => ({ type: 'CREATE', text }) },
+    }
     const skip = (_, from) => (from === 1 ? null : assert.fail())
-    for (const [options, expected] of [[documented, ['milk', 'tea']], [{ migrateAction: skip }, ['tea']]]) {
+    for (const [options, expected] of [
+      [documented, ['milk', 'tea']],
+      [{ migrateAction: skip }, ['tea']],
+    ]) {
       const node = await upgrade({ reduce: texts }, [['add', ['milk']]], { ...next, ...options })
       await node.perform('create', ['tea'])
       assert.deepEqual(node.getState(), { texts: expected })
@@ -97,17 +152,31 @@ describe('a new version of an application', () => {
   })
 
   it('changes nothing if `migrateAction` fails or returns nothing', async () => {
-    for (const [migrateAction, message] of [[() => assert.fail('unknown'), /unknown/], [() => {}, /migrateAction/]]) {
-      const node = await upgrade({ reduce: texts }, [['add', ['milk']]], { reduce: texts, migrate: (state) => state, migrateAction })
+    for (const [migrateAction, message] of [
+      [() => assert.fail('unknown'), /unknown/],
+      [() => {}, /migrateAction/],
+    ]) {
+      const node = await upgrade({ reduce: texts }, [['add', ['milk']]], {
+        reduce: texts,
+        migrate: (state) => state,
+        migrateAction,
+      })
       await assert.rejects(node.perform('add', ['bread']), { code: 'MIGRATION_FAILED', message })
       await node.close()
     }
   })
 
   it('changes nothing if its reducer fails on an old action in any case', async () => {
-    const reduce = (state = { texts: [] }, action) => (action === null ? state : assert.fail('it knows no actions'))
-    const node = await upgrade({ reduce: texts }, [['add', ['milk']]], { reduce, migrate: (state) => ({ texts: state }) })
-    await assert.rejects(node.perform('add', ['bread']), { code: 'MIGRATION_FAILED', message: /the reducer failed on an older action.*it knows no actions/ })
+    const reduce = (state = { texts: [] }, action) =>
+      action === null ? state : assert.fail('it knows no actions')
+    const node = await upgrade({ reduce: texts }, [['add', ['milk']]], {
+      reduce,
+      migrate: (state) => ({ texts: state }),
+    })
+    await assert.rejects(node.perform('add', ['bread']), {
+      code: 'MIGRATION_FAILED',
+      message: /the reducer failed on an older action.*it knows no actions/,
+    })
     await node.close()
   })
 })

@@ -1,4 +1,5 @@
-// Tests of the channel `websocket` by itself: the core decides, and the network and the time are made up.
+// Tests of the channel `websocket` by itself: the core decides, and the network and the time are
+// made up.
 import assert from 'node:assert/strict'
 import { createRequire } from 'node:module'
 import path from 'node:path'
@@ -23,7 +24,8 @@ beforeEach(() => {
   let last = 0
   Math.random = () => 0.5
   performance.now = () => now
-  globalThis.setTimeout = (callback, ms = 0) => timers.set(++last, { callback, at: now + ms }) && last
+  globalThis.setTimeout = (callback, ms = 0) =>
+    timers.set(++last, { callback, at: now + ms }) && last
   globalThis.clearTimeout = (id) => timers.delete(id)
   globalThis.fetch = async () => ({ status: 404, text: async () => '' })
 })
@@ -91,12 +93,33 @@ class Socket {
 
 const NOTICE = '{"max":1000000}'
 
-const start = ({ isRoom = false, platform = {}, ask = () => new Promise(() => {}), ...more } = {}) => {
+const start = ({
+  isRoom = false,
+  platform = {},
+  ask = () => new Promise(() => {}),
+  ...more
+} = {}) => {
   const own = { received: [], changes: 0, reports: [], ends: [], limits: [] }
   const report = (code, message, isEnd) => (isEnd ? own.ends : own.reports).push([code, message])
-  const core = { connection: (hasTokens) => CoreNode.connection(hasTokens), ask, limit: (max) => own.limits.push(max), access: (access) => (own.access = access) }
-  own.channel = websocket({ url: 'ws://relay/ws', WebSocket: Socket, ...more }, platform, report, isRoom, core)
-  own.channel.connect(isRoom ? '' : 'me & you', (data) => own.received.push([...data]), () => own.changes++, 'a room')
+  const core = {
+    connection: (hasTokens) => CoreNode.connection(hasTokens),
+    ask,
+    limit: (max) => own.limits.push(max),
+    access: (access) => (own.access = access),
+  }
+  own.channel = websocket(
+    { url: 'ws://relay/ws', WebSocket: Socket, ...more },
+    platform,
+    report,
+    isRoom,
+    core,
+  )
+  own.channel.connect(
+    isRoom ? '' : 'me & you',
+    (data) => own.received.push([...data]),
+    () => own.changes++,
+    'a room',
+  )
   return own
 }
 
@@ -109,7 +132,10 @@ describe('what a node of a cluster says', () => {
     start()
     start({ url: 'ws://relay/ws?key=1' })
     const who = 'room=a%20room&id=me%20%26%20you&client=1000000000000000&notices=1'
-    assert.deepEqual(sockets.map(({ address }) => address), [`ws://relay/ws?${who}`, `ws://relay/ws?key=1&${who}`])
+    assert.deepEqual(
+      sockets.map(({ address }) => address),
+      [`ws://relay/ws?${who}`, `ws://relay/ws?key=1&${who}`],
+    )
     assert.equal(sockets[0].binaryType, 'arraybuffer')
   })
 
@@ -126,7 +152,10 @@ describe('what a node of a cluster says', () => {
     start({ WebSocket: undefined })
     assert.equal(sockets.length, 1)
     globalThis.WebSocket = undefined
-    assert.throws(() => start({ WebSocket: undefined }), { code: 'UNSUPPORTED', message: /channel\.WebSocket/ })
+    assert.throws(() => start({ WebSocket: undefined }), {
+      code: 'UNSUPPORTED',
+      message: /channel\.WebSocket/,
+    })
     assert.throws(() => start({ url: 'nonsense' }), { name: 'SyntaxError' })
     assert.equal(sockets.length, 1)
   })
@@ -140,11 +169,20 @@ describe('what a node of a cluster says', () => {
     assert.equal(channel.connected, true)
     channel.send('bé', frame(7, 8))
     channel.broadcast(frame(9))
-    for (const [bufferedAmount, byte] of [[(8 << 20) - 1, 2], [8 << 20, 3], [undefined, 4]]) {
+    for (const [bufferedAmount, byte] of [
+      [(8 << 20) - 1, 2],
+      [8 << 20, 3],
+      [undefined, 4],
+    ]) {
       socket.bufferedAmount = bufferedAmount
       channel.send('c', frame(byte))
     }
-    assert.deepEqual(socket.sent, [[3, 98, 195, 169, 7, 8], [0, 9], [1, 99, 2], [1, 99, 4]])
+    assert.deepEqual(socket.sent, [
+      [3, 98, 195, 169, 7, 8],
+      [0, 9],
+      [1, 99, 2],
+      [1, 99, 4],
+    ])
   })
 
   it('passes on what arrives, until it is disconnected', () => {
@@ -166,10 +204,16 @@ describe('what a node of a cluster says', () => {
     assert.deepEqual(own.limits, [1_000_000])
     own.channel.send('', large)
     const [count, ...pieces] = socket.sent.slice(2)
-    assert.deepEqual([count, pieces.map(({ length }) => length)], ['{"pieces":3}', [65_536, 65_536, 18_928]])
+    assert.deepEqual(
+      [count, pieces.map(({ length }) => length)],
+      ['{"pieces":3}', [65_536, 65_536, 18_928]],
+    )
     assert.deepEqual(pieces.flat(), [...large])
     socket.say('{"pieces":2}').say([1, 2]).say([3]).say([4, 5])
-    assert.deepEqual(own.received, [[1, 2, 3], [4, 5]])
+    assert.deepEqual(own.received, [
+      [1, 2, 3],
+      [4, 5],
+    ])
   })
 })
 
@@ -209,7 +253,11 @@ describe('a connection', () => {
     start()
     sockets[0].open().say([1, 2])
     await pass(8_100)
-    assert.deepEqual(sockets[0].sent, [[8, ...new TextEncoder().encode('me & you'), 0]], 'a frame for itself')
+    assert.deepEqual(
+      sockets[0].sent,
+      [[8, ...new TextEncoder().encode('me & you'), 0]],
+      'a frame for itself',
+    )
     await pass(11_000)
     assert.ok(!sockets[0].isClosed)
     await pass(2_000)
@@ -256,7 +304,10 @@ describe('a connection', () => {
     sockets[0].say(NOTICE)
     await pass(3_600_000, true)
     await pass(60_000, true)
-    assert.ok(sockets[0].isClosed, 'a hidden page, whose timers are always late, notices it as well')
+    assert.ok(
+      sockets[0].isClosed,
+      'a hidden page, whose timers are always late, notices it as well',
+    )
   })
 
   it('that does not come about is given up after 10 s', async () => {
@@ -301,9 +352,15 @@ describe('a connection', () => {
     const own = start()
     sockets[0].open().fall(4409, 'replaced')
     await pass(60_000)
-    assert.deepEqual([own.reports, own.ends.length, sockets.length, own.channel.connected], [[], 1, 1, false])
+    assert.deepEqual(
+      [own.reports, own.ends.length, sockets.length, own.channel.connected],
+      [[], 1, 1, false],
+    )
     assert.equal(own.ends[0][0], 'DUPLICATE_ID')
-    assert.match(own.ends[0][1], /another node with the id `me & you` .* give every node an id of its own/)
+    assert.match(
+      own.ends[0][1],
+      /another node with the id `me & you` .* give every node an id of its own/,
+    )
   })
 })
 
@@ -312,12 +369,21 @@ describe('the user learns', () => {
     const { reports } = start()
     const codes = [1000, 1001, 1002, 1005, 1006, 1008, 1009, 1011, 1012, 1013, 3999, 4400, 4400]
     for (const code of codes) {
-      sockets.at(-1).open().fall(code, code === 1012 ? '' : `why ${code}`)
+      sockets
+        .at(-1)
+        .open()
+        .fall(code, code === 1012 ? '' : `why ${code}`)
       await pass(6_000)
     }
     const told = reports.filter(([, message]) => message.startsWith('the relay closed'))
     const why = (code) => (code === 1012 ? 'it gave no reason' : `why ${code}`)
-    assert.deepEqual(told, [1002, 1008, 1009, 1011, 1012, 1013, 3999, 4400].map((code) => ['RELAY', `the relay closed the connection: ${why(code)} (${code})`]))
+    assert.deepEqual(
+      told,
+      [1002, 1008, 1009, 1011, 1012, 1013, 3999, 4400].map((code) => [
+        'RELAY',
+        `the relay closed the connection: ${why(code)} (${code})`,
+      ]),
+    )
   })
 
   it('each reason once per outage, which lasts until a connection has worked for 5 s', async () => {
@@ -355,15 +421,31 @@ describe('the user learns', () => {
   }
 
   it('after 10 s why there is no connection, which pages must ask the server', async () => {
-    const relay = (text, ok) => () => ({ ok, status: ok ? 200 : 403, text: async () => `conflux-relay: ${text}\n` })
+    const relay = (text, ok) => () => ({
+      ok,
+      status: ok ? 200 : 403,
+      text: async () => `conflux-relay: ${text}\n`,
+    })
     const nobody = () => {
       throw new TypeError('failed')
     }
-    assert.match(await explained(relay('start it with --allow-origin', false)), /^the relay at ws:\/\/relay\/ws cannot be reached \(the connection failed or was lost: no; start it with --allow-origin\); /)
+    assert.match(
+      await explained(relay('start it with --allow-origin', false)),
+      /^the relay at ws:\/\/relay\/ws cannot be reached \(the connection failed or was lost: no; start it with --allow-origin\); /,
+    )
     assert.match(await explained(relay('', true)), /something answers there with status 200/)
-    assert.match(await explained(relay('all is well', true)), /does its proxy forward WebSocket upgrades\?/)
-    assert.match(await explained(() => ({ status: 502, text: async () => '<html>' })), /something answers there with status 502/)
-    assert.match(await explained((mode) => (mode === 'cors' ? nobody() : {})), /something answers there, but says nothing to this page/)
+    assert.match(
+      await explained(relay('all is well', true)),
+      /does its proxy forward WebSocket upgrades\?/,
+    )
+    assert.match(
+      await explained(() => ({ status: 502, text: async () => '<html>' })),
+      /something answers there with status 502/,
+    )
+    assert.match(
+      await explained((mode) => (mode === 'cors' ? nobody() : {})),
+      /something answers there, but says nothing to this page/,
+    )
     assert.match(await explained(nobody), /nothing answers there/)
   })
 
@@ -398,11 +480,19 @@ describe('a room whose tokens come from a function', () => {
     const left = await enter(() => new Promise(() => {}))
     sockets[0].onclose = null
     left.channel.disconnect()
-    assert.ok([...timers.values()].every(({ at }) => at < now + 15_000), 'nothing keeps a process from ending')
+    assert.ok(
+      [...timers.values()].every(({ at }) => at < now + 15_000),
+      'nothing keeps a process from ending',
+    )
   })
 
   it('takes nothing else for a token, says so once, and asks again after pauses that grow to minutes', async () => {
-    const answers = ['<!doctype html><title>502', 'a.b.c\n', { token: 'a.b.c' }, new Error('offline')]
+    const answers = [
+      '<!doctype html><title>502',
+      'a.b.c\n',
+      { token: 'a.b.c' },
+      new Error('offline'),
+    ]
     const asked = []
     const { reports, ends } = await enter(async () => {
       const answer = answers[asked.length % answers.length]
@@ -418,10 +508,17 @@ describe('a room whose tokens come from a function', () => {
     })
     assert.deepEqual([sockets.length, ends, reports.length, pauses.length > 12], [0, [], 1, true])
     assert.equal(reports[0][0], 'UNAUTHORIZED')
-    assert.match(reports[0][1], /^`channel.token` has no token for this node: it gave "<!doctype html><title>502"; /)
+    assert.match(
+      reports[0][1],
+      /^`channel.token` has no token for this node: it gave "<!doctype html><title>502"; /,
+    )
   })
 
-  for (const [close, code] of [[4401, 'UNAUTHORIZED'], [4403, 'FORBIDDEN'], [4419, 'UNAUTHORIZED']]) {
+  for (const [close, code] of [
+    [4401, 'UNAUTHORIZED'],
+    [4403, 'FORBIDDEN'],
+    [4419, 'UNAUTHORIZED'],
+  ]) {
     it(`retries a token that is refused with ${close} after growing pauses, and reports it once`, async () => {
       const asked = []
       const own = await enter(() => asked.push(now) && 'cached')
@@ -440,7 +537,10 @@ describe('a room whose tokens come from a function', () => {
         assert.ok(pause >= most / 8 && pause <= most, `${pause} ms after ${count} refusals`)
         assert.equal(shown(sockets.at(-1).open()), 'cached')
       }
-      assert.deepEqual([own.access, own.ends, own.reports.map(([code]) => code)], [null, [], [code]])
+      assert.deepEqual(
+        [own.access, own.ends, own.reports.map(([code]) => code)],
+        [null, [], [code]],
+      )
     })
   }
 
@@ -448,7 +548,10 @@ describe('a room whose tokens come from a function', () => {
     let token = 'old'
     const { reports, ends, channel } = await enter(() => token)
     sockets[0].open().fall(4401, 'wrong')
-    assert.deepEqual([sockets.length, ends, reports.map(([code]) => code)], [1, [], ['UNAUTHORIZED']])
+    assert.deepEqual(
+      [sockets.length, ends, reports.map(([code]) => code)],
+      [1, [], ['UNAUTHORIZED']],
+    )
     token = 'new'
     while (sockets.length < 2) await pass(1_000)
     sockets[1].open().say(NOTICE)
@@ -464,6 +567,9 @@ describe('a room whose tokens come from a function', () => {
     const { ends } = start({ isRoom: true, token: 'old' })
     sockets[0].open().fall(4401, 'wrong')
     await pass(60_000)
-    assert.deepEqual([sockets.length, ends], [1, [['UNAUTHORIZED', 'the relay does not let this node into the room: wrong']]])
+    assert.deepEqual(
+      [sockets.length, ends],
+      [1, [['UNAUTHORIZED', 'the relay does not let this node into the room: wrong']]],
+    )
   })
 })

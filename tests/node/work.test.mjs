@@ -9,7 +9,10 @@ const MARK = 'a counted payload'
 /** A new leader would run the pending performs again. */
 const electionTimeout = { min: 2_000, max: 3_000 }
 
-/** Three stores with a list of `size` items. `reductions` counts the calls of each store's reducer, also by its node. */
+/**
+ * Three stores with a list of `size` items. `reductions` counts the calls of each store's reducer,
+ * also by its node.
+ */
 const trio = async (t, size) => {
   const stores = members(3).map((member) => {
     const list = (items = [], { type, payload }) => {
@@ -18,7 +21,10 @@ const trio = async (t, size) => {
       store.reductions++
       return [...items, payload]
     }
-    const store = createStore(combineReducers({ list }), redux.confluxEnhancer(conflux, { ...member, electionTimeout, shared: { list } }))
+    const store = createStore(
+      combineReducers({ list }),
+      redux.confluxEnhancer(conflux, { ...member, electionTimeout, shared: { list } }),
+    )
     t.after(() => store.node.close())
     return Object.assign(store, { reductions: 0 })
   })
@@ -29,7 +35,11 @@ const trio = async (t, size) => {
   return [sender, leader, third]
 }
 
-for (const [size, burst] of [[10, 1], [5_000, 1], [10, 500]]) {
+for (const [size, burst] of [
+  [10, 1],
+  [5_000, 1],
+  [10, 500],
+]) {
   it(`${burst} dispatches on a list of ${size} items are each reduced once by a node, and once more by their own store`, async (t) => {
     const stores = await trio(t, size)
     const parse = JSON.parse
@@ -40,11 +50,16 @@ for (const [size, burst] of [[10, 1], [5_000, 1], [10, 500]]) {
       return parse(text, ...rest)
     }
     t.after(() => (JSON.parse = parse))
-    for (let id = 0; id < burst; id++) stores[0].dispatch({ type: 'list/added', payload: { id, text: MARK } })
+    for (let id = 0; id < burst; id++)
+      stores[0].dispatch({ type: 'list/added', payload: { id, text: MARK } })
     await settle(...stores)
-    assert.deepEqual(stores.map(({ reductions }) => reductions / burst), [2, 1, 1])
-    // The method gets its arguments. In each node, the reducer gets one copy of the action and the `commit` event another. The
-    // perform's result is one more, because the app may change each of them.
+    assert.deepEqual(
+      stores.map(({ reductions }) => reductions / burst),
+      [2, 1, 1],
+    )
+    // The method gets its arguments. In each node, the reducer gets one copy of the action and the
+    // `commit` event another. The perform's result is one more, because the app may change each of
+    // them.
     assert.equal(parses / burst, 1 + 3 * 2 + 1)
   })
 }

@@ -1,4 +1,5 @@
-// The Yjs provider in in-memory rooms. CONFLUX_SEEDS says how many random runs to try. tests/packaging/editors.test.mjs has real editors.
+// The Yjs provider in in-memory rooms. CONFLUX_SEEDS says how many random runs to try.
+// tests/packaging/editors.test.mjs has real editors.
 import assert from 'node:assert/strict'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
@@ -18,7 +19,10 @@ const { ConfluxProvider, fromDoc, toDoc, yjsOptions } = entry
 
 const next = (provider, event) => new Promise((resolve) => provider.once(event, resolve))
 const open = (t, options, doc = new Y.Doc()) => {
-  const provider = new ConfluxProvider(conflux, doc, { channel: { name: 'memory', room: t.name }, ...options })
+  const provider = new ConfluxProvider(conflux, doc, {
+    channel: { name: 'memory', room: t.name },
+    ...options,
+  })
   t.after(() => provider.destroy())
   return Object.assign(provider, { text: doc.getText() })
 }
@@ -29,13 +33,24 @@ const sync = async (...providers) => {
 const base64 = (bytes) => Buffer.from(bytes).toString('base64')
 
 it('exports exactly these names, and has the events of a provider', async (t) => {
-  assert.deepEqual(Object.keys(entry), ['ConfluxProvider', 'fromDoc', 'prepareUpdate', 'storeUpdate', 'toDoc', 'yjsOptions'])
+  assert.deepEqual(Object.keys(entry), [
+    'ConfluxProvider',
+    'fromDoc',
+    'prepareUpdate',
+    'storeUpdate',
+    'toDoc',
+    'yjsOptions',
+  ])
   const provider = open(t)
   assert.equal(provider.synced, false)
-  assert.deepEqual(await Promise.all(['status', 'sync', 'synced'].map((event) => next(provider, event))), [{ status: 'connected' }, true, true])
+  assert.deepEqual(
+    await Promise.all(['status', 'sync', 'synced'].map((event) => next(provider, event))),
+    [{ status: 'connected' }, true, true],
+  )
   assert.equal(provider.synced, true)
   assert.throws(() => new ConfluxProvider(conflux, {}), { code: 'INVALID_ARGUMENT' })
-  for (const edit of [null, 'no base64!', 'AAAA/w==x', { id: '__proto__', index: 0, data: '' }]) await assert.rejects(provider.node.perform('edit', [edit]), { code: 'INVALID_ARGUMENT' })
+  for (const edit of [null, 'no base64!', 'AAAA/w==x', { id: '__proto__', index: 0, data: '' }])
+    await assert.rejects(provider.node.perform('edit', [edit]), { code: 'INVALID_ARGUMENT' })
 })
 
 for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 4); seed++) {
@@ -59,7 +74,12 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 4); seed++) {
     for (let step = 0; step < 900; step++) {
       const at = random.below(3)
       const { doc, node, text } = pages[at]
-      if (random.chance(1, 30)) node.simulate({ paused: false, isolated: false, ...random.pick([{}, {}, { paused: true }, { isolated: true }]) })
+      if (random.chance(1, 30))
+        node.simulate({
+          paused: false,
+          isolated: false,
+          ...random.pick([{}, {}, { paused: true }, { isolated: true }]),
+        })
       if (random.chance(1, 100)) {
         node.simulate({ paused: false, isolated: false })
         await pages[at].destroy()
@@ -69,9 +89,15 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 4); seed++) {
       const position = random.between(0, text.length)
       if (step % 300 === 150) text.insert(position, 'paste😀'.repeat(5000))
       else if (text.length > 5000 && random.chance(1, 40)) text.delete(100, text.length - 200)
-      else if (random.chance(1, 5)) text.delete(position, Math.min(random.between(1, 5), text.length - position))
+      else if (random.chance(1, 5))
+        text.delete(position, Math.min(random.between(1, 5), text.length - position))
       else if (random.chance(1, 10)) doc.getMap('meta').set(random.pick('abc'.split('')), step)
-      else text.insert(position, random.pick(['a', 'word ', '\n']), random.chance(1, 10) ? { bold: true } : undefined)
+      else
+        text.insert(
+          position,
+          random.pick(['a', 'word ', '\n']),
+          random.chance(1, 10) ? { bold: true } : undefined,
+        )
       if (random.chance(2, 3)) await turn()
     }
     for (const { node } of pages) node.simulate({ paused: false, isolated: false })
@@ -79,10 +105,15 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 4); seed++) {
 
     const merged = new Y.Doc()
     Y.applyUpdate(merged, Y.mergeUpdates(updates))
-    const content = (doc) => [doc.getText().toString().toWellFormed(), doc.getMap('meta').toJSON(), Y.decodeStateVector(Y.encodeStateVector(doc))]
+    const content = (doc) => [
+      doc.getText().toString().toWellFormed(),
+      doc.getMap('meta').toJSON(),
+      Y.decodeStateVector(Y.encodeStateVector(doc)),
+    ]
     const late = open(t, options)
     await sync(late)
-    for (const doc of [...pages, observer, late].map(({ doc }) => doc)) assert.deepEqual(content(doc), content(merged))
+    for (const doc of [...pages, observer, late].map(({ doc }) => doc))
+      assert.deepEqual(content(doc), content(merged))
     assert.deepEqual(observer.node.getState().uploads, {})
     assert.ok(seen.parts > 3 && seen.compactions > 0, JSON.stringify(seen))
     t.diagnostic(JSON.stringify(seen))
@@ -96,7 +127,12 @@ it('keeps the state and the actions in proportion to the document', async (t) =>
   for (let key = 1; key <= 4000; key++) {
     provider.text.insert(random.between(0, provider.text.length), 'x')
     await provider.node.settled()
-    if (key > 1000 && key % 100 === 0) assert.ok(JSON.stringify(provider.node.getState()).length < 2 * Y.encodeStateAsUpdate(provider.doc).length, `key ${key}`)
+    if (key > 1000 && key % 100 === 0)
+      assert.ok(
+        JSON.stringify(provider.node.getState()).length <
+          2 * Y.encodeStateAsUpdate(provider.doc).length,
+        `key ${key}`,
+      )
   }
   assert.ok(sizes.reduce((sum, size) => sum + size) / sizes.length < 250)
 })
@@ -110,7 +146,10 @@ it('goes on without compacting a document that is larger than an action, and tri
     provider.text.insert(0, 'y')
     await provider.node.settled()
   }
-  assert.ok(attempts.length > 0 && attempts.length < 5 && attempts.every((count) => count === 0), `${attempts}`)
+  assert.ok(
+    attempts.length > 0 && attempts.length < 5 && attempts.every((count) => count === 0),
+    `${attempts}`,
+  )
   assert.equal(toDoc(provider.node.getState()).getText().length, 12_600)
 })
 
@@ -134,7 +173,11 @@ it('stops after a change that is too large, and sends the later typing once that
 it('stores nothing that builds on a rejected update', async (t) => {
   const { edit } = yjsOptions().methods
   let calls = 0
-  const methods = { edit(update) { return !this.optimistic && ++calls === 2 ? new Error('not now') : edit.call(this, update) } }
+  const methods = {
+    edit(update) {
+      return !this.optimistic && ++calls === 2 ? new Error('not now') : edit.call(this, update)
+    },
+  }
   const ann = open(t, { methods })
   ann.text.insert(0, 'move me, ')
   await sync(ann)
@@ -168,7 +211,8 @@ it('shares awareness, beside the app’s own presence, and removes who has left'
   const [ann, bob] = [open(t), open(t)]
   const names = () => [...bob.awareness.getStates().values()].flatMap(({ user }) => user ?? [])
   const until = async (expected) => {
-    while (`${names()}` !== expected) await new Promise((resolve) => bob.awareness.once('change', resolve))
+    while (`${names()}` !== expected)
+      await new Promise((resolve) => bob.awareness.once('change', resolve))
   }
   ann.node.presence.update({ page: 1 })
   ann.awareness.setLocalStateField('user', 'Ann')
@@ -186,8 +230,18 @@ it('shares awareness, beside the app’s own presence, and removes who has left'
 it('opens a room whose reducer merged all updates into one string', async (t) => {
   const server = await relay(t, ['--memory'])
   const channel = { name: 'websocket', url: server.url, room: 'old', WebSocket }
-  const reduce = (saved = '', action) => (action ? base64(Y.mergeUpdates([saved, action.update].filter(Boolean).map((text) => Buffer.from(text, 'base64')))) : saved)
-  const [old, doc] = [conflux({ channel, methods: { edit: (update) => ({ update }) }, reduce }), new Y.Doc()]
+  const reduce = (saved = '', action) =>
+    action
+      ? base64(
+          Y.mergeUpdates(
+            [saved, action.update].filter(Boolean).map((text) => Buffer.from(text, 'base64')),
+          ),
+        )
+      : saved
+  const [old, doc] = [
+    conflux({ channel, methods: { edit: (update) => ({ update }) }, reduce }),
+    new Y.Doc(),
+  ]
   doc.on('update', (update) => old.perform('edit', [base64(update)]))
   // Enough for a snapshot, and for actions after it.
   for (let i = 0; i < 30; i++) {
@@ -208,7 +262,10 @@ const example = async (t, index, change, backend = '') => {
   const folder = await mkdtemp(path.join(packageDir, '../yjs-'))
   t.after(() => rm(folder, { recursive: true }))
   const { code } = (await snippets('docs/editors.md', 'jsx'))[index]
-  const here = change(code).replace(/'conflux-wasm\/?(\w*)'/g, (_, name) => `'${pathToFileURL(path.join(packageDir, `${name || 'node'}.js`))}'`)
+  const here = change(code).replace(
+    /'conflux-wasm\/?(\w*)'/g,
+    (_, name) => `'${pathToFileURL(path.join(packageDir, `${name || 'node'}.js`))}'`,
+  )
   await writeFile(path.join(folder, 'backend.js'), backend)
   await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
   await writeFile(path.join(folder, 'example.js'), here)
@@ -216,7 +273,9 @@ const example = async (t, index, change, backend = '') => {
 }
 
 it('docs: a method refuses edits to a locked article, which are sent once it is unlocked', async (t) => {
-  const { doc, node, provider } = await example(t, 3, (code) => code.replace(/'websocket', url: '.*?'/, "'memory'"))
+  const { doc, node, provider } = await example(t, 3, (code) =>
+    code.replace(/'websocket', url: '.*?'/, "'memory'"),
+  )
   t.after(() => provider.destroy().then(() => node.close()))
   doc.getText().insert(0, 'Draft')
   await node.perform('lock', [true])
@@ -229,14 +288,26 @@ it('docs: a method refuses edits to a locked article, which are sent once it is 
 })
 
 it('docs: a server judges, seeds and mirrors a document', async (t) => {
-  const server = await relay(t, ['--memory', '--auth-key', 'key', '--judges', 'role'], { cwd: folderWith({ key: secret }) })
+  const server = await relay(t, ['--memory', '--auth-key', 'key', '--judges', 'role'], {
+    cwd: folderWith({ key: secret }),
+  })
   const backend = `
     import WebSocket from 'ws'
     export const connection = { ...${JSON.stringify({ url: server.url, key: secret, rooms: 'doc-*', debounce: 10 })}, WebSocket }
     export const search = { index: (room, index, text) => globalThis.mirrored(text) }`
-  const mirrored = new Promise((resolve) => (globalThis.mirrored = (text) => text.endsWith('!') && resolve(text)))
+  const mirrored = new Promise(
+    (resolve) => (globalThis.mirrored = (text) => text.endsWith('!') && resolve(text)),
+  )
   const { service } = await example(t, 4, (code) => code, backend)
-  const ann = open(t, { channel: { name: 'websocket', url: server.url, room: 'doc-1', WebSocket, token: signWith(secret, { room: 'doc-1', sub: 'ann', role: 'write' }) } })
+  const ann = open(t, {
+    channel: {
+      name: 'websocket',
+      url: server.url,
+      room: 'doc-1',
+      WebSocket,
+      token: signWith(secret, { room: 'doc-1', sub: 'ann', role: 'write' }),
+    },
+  })
   await next(ann, 'synced')
   ann.doc.getText('code').insert(13, '!')
   assert.equal(await mirrored, '// Start here!')

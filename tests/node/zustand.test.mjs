@@ -18,7 +18,8 @@ const creator = (set, get, { operation }) => ({
   wrong: operation(() => ({ open: true })),
   set: (change) => set(change),
 })
-const share = (options) => (inner) => zustand.shared(inner, { conflux, keys: ['count', 'items', 'title'], ...options })
+const share = (options) => (inner) =>
+  zustand.shared(inner, { conflux, keys: ['count', 'items', 'title'], ...options })
 const make = (t, ...middleware) => {
   const store = createStore(middleware.reduceRight((inner, wrap) => wrap(inner), creator))
   t.after(() => store.conflux.node.close())
@@ -28,7 +29,10 @@ const data = (store) => JSON.parse(JSON.stringify(store.getState()))
 
 it('counts concurrent operations, and lets the last `set` of each key win', async (t) => {
   const [a, b] = members(2).map((member) => make(t, share(member)))
-  for (const [store, name] of [[a, 'a'], [b, 'b']]) {
+  for (const [store, name] of [
+    [a, 'a'],
+    [b, 'b'],
+  ]) {
     store.getState().increment(new Event('click'))
     store.getState().append(name)
     store.getState().set({ title: name, open: store === a })
@@ -37,7 +41,8 @@ it('counts concurrent operations, and lets the last `set` of each key win', asyn
   await settle(a, b)
   const { items } = a.getState()
   assert.deepEqual(items.toSorted(), ['a', 'b'])
-  for (const store of [a, b]) assert.deepEqual(data(store), { count: 2, items, title: items[1], open: store === a })
+  for (const store of [a, b])
+    assert.deepEqual(data(store), { count: 2, items, title: items[1], open: store === a })
   a.setState({ title: undefined })
   b.setState({ count: 7 })
   await settle(a, b)
@@ -51,11 +56,24 @@ it('counts concurrent operations, and lets the last `set` of each key win', asyn
 
 it('rolls a rejected change back, and names mistakes', async (t) => {
   const rejected = []
-  const store = make(t, share({ ...members(1)[0], validate: (_, { count }) => count < 1, onRejected: ({ code }, action) => rejected.push([code, action]) }))
+  const store = make(
+    t,
+    share({
+      ...members(1)[0],
+      validate: (_, { count }) => count < 1,
+      onRejected: ({ code }, action) => rejected.push([code, action]),
+    }),
+  )
   for (const by of [1, 2]) store.getState().increment(by)
   await settle(store)
-  assert.deepEqual([store.getState().count, rejected], [1, [['REJECTED', { type: 'increment', payload: [2] }]]])
-  await assert.rejects(store.conflux.node.perform('dispatch', [{ type: ['increment'], payload: [-1] }]), /is not shared/)
+  assert.deepEqual(
+    [store.getState().count, rejected],
+    [1, [['REJECTED', { type: 'increment', payload: [2] }]]],
+  )
+  await assert.rejects(
+    store.conflux.node.perform('dispatch', [{ type: ['increment'], payload: [-1] }]),
+    /is not shared/,
+  )
   assert.throws(store.getState().wrong, /changes `open`, which is not in `keys`/)
   assert.throws(() => make(t, share({ keys: ['cuont'] })), /`cuont`/)
 })
@@ -74,15 +92,32 @@ it('does not overwrite shared data with what `set` computed before it had arrive
 
 it('imports what `persist` has saved, or warns that it is replaced', async (t) => {
   const warned = warnings(t)
-  const storage = createJSONStorage(() => ({ getItem: () => '{"state": {"count": 9}, "version": 0}', setItem() {} }))
-  const [kept] = [true, undefined].map((allowImport) => make(t, (inner) => persist(inner, { name: 'app', storage }), share({ ...members(1)[0], allowImport })))
+  const storage = createJSONStorage(() => ({
+    getItem: () => '{"state": {"count": 9}, "version": 0}',
+    setItem() {},
+  }))
+  const [kept] = [true, undefined].map((allowImport) =>
+    make(
+      t,
+      (inner) => persist(inner, { name: 'app', storage }),
+      share({ ...members(1)[0], allowImport }),
+    ),
+  )
   await kept.conflux.importState(kept.getState())
   await settle(kept)
   assert.equal(kept.getState().count, 9)
-  assert.deepEqual(warned.map((text) => text.includes('importState')), [true])
+  assert.deepEqual(
+    warned.map((text) => text.includes('importState')),
+    [true],
+  )
 })
 
-const orders = (names) => (names.length ? names.flatMap((name) => orders(names.filter((other) => other !== name)).map((rest) => [name, ...rest])) : [[]])
+const orders = (names) =>
+  names.length
+    ? names.flatMap((name) =>
+        orders(names.filter((other) => other !== name)).map((rest) => [name, ...rest]),
+      )
+    : [[]]
 
 it('composes with immer and persist in every order, inside devtools', async (t) => {
   t.after(() => delete globalThis.window)
@@ -92,15 +127,35 @@ it('composes with immer and persist in every order, inside devtools', async (t) 
       const stale = JSON.stringify({ state: { count: 99, open: true }, version: 0 })
       const shown = []
       let saved, jump
-      const storage = createJSONStorage(() => ({ getItem: () => (isAsync ? Promise.resolve(stale) : stale), setItem: (_, text) => (saved = text) }))
-      globalThis.window = { __REDUX_DEVTOOLS_EXTENSION__: { connect: () => ({ init() {}, send: (action) => shown.push(action), subscribe: (listener) => (jump = listener) }) } }
-      const all = { shared: share({ ...one, allowImport: false }), immer, devtools: (inner) => devtools(inner, { enabled: true }), persist: (inner) => persist(inner, { name: 'app', storage }) }
+      const storage = createJSONStorage(() => ({
+        getItem: () => (isAsync ? Promise.resolve(stale) : stale),
+        setItem: (_, text) => (saved = text),
+      }))
+      globalThis.window = {
+        __REDUX_DEVTOOLS_EXTENSION__: {
+          connect: () => ({
+            init() {},
+            send: (action) => shown.push(action),
+            subscribe: (listener) => (jump = listener),
+          }),
+        },
+      }
+      const all = {
+        shared: share({ ...one, allowImport: false }),
+        immer,
+        devtools: (inner) => devtools(inner, { enabled: true }),
+        persist: (inner) => persist(inner, { name: 'app', storage }),
+      }
       if (order.indexOf('devtools') > order.indexOf('shared')) {
-        assert.throws(() => make(t, ...order.map((name) => all[name])), /put `devtools` around `shared`/)
+        assert.throws(
+          () => make(t, ...order.map((name) => all[name])),
+          /put `devtools` around `shared`/,
+        )
         continue
       }
       const [a, b] = [make(t, ...order.map((name) => all[name])), make(t, share(other))]
-      const expect = (actual, expected) => assert.deepEqual(actual, expected, `${order}, ${isAsync}: ${JSON.stringify(actual)}`)
+      const expect = (actual, expected) =>
+        assert.deepEqual(actual, expected, `${order}, ${isAsync}: ${JSON.stringify(actual)}`)
       await settle(a, b)
       a.getState().set((draft) => void draft.items.push('draft'))
       a.setState((draft) => void (draft.title = 'outside'))
@@ -108,7 +163,10 @@ it('composes with immer and persist in every order, inside devtools', async (t) 
       await settle(a, b)
       const state = { count: 2, items: ['draft'], title: 'outside', open: true }
       expect([data(a), JSON.parse(saved).state], [state, state])
-      expect(shown.flatMap((action) => action?.payload?.commits ?? []), [{ action: { type: 'increment', payload: [] }, performer: { id: 'n1' } }])
+      expect(
+        shown.flatMap((action) => action?.payload?.commits ?? []),
+        [{ action: { type: 'increment', payload: [] }, performer: { id: 'n1' } }],
+      )
       await a.persist.rehydrate()
       expect(data(a), state)
       jump({ type: 'DISPATCH', payload: { type: 'JUMP_TO_STATE' }, state: '{"count": 50}' })

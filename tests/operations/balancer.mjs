@@ -9,7 +9,11 @@ export const startBalancer = async (relays) => {
   const server = net.createServer({ noDelay: true }, (client) => {
     const running = relays.filter(({ port }) => port)
     if (running.length === 0) return client.destroy()
-    const upstream = net.connect({ host: '127.0.0.1', port: running[turn++ % running.length].port, noDelay: true })
+    const upstream = net.connect({
+      host: '127.0.0.1',
+      port: running[turn++ % running.length].port,
+      noDelay: true,
+    })
     clients.add(client)
     pipeline(client, upstream, client, () => clients.delete(client))
   })

@@ -1,4 +1,5 @@
-// What an operator runs behind a load balancer: one relay on SQLite, or two on PostgreSQL and Redis.
+// What an operator runs behind a load balancer: one relay on SQLite, or two on PostgreSQL and
+// Redis.
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -39,8 +40,11 @@ export class Deployment {
     }
     if (backend === 'postgres') await this.#startServers()
     this.#storage = this.postgres ? ['--database', this.postgres.url] : ['--data', this.data]
-    const args = this.postgres ? [...this.#storage, '--bus', `redis://127.0.0.1:${this.#busPort}`] : this.#storage
-    while (this.relays.length < (this.postgres ? 2 : 1)) this.relays.push(this.newRelay([...args, ...flags], upgradeFrom))
+    const args = this.postgres
+      ? [...this.#storage, '--bus', `redis://127.0.0.1:${this.#busPort}`]
+      : this.#storage
+    while (this.relays.length < (this.postgres ? 2 : 1))
+      this.relays.push(this.newRelay([...args, ...flags], upgradeFrom))
     await Promise.all(this.relays.map((one) => one.start()))
     this.balancer = await startBalancer(this.relays)
   }

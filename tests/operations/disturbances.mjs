@@ -11,7 +11,12 @@ const DAY = 86_400_000
 
 const read = async ({ deployment: { postgres, data } }) => {
   if (postgres) return postgres.sql('SELECT count(*) FROM conflux_records')
-  const { stdout } = await run('sqlite3', ['-cmd', '.timeout 60000', path.join(data, 'rooms.sqlite'), 'PRAGMA integrity_check'])
+  const { stdout } = await run('sqlite3', [
+    '-cmd',
+    '.timeout 60000',
+    path.join(data, 'rooms.sqlite'),
+    'PRAGMA integrity_check',
+  ])
   assert.equal(stdout.trim(), 'ok')
 }
 
@@ -34,15 +39,24 @@ const commands = async ({ deployment, load, random }) => {
   const acknowledged = load.ledger.valuesOf(room)
   await deployment.command('room', 'export', room, file)
   await deployment.command('room', 'import', file, '--name', copy)
-  assert.ok((await deployment.command('room', 'list')).includes(copy), 'the imported room is not listed')
-  assertComplete(`the imported copy of room ${room}`, await readRoom(deployment.balancer.port, copy), acknowledged)
+  assert.ok(
+    (await deployment.command('room', 'list')).includes(copy),
+    'the imported room is not listed',
+  )
+  assertComplete(
+    `the imported copy of room ${room}`,
+    await readRoom(deployment.balancer.port, copy),
+    acknowledged,
+  )
   await deployment.command('room', 'delete', copy)
 }
 
-const restart = ({ deployment, random }) => random.pick(deployment.relays).restart(random.pick(['SIGTERM', 'SIGKILL', 'SIGKILL']))
+const restart = ({ deployment, random }) =>
+  random.pick(deployment.relays).restart(random.pick(['SIGTERM', 'SIGKILL', 'SIGKILL']))
 
 const disk = async ({ deployment: { disk, relays }, load }) => {
-  const complaints = () => relays.flatMap(({ log }) => log.match(/disk is full|no space left/gi) ?? []).length
+  const complaints = () =>
+    relays.flatMap(({ log }) => log.match(/disk is full|no space left/gi) ?? []).length
   const [before, padding] = [complaints(), load.padding]
   const ballast = path.join(disk, 'ballast')
   await assert.rejects(writeFile(ballast, Buffer.alloc(DISK_BYTES)), { code: 'ENOSPC' })
@@ -60,14 +74,18 @@ const clock = async ({ deployment, load, random }) => {
   // A wrong clock at boot.
   if (random.below(2)) await relay.restart('SIGTERM')
   // The Date header is cached, and does not follow a jump backwards.
-  const isAhead = async () => Date.parse((await relay.get('/healthz')).headers.date) > Date.now() + DAY
-  if (days > 0) await eventually('libfaketime to take effect (the relay must be linked dynamically)', isAhead)
+  const isAhead = async () =>
+    Date.parse((await relay.get('/healthz')).headers.date) > Date.now() + DAY
+  if (days > 0)
+    await eventually('libfaketime to take effect (the relay must be linked dynamically)', isAhead)
   await load.visitNewRoom()
   await load.request(random.pick(BUSY_ROOMS), `clock-${load.ledger.size}`)
   relay.setClock(0)
 }
 
-/** A request times out while the same request arrives a second time, and an old one arrives again. */
+/**
+ * A request times out while the same request arrives a second time, and an old one arrives again.
+ */
 const retry = async ({ load, random }) => {
   const [room, value] = [random.pick(BUSY_ROOMS), `retry-${load.ledger.size}`]
   await Promise.all([load.request(room, value, 1), load.repeat({ room, value }, 1)])
@@ -78,7 +96,9 @@ const drop = ({ deployment, random }) => deployment.balancer.drop(random.pick([1
 
 const database = async ({ deployment: { postgres }, random }) => {
   if (random.below(2)) return postgres.crash().then(postgres.start)
-  await postgres.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()")
+  await postgres.sql(
+    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()",
+  )
 }
 
 const bus = ({ deployment }) => deployment.restartBus()

@@ -1,5 +1,6 @@
-// One run of the operations test with `serveRooms`: rooms are written, replaced and deleted, and effects are scheduled, while relays
-// and services are killed. The services are the recipe of docs/backend.md, with its PostgreSQL mirror.
+// One run of the operations test with `serveRooms`: rooms are written, replaced and deleted, and
+// effects are scheduled, while relays and services are killed. The services are the recipe of
+// docs/backend.md, with its PostgreSQL mirror.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -50,7 +51,8 @@ const stop = async () => {
   await deployment.stop()
 }
 const fail = (error) => {
-  for (const { log } of [...deployment.relays, ...services]) console.log(`---\n${log.split('\n').slice(-25).join('\n')}`)
+  for (const { log } of [...deployment.relays, ...services])
+    console.log(`---\n${log.split('\n').slice(-25).join('\n')}`)
   console.log(`FAILED: ${error.message ?? error}`)
   stop().finally(() => process.exit(1))
 }
@@ -58,7 +60,10 @@ for (const event of ['uncaughtException', 'SIGINT', 'SIGTERM']) process.once(eve
 
 const cwd = deployment.newPath('service')
 const startService = () => {
-  const child = spawn(process.execPath, ['server.mjs'], { cwd, env: { ...process.env, DATABASE_URL: postgres.url } })
+  const child = spawn(process.execPath, ['server.mjs'], {
+    cwd,
+    env: { ...process.env, DATABASE_URL: postgres.url },
+  })
   const exited = once(child, 'close')
   const service = { log: '', kill: () => (child.kill('SIGKILL'), exited) }
   child.stderr.on('data', (text) => (service.log += text))
@@ -68,41 +73,66 @@ const startService = () => {
 const setUp = async () => {
   mkdirSync(path.join(cwd, 'node_modules'), { recursive: true })
   writeFileSync(path.join(cwd, 'relay.key'), secret)
-  await deployment.start({ ...options, flags: ['--auth-key', path.join(cwd, 'relay.key'), '--judges', 'role'] })
-  postgres = deployment.postgres ?? await startPostgres()
+  await deployment.start({
+    ...options,
+    flags: ['--auth-key', path.join(cwd, 'relay.key'), '--judges', 'role'],
+  })
+  postgres = deployment.postgres ?? (await startPostgres())
   database = new pg.Pool({ connectionString: postgres.url })
-  const [[table], [{ code }]] = await Promise.all(['sql', 'js'].map((language) => snippets('docs/backend.md', language)))
+  const [[table], [{ code }]] = await Promise.all(
+    ['sql', 'js'].map((language) => snippets('docs/backend.md', language)),
+  )
   await database.query(`${table.code} CREATE TABLE effects (id text, lateness bigint)`)
-  const server = code.replace('8080', deployment.balancer.port).replace('  reduce,', `$&${MORE_OPTIONS}`)
-  writeFileSync(path.join(cwd, 'server.mjs'), `import { runEffects } from 'conflux-wasm/effects'\n${server}`)
+  const server = code
+    .replace('8080', deployment.balancer.port)
+    .replace('  reduce,', `$&${MORE_OPTIONS}`)
+  writeFileSync(
+    path.join(cwd, 'server.mjs'),
+    `import { runEffects } from 'conflux-wasm/effects'\n${server}`,
+  )
   writeFileSync(path.join(cwd, 'app.js'), APP)
   writeFileSync(path.join(cwd, 'package.json'), '{"type": "module"}')
   symlinkSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'))
-  for (const name of ['pg', 'ws']) symlinkSync(path.resolve('node_modules', name), path.join(cwd, 'node_modules', name))
+  for (const name of ['pg', 'ws'])
+    symlinkSync(path.resolve('node_modules', name), path.join(cwd, 'node_modules', name))
   services.push(startService(), startService())
 }
 
 /** Repeats a request until it gets this status. */
 const call = async (status, method, route, body) => {
   let last
-  await eventually(() => `${method} ${route}: ${last?.text}`, async () => {
-    const headers = { authorization: `Bearer ${judgeToken()}` }
-    last = await request(deployment.balancer.port, `/api/rooms/${route}`, { method, headers, body: JSON.stringify(body) }).catch(() => {})
-    return last?.status === status
-  })
+  await eventually(
+    () => `${method} ${route}: ${last?.text}`,
+    async () => {
+      const headers = { authorization: `Bearer ${judgeToken()}` }
+      last = await request(deployment.balancer.port, `/api/rooms/${route}`, {
+        method,
+        headers,
+        body: JSON.stringify(body),
+      }).catch(() => {})
+      return last?.status === status
+    },
+  )
   return JSON.parse(last.text)
 }
 
 const add = async (room, step) => {
-  if (deleted.has(room)) return call(410, 'POST', `${room}/perform`, { method: 'add', args: ['late'] })
-  await call(200, 'POST', `${room}/perform`, { method: 'add', args: [`step ${step}`, Date.now() + random.pick([0, 1_000, 4_000])] })
-  return expected.set(room, [...expected.get(room) ?? [], `step ${step}`])
+  if (deleted.has(room))
+    return call(410, 'POST', `${room}/perform`, { method: 'add', args: ['late'] })
+  await call(200, 'POST', `${room}/perform`, {
+    method: 'add',
+    args: [`step ${step}`, Date.now() + random.pick([0, 1_000, 4_000])],
+  })
+  return expected.set(room, [...(expected.get(room) ?? []), `step ${step}`])
 }
 const ACTIONS = {
   add,
   async exportOrReplace(room) {
     if (!expected.get(room)) return
-    const backup = exported.get(room) ?? { file: deployment.newPath('export'), ids: expected.get(room) }
+    const backup = exported.get(room) ?? {
+      file: deployment.newPath('export'),
+      ids: expected.get(room),
+    }
     if (exported.delete(room)) {
       await deployment.command('room', 'import', '--replace', backup.file)
       expected.set(room, backup.ids)
@@ -126,7 +156,10 @@ const ACTIONS = {
 
 await setUp()
 for (let step = 1; step <= STEPS; step++) {
-  const [name, room] = [random.pick(['add', 'add', 'add', 'exportOrReplace', ...Object.keys(ACTIONS)]), random.pick(ROOMS)]
+  const [name, room] = [
+    random.pick(['add', 'add', 'add', 'exportOrReplace', ...Object.keys(ACTIONS)]),
+    random.pick(ROOMS),
+  ]
   console.log(`${(performance.now() / 1000).toFixed(1)} s: ${step} ${name} ${room}`)
   await ACTIONS[name](room, step)
 }
@@ -134,15 +167,29 @@ for (let step = 1; step <= STEPS; step++) {
 // Nobody opens a room here, so the rooms must wake by themselves.
 const rows = new Map([...expected].map(([room, ids]) => [room, ids && { ids, outbox: [] }]))
 let mirror
-await eventually(() => `the mirror ${JSON.stringify([...mirror])} to be ${JSON.stringify([...rows])}`, async () => {
-  mirror = new Map((await database.query('SELECT room, state FROM documents')).rows.map(({ room, state }) => [room, state]))
-  return isDeepStrictEqual(mirror, rows)
-})
+await eventually(
+  () => `the mirror ${JSON.stringify([...mirror])} to be ${JSON.stringify([...rows])}`,
+  async () => {
+    mirror = new Map(
+      (await database.query('SELECT room, state FROM documents')).rows.map(({ room, state }) => [
+        room,
+        state,
+      ]),
+    )
+    return isDeepStrictEqual(mirror, rows)
+  },
+)
 const effects = (await database.query('SELECT * FROM effects')).rows
-assert.deepEqual(effects.filter(({ lateness }) => lateness < 0), [])
+assert.deepEqual(
+  effects.filter(({ lateness }) => lateness < 0),
+  [],
+)
 for (const [room, state] of rows) {
   assert.deepEqual(state?.ids.filter((id) => !effects.some((effect) => effect.id === id)) ?? [], [])
-  assert.deepEqual((await call(state ? 200 : deleted.has(room) ? 410 : 404, 'GET', `${room}/state`)).state ?? null, state)
+  assert.deepEqual(
+    (await call(state ? 200 : deleted.has(room) ? 410 : 404, 'GET', `${room}/state`)).state ?? null,
+    state,
+  )
 }
 console.log(`${effects.length} effects, ${deleted.size} deleted rooms`)
 await stop()

@@ -7,7 +7,8 @@ import { eventually, randomOf, request } from './support.mjs'
 
 export const BUSY_ROOMS = ['red', 'blue']
 
-const isRetryable = ({ status, text }) => [undefined, 503, 504].includes(status) || (status === 409 && text.includes('"RUNNING"'))
+const isRetryable = ({ status, text }) =>
+  [undefined, 503, 504].includes(status) || (status === 409 && text.includes('"RUNNING"'))
 
 export class Load {
   ledger = new Ledger()
@@ -54,7 +55,10 @@ export class Load {
     this.#writers.push(loop())
   }
 
-  /** Sends one attempt, with the value as its Idempotency-Key. After a connection error, the answer has no `status`. */
+  /**
+   * Sends one attempt, with the value as its Idempotency-Key. After a connection error, the answer
+   * has no `status`.
+   */
   #post(room, value, timeout) {
     return request(this.#port, `/api/rooms/${room}/perform`, {
       method: 'POST',
@@ -66,7 +70,8 @@ export class Load {
   /** Repeats a request until its answer is final. That answer must be the action. */
   async repeat({ room, value }, firstTimeout = 2_000) {
     let answer = await this.#post(room, value, firstTimeout)
-    const describe = () => `request ${value} in room ${room}, answered with ${answer.status} ${answer.text}`
+    const describe = () =>
+      `request ${value} in room ${room}, answered with ${answer.status} ${answer.text}`
     await eventually(describe, async () => {
       if (!isRetryable(answer)) return true
       await sleep(200)

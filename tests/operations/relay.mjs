@@ -5,11 +5,15 @@ import { once } from 'node:events'
 import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import { eventually, request } from './support.mjs'
 
-// The `faketime` command would not pass signals on to the relay, so it only says where its library is.
-const LD_PRELOAD = execFileSync('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD'], { encoding: 'utf8' }).trim()
+// The `faketime` command would not pass signals on to the relay, so it only says where its library
+// is.
+const LD_PRELOAD = execFileSync('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD'], {
+  encoding: 'utf8',
+}).trim()
 
 /** Whether this build of the relay has a flag. */
-export const hasFlag = (program, flag) => execFileSync(program, ['--help'], { encoding: 'utf8' }).includes(flag)
+export const hasFlag = (program, flag) =>
+  execFileSync(program, ['--help'], { encoding: 'utf8' }).includes(flag)
 
 export class Relay {
   /** The standard error output of all its starts. */
@@ -36,8 +40,17 @@ export class Relay {
 
   async start() {
     const forget = hasFlag(this.program, '--forget-after') ? ['--forget-after', '90'] : []
-    const clock = { LD_PRELOAD, FAKETIME_TIMESTAMP_FILE: this.#clockFile, FAKETIME_NO_CACHE: '1', FAKETIME_DONT_FAKE_MONOTONIC: '1' }
-    const child = spawn(this.program, ['--host', '127.0.0.1', '--port', '0', ...forget, ...this.#args], { env: { ...process.env, ...clock } })
+    const clock = {
+      LD_PRELOAD,
+      FAKETIME_TIMESTAMP_FILE: this.#clockFile,
+      FAKETIME_NO_CACHE: '1',
+      FAKETIME_DONT_FAKE_MONOTONIC: '1',
+    }
+    const child = spawn(
+      this.program,
+      ['--host', '127.0.0.1', '--port', '0', ...forget, ...this.#args],
+      { env: { ...process.env, ...clock } },
+    )
     this.#process = child
     this.#exited = once(child, 'close')
     child.stderr.on('data', (text) => (this.log += text))
@@ -45,7 +58,8 @@ export class Relay {
     child.once('exit', (code, signal) => {
       this.port = undefined
       // libfaketime leaves these behind when its process is killed.
-      for (const name of ['faketime_shm', 'sem.faketime_sem']) rmSync(`/dev/shm/${name}_${child.pid}`, { force: true })
+      for (const name of ['faketime_shm', 'sem.faketime_sem'])
+        rmSync(`/dev/shm/${name}_${child.pid}`, { force: true })
       assert.ok(child.killed, `a relay exited by itself (${signal ?? code})`)
     })
     await eventually('the relay to listen', () => this.port)

@@ -25,7 +25,10 @@ const [first, count, jobs] = ['seed', 'seeds', 'jobs'].map((name) => {
 })
 const without = values.without?.split(',') ?? []
 const known = ['http', ...Object.keys(DISTURBANCES.postgres)]
-assert.ok(without.every((name) => known.includes(name)), `--without takes ${known}`)
+assert.ok(
+  without.every((name) => known.includes(name)),
+  `--without takes ${known}`,
+)
 if (!canMount) console.warn(NO_FULL_DISK)
 
 const seeds = Array.from({ length: count }, (_, index) => first + index)
@@ -35,14 +38,27 @@ const work = async () => {
     const seed = seeds.shift()
     // A seed on PostgreSQL costs about twice as much, so this gives both backends the same time.
     const backend = seed % 3 === 2 ? 'postgres' : 'sqlite'
-    const older = values['upgrade-from'].filter((program) => backend === 'sqlite' || hasFlag(program, '--database'))
+    const older = values['upgrade-from'].filter(
+      (program) => backend === 'sqlite' || hasFlag(program, '--database'),
+    )
     const upgradeFrom = randomOf(seed, 'upgrade').pick([undefined, ...older])
-    const { passed, output, summary } = await runSeed({ seed, backend, relay: values.relay, upgradeFrom, without, lifecycle: values.lifecycle })
-    console.log(`${passed ? 'ok  ' : 'FAIL'} seed ${seed}, ${backend}${upgradeFrom ? `, from ${upgradeFrom}` : ''}: ${summary}`)
+    const { passed, output, summary } = await runSeed({
+      seed,
+      backend,
+      relay: values.relay,
+      upgradeFrom,
+      without,
+      lifecycle: values.lifecycle,
+    })
+    console.log(
+      `${passed ? 'ok  ' : 'FAIL'} seed ${seed}, ${backend}${upgradeFrom ? `, from ${upgradeFrom}` : ''}: ${summary}`,
+    )
     if (!passed) failed.push(seed)
     if (!passed || count === 1) console.log(output.replace(/^/gm, '    '))
   }
 }
 await Promise.all(Array.from({ length: jobs }, work))
-console.log(`${count - failed.length} of ${count} seeds passed${failed.length > 0 ? `; failed: ${failed.join(', ')}` : ''}`)
+console.log(
+  `${count - failed.length} of ${count} seeds passed${failed.length > 0 ? `; failed: ${failed.join(', ')}` : ''}`,
+)
 process.exitCode = failed.length > 0 ? 1 : 0

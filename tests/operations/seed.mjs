@@ -1,5 +1,6 @@
-// One run of the operations test, in a process of its own: launch.mjs starts it. The seed decides the order and the details
-// of the disturbances. The processes are real, so their timing differs from run to run.
+// One run of the operations test, in a process of its own: launch.mjs starts it. The seed decides
+// the order and the details of the disturbances. The processes are real, so their timing differs
+// from run to run.
 import assert from 'node:assert/strict'
 import { Deployment } from './deployment.mjs'
 import { DISTURBANCES } from './disturbances.mjs'
@@ -17,8 +18,10 @@ let hasFailed = false
 const fail = async (error) => {
   if (hasFailed) return
   hasFailed = true
-  for (const [index, { log }] of deployment.relays.entries()) console.log(`relay ${index}:\n${log.split('\n').slice(-25).join('\n')}`)
-  for (const { room, node } of load?.guests ?? []) console.log(room, JSON.stringify(node.status(), ['role', 'phase', 'pending', 'reason']))
+  for (const [index, { log }] of deployment.relays.entries())
+    console.log(`relay ${index}:\n${log.split('\n').slice(-25).join('\n')}`)
+  for (const { room, node } of load?.guests ?? [])
+    console.log(room, JSON.stringify(node.status(), ['role', 'phase', 'pending', 'reason']))
   console.log(`FAILED: ${error.message ?? error}`)
   await deployment.stop().finally(() => process.exit(1))
 }
@@ -37,12 +40,16 @@ const disturb = async (names) => {
   for (const name of random.shuffle(names).filter((name) => !options.without.includes(name))) {
     step(name)
     await DISTURBANCES[options.backend][name]({ deployment, load, random })
-    // Not every user has to be back, so the next disturbance meets some in the middle of their recovery.
+    // Not every user has to be back, so the next disturbance meets some in the middle of their
+    // recovery.
     await load.progress(4 + random.below(12))
   }
 }
 
-/** Replaces the old relays one by one. They only meet the disturbances that they are known to survive. */
+/**
+ * Replaces the old relays one by one. They only meet the disturbances that they are known to
+ * survive.
+ */
 const upgrade = async () => {
   // SQL storage and the HTTP API came in the same release.
   if (hasFlag(options.upgradeFrom, '--database')) {
@@ -70,7 +77,8 @@ const verify = async () => {
   for (const room of load.ledger.rooms) {
     const state = await readRoom(deployment.balancer.port, room)
     assertComplete(`room ${room}`, state, load.ledger.valuesOf(room))
-    for (const { node } of load.guests.filter((guest) => guest.room === room)) assert.deepEqual(node.getState(), state)
+    for (const { node } of load.guests.filter((guest) => guest.room === room))
+      assert.deepEqual(node.getState(), state)
   }
   for (const relay of deployment.relays) {
     await eventually('/readyz', async () => (await relay.get('/readyz')).status === 200)
@@ -82,7 +90,9 @@ await deployment.start(options)
 load = new Load(deployment.balancer.port, options.seed)
 load.startGuests()
 await load.visitNewRoom()
-await eventually('the first performs', () => BUSY_ROOMS.every((room) => load.ledger.rooms.has(room)))
+await eventually('the first performs', () =>
+  BUSY_ROOMS.every((room) => load.ledger.rooms.has(room)),
+)
 if (options.upgradeFrom) await upgrade()
 if (!options.without.includes('http')) load.startHttpClients()
 await disturb(Object.keys(DISTURBANCES[options.backend]))

@@ -5,14 +5,18 @@ import { apply, bundle } from './bundle.mjs'
 import { MISTAKES } from './saving/mistakes.mjs'
 import { SavingWorld } from './saving/world.mjs'
 
-// A page dies by throwing, which can reject a promise. The simulator tells those from real errors, and the test runner cannot.
+// A page dies by throwing, which can reject a promise. The simulator tells those from real errors,
+// and the test runner cannot.
 beforeEach(() => process.removeAllListeners('unhandledRejection'))
 
 for (const mistake of MISTAKES) {
   it(`finds ${mistake.name}: ${mistake.why}`, async (t) => {
     const script = await bundle(apply(mistake), 'saving/app.js')
     for (let seed = 1; seed <= 300; seed++) {
-      const { failure } = await new SavingWorld(script, { seed, conditions: mistake.conditions }).run()
+      const { failure } = await new SavingWorld(script, {
+        seed,
+        conditions: mistake.conditions,
+      }).run()
       if (!failure) continue
       assert.match(failure, mistake.failure)
       return t.diagnostic(`seed ${seed}: ${failure}`)
@@ -27,18 +31,22 @@ const FOUND = {
   4772: 'a page stopped following a journal that its view of localStorage had lacked for a moment',
   4961: 'a page that learned of a logout before it knew its user saved work that nobody owned',
   5029: 'a tab that was blocked while it started never adopted the nodes of the tabs that had come and gone',
-  7190: "`close()` waited for a download, so a page that closed meanwhile had neither stored nor rejected its performs",
+  7190: '`close()` waited for a download, so a page that closed meanwhile had neither stored nor rejected its performs',
   10853: 'a token that arrived during a scan made newer journals overtake older ones',
   11623: "an expired journal was deleted in another user's page, although its owner was known",
   13635: 'a page whose write had failed deleted its log before it told the app',
-  14400: 'a scan that a token had interrupted still held the lock of the oldest journal when the next one began',
+  14400:
+    'a scan that a token had interrupted still held the lock of the oldest journal when the next one began',
   15176: 'a closing node gave an older journal back, and then sent its own performs',
-  17372: 'a page with an old version of a journal waited for an outcome that the newer version had acknowledged',
+  17372:
+    'a page with an old version of a journal waited for an outcome that the newer version had acknowledged',
 }
 
 for (const [seed, fault] of Object.entries(FOUND)) {
   it(`passes seed ${seed}: ${fault}`, async () => {
-    const { failure } = await new SavingWorld(await bundle(undefined, 'saving/app.js'), { seed: Number(seed) }).run()
+    const { failure } = await new SavingWorld(await bundle(undefined, 'saving/app.js'), {
+      seed: Number(seed),
+    }).run()
     assert.equal(failure, undefined)
   })
 }

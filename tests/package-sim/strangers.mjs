@@ -1,5 +1,6 @@
-// Another application of the same site, whose pages use the same name for their cluster. They must be told so, and take
-// part in nothing. Whose the cluster is must be known by then, so nobody destroys it in these runs.
+// Another application of the same site, whose pages use the same name for their cluster. They must
+// be told so, and take part in nothing. Whose the cluster is must be known by then, so nobody
+// destroys it in these runs.
 
 import { Page } from './page.mjs'
 
@@ -43,7 +44,8 @@ export class Strangers {
     if (code === 'STORAGE_BLOCKED') page.isBlocked = true
     // Storage may fail it, too.
     if (what === 'error' && code.startsWith('STORAGE_') && code !== 'STORAGE_LOST') return
-    if (what !== 'error' || code !== 'FOREIGN_CLUSTER') return world.fail(page, `takes part: ${what}`, message)
+    if (what !== 'error' || code !== 'FOREIGN_CLUSTER')
+      return world.fail(page, `takes part: ${what}`, message)
     const state = page.node?.getState()
     const locks = world.locks.heldBy(page)
     if (state !== undefined && state !== 0) world.fail(page, `shows ${state}`)

@@ -1,6 +1,10 @@
-// Simulated time. Everything that happens is an event of one queue; after each, the pages' microtasks run until there are none.
+// Simulated time. Everything that happens is an event of one queue; after each, the pages'
+// microtasks run until there are none.
 
-/** If more events than this happen without any time between them, something keeps a page busy for ever. */
+/**
+ * If more events than this happen without any time between them, something keeps a page busy for
+ * ever.
+ */
 const MOST_AT_ONCE = 1_000
 
 /** Waits until all microtasks have run. */
@@ -58,7 +62,8 @@ export class Timeline {
   note(line) {
     const text = `${(this.now / 1000).toFixed(3).padStart(12)} ms  ${line}`
     if (this.isTraced) this.trace.push(text)
-    for (let at = 0; at < text.length; at++) this.#hash = Math.imul(this.#hash ^ text.charCodeAt(at), 0x01000193)
+    for (let at = 0; at < text.length; at++)
+      this.#hash = Math.imul(this.#hash ^ text.charCodeAt(at), 0x01000193)
   }
 
   get hash() {
@@ -75,7 +80,11 @@ export class Timeline {
   async step() {
     const event = this.#next()
     this.#atOnce = event.at > this.now ? 0 : this.#atOnce + 1
-    if (this.#atOnce > MOST_AT_ONCE) this.fail(undefined, `time stands still at ${this.now / 1000} ms: something happens again and again`)
+    if (this.#atOnce > MOST_AT_ONCE)
+      this.fail(
+        undefined,
+        `time stands still at ${this.now / 1000} ms: something happens again and again`,
+      )
     this.now = event.at
     this.events += 1
     event.run()

@@ -1,4 +1,5 @@
-// The planning board example, with two users, 240 cards and 200 ms of latency. `CONFLUX_SHOTS=FOLDER` saves screenshots.
+// The planning board example, with two users, 240 cards and 200 ms of latency.
+// `CONFLUX_SHOTS=FOLDER` saves screenshots.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
@@ -10,7 +11,10 @@ import { freePort } from '../node/support.mjs'
 import { run, start } from '../relay/support.mjs'
 
 const cwd = path.join(process.env.CONFLUX_PACKAGING, 'examples/board')
-const env = { ...process.env, PATH: `${path.join(process.env.CONFLUX_PACKAGING, 'node_modules/.bin')}:${process.env.PATH}` }
+const env = {
+  ...process.env,
+  PATH: `${path.join(process.env.CONFLUX_PACKAGING, 'node_modules/.bin')}:${process.env.PATH}`,
+}
 // Vite serves only files in the workspace, and this file marks the folder as one.
 await writeFile(path.join(process.env.CONFLUX_PACKAGING, 'lerna.json'), '{}')
 const browser = await launch()
@@ -18,7 +22,11 @@ after(() => browser.close())
 
 const serve = async (t, ...args) => {
   const port = await freePort()
-  const server = start(t, process.execPath, ['server.mjs', ...args], { cwd, env: { ...env, PORT: port }, killSignal: 'SIGTERM' })
+  const server = start(t, process.execPath, ['server.mjs', ...args], {
+    cwd,
+    env: { ...env, PORT: port },
+    killSignal: 'SIGTERM',
+  })
   await server.logged(/Log in as/)
   return Object.assign(server, { address: `http://127.0.0.1:${port}` })
 }
@@ -33,10 +41,14 @@ const logIn = async (t, address, user) => {
   return page
 }
 
-const shot = (page, name) => process.env.CONFLUX_SHOTS && page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `board-${engine}-${name}.png`) })
-const card = (title, column = '') => `.column${column && `[aria-label="${column}"]`} .card:has(h3:text-is("${title}"))`
+const shot = (page, name) =>
+  process.env.CONFLUX_SHOTS &&
+  page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `board-${engine}-${name}.png`) })
+const card = (title, column = '') =>
+  `.column${column && `[aria-label="${column}"]`} .card:has(h3:text-is("${title}"))`
 const saved = (page) => page.waitForSelector('[role=status]:text-is("Saved")')
-const notesAre = (page, text) => page.waitForFunction((text) => document.querySelector('.notes textarea')?.value === text, text)
+const notesAre = (page, text) =>
+  page.waitForFunction((text) => document.querySelector('.notes textarea')?.value === text, text)
 
 const importFile = async (page, text) => {
   // The picker itself cannot be automated in every engine.
@@ -53,22 +65,44 @@ const importFile = async (page, text) => {
 const oldExport = () => {
   const topics = ['Design', 'Review', 'Test', 'Document', 'Release']
   const cards = Array.from({ length: 240 }, (_, i) => ({
-    id: `c${i}`, title: `${topics[i % 5]} part ${i}`, text: i % 4 ? '' : 'Meeting on Monday', label: ['red', null, 'green', 'blue', null, 'amber', 'violet'][i % 7], owner: i % 9 ? null : 'ben',
+    id: `c${i}`,
+    title: `${topics[i % 5]} part ${i}`,
+    text: i % 4 ? '' : 'Meeting on Monday',
+    label: ['red', null, 'green', 'blue', null, 'amber', 'violet'][i % 7],
+    owner: i % 9 ? null : 'ben',
   }))
-  const columns = ['To do', 'Doing', 'Done'].map((title, n) => ({ id: title, title, cards: cards.filter((_, i) => i % 3 === n).map(({ id }) => id) }))
+  const columns = ['To do', 'Doing', 'Done'].map((title, n) => ({
+    id: title,
+    title,
+    cards: cards.filter((_, i) => i % 3 === n).map(({ id }) => id),
+  }))
   return `\uFEFF${JSON.stringify({ columns, cards: Object.fromEntries(cards.map((one) => [one.id, one])) })}`
 }
 
 it('has at most 800 lines, and passes its type check and tests', async () => {
-  const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', 'www/examples/board'], { encoding: 'utf8' }).trim().split('\n')
-  const lines = files.reduce((sum, file) => sum + readFileSync(file, 'utf8').split('\n').length - 1, 0)
+  const files = execFileSync(
+    'git',
+    ['ls-files', '--cached', '--others', '--exclude-standard', 'www/examples/board'],
+    { encoding: 'utf8' },
+  )
+    .trim()
+    .split('\n')
+  const lines = files.reduce(
+    (sum, file) => sum + readFileSync(file, 'utf8').split('\n').length - 1,
+    0,
+  )
   assert.ok(files.length > 10 && lines <= 800, `${lines} lines`)
-  await run('npm', ['test'], { cwd, env }).catch(({ stdout, stderr }) => assert.fail(stdout + stderr))
+  await run('npm', ['test'], { cwd, env }).catch(({ stdout, stderr }) =>
+    assert.fail(stdout + stderr),
+  )
 })
 
 it('two users edit 240 cards on a slow connection, while a third reads', async (t) => {
   const { address } = await serve(t)
-  const [ann, ben] = [await logIn(t, `${address}/?latency=100`, 'ann'), await logIn(t, `${address}/?latency=100&devtools`, 'ben')]
+  const [ann, ben] = [
+    await logIn(t, `${address}/?latency=100`, 'ann'),
+    await logIn(t, `${address}/?latency=100&devtools`, 'ben'),
+  ]
   await ben.click('conflux-devtools >> text=Close')
   for (const bad of ['{"columns": [{}], "cards": {}}', 'no JSON']) {
     await importFile(ann, bad)
@@ -82,16 +116,30 @@ it('two users edit 240 cards on a slow connection, while a third reads', async (
     await page.focus('.notes textarea')
   }
   await ann.keyboard.press('Home')
-  await Promise.all([ann.keyboard.type('Short ', { delay: 50 }), ben.keyboard.type(' at ten', { delay: 50 })])
+  await Promise.all([
+    ann.keyboard.type('Short ', { delay: 50 }),
+    ben.keyboard.type(' at ten', { delay: 50 }),
+  ])
   for (const page of [ann, ben]) await notesAre(page, 'Short Meeting on Monday at ten')
   assert.equal(await ann.$eval('.notes textarea', (field) => field.selectionStart), 6)
   await ben.mouse.move(450, 300)
-  await Promise.all(['.cursor:has-text("Ben")', 'text=Ben is typing', `${card('Design part 0')} >> text=Ben is here`].map((one) => ann.waitForSelector(one)))
+  await Promise.all(
+    [
+      '.cursor:has-text("Ben")',
+      'text=Ben is typing',
+      `${card('Design part 0')} >> text=Ben is here`,
+    ].map((one) => ann.waitForSelector(one)),
+  )
   await shot(ann, 'typing')
   await ann.keyboard.press('Control+z')
-  assert.notEqual(await ann.inputValue('.notes textarea'), 'Short Meeting on Monday at ten', 'undo does not wait for the network')
+  assert.notEqual(
+    await ann.inputValue('.notes textarea'),
+    'Short Meeting on Monday at ten',
+    'undo does not wait for the network',
+  )
   // A slow machine may have paused between keystrokes, which ends a step.
-  while ((await ann.inputValue('.notes textarea')).startsWith('S')) await ann.keyboard.press('Control+z')
+  while ((await ann.inputValue('.notes textarea')).startsWith('S'))
+    await ann.keyboard.press('Control+z')
   await notesAre(ben, 'Meeting on Monday at ten')
 
   await ben.focus(card('Document part 3'))
@@ -117,32 +165,49 @@ it('two users edit 240 cards on a slow connection, while a third reads', async (
   await saved(ann)
 
   const carl = await logIn(t, address, 'carl')
-  await Promise.all([carl.waitForSelector(card('Document part 3', 'Doing')), ann.waitForSelector('.people [title=Carl]')])
+  await Promise.all([
+    carl.waitForSelector(card('Document part 3', 'Doing')),
+    ann.waitForSelector('.people [title=Carl]'),
+  ])
   assert.equal(await carl.locator('text=Import').count(), 0)
   await carl.click('text=Log out')
   await carl.waitForSelector('.login')
   await shot(carl, 'login')
-  for (const secret of ['/data/relay.key', '/data/session.key?raw', '/data/rooms.sqlite']) assert.equal((await fetch(address + secret)).status, 403, secret)
+  for (const secret of ['/data/relay.key', '/data/session.key?raw', '/data/rooms.sqlite'])
+    assert.equal((await fetch(address + secret)).status, 403, secret)
 })
 
-it('the built page opens without its server, and saves offline work later', leftOut({ others: 'downloads are not automated' }), async (t) => {
-  await run('vite', ['build'], { cwd, env })
-  const server = await serve(t, '--preview')
-  const ann = await logIn(t, server.address, 'ann')
-  await ann.waitForFunction('navigator.serviceWorker.controller')
-  await server.stop()
-  for (const title of ['Written offline', 'Undone offline']) {
-    await ann.reload()
-    await ann.fill('.column input >> nth=0', title)
-    await ann.keyboard.press('Enter')
-    await ann.waitForSelector(card(title))
-  }
-  await ann.click('text=Undo')
-  await ann.waitForSelector('[role=status]:text-is("Offline, 3 unsaved")')
-  await shot(ann, 'offline')
-  await start(t, process.execPath, ['server.mjs', '--preview'], { cwd, env: { ...env, PORT: new URL(server.address).port }, killSignal: 'SIGTERM' }).logged(/Log in as/)
-  await saved(ann)
-  const [download] = await Promise.all([ann.waitForEvent('download'), ann.click('text=Export')])
-  const titles = Object.values(JSON.parse(await readFile(await download.path(), 'utf8')).cards).map(({ title }) => title)
-  assert.deepEqual(titles.filter((title) => title.endsWith('offline')), ['Written offline'])
-})
+it(
+  'the built page opens without its server, and saves offline work later',
+  leftOut({ others: 'downloads are not automated' }),
+  async (t) => {
+    await run('vite', ['build'], { cwd, env })
+    const server = await serve(t, '--preview')
+    const ann = await logIn(t, server.address, 'ann')
+    await ann.waitForFunction('navigator.serviceWorker.controller')
+    await server.stop()
+    for (const title of ['Written offline', 'Undone offline']) {
+      await ann.reload()
+      await ann.fill('.column input >> nth=0', title)
+      await ann.keyboard.press('Enter')
+      await ann.waitForSelector(card(title))
+    }
+    await ann.click('text=Undo')
+    await ann.waitForSelector('[role=status]:text-is("Offline, 3 unsaved")')
+    await shot(ann, 'offline')
+    await start(t, process.execPath, ['server.mjs', '--preview'], {
+      cwd,
+      env: { ...env, PORT: new URL(server.address).port },
+      killSignal: 'SIGTERM',
+    }).logged(/Log in as/)
+    await saved(ann)
+    const [download] = await Promise.all([ann.waitForEvent('download'), ann.click('text=Export')])
+    const titles = Object.values(
+      JSON.parse(await readFile(await download.path(), 'utf8')).cards,
+    ).map(({ title }) => title)
+    assert.deepEqual(
+      titles.filter((title) => title.endsWith('offline')),
+      ['Written offline'],
+    )
+  },
+)

@@ -1,5 +1,5 @@
-// Tiptap and CodeMirror with the Yjs provider: the examples of docs/editors.md, and the workspace example with 200 ms of latency.
-// `CONFLUX_SHOTS=FOLDER` saves screenshots.
+// Tiptap and CodeMirror with the Yjs provider: the examples of docs/editors.md, and the workspace
+// example with 200 ms of latency. `CONFLUX_SHOTS=FOLDER` saves screenshots.
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -14,7 +14,9 @@ import { freePort, snippets, startRelay } from '../node/support.mjs'
 import { folderWith } from '../relay/support.mjs'
 
 const folder = process.env.CONFLUX_PACKAGING
-const vite = await import(pathToFileURL(createRequire(path.join(folder, 'package.json')).resolve('vite')).href)
+const vite = await import(
+  pathToFileURL(createRequire(path.join(folder, 'package.json')).resolve('vite')).href
+)
 const browser = await launch()
 after(() => browser.close())
 
@@ -25,7 +27,10 @@ const slowLink = async (t, port) => {
   const server = createServer((page) => {
     if (link.isDown) return page.destroy()
     const relay = connect(port, '127.0.0.1')
-    for (const [from, to] of [[page, relay], [relay, page]]) {
+    for (const [from, to] of [
+      [page, relay],
+      [relay, page],
+    ]) {
       sockets.add(from.setNoDelay())
       from.on('data', (data) => setTimeout(() => to.write(data), 100))
       from.on('close', () => setTimeout(() => to.destroy(), 100))
@@ -40,18 +45,47 @@ const slowLink = async (t, port) => {
   return Object.assign(link, { url: `ws://127.0.0.1:${server.address().port}/ws` })
 }
 
-/** Builds an app and serves it, with a relay. A page's `globalThis.relay` is its address of the relay. */
+/**
+ * Builds an app and serves it, with a relay. A page's `globalThis.relay` is its address of the
+ * relay.
+ */
 const serve = async (t, root, hasServer) => {
   const port = await freePort()
   const address = `http://127.0.0.1:${port}`
   const [key, keyFile] = [randomBytes(32).toString('hex'), path.join(folder, 'editors.key')]
   await writeFile(keyFile, key)
-  const relay = await startRelay({ args: ['--data', folderWith(), '--history', '1', '--allow-origin', address, ...(hasServer ? ['--auth-key', keyFile] : [])] })
-  const plugins = hasServer ? [(await import(pathToFileURL(path.join(root, 'server.js')).href)).server({ relay: `ws://${relay.address}/ws`, key })] : []
+  const relay = await startRelay({
+    args: [
+      '--data',
+      folderWith(),
+      '--history',
+      '1',
+      '--allow-origin',
+      address,
+      ...(hasServer ? ['--auth-key', keyFile] : []),
+    ],
+  })
+  const plugins = hasServer
+    ? [
+        (await import(pathToFileURL(path.join(root, 'server.js')).href)).server({
+          relay: `ws://${relay.address}/ws`,
+          key,
+        }),
+      ]
+    : []
   t.after(() => relay.stop())
-  const options = { root, plugins, configFile: false, logLevel: 'error', define: { 'import.meta.env.VITE_RELAY': 'globalThis.relay' } }
+  const options = {
+    root,
+    plugins,
+    configFile: false,
+    logLevel: 'error',
+    define: { 'import.meta.env.VITE_RELAY': 'globalThis.relay' },
+  }
   await vite.build(options)
-  const server = await vite.preview({ ...options, preview: { host: '127.0.0.1', port, strictPort: true } })
+  const server = await vite.preview({
+    ...options,
+    preview: { host: '127.0.0.1', port, strictPort: true },
+  })
   t.after(() => server.close())
 
   const newProfile = async () => {
@@ -73,7 +107,9 @@ const [TEXT, CODE] = ['.tiptap', '.cm-content']
 const expectLines = async (pages, editor, expected) => {
   const read = ([editor, expected]) => {
     const copy = document.querySelector(editor).cloneNode(true)
-    copy.querySelectorAll('.collaboration-carets__caret, .cm-ySelectionCaret').forEach((caret) => caret.remove())
+    copy
+      .querySelectorAll('.collaboration-carets__caret, .cm-ySelectionCaret')
+      .forEach((caret) => caret.remove())
     const lines = [...copy.querySelectorAll('p, h2, .cm-line')].map((line) => line.textContent)
     return expected ? String(lines) === String(expected) : lines
   }
@@ -85,18 +121,29 @@ const expectLines = async (pages, editor, expected) => {
 }
 const type = (page, text) => page.keyboard.type(text, { delay: 30 })
 /** Not with keys, because ProseMirror ignores a move to the start just after it gets the focus. */
-const moveTo = (page, place) => page.$eval(TEXT, ({ editor }, place) => {
-  editor.view.focus()
-  editor.commands.focus(place)
-}, place)
-const shot = (page, name) => process.env.CONFLUX_SHOTS && page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `workspace-${name}.png`) })
+const moveTo = (page, place) =>
+  page.$eval(
+    TEXT,
+    ({ editor }, place) => {
+      editor.view.focus()
+      editor.commands.focus(place)
+    },
+    place,
+  )
+const shot = (page, name) =>
+  process.env.CONFLUX_SHOTS &&
+  page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `workspace-${name}.png`) })
 
 it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a rejected one, and a reload while offline', async (t) => {
   const root = path.join(folder, 'editors')
-  const [doc, tiptap, codemirror] = (await snippets('docs/editors.md', 'jsx')).map(({ code }) => code)
+  const [doc, tiptap, codemirror] = (await snippets('docs/editors.md', 'jsx')).map(
+    ({ code }) => code,
+  )
   const files = {
-    'index.html': '<!doctype html><div id="text"></div><div id="code"></div><script type="module" src="main.js"></script>',
-    'main.js': "import { provider } from './doc.js'; import { editor } from './tiptap.js'; import { view } from './codemirror.js'; globalThis.app = { provider, editor, view }",
+    'index.html':
+      '<!doctype html><div id="text"></div><div id="code"></div><script type="module" src="main.js"></script>',
+    'main.js':
+      "import { provider } from './doc.js'; import { editor } from './tiptap.js'; import { view } from './codemirror.js'; globalThis.app = { provider, editor, view }",
     'doc.js': doc.replace(/'wss:.*?'/, 'globalThis.relay'),
     'tiptap.js': tiptap,
     'codemirror.js': codemirror,
@@ -113,7 +160,9 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
   await ben.waitForSelector('.collaboration-carets__label:text("Ann")')
 
   // In base64 this is more than `maxActionBytes`.
-  await ben.evaluate("app.view.dispatch({ changes: { from: 0, insert: 'a line\\n'.repeat(120_000) } })")
+  await ben.evaluate(
+    "app.view.dispatch({ changes: { from: 0, insert: 'a line\\n'.repeat(120_000) } })",
+  )
   await ann.waitForFunction('app.view.state.doc.length === 840_000')
   await ben.click('.cm-line')
   await ben.keyboard.press('Control+z')
@@ -121,7 +170,9 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
   await expectLines(pages, CODE, ['a day of work'])
 
   const asked = once(ann, 'dialog').then(([dialog]) => dialog.accept())
-  await ann.evaluate("void app.editor.chain().selectAll().setLink({ href: 'https://example.com/' + 'x'.repeat(13e6) }).run()")
+  await ann.evaluate(
+    "void app.editor.chain().selectAll().setLink({ href: 'https://example.com/' + 'x'.repeat(13e6) }).run()",
+  )
   await asked
   await ann.waitForFunction('app.editor.isEditable && !app.provider.error')
   await moveTo(ann, 'end')
@@ -139,7 +190,11 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
 })
 
 it('workspace', async (t) => {
-  const { address, newProfile, newDevice } = await serve(t, path.join(folder, 'examples/workspace'), true)
+  const { address, newProfile, newDevice } = await serve(
+    t,
+    path.join(folder, 'examples/workspace'),
+    true,
+  )
   const status = (page, text) => page.waitForSelector(`output:text-is("${text}")`)
   const deleteDocument = async (page, viewers, title) => {
     page.once('dialog', (dialog) => dialog.accept())
@@ -171,39 +226,42 @@ it('workspace', async (t) => {
   const pages = [await newDevice(), await newDevice()]
   const [ann, ben] = pages
 
-  await t.test('two users type at once, see each other’s carets, and undo only their own typing', async () => {
-    await ann.fill('#name', 'Ann')
-    await ben.fill('#name', 'Ben')
-    await ann.click('#add')
-    await type(ann, 'Launch plan')
-    await ann.click(TEXT)
-    await type(ann, 'we ship on Friday.\n## Still open\n- Write the announcement')
-    await ben.click('nav >> text=Launch plan')
-    await expectLines(pages, TEXT, ['we ship on Friday.', 'Still open', 'Write the announcement'])
-    await moveTo(ben, 'start')
-    await Promise.all([type(ann, '\nRecord the demo'), type(ben, 'If all tests pass, ')])
-    const rest = ['Still open', 'Write the announcement', 'Record the demo']
-    await expectLines(pages, TEXT, ['If all tests pass, we ship on Friday.', ...rest])
-    await ann.waitForSelector('.collaboration-carets__label:text("Ben")')
+  await t.test(
+    'two users type at once, see each other’s carets, and undo only their own typing',
+    async () => {
+      await ann.fill('#name', 'Ann')
+      await ben.fill('#name', 'Ben')
+      await ann.click('#add')
+      await type(ann, 'Launch plan')
+      await ann.click(TEXT)
+      await type(ann, 'we ship on Friday.\n## Still open\n- Write the announcement')
+      await ben.click('nav >> text=Launch plan')
+      await expectLines(pages, TEXT, ['we ship on Friday.', 'Still open', 'Write the announcement'])
+      await moveTo(ben, 'start')
+      await Promise.all([type(ann, '\nRecord the demo'), type(ben, 'If all tests pass, ')])
+      const rest = ['Still open', 'Write the announcement', 'Record the demo']
+      await expectLines(pages, TEXT, ['If all tests pass, we ship on Friday.', ...rest])
+      await ann.waitForSelector('.collaboration-carets__label:text("Ben")')
 
-    await ann.click(CODE)
-    await type(ann, "const day = 'Friday'\nship(day)")
-    await expectLines(pages, CODE, ["const day = 'Friday'", 'ship(day)'])
-    await ben.waitForSelector('.cm-ySelectionInfo:text("Ann")')
-    await ben.waitForSelector('nav [aria-current] abbr[title=Ann]')
-    await shot(ann, 'ann')
-    await shot(ben, 'ben')
+      await ann.click(CODE)
+      await type(ann, "const day = 'Friday'\nship(day)")
+      await expectLines(pages, CODE, ["const day = 'Friday'", 'ship(day)'])
+      await ben.waitForSelector('.cm-ySelectionInfo:text("Ann")')
+      await ben.waitForSelector('nav [aria-current] abbr[title=Ann]')
+      await shot(ann, 'ann')
+      await shot(ben, 'ben')
 
-    // A slow machine may have paused between keys, which ends a step.
-    for (let i = 0; i < 20; i++) await ben.keyboard.press('Control+z')
-    await expectLines(pages, TEXT, ['we ship on Friday.', ...rest])
-    await ben.click(CODE)
-    await ben.keyboard.press('Control+End')
-    await type(ben, ' // soon')
-    await expectLines(pages, CODE, ["const day = 'Friday'", 'ship(day) // soon'])
-    for (let i = 0; i < 30; i++) await ann.keyboard.press('Control+z')
-    await expectLines(pages, CODE, [' // soon'])
-  })
+      // A slow machine may have paused between keys, which ends a step.
+      for (let i = 0; i < 20; i++) await ben.keyboard.press('Control+z')
+      await expectLines(pages, TEXT, ['we ship on Friday.', ...rest])
+      await ben.click(CODE)
+      await ben.keyboard.press('Control+End')
+      await type(ben, ' // soon')
+      await expectLines(pages, CODE, ["const day = 'Friday'", 'ship(day) // soon'])
+      for (let i = 0; i < 30; i++) await ann.keyboard.press('Control+z')
+      await expectLines(pages, CODE, [' // soon'])
+    },
+  )
 
   await t.test('what is typed offline survives a reload, and merges', async () => {
     const rest = ['Still open', 'Write the announcement']
@@ -222,11 +280,20 @@ it('workspace', async (t) => {
     await moveTo(ben, 'start')
     await type(ben, 'Good news: ')
     ann.link.isDown = false
-    await expectLines(pages, TEXT, ['Good news: we ship on Friday.', ...rest, 'Record the demo on the train home'])
+    await expectLines(pages, TEXT, [
+      'Good news: we ship on Friday.',
+      ...rest,
+      'Record the demo on the train home',
+    ])
   })
 
   await t.test('an earlier version is restored as an edit, for everybody', async () => {
-    const lines = ['Good news: we ship on Friday.', 'Still open', 'Write the announcement', 'Record the demo on the train home']
+    const lines = [
+      'Good news: we ship on Friday.',
+      'Still open',
+      'Write the announcement',
+      'Record the demo on the train home',
+    ]
     await ben.$eval(TEXT, ({ editor }) => void editor.commands.setContent('<p>vandalized</p>'))
     await expectLines(pages, TEXT, ['vandalized'])
     await status(ben, 'Saved')

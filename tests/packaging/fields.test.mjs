@@ -1,4 +1,5 @@
-// The text fields of docs/collaborative-text.md, instant.md and undo.md, each in a Vite app and on a slow connection.
+// The text fields of docs/collaborative-text.md, instant.md and undo.md, each in a Vite app and on
+// a slow connection.
 import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
@@ -13,7 +14,9 @@ const require = createRequire(path.join(folder, 'package.json'))
 const tool = (name) => import(pathToFileURL(require.resolve(name)).href)
 
 const blocks = await docSnippets(['instant', 'undo', 'collaborative-text'], 'jsx?|vue|svelte')
-const all = blocks.filter(({ name }) => !name.startsWith('Coalescing performs')).map(({ code }) => code)
+const all = blocks
+  .filter(({ name }) => !name.startsWith('Coalescing performs'))
+  .map(({ code }) => code)
 const [wholeStore, whole, undoStore, store, react, vue, svelte, solid, plain] = all
 const stores = { whole: wholeStore, undo: undoStore }
 
@@ -37,7 +40,10 @@ const mount = {
     import './field.js'
     globalThis.undo = undo`,
 }
-mount.action = mount.react.replace('createElement(Title)', "createElement('form', { action: async () => {} }, createElement(Title))")
+mount.action = mount.react.replace(
+  'createElement(Title)',
+  "createElement('form', { action: async () => {} }, createElement(Title))",
+)
 const files = {
   react: { 'field.jsx': react },
   action: { 'field.jsx': react },
@@ -66,31 +72,45 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     const root = path.join(folder, name)
     await mkdir(root, { recursive: true })
     const page = `<!doctype html><div id="app">${['plain', 'whole', 'undo'].includes(name) ? '<input>' : ''}</div><script type="module" src="main.js"></script>`
-    const all = { ...files[name], 'index.html': page, 'main.js': mount[name], 'store.js': (stores[name] ?? store).replace("'conflux-wasm'", "'../slow.js'") }
+    const all = {
+      ...files[name],
+      'index.html': page,
+      'main.js': mount[name],
+      'store.js': (stores[name] ?? store).replace("'conflux-wasm'", "'../slow.js'"),
+    }
     for (const [file, text] of Object.entries(all)) await writeFile(path.join(root, file), text)
     const { createServer } = await tool('vite')
     const server = await createServer({
-      root, configFile: false, logLevel: 'error', plugins: await plugins[name]?.(), cacheDir: path.join(root, '.cache'),
+      root,
+      configFile: false,
+      logLevel: 'error',
+      plugins: await plugins[name]?.(),
+      cacheDir: path.join(root, '.cache'),
       server: { port: 0, host: '127.0.0.1', fs: { allow: [path.dirname(folder)] } },
     })
     await server.listen()
     test.after(() => server.close())
     const tab = await browser.newPage()
     // The examples do not catch rejections.
-    tab.on('pageerror', (error) => assert.equal(error.message, 'no exclamation marks', `the page threw: ${error.stack}`))
+    tab.on('pageerror', (error) =>
+      assert.equal(error.message, 'no exclamation marks', `the page threw: ${error.stack}`),
+    )
     await tab.goto(`http://127.0.0.1:${server.httpServer.address().port}/`)
     await tab.waitForFunction(() => globalThis.cluster)
     await tab.evaluate(() => globalThis.cluster.node.ready)
     return tab
   }
 
-  const shows = (tab, value) => tab.waitForFunction((value) => document.querySelector('input').value === value, value)
-  const seen = (tab) => tab.locator('input').evaluate((input) => [input.value, input.selectionStart])
+  const shows = (tab, value) =>
+    tab.waitForFunction((value) => document.querySelector('input').value === value, value)
+  const seen = (tab) =>
+    tab.locator('input').evaluate((input) => [input.value, input.selectionStart])
 
   for (const name of ['react', 'vue', 'svelte', 'solid', 'plain']) {
     it(`${name}: keeps everybody's characters, the caret and a composition`, async (test) => {
       const tab = await open(test, name)
-      const prepend = (characters) => tab.evaluate((characters) => globalThis.cluster.prepend('title', characters), characters)
+      const prepend = (characters) =>
+        tab.evaluate((characters) => globalThis.cluster.prepend('title', characters), characters)
       await tab.click('input')
       await tab.keyboard.type('hello world', { delay: 20 })
       for (let i = 0; i < 5; i++) await tab.keyboard.press('ArrowLeft')
@@ -98,17 +118,25 @@ describe('a text field on a slow line', { concurrency: true }, () => {
       await Promise.all([prepend('Oh, '), tab.keyboard.type('big ', { delay: 40 })])
       await shows(tab, 'Oh, hello big world')
       assert.deepEqual(await seen(tab), ['Oh, hello big world', 14])
-      // With an input method, the text changes several times before it is confirmed. An interruption would leave 'か' behind.
+      // With an input method, the text changes several times before it is confirmed. An
+      // interruption would leave 'か' behind.
       const session = await tab.context().newCDPSession(tab)
       for (const text of ['k', 'か', 'かn', 'かん']) {
-        await session.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length })
+        await session.send('Input.imeSetComposition', {
+          text,
+          selectionStart: text.length,
+          selectionEnd: text.length,
+        })
         if (text === 'か') await prepend('😀 ')
       }
       await session.send('Input.insertText', { text: '漢' })
       const expected = '😀 Oh, hello big 漢world'
       assert.deepEqual(await seen(tab), [expected, 18])
       await tab.evaluate(() => globalThis.cluster.node.settled())
-      assert.equal(await tab.evaluate(() => globalThis.cluster.node.getState().title.text), expected)
+      assert.equal(
+        await tab.evaluate(() => globalThis.cluster.node.getState().title.text),
+        expected,
+      )
       for (const length of [5_000, 1_200_000]) {
         await tab.keyboard.insertText('x'.repeat(length))
         assert.deepEqual(await seen(tab), [expected, 18], 'a rejected paste disappears')
@@ -144,7 +172,10 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     await tab.evaluate(() => globalThis.cluster.prepend(undefined, 'theirs '))
     await tab.keyboard.press('Control+z')
     assert.equal(await tab.inputValue('input'), 'theirs ')
-    const [dialog] = await Promise.all([tab.waitForEvent('dialog'), tab.keyboard.press('Control+z')])
+    const [dialog] = await Promise.all([
+      tab.waitForEvent('dialog'),
+      tab.keyboard.press('Control+z'),
+    ])
     assert.equal(dialog.message(), 'Somebody else has changed the color.')
     await dialog.dismiss()
     assert.equal(await tab.evaluate(() => globalThis.cluster.node.getState().color), 'blue')
@@ -155,9 +186,15 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     await tab.click('input')
     await tab.keyboard.type('kept')
     await tab.keyboard.press('ArrowLeft')
-    await Promise.all([tab.evaluate(() => new Promise((resolve) => addEventListener('reset', () => resolve()))), tab.keyboard.press('Enter')])
+    await Promise.all([
+      tab.evaluate(() => new Promise((resolve) => addEventListener('reset', () => resolve()))),
+      tab.keyboard.press('Enter'),
+    ])
     await tab.keyboard.type('-')
     await tab.evaluate(() => globalThis.cluster.node.settled())
-    assert.deepEqual([await seen(tab), await tab.evaluate(() => globalThis.cluster.node.getState().title.text)], [['kep-t', 4], 'kep-t'])
+    assert.deepEqual(
+      [await seen(tab), await tab.evaluate(() => globalThis.cluster.node.getState().title.text)],
+      [['kep-t', 4], 'kep-t'],
+    )
   })
 })

@@ -1,4 +1,5 @@
-// A TypeScript client, generated from the package's OpenAPI file as openapi-typescript's docs teach.
+// A TypeScript client, generated from the package's OpenAPI file as openapi-typescript's docs
+// teach.
 import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
@@ -26,11 +27,31 @@ it('a generated client compiles and runs', async (t) => {
   const cwd = path.join(process.env.CONFLUX_PACKAGING, 'openapi')
   await mkdir(cwd, { recursive: true })
   await writeFile(path.join(cwd, 'client.ts'), CLIENT)
-  await run(path.join(tools, '.bin/openapi-typescript'), [path.join(tools, 'conflux-wasm/openapi.json'), '-o', 'schema.d.ts'], { cwd })
-  const options = ['--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'es2022', '--types', 'react']
-  await run(path.join(tools, 'typescript/bin/tsc'), [...options, 'client.ts'], { cwd }).catch(({ stdout }) => assert.fail(stdout))
+  await run(
+    path.join(tools, '.bin/openapi-typescript'),
+    [path.join(tools, 'conflux-wasm/openapi.json'), '-o', 'schema.d.ts'],
+    { cwd },
+  )
+  const options = [
+    '--strict',
+    '--skipLibCheck',
+    '--module',
+    'nodenext',
+    '--target',
+    'es2022',
+    '--types',
+    'react',
+  ]
+  await run(path.join(tools, 'typescript/bin/tsc'), [...options, 'client.ts'], { cwd }).catch(
+    ({ stdout }) => assert.fail(stdout),
+  )
   const server = await secured(t)
   await judge(t, server, 'team/doc 1')
   const { use } = await import(path.join(cwd, 'client.js'))
-  assert.deepEqual(await use(`http://${server.address}`, judgeToken()), ['a', ['a'], 'there is no room ".."', ['team/doc 1']])
+  assert.deepEqual(await use(`http://${server.address}`, judgeToken()), [
+    'a',
+    ['a'],
+    'there is no room ".."',
+    ['team/doc 1'],
+  ])
 })

@@ -1,4 +1,5 @@
-// The templates of `create-conflux`, with the tools that are installed here. `cargo xtask release` also installs each one.
+// The templates of `create-conflux`, with the tools that are installed here. `cargo xtask release`
+// also installs each one.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { cp, mkdir, symlink, writeFile } from 'node:fs/promises'
@@ -13,7 +14,14 @@ after(() => browser.close())
 
 const create = (framework, share) => {
   const cwd = path.join(process.env.CONFLUX_PACKAGING, `created-${framework}-${share}`)
-  execFileSync(process.execPath, ['www/create/index.js', cwd, '--framework', framework, '--share', share])
+  execFileSync(process.execPath, [
+    'www/create/index.js',
+    cwd,
+    '--framework',
+    framework,
+    '--share',
+    share,
+  ])
   return { cwd }
 }
 // Vite serves only files in the workspace, and this file marks the folder as one.
@@ -39,6 +47,7 @@ it('the template for devices starts its relay, serves no private files, and pass
   for (const script of ['check', 'test']) await npm(['run', script], options)
   await serving('dev', options, async (address) => {
     await sharesTodos(browser, address, 'devices')
-    for (const name of ['conflux-data/rooms.sqlite', '.npmrc']) assert.equal((await fetch(address + name)).status, 403, name)
+    for (const name of ['conflux-data/rooms.sqlite', '.npmrc'])
+      assert.equal((await fetch(address + name)).status, 403, name)
   })
 })

@@ -1,4 +1,5 @@
-// The history of rooms, with real relays. The oracle is the state that a node had after each action.
+// The history of rooms, with real relays. The oracle is the state that a node had after each
+// action.
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { describe, it } from 'node:test'
@@ -18,7 +19,8 @@ const { openHistory } = await import(pathToFileURL(path.join(packageDir, 'histor
 const HISTORY = ['--history', '7']
 
 /** The hash depends on every action and their order. */
-const reduce = (state = { hash: 0, count: 0 }, action) => (action ? { ...state, hash: (state.hash * 31 + action.id) % 1e9, count: state.count + 1 } : state)
+const reduce = (state = { hash: 0, count: 0 }, action) =>
+  action ? { ...state, hash: (state.hash * 31 + action.id) % 1e9, count: state.count + 1 } : state
 const migrate = (state) => ({ ...state, migrated: true })
 
 /** Performs numbered actions, and remembers the state after each. */
@@ -27,15 +29,24 @@ const world = (t) => {
   return Object.assign(self, {
     truth,
     enter(server, { room = 'doc-1', claims } = {}) {
-      const token = server.isSecured ? judgeToken({ history: true, name: 'Ann', ...claims }) : undefined
+      const token = server.isSecured
+        ? judgeToken({ history: true, name: 'Ann', ...claims })
+        : undefined
       const node = join(t, server, { room, token }, { reduce, migrate, version: self.version })
-      node.on('commit', ({ action }) => action && !truth.has(action.id) && truth.set(action.id, node.getState()))
+      node.on(
+        'commit',
+        ({ action }) => action && !truth.has(action.id) && truth.set(action.id, node.getState()),
+      )
       return node
     },
     /** The padding makes nodes take snapshots often. */
     async add(node, count) {
       for (let left = count; left > 0; left -= 25) {
-        await Promise.all(Array.from({ length: Math.min(25, left) }, () => node.perform('append', [{ id: ++self.id, padding: 'x'.repeat(1000) }])))
+        await Promise.all(
+          Array.from({ length: Math.min(25, left) }, () =>
+            node.perform('append', [{ id: ++self.id, padding: 'x'.repeat(1000) }]),
+          ),
+        )
       }
     },
     async check(history, entries) {
@@ -46,7 +57,8 @@ const world = (t) => {
     },
   })
 }
-const start = async (t, args, options) => Object.assign(await secured(t, args, options), { isSecured: true })
+const start = async (t, args, options) =>
+  Object.assign(await secured(t, args, options), { isSecured: true })
 /** A time after everything so far, and before everything that follows. */
 const between = async () => {
   const time = Date.now() + 1
@@ -76,14 +88,26 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
       const steps = {
         leave: () => reenter(),
         read: async () => (await openHistory(node)).close(),
-        kill: () => reenter(async () => {
-          await servers[0].stop()
-          servers[0] = await start(t, args, { cwd })
-        }),
+        kill: () =>
+          reenter(async () => {
+            await servers[0].stop()
+            servers[0] = await start(t, args, { cwd })
+          }),
         upgrade: () => reenter(() => room.version++),
         async restore() {
-          const [{ time, state }, file] = [random.pick(moments.filter(({ version }) => version === room.version)), `${room.id}.room`]
-          await servers[0].command('room', 'export', ...storage, '--at', time.toISOString(), 'doc-1', file)
+          const [{ time, state }, file] = [
+            random.pick(moments.filter(({ version }) => version === room.version)),
+            `${room.id}.room`,
+          ]
+          await servers[0].command(
+            'room',
+            'export',
+            ...storage,
+            '--at',
+            time.toISOString(),
+            'doc-1',
+            file,
+          )
           await reenter(() => servers[0].command('room', 'import', ...storage, '--replace', file))
           assert.deepEqual(node.getState(), state)
         },
@@ -98,13 +122,21 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
 
       const history = await openHistory(node)
       const entries = (await all(history)).filter(({ performer }) => performer.name === 'Ann')
-      assert.deepEqual([entries.map(({ action }) => action.id), (await history.range()).gaps], [upTo(room.id), []])
+      assert.deepEqual(
+        [entries.map(({ action }) => action.id), (await history.range()).gaps],
+        [upTo(room.id), []],
+      )
       const isCurrent = ({ action }) => room.truth.get(action.id).migrated
-      await room.check(history, Array.from({ length: 40 }, () => random.pick(entries.filter(isCurrent))))
+      await room.check(
+        history,
+        Array.from({ length: 40 }, () => random.pick(entries.filter(isCurrent))),
+      )
       for (const { time, state, version } of moments) {
         await history.goTo(time)
         assert.equal(history.moment.isMigrated, version < room.version)
-        const saved = [reduce(), ...room.truth.values()].find(({ hash }) => hash === history.getState().hash)
+        const saved = [reduce(), ...room.truth.values()].find(
+          ({ hash }) => hash === history.getState().hash,
+        )
         assert.deepEqual(history.getState(), version < room.version ? migrate(saved) : state)
       }
     })
@@ -117,20 +149,46 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     const [history, seen] = [await openHistory(node), []]
     history.subscribe(() => seen.push(history.getState().count))
     const [first, second] = await history.entries()
-    assert.deepEqual([first.performer, Math.abs(first.time - Date.now()) < 120_000], [{ id: node.status().id, name: 'Ann' }, true])
+    assert.deepEqual(
+      [first.performer, Math.abs(first.time - Date.now()) < 120_000],
+      [{ id: node.status().id, name: 'Ann' }, true],
+    )
     await Promise.all([history.goTo(first.index), history.goTo(second.index)])
     await history.goTo(0)
     assert.deepEqual([seen, node.getState().count], [[2, 0], 3])
     await assert.rejects(history.perform('append', [1]), { code: 'FORBIDDEN' })
     await assert.rejects(history.goTo('yesterday'), { code: 'INVALID_ARGUMENT' })
-    await assert.rejects(openHistory(room.enter(server, { claims: { history: 'yes' } })), { code: 'FORBIDDEN' })
-    await assert.rejects((await openHistory(room.enter(server, { claims: { role: 'write' } }))).forget(new Date()), { code: 'FORBIDDEN' })
-    await assert.rejects(openHistory(room.enter(await relay(t))), { code: 'UNSUPPORTED', message: /--history/ })
+    await assert.rejects(openHistory(room.enter(server, { claims: { history: 'yes' } })), {
+      code: 'FORBIDDEN',
+    })
+    await assert.rejects(
+      (await openHistory(room.enter(server, { claims: { role: 'write' } }))).forget(new Date()),
+      { code: 'FORBIDDEN' },
+    )
+    await assert.rejects(openHistory(room.enter(await relay(t))), {
+      code: 'UNSUPPORTED',
+      message: /--history/,
+    })
 
     const token = sign({ room: 'doc-1', role: 'read', history: true })
-    const { body: { states: [{ index }] } } = await call(server, 'GET /api/rooms/{room}/history', { token })
-    assert.deepEqual((await call(server, 'GET /api/rooms/{room}/history/state', { token, query: { index } })).body, reduce())
-    assert.equal((await call(server, 'GET /api/rooms/{room}/history/actions', { token, query: { after: index, limit: 2 } })).body[1].previous, first.index)
+    const {
+      body: {
+        states: [{ index }],
+      },
+    } = await call(server, 'GET /api/rooms/{room}/history', { token })
+    assert.deepEqual(
+      (await call(server, 'GET /api/rooms/{room}/history/state', { token, query: { index } })).body,
+      reduce(),
+    )
+    assert.equal(
+      (
+        await call(server, 'GET /api/rooms/{room}/history/actions', {
+          token,
+          query: { after: index, limit: 2 },
+        })
+      ).body[1].previous,
+      first.index,
+    )
   })
 
   it('forgets its oldest part at its limit or on request, is in backups, and goes with its room', async (t) => {
@@ -139,7 +197,10 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     await room.add(node, 1500)
     const history = await openHistory(node)
     const kept = await all(history)
-    assert.deepEqual(kept.map(({ action }) => action.id), upTo(1500, 1501 - kept.length))
+    assert.deepEqual(
+      kept.map(({ action }) => action.id),
+      upTo(1500, 1501 - kept.length),
+    )
     assert.ok(kept.length > 150 && kept.length < 1300, `${kept.length} actions`)
     await room.check(history, [kept[1], kept.at(-1)])
 
@@ -151,38 +212,77 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     assert.deepEqual(await ids(history), upTo(1600, 1501))
     await room.add(node, 700)
     await room.check(await openHistory(node), (await all(history)).slice(-1))
-    await assert.rejects(server.command('room', 'export', '--at', time.toISOString(), 'doc-1', 'old.room'), /no history that is so old/)
-    await assert.rejects(server.command('room', 'export', '--at', 'noon', 'doc-1', 'old.room'), /expected a time/)
+    await assert.rejects(
+      server.command('room', 'export', '--at', time.toISOString(), 'doc-1', 'old.room'),
+      /no history that is so old/,
+    )
+    await assert.rejects(
+      server.command('room', 'export', '--at', 'noon', 'doc-1', 'old.room'),
+      /expected a time/,
+    )
 
     await node.close()
     await server.command('backup', 'copy')
-    const restored = await openHistory(room.enter(await start(t, [...HISTORY, '--data', path.join(server.cwd, 'copy')])))
+    const restored = await openHistory(
+      room.enter(await start(t, [...HISTORY, '--data', path.join(server.cwd, 'copy')])),
+    )
     await room.check(restored, (await all(restored)).slice(-1))
     assert.equal((await ids(restored)).at(-1), 2300)
-    for (const method of ['DELETE', 'PUT']) await call(server, `${method} /api/rooms/{room}`, { token: judgeToken() })
+    for (const method of ['DELETE', 'PUT'])
+      await call(server, `${method} /api/rooms/{room}`, { token: judgeToken() })
     assert.deepEqual(await ids(await openHistory(room.enter(server))), [])
   })
 
   it('keeps states of at most three times the size of its actions', async (t) => {
     const [server, room] = [await start(t, HISTORY), world(t)]
-    const node = join(t, server, { room: 'doc-1', token: judgeToken() }, { reduce: (state = { ballast: 'x'.repeat(3e6) }) => state })
+    const node = join(
+      t,
+      server,
+      { room: 'doc-1', token: judgeToken() },
+      { reduce: (state = { ballast: 'x'.repeat(3e6) }) => state },
+    )
     await room.add(node, 8000)
-    const { body: { states: [, ...states] } } = await call(server, 'GET /api/rooms/{room}/history', { token: judgeToken({ history: true }) })
+    const {
+      body: {
+        states: [, ...states],
+      },
+    } = await call(server, 'GET /api/rooms/{room}/history', {
+      token: judgeToken({ history: true }),
+    })
     const actionBytes = room.id * JSON.stringify({ id: room.id, padding: 'x'.repeat(1000) }).length
-    assert.ok(states.length > 0 && states.reduce((sum, { size }) => sum + size, 0) <= 3 * actionBytes, JSON.stringify(states))
+    assert.ok(
+      states.length > 0 && states.reduce((sum, { size }) => sum + size, 0) <= 3 * actionBytes,
+      JSON.stringify(states),
+    )
   })
 
   it('normalizes exactly the results that the judge has normalized', async (t) => {
     const server = await relay(t, HISTORY)
-    const node = join(t, server, { room: 'doc-1' }, { reduce: (state = {}, key) => (key ? { ...state, [key]: state[key] ? undefined : 1 } : state) })
+    const node = join(
+      t,
+      server,
+      { room: 'doc-1' },
+      {
+        reduce: (state = {}, key) =>
+          key ? { ...state, [key]: state[key] ? undefined : 1 } : state,
+      },
+    )
     for (const key of 'aba') await node.perform('append', [key])
-    assert.deepEqual((await call(server, 'GET /api/rooms/{room}/history/actions')).body.map(({ isExact }) => isExact), [true, true, false])
+    assert.deepEqual(
+      (await call(server, 'GET /api/rooms/{room}/history/actions')).body.map(
+        ({ isExact }) => isExact,
+      ),
+      [true, true, false],
+    )
     assert.deepEqual((await openHistory(node)).getState(), { b: 1 })
   })
 
   it('has the indexes that a mirror gets, also after the room was replaced', async (t) => {
     const [server, room, mirrored] = [await start(t, HISTORY), world(t), []]
-    await serve(t, server, { reduce, mirror: ({ index, state }) => void mirrored.push({ index, state }) })
+    await serve(t, server, {
+      reduce,
+      mirror: ({ index, state }) => void mirrored.push({ index, state }),
+    })
     const add = async () => {
       const node = room.enter(server, { claims: { role: 'write' } })
       await room.add(node, 5)
@@ -194,19 +294,54 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     await add()
     await server.command('room', 'import', '--replace', 'early.room')
     const history = await openHistory(await add())
-    for (const { index, state } of mirrored) assert.deepEqual(await history.goTo(index).then(() => history.getState()), state)
+    for (const { index, state } of mirrored)
+      assert.deepEqual(await history.goTo(index).then(() => history.getState()), state)
   })
 
   it('restores a version as the docs teach, with a reducer and with a store', async (t) => {
-    const { code } = (await snippets('docs/history.md', 'js')).find(({ code }) => code.startsWith('// restore.js'))
-    const [recipe, server] = [await import(`data:text/javascript,${encodeURIComponent(code)}`), await relay(t, HISTORY)]
-    const node = join(t, server, {}, { methods: { ...recipe.methods, add: (item) => ({ type: 'ADD', item }) }, reduce: recipe.reduce })
-    const list = createSlice({ name: 'list', initialState: [], reducers: { added: (items, { payload }) => [...items, payload], restored: (_, action) => action.payload } })
-    const enhancer = redux.confluxEnhancer(conflux, { shared: { list: list.reducer }, channel: { name: 'websocket', url: server.url, room: 'store', WebSocket } })
-    const store = configureStore({ reducer: { list: list.reducer }, enhancers: (defaults) => defaults().concat(enhancer) })
+    const { code } = (await snippets('docs/history.md', 'js')).find(({ code }) =>
+      code.startsWith('// restore.js'),
+    )
+    const [recipe, server] = [
+      await import(`data:text/javascript,${encodeURIComponent(code)}`),
+      await relay(t, HISTORY),
+    ]
+    const node = join(
+      t,
+      server,
+      {},
+      {
+        methods: { ...recipe.methods, add: (item) => ({ type: 'ADD', item }) },
+        reduce: recipe.reduce,
+      },
+    )
+    const list = createSlice({
+      name: 'list',
+      initialState: [],
+      reducers: {
+        added: (items, { payload }) => [...items, payload],
+        restored: (_, action) => action.payload,
+      },
+    })
+    const enhancer = redux.confluxEnhancer(conflux, {
+      shared: { list: list.reducer },
+      channel: { name: 'websocket', url: server.url, room: 'store', WebSocket },
+    })
+    const store = configureStore({
+      reducer: { list: list.reducer },
+      enhancers: (defaults) => defaults().concat(enhancer),
+    })
     t.after(() => store.node.close())
-    for (const item of 'ab') await Promise.all([node.perform('add', [item]), store.dispatch(list.actions.added(item)), store.node.settled()])
-    for (const [one, restore] of [[node, (past) => recipe.restore(node, past)], [store.node, (past) => recipe.restoreStore(store, past)]]) {
+    for (const item of 'ab')
+      await Promise.all([
+        node.perform('add', [item]),
+        store.dispatch(list.actions.added(item)),
+        store.node.settled(),
+      ])
+    for (const [one, restore] of [
+      [node, (past) => recipe.restore(node, past)],
+      [store.node, (past) => recipe.restoreStore(store, past)],
+    ]) {
       const history = await openHistory(one)
       await history.goTo((await history.entries())[0].index)
       await Promise.all([restore(history), one.settled()])
@@ -216,22 +351,35 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
   })
 
   const old = release('65ffa68')
-  it(`starts at the upgrade, and has a gap where a relay of ${old.name} has kept the room`, { skip: old.skip }, async (t) => {
-    const [room, cwd] = [world(t), folderWith()]
-    let history
-    for (const isOld of [true, false, true, false]) {
-      const server = await relay(t, isOld ? [] : HISTORY, { cwd, ...(isOld && { binary: old.relay }) })
-      const node = room.enter(server)
-      await room.add(node, isOld ? 1200 : 100)
-      if (!isOld) history = await openHistory(node)
-      await node.close()
-      if (room.id < 2600) await server.stop('SIGTERM')
-    }
-    const [{ gaps }, entries] = [await history.range(), await all(history)]
-    assert.equal(gaps.length, 1)
-    assert.ok(entries[0].action.id > 1 && entries.length < 2600 - entries[0].action.id)
-    await room.check(history, entries.filter((_, i) => i % 20 === 0))
-    await history.goTo(gaps[0].before - 1)
-    assert.deepEqual([history.moment.index, history.getState()], [gaps[0].after, room.truth.get(1300)])
-  })
+  it(
+    `starts at the upgrade, and has a gap where a relay of ${old.name} has kept the room`,
+    { skip: old.skip },
+    async (t) => {
+      const [room, cwd] = [world(t), folderWith()]
+      let history
+      for (const isOld of [true, false, true, false]) {
+        const server = await relay(t, isOld ? [] : HISTORY, {
+          cwd,
+          ...(isOld && { binary: old.relay }),
+        })
+        const node = room.enter(server)
+        await room.add(node, isOld ? 1200 : 100)
+        if (!isOld) history = await openHistory(node)
+        await node.close()
+        if (room.id < 2600) await server.stop('SIGTERM')
+      }
+      const [{ gaps }, entries] = [await history.range(), await all(history)]
+      assert.equal(gaps.length, 1)
+      assert.ok(entries[0].action.id > 1 && entries.length < 2600 - entries[0].action.id)
+      await room.check(
+        history,
+        entries.filter((_, i) => i % 20 === 0),
+      )
+      await history.goTo(gaps[0].before - 1)
+      assert.deepEqual(
+        [history.moment.index, history.getState()],
+        [gaps[0].after, room.truth.get(1300)],
+      )
+    },
+  )
 })

@@ -6,8 +6,10 @@ import { methods, until } from '../node/support.mjs'
 import { postgres, redis } from './servers.mjs'
 import { eventually, join, numbers, relay, run, visit } from './support.mjs'
 
-const order = (server, key, timeout = 60_000) => server.perform({ method: 'append', args: [key], timeout }, { key })
-const sql = ({ cwd }, statement) => run('sqlite3', ['-cmd', '.timeout 10000', 'conflux-data/rooms.sqlite', statement], { cwd })
+const order = (server, key, timeout = 60_000) =>
+  server.perform({ method: 'append', args: [key], timeout }, { key })
+const sql = ({ cwd }, statement) =>
+  run('sqlite3', ['-cmd', '.timeout 10000', 'conflux-data/rooms.sqlite', statement], { cwd })
 
 /** A judge whose outgoing messages are held back from the first order on, until it is released. */
 const stallingJudge = async (t, server) => {
@@ -64,14 +66,20 @@ it('runs a retry once when the first attempt was lost with the relay and the jud
   })
   for (const key of 'bab') assert.deepEqual(await order(second, key), [200, key])
   await node.read()
-  assert.deepEqual(node.getState().filter(({ length }) => length === 1), ['a', 'b'])
+  assert.deepEqual(
+    node.getState().filter(({ length }) => length === 1),
+    ['a', 'b'],
+  )
 })
 
 it('finds an action that was committed just before the relay was killed', async (t) => {
   const first = await relay(t)
   const node = join(t, first)
   assert.equal((await first.perform({ method: 'noop' }))[0], 200)
-  await sql(first, "CREATE TRIGGER stop BEFORE UPDATE ON conflux_requests BEGIN SELECT raise(ABORT, 'no answer is stored'); END")
+  await sql(
+    first,
+    "CREATE TRIGGER stop BEFORE UPDATE ON conflux_requests BEGIN SELECT raise(ABORT, 'no answer is stored'); END",
+  )
   assert.deepEqual(await order(first, 'a', 50), [504, 'TIMEOUT'])
   await until([node], () => node.getState().length)
   await first.stop()
@@ -98,7 +106,8 @@ it('runs a retry whose first attempt never ran, and keeps a rejection', async (t
 it('rejects the same key with another method or other arguments', async (t) => {
   const server = await relay(t)
   await join(t, server).ready
-  const send = (method, arg, timeout) => server.perform({ method, args: [arg], timeout }, { key: 'k' })
+  const send = (method, arg, timeout) =>
+    server.perform({ method, args: [arg], timeout }, { key: 'k' })
   assert.deepEqual(await send('append', { a: 1, b: 2 }), [200, { a: 1, b: 2 }])
   assert.deepEqual(await send('append', { b: 2, a: 1 }, 5), [200, { a: 1, b: 2 }])
   assert.deepEqual(await send('append', { a: 1 }), [422, 'IDEMPOTENCY_KEY_REUSED'])
@@ -116,18 +125,30 @@ it('reads what released relays have stored', async (t) => {
     ['', [409, 'OUTCOME_UNKNOWN']],
     ['[422,{"error":{"code":"UNKNOWN_METHOD","message":""}}]', [200, 'a']],
   ]) {
-    await sql(server, `UPDATE conflux_requests SET answer = '${stored}', begun = unixepoch() - ${age}`)
+    await sql(
+      server,
+      `UPDATE conflux_requests SET answer = '${stored}', begun = unixepoch() - ${age}`,
+    )
     assert.deepEqual(await order(server, 'a'), answer)
   }
   assert.deepEqual(await visit(t, server), ['a', 'a'])
 })
 
 it('performs once when two relays get the same requests at the same time', async (t) => {
-  const args = ['--database', (await (await postgres(t)).database()).url, '--bus', (await redis(t)).url]
+  const args = [
+    '--database',
+    (await (await postgres(t)).database()).url,
+    '--bus',
+    (await redis(t)).url,
+  ]
   const relays = [await relay(t, args), await relay(t, args)]
   await join(t, relays[0]).ready
   const keys = numbers(10, 39).map(String)
-  await Promise.all(keys.flatMap((key) => relays.map(async (each) => assert.deepEqual(await order(each, key), [200, key]))))
+  await Promise.all(
+    keys.flatMap((key) =>
+      relays.map(async (each) => assert.deepEqual(await order(each, key), [200, key])),
+    ),
+  )
   assert.deepEqual((await visit(t, relays[1])).toSorted(), keys)
 })
 
@@ -136,9 +157,17 @@ it('deletes no room and no key because the clock is wrong at boot', async (t) =>
   let server
   for (const [boot, FAKETIME] of ['@1970-01-02 00:00:00', '+0', '+100d', '-100d', '+0'].entries()) {
     // The sweep reaches this room last, and deletes it unless the clock is in 1970.
-    if (server) await sql(server, "INSERT INTO conflux_rooms VALUES ('zz', 0, 0, 0, 0, unixepoch('2025-01-02'))")
-    if (boot === 1) await sql(server, "UPDATE conflux_about SET value = unixepoch() WHERE what = 'clock'")
-    server = await relay(t, ['--forget-after', '90'], { cwd: server?.cwd, env: { LD_PRELOAD, FAKETIME, FAKETIME_DONT_FAKE_MONOTONIC: '1' } })
+    if (server)
+      await sql(
+        server,
+        "INSERT INTO conflux_rooms VALUES ('zz', 0, 0, 0, 0, unixepoch('2025-01-02'))",
+      )
+    if (boot === 1)
+      await sql(server, "UPDATE conflux_about SET value = unixepoch() WHERE what = 'clock'")
+    server = await relay(t, ['--forget-after', '90'], {
+      cwd: server?.cwd,
+      env: { LD_PRELOAD, FAKETIME, FAKETIME_DONT_FAKE_MONOTONIC: '1' },
+    })
     if (boot) await server.logged(/forgotten.*"zz"/)
     const node = join(t, server)
     assert.deepEqual(await order(server, 'a'), [200, 'a'])

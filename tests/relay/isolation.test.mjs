@@ -14,26 +14,52 @@ const loop = () => {
 describe('serveRooms', { timeout: 180_000 }, () => {
   it('interrupts a method or a reducer that does not return', async (t) => {
     const server = await secured(t)
-    const halfChanged = (state, action) => (action === 'loop' ? loop(state.push('half')) : reduce(state, action))
-    const service = await serve(t, server, { methodTimeout: 1_000, methods: { ...app.methods, loop }, reduce: halfChanged })
+    const halfChanged = (state, action) =>
+      action === 'loop' ? loop(state.push('half')) : reduce(state, action)
+    const service = await serve(t, server, {
+      methodTimeout: 1_000,
+      methods: { ...app.methods, loop },
+      reduce: halfChanged,
+    })
     const [node, other] = [user(t, server), user(t, server, 'doc-2')]
     await node.perform('append', [1])
-    await assert.rejects(node.perform('loop'), { code: 'METHOD_FAILED', message: /`loop` did not return within 1000 ms/ })
-    await assert.rejects(node.perform('append', ['loop']), { code: 'REDUCER_FAILED', message: /did not return/ })
+    await assert.rejects(node.perform('loop'), {
+      code: 'METHOD_FAILED',
+      message: /`loop` did not return within 1000 ms/,
+    })
+    await assert.rejects(node.perform('append', ['loop']), {
+      code: 'REDUCER_FAILED',
+      message: /did not return/,
+    })
     for (const each of [node, other]) await each.perform('append', [2])
     assert.deepEqual([node.getState(), other.getState()], [[1, 2], [2]])
-    assert.deepEqual(service.errors, [['METHOD_FAILED', 'doc-1'], ['REDUCER_FAILED', 'doc-1']])
+    assert.deepEqual(service.errors, [
+      ['METHOD_FAILED', 'doc-1'],
+      ['REDUCER_FAILED', 'doc-1'],
+    ])
   })
 
   it('reports bugs with their room and stack, at a limited rate, but no rejections', async (t) => {
     const [server, errors] = [await secured(t), []]
-    const methods = { buggy: (card) => card.title, refuse: () => new Error('not your turn'), room() { return this.room } }
-    await serve(t, server, { methods, onError: (error, room) => errors.push([room, error.cause.stack]) })
+    const methods = {
+      buggy: (card) => card.title,
+      refuse: () => new Error('not your turn'),
+      room() {
+        return this.room
+      },
+    }
+    await serve(t, server, {
+      methods,
+      onError: (error, room) => errors.push([room, error.cause.stack]),
+    })
     const node = user(t, server)
-    await Promise.allSettled(numbers(1, 50).flatMap(() => [node.perform('buggy', [null]), node.perform('refuse')]))
+    await Promise.allSettled(
+      numbers(1, 50).flatMap(() => [node.perform('buggy', [null]), node.perform('refuse')]),
+    )
     assert.equal(await node.perform('room'), 'doc-1')
     assert.ok(errors.length > 0 && errors.length < 10, `${errors.length} reports`)
-    for (const [room, stack] of errors) assert.match(`${room} ${stack}`, /^doc-1 TypeError[^]*buggy/)
+    for (const [room, stack] of errors)
+      assert.match(`${room} ${stack}`, /^doc-1 TypeError[^]*buggy/)
   })
 
   it('tells waiting pages that their room cannot be opened, without the reason', async (t) => {
@@ -44,15 +70,29 @@ describe('serveRooms', { timeout: 180_000 }, () => {
     await Promise.all([old.close(), first.close()])
     const fails = () => assert.fail('secret')
     await serve(t, server, { version: 2, migrate: fails, seed: fails })
-    const errors = ['doc-1', 'doc-new'].map((room) => new Promise((resolve) => user(t, server, room, { version: 2, migrate: (state) => state }).on('error', resolve)))
-    assert.deepEqual((await Promise.all(errors)).map(({ code, message }) => [code, message.includes('secret')]), [['MIGRATION_FAILED', false], ['NO_JUDGE', false]])
+    const errors = ['doc-1', 'doc-new'].map(
+      (room) =>
+        new Promise((resolve) =>
+          user(t, server, room, { version: 2, migrate: (state) => state }).on('error', resolve),
+        ),
+    )
+    assert.deepEqual(
+      (await Promise.all(errors)).map(({ code, message }) => [code, message.includes('secret')]),
+      [
+        ['MIGRATION_FAILED', false],
+        ['NO_JUDGE', false],
+      ],
+    )
   })
 
   it('leaves rooms whose mirror fails, and mirrors them when it works again', async (t) => {
     const [server, rows] = [await secured(t), new Set()]
     let isDown = true
-    const service = await serve(t, server, { mirror: ({ room }) => (isDown ? assert.fail() : rows.add(room)) })
-    for (const n of numbers(1, 10)) await server.perform({ method: 'pid' }, { room: `doc-${n}`, token: judgeToken() })
+    const service = await serve(t, server, {
+      mirror: ({ room }) => (isDown ? assert.fail() : rows.add(room)),
+    })
+    for (const n of numbers(1, 10))
+      await server.perform({ method: 'pid' }, { room: `doc-${n}`, token: judgeToken() })
     await idle(service)
     isDown = false
     await eventually(() => rows.size === 10)
@@ -64,15 +104,35 @@ describe('serveRooms', { timeout: 180_000 }, () => {
     const node = user(t, server)
     await node.perform('append', [1])
     const { term } = node.status()
-    assert.deepEqual(await server.perform({ method: 'append', args: ['x'.repeat(7e6)] }, { room: 'doc-1', token: judgeToken() }), [422, 'TOO_LARGE'])
+    assert.deepEqual(
+      await server.perform(
+        { method: 'append', args: ['x'.repeat(7e6)] },
+        { room: 'doc-1', token: judgeToken() },
+      ),
+      [422, 'TOO_LARGE'],
+    )
     for (const size of [9e6, 30e6]) {
-      const [headers, body] = [{ authorization: `Bearer ${judgeToken()}` }, JSON.stringify({ method: 'append', args: ['x'.repeat(size)] })]
-      // The relay does not read the rest of the body, so the connection may break before the response is read.
-      const outcome = await fetch(`http://${server.address}/api/rooms/doc-1/perform`, { method: 'POST', headers, body }).then(({ status }) => status, ({ cause }) => cause.code)
+      const [headers, body] = [
+        { authorization: `Bearer ${judgeToken()}` },
+        JSON.stringify({ method: 'append', args: ['x'.repeat(size)] }),
+      ]
+      // The relay does not read the rest of the body, so the connection may break before the
+      // response is read.
+      const outcome = await fetch(`http://${server.address}/api/rooms/doc-1/perform`, {
+        method: 'POST',
+        headers,
+        body,
+      }).then(
+        ({ status }) => status,
+        ({ cause }) => cause.code,
+      )
       assert.ok([413, 'EPIPE', 'ECONNRESET'].includes(outcome), String(outcome))
     }
     await node.perform('append', [2])
-    assert.deepEqual([node.getState(), node.status().term, opened, service.errors], [[1, 2], term, [1], []])
+    assert.deepEqual(
+      [node.getState(), node.status().term, opened, service.errors],
+      [[1, 2], term, [1], []],
+    )
   })
 })
 
@@ -95,14 +155,20 @@ it('a clearly faster guest replaces a slow judge', { timeout: 120_000 }, async (
 it("presence has the name in a guest's token, and no other claim", async (t) => {
   const server = await secured(t)
   await serve(t, server)
-  const enter = (claims) => join(t, server, { room: 'doc-1', token: sign({ room: 'doc-1', ...claims }) })
+  const enter = (claims) =>
+    join(t, server, { room: 'doc-1', token: sign({ room: 'doc-1', ...claims }) })
   const ann = enter({ sub: 'ann', name: 'Ann', email: 'ann@example.com' })
   await ann.ready
   ann.presence.set({ name: 'Mallory' })
   const bob = enter({ sub: 'bob' })
   bob.presence.set({})
   const nodes = [ann, bob]
-  const people = (node) => node.presence.all().map(({ id: _id, isOwn: _isOwn, ...rest }) => rest).sort((a, b) => ('name' in b) - ('name' in a))
+  const people = (node) =>
+    node.presence
+      .all()
+      .map(({ id: _id, isOwn: _isOwn, ...rest }) => rest)
+      .sort((a, b) => ('name' in b) - ('name' in a))
   await eventually(() => nodes.every((node) => people(node).length === 2 && people(node)[0].name))
-  for (const node of nodes) assert.deepEqual(people(node), [{ value: { name: 'Mallory' }, name: 'Ann' }, { value: {} }])
+  for (const node of nodes)
+    assert.deepEqual(people(node), [{ value: { name: 'Mallory' }, name: 'Ann' }, { value: {} }])
 })

@@ -6,11 +6,15 @@ import { claims, pairs, rawToken, token } from './signing.mjs'
 import { folderWith, relay, secret } from './support.mjs'
 
 const sign = (key) => rawToken(key, { alg: 'HS256' })
-const withKey = (t, content, name = 'key') => relay(t, ['--memory', '--auth-key', name], { cwd: folderWith({ [name]: content }) })
-const statusOf = async (server, token) => (await server.request('/api/rooms/r', { headers: { authorization: `Bearer ${token}` } })).status
+const withKey = (t, content, name = 'key') =>
+  relay(t, ['--memory', '--auth-key', name], { cwd: folderWith({ [name]: content }) })
+const statusOf = async (server, token) =>
+  (await server.request('/api/rooms/r', { headers: { authorization: `Bearer ${token}` } })).status
 
 const forms = (key) => {
-  const [pem, der] = ['pem', 'der'].map((format) => key.export({ type: key.type === 'public' ? 'spki' : 'pkcs8', format }))
+  const [pem, der] = ['pem', 'der'].map((format) =>
+    key.export({ type: key.type === 'public' ? 'spki' : 'pkcs8', format }),
+  )
   const jwk = key.export({ format: 'jwk' })
   const json = JSON.stringify(jwk)
   return {
@@ -30,7 +34,9 @@ const forms = (key) => {
     'JWK in a list': `[${json}]`,
     'JWK after a comment': `// production\n${json}`,
     'JWK in a string': JSON.stringify(json),
-    'JWK in YAML': Object.entries(jwk).map((pair) => pair.join(': ')).join('\n'),
+    'JWK in YAML': Object.entries(jwk)
+      .map((pair) => pair.join(': '))
+      .join('\n'),
   }
 }
 
@@ -49,11 +55,16 @@ for (const [alg, { publicKey, privateKey }] of Object.entries(pairs)) {
   })
 
   it(`neither the signer nor the relay takes a ${alg} key for a secret`, async (t) => {
-    for (const [form, content] of Object.entries(forms(publicKey))) assert.throws(() => token(content), { code: 'INVALID_OPTIONS' }, form)
+    for (const [form, content] of Object.entries(forms(publicKey)))
+      assert.throws(() => token(content), { code: 'INVALID_OPTIONS' }, form)
     for (const [form, content] of Object.entries(forms(privateKey))) {
-      const signed = await Promise.resolve(content).then(token).catch(({ code }) => assert.equal(code, 'INVALID_OPTIONS'))
-      if (signed) assert.equal(JSON.parse(Buffer.from(signed.split('.')[0], 'base64url')).alg, alg, form)
-      if (form !== 'json') await assert.rejects(withKey(t, content), /the key key cannot be used/, form)
+      const signed = await Promise.resolve(content)
+        .then(token)
+        .catch(({ code }) => assert.equal(code, 'INVALID_OPTIONS'))
+      if (signed)
+        assert.equal(JSON.parse(Buffer.from(signed.split('.')[0], 'base64url')).alg, alg, form)
+      if (form !== 'json')
+        await assert.rejects(withKey(t, content), /the key key cannot be used/, form)
     }
   })
 }
@@ -68,7 +79,8 @@ it('refuses other public material', async (t) => {
     [`example.org ssh-ed25519 ${ssh}`, /an SSH key/],
     [`---- BEGIN SSH2 PUBLIC KEY ----\n${ssh}\n---- END SSH2 PUBLIC KEY ----`, /an SSH key/],
     [sign(secret), /a token/],
-  ]) await assert.rejects(withKey(t, content), kind)
+  ])
+    await assert.rejects(withKey(t, content), kind)
   await assert.rejects(withKey(t, secret, 'key.pub'), /its name says that it is public/)
 })
 
@@ -92,13 +104,28 @@ it('keeps every secret working, and warns about what looks unintended', async (t
 it('accepts tokens that another library signs with the secret file as it is', async (t) => {
   for (const content of [`${secret}\n`, `${secret}\r\n`]) {
     const server = await withKey(t, content)
-    const signWith = (text) => new SignJWT(claims).setProtectedHeader({ alg: 'HS256' }).setExpirationTime('10m').sign(Buffer.from(text))
-    for (const [text, status] of [[content, 200], [secret, 200], [`${secret} `, 401]]) assert.equal(await statusOf(server, await signWith(text)), status)
+    const signWith = (text) =>
+      new SignJWT(claims)
+        .setProtectedHeader({ alg: 'HS256' })
+        .setExpirationTime('10m')
+        .sign(Buffer.from(text))
+    for (const [text, status] of [
+      [content, 200],
+      [secret, 200],
+      [`${secret} `, 401],
+    ])
+      assert.equal(await statusOf(server, await signWith(text)), status)
   }
 })
 
 it('refuses a key file that is too large, or in the format of OpenSSH', async (t) => {
-  await assert.rejects(relay(t, ['--memory', '--auth-key', '/dev/zero']), /too large for a key file/)
+  await assert.rejects(
+    relay(t, ['--memory', '--auth-key', '/dev/zero']),
+    /too large for a key file/,
+  )
   assert.throws(() => token('k'.repeat(2 ** 20 + 1)), /too large for a key file/)
-  assert.throws(() => token('-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----'), /openssl genpkey/)
+  assert.throws(
+    () => token('-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----'),
+    /openssl genpkey/,
+  )
 })

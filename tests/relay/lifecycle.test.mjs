@@ -9,8 +9,10 @@ import { postgres, redis } from './servers.mjs'
 import { app, idle, serve, serveInChild, serveRooms, timers, user } from './service.mjs'
 import { eventually, join, relay, secret, visit } from './support.mjs'
 
-const change = (server, method, room = 'doc-1') => call(server, `${method} /api/rooms/{room}`, { room, token: judgeToken() })
-const failure = (node) => new Promise((resolve) => node.on('error', ({ code }) => code !== 'RELAY' && resolve(code)))
+const change = (server, method, room = 'doc-1') =>
+  call(server, `${method} /api/rooms/{room}`, { room, token: judgeToken() })
+const failure = (node) =>
+  new Promise((resolve) => node.on('error', ({ code }) => code !== 'RELAY' && resolve(code)))
 const state = async (server, room = 'doc-1') => {
   const { body } = await call(server, 'GET /api/rooms/{room}/state', { room, token: judgeToken() })
   return body.error ?? body.state
@@ -21,25 +23,51 @@ const leave = async (t, server, method, args, room) => {
   await node.close()
 }
 const twoRelays = async (t) => {
-  const args = ['--database', (await (await postgres(t)).database()).url, '--bus', (await redis(t)).url]
-  return Object.assign([await secured(t, args), await secured(t, args)], { database: args.slice(0, 2) })
+  const args = [
+    '--database',
+    (await (await postgres(t)).database()).url,
+    '--bus',
+    (await redis(t)).url,
+  ]
+  return Object.assign([await secured(t, args), await secured(t, args)], {
+    database: args.slice(0, 2),
+  })
 }
 
 describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
   it('stops its guests at every relay, and is refused until it is created again', async (t) => {
     const [servers, calls] = [await twoRelays(t), []]
-    const service = await serve(t, servers[0], { seed: () => ['seed'], mirror: ({ index }) => calls.push(index), onDelete: ({ index }) => calls.push(-index) })
+    const service = await serve(t, servers[0], {
+      seed: () => ['seed'],
+      mirror: ({ index }) => calls.push(index),
+      onDelete: ({ index }) => calls.push(-index),
+    })
     const nodes = servers.map((server) => user(t, server))
     for (const node of nodes) await node.perform('append', ['old'])
     const failures = Promise.all(nodes.map(failure))
-    const { body: { index } } = await change(servers[1], 'DELETE')
+    const {
+      body: { index },
+    } = await change(servers[1], 'DELETE')
     assert.deepEqual(await failures, ['ROOM_DELETED', 'ROOM_DELETED'])
     await eventually(() => calls.includes(-index))
     for (const server of servers) {
       await assert.rejects(user(t, server).perform('append', ['late']), { code: 'ROOM_DELETED' })
-      assert.deepEqual(await server.perform({ method: 'append', args: [1] }, { room: 'doc-1', token: judgeToken() }), [410, 'ROOM_DELETED'])
-      for (const route of ['', '/info', '/state']) assert.equal((await call(server, `GET /api/rooms/{room}${route}`, { token: judgeToken() })).code, 'ROOM_DELETED')
-      assert.deepEqual((await call(server, 'GET /api/rooms', { token: judgeToken() })).body.rooms, [])
+      assert.deepEqual(
+        await server.perform(
+          { method: 'append', args: [1] },
+          { room: 'doc-1', token: judgeToken() },
+        ),
+        [410, 'ROOM_DELETED'],
+      )
+      for (const route of ['', '/info', '/state'])
+        assert.equal(
+          (await call(server, `GET /api/rooms/{room}${route}`, { token: judgeToken() })).code,
+          'ROOM_DELETED',
+        )
+      assert.deepEqual(
+        (await call(server, 'GET /api/rooms', { token: judgeToken() })).body.rooms,
+        [],
+      )
     }
     assert.deepEqual((await change(servers[0], 'DELETE')).body, { index })
     assert.ok(Math.max(...calls) < index)
@@ -48,7 +76,10 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     await leave(t, servers[0], 'append', ['new'])
     assert.deepEqual(await state(servers[1]), ['seed', 'new'])
     await eventually(() => calls.at(-1) > index)
-    assert.deepEqual(service.errors.filter(([code]) => code !== 'RELAY'), [])
+    assert.deepEqual(
+      service.errors.filter(([code]) => code !== 'RELAY'),
+      [],
+    )
   })
 
   it('rejects the work of a guest that was away, also once the name is used again', async (t) => {
@@ -75,7 +106,10 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     const waiting = Promise.all(servers.map((server) => state(server)))
     const guest = user(t, servers[1])
     await until([guest], () => guest.status().connected)
-    await Promise.all([until([guest], () => !guest.status().connected), servers[0].command('room', 'import', ...servers.database, '--replace', 'backup')])
+    await Promise.all([
+      until([guest], () => !guest.status().connected),
+      servers[0].command('room', 'import', ...servers.database, '--replace', 'backup'),
+    ])
     await serve(t, servers[0])
     assert.deepEqual(await waiting, [['kept'], ['kept']])
   })
@@ -85,13 +119,24 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     const first = await serve(t, server)
     await leave(t, server, 'append', [1])
     await first.close()
-    const { body: { index } } = await change(server, 'DELETE')
+    const {
+      body: { index },
+    } = await change(server, 'DELETE')
     await server.stop()
     const calls = []
     const onDelete = ({ room, index }) => assert.notEqual(calls.push([room, index]), 1)
     const service = await serve(t, await secured(t, [], { cwd: server.cwd }), { onDelete })
     await eventually(() => calls.length === 2)
-    assert.deepEqual([calls, service.errors], [[['doc-1', index], ['doc-1', index]], [['HOOK_FAILED', 'doc-1']]])
+    assert.deepEqual(
+      [calls, service.errors],
+      [
+        [
+          ['doc-1', index],
+          ['doc-1', index],
+        ],
+        [['HOOK_FAILED', 'doc-1']],
+      ],
+    )
   })
 
   it('is up to the operator on a relay without tokens', async (t) => {
@@ -99,7 +144,10 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     const node = join(t, server)
     await node.perform('append', [1])
     assert.equal((await call(server, 'DELETE /api/rooms/{room}', { room: 'r' })).code, 'FORBIDDEN')
-    await assert.rejects(server.command('room', 'delete', '--permanent', 'typo'), /there is no room/)
+    await assert.rejects(
+      server.command('room', 'delete', '--permanent', 'typo'),
+      /there is no room/,
+    )
     const stopped = failure(node)
     await server.command('room', 'delete', '--permanent', 'r')
     assert.equal(await stopped, 'ROOM_DELETED')
@@ -112,7 +160,9 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
 describe('a mirror', { concurrency: 2, timeout: 180_000 }, () => {
   it('follows a room that is replaced and reset while a user types, with an index that only increases', async (t) => {
     const [server, rows] = [await secured(t), []]
-    await serve(t, server, { mirror: ({ state, index }) => rows.push({ state: String(state), index }) })
+    await serve(t, server, {
+      mirror: ({ state, index }) => rows.push({ state: String(state), index }),
+    })
     const node = user(t, server)
     await node.perform('append', ['kept'])
     await server.command('room', 'export', 'doc-1', 'backup')
@@ -134,15 +184,21 @@ describe('a mirror', { concurrency: 2, timeout: 180_000 }, () => {
     await leave(t, server, 'append', ['reset'])
     await eventually(() => rows.at(-1).state === 'reset')
     const changes = rows.filter((row, i) => row.state !== rows[i - 1]?.state)
-    assert.ok(changes.every((row, i) => i === 0 || row.index > changes[i - 1].index), JSON.stringify(changes.map(({ index }) => index)))
+    assert.ok(
+      changes.every((row, i) => i === 0 || row.index > changes[i - 1].index),
+      JSON.stringify(changes.map(({ index }) => index)),
+    )
   })
 
   it('is not called for a visit that changes nothing', async (t) => {
     const [server, rows] = [await secured(t), []]
-    const service = await serve(t, server, { mirror: ({ room, state }) => room === 'doc-1' && rows.push(state) })
+    const service = await serve(t, server, {
+      mirror: ({ room, state }) => room === 'doc-1' && rows.push(state),
+    })
     await leave(t, server, 'append', [1])
     await idle(service)
-    // The relay may wake a room again until its report is stored. Reports are stored in order, so only the second room can be woken.
+    // The relay may wake a room again until its report is stored. Reports are stored in order, so
+    // only the second room can be woken.
     await leave(t, server, 'append', [1], 'doc-2')
     await idle(service)
     assert.deepEqual(rows.splice(0).at(-1), [1])
@@ -155,13 +211,20 @@ describe('a mirror', { concurrency: 2, timeout: 180_000 }, () => {
 describe('a sleeping room', { concurrency: 3, timeout: 180_000 }, () => {
   it('holds no socket until its effect is due, and then runs it', async (t) => {
     const [server, runs] = [await secured(t), []]
-    const service = await serve(t, server, timers((item, now) => runs.push([item.id, now >= item.due])))
+    const service = await serve(
+      t,
+      server,
+      timers((item, now) => runs.push([item.id, now >= item.due])),
+    )
     await leave(t, server, 'append', [{ id: 'tomorrow', due: Date.now() + 86_400_000 }])
     await idle(service)
     await leave(t, server, 'append', [{ id: 'soon', due: Date.now() + 4_000 }])
     await eventually(() => runs.length > 0)
     await idle(service)
-    assert.deepEqual([runs, (await state(server)).map(({ id }) => id), service.errors], [[['soon', true]], ['tomorrow'], []])
+    assert.deepEqual(
+      [runs, (await state(server)).map(({ id }) => id), service.errors],
+      [[['soon', true]], ['tomorrow'], []],
+    )
   })
 
   it('wakes after both its service and its relay were killed', async (t) => {
@@ -171,7 +234,11 @@ describe('a sleeping room', { concurrency: 3, timeout: 180_000 }, () => {
     await child.logged(/running mail/)
     await Promise.all([child.stop(), server.stop()])
     const runs = []
-    await serve(t, await secured(t, [], { cwd: server.cwd }), timers(({ id }) => runs.push(id)))
+    await serve(
+      t,
+      await secured(t, [], { cwd: server.cwd }),
+      timers(({ id }) => runs.push(id)),
+    )
     assert.equal(await eventually(() => runs[0]), 'mail')
   })
 
@@ -179,7 +246,10 @@ describe('a sleeping room', { concurrency: 3, timeout: 180_000 }, () => {
     const [server, rooms] = [await secured(t), []]
     t.mock.method(console, 'error', () => {})
     const { onOpen, ...app } = timers(() => assert.ok(rooms.length > 1))
-    await serve(t, server, { ...app, onOpen: (context) => onOpen(context, rooms.push(context.room)) })
+    await serve(t, server, {
+      ...app,
+      onOpen: (context) => onOpen(context, rooms.push(context.room)),
+    })
     await leave(t, server, 'append', [{ id: 'mail' }])
     await eventually(() => rooms.length > 1)
     await eventually(async () => (await state(server)).length === 0)
@@ -190,7 +260,14 @@ const old = release('65ffa68')
 describe(`beside ${old.name}`, { skip: old.skip, concurrency: 3, timeout: 180_000 }, () => {
   const mirrors = async (t, server, serveRooms) => {
     const rows = []
-    const service = serveRooms({ ...app, url: server.url, key: secret, idleTimeout: 0, debounce: 0, mirror: ({ state }) => rows.push(String(state)) })
+    const service = serveRooms({
+      ...app,
+      url: server.url,
+      key: secret,
+      idleTimeout: 0,
+      debounce: 0,
+      mirror: ({ state }) => rows.push(String(state)),
+    })
     t.after(() => service.close())
     for (const n of [1, 2]) {
       await leave(t, server, 'append', [n])
@@ -199,15 +276,27 @@ describe(`beside ${old.name}`, { skip: old.skip, concurrency: 3, timeout: 180_00
     await eventually(() => rows.at(-1) === '1,2')
   }
 
-  it('its service works with this relay', async (t) => mirrors(t, await secured(t), (await import(path.join(old.packageDir, 'server.js'))).serveRooms))
-  it('this service works with its relay', async (t) => mirrors(t, await secured(t, [], { binary: old.relay }), serveRooms))
+  it('its service works with this relay', async (t) =>
+    mirrors(t, await secured(t), (await import(path.join(old.packageDir, 'server.js'))).serveRooms))
+  it('this service works with its relay', async (t) =>
+    mirrors(t, await secured(t, [], { binary: old.relay }), serveRooms))
 
   it('its page ignores the names in presence', async (t) => {
     const [server, errors] = [await secured(t), []]
     const ann = join(t, server, { room: 'doc-1', token: judgeToken({ name: 'Ann' }) })
     ann.presence.set('here')
     await ann.perform('append', [1])
-    const page = old.conflux({ channel: { name: 'websocket', url: server.url, room: 'doc-1', token: judgeToken(), WebSocket: app.WebSocket }, methods: app.methods, reduce: app.reduce })
+    const page = old.conflux({
+      channel: {
+        name: 'websocket',
+        url: server.url,
+        room: 'doc-1',
+        token: judgeToken(),
+        WebSocket: app.WebSocket,
+      },
+      methods: app.methods,
+      reduce: app.reduce,
+    })
     t.after(() => page.close())
     page.on('error', ({ code }) => errors.push(code))
     await eventually(() => page.presence.all().length === 1)
@@ -217,15 +306,35 @@ describe(`beside ${old.name}`, { skip: old.skip, concurrency: 3, timeout: 180_00
 
   it('its page stops when its room is deleted, and its relay does not serve that room', async (t) => {
     const server = await secured(t)
-    const page = old.conflux({ channel: { name: 'websocket', url: server.url, room: 'doc-1', token: judgeToken(), WebSocket: app.WebSocket }, methods: app.methods, reduce: app.reduce })
+    const page = old.conflux({
+      channel: {
+        name: 'websocket',
+        url: server.url,
+        room: 'doc-1',
+        token: judgeToken(),
+        WebSocket: app.WebSocket,
+      },
+      methods: app.methods,
+      reduce: app.reduce,
+    })
     t.after(() => page.close())
     await page.perform('append', [1])
     const stopped = failure(page)
     await change(server, 'DELETE')
     assert.equal(await stopped, 'FORBIDDEN')
     await server.stop()
-    const node = join(t, await secured(t, [], { binary: old.relay, cwd: server.cwd }), { room: 'doc-1', token: judgeToken() })
+    const node = join(t, await secured(t, [], { binary: old.relay, cwd: server.cwd }), {
+      room: 'doc-1',
+      token: judgeToken(),
+    })
     node.perform('append', [2]).catch(() => {})
-    assert.match((await new Promise((resolve) => node.on('error', (error) => error.code === 'RELAY' && resolve(error)))).message, /damaged/)
+    assert.match(
+      (
+        await new Promise((resolve) =>
+          node.on('error', (error) => error.code === 'RELAY' && resolve(error)),
+        )
+      ).message,
+      /damaged/,
+    )
   })
 })

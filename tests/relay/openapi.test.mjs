@@ -9,9 +9,16 @@ const PERFORM = 'POST /api/rooms/{room}/perform'
 
 it('is valid OpenAPI, and has every HTTP route of the relay', async () => {
   assert.deepEqual(await new Validator().validate(structuredClone(openapi)), { valid: true })
-  const source = ['http', 'api/mod'].map((name) => readFileSync(`relay/src/${name}.rs`, 'utf8')).join('')
-  const routes = [...source.matchAll(/\("([^"]+)", (?:get|post)\(/g)].map(([, path]) => (path.startsWith('/') ? path : `/api/${path}`))
-  assert.deepEqual(Object.keys(openapi.paths).sort(), routes.filter((path) => !path.startsWith('/ws')).sort())
+  const source = ['http', 'api/mod']
+    .map((name) => readFileSync(`relay/src/${name}.rs`, 'utf8'))
+    .join('')
+  const routes = [...source.matchAll(/\("([^"]+)", (?:get|post)\(/g)].map(([, path]) =>
+    path.startsWith('/') ? path : `/api/${path}`,
+  )
+  assert.deepEqual(
+    Object.keys(openapi.paths).sort(),
+    routes.filter((path) => !path.startsWith('/ws')).sort(),
+  )
 })
 
 it('describes the outcomes of a perform, events and storage failures', async (t) => {
@@ -26,18 +33,33 @@ it('describes the outcomes of a perform, events and storage failures', async (t)
     [{ body: { method: 'noop' }, headers }, 422],
     [{ body: { method: 'bonk' } }, 422],
     [{ body: { method: 'noop', timeout: 1 }, room: 'no judge' }, 503],
-  ]) assert.equal((await call(server, PERFORM, { token, ...request })).status, status)
+  ])
+    assert.equal((await call(server, PERFORM, { token, ...request })).status, status)
   assert.equal((await call(server, 'GET /api/rooms/{room}', { token })).body.actions.length, 1)
 
-  const stream = await call(server, 'GET /api/rooms/{room}/actions', { token, query: { after: '0.0' } })
+  const stream = await call(server, 'GET /api/rooms/{room}/actions', {
+    token,
+    query: { after: '0.0' },
+  })
   const action = /data: (.*"action".*)\n/
   let events = ''
   for await (const chunk of stream.body.body) if (action.test((events += Buffer.from(chunk)))) break
   conforms(schemas.Action, JSON.parse(action.exec(events)[1]))
 
   rmSync(`${server.cwd}/conflux-data/rooms.sqlite`)
-  for (const path of ['/healthz', '/readyz', '/api/rooms', '/api/rooms/{room}', '/api/rooms/{room}/info', '/api/rooms/{room}/state', '/api/rooms/{room}/actions']) {
+  for (const path of [
+    '/healthz',
+    '/readyz',
+    '/api/rooms',
+    '/api/rooms/{room}',
+    '/api/rooms/{room}/info',
+    '/api/rooms/{room}/state',
+    '/api/rooms/{room}/actions',
+  ]) {
     assert.equal((await call(server, `GET ${path}`, { token })).status, 503, path)
   }
-  assert.equal((await call(server, 'POST /api/revocations', { token, body: { sub: 'ada' } })).code, 'STORAGE_FAILED')
+  assert.equal(
+    (await call(server, 'POST /api/revocations', { token, body: { sub: 'ada' } })).code,
+    'STORAGE_FAILED',
+  )
 })

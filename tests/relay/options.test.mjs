@@ -11,34 +11,65 @@ import { eventually, folderWith, relay, secret, visit } from './support.mjs'
 it('understands each spelling of an origin', async (t) => {
   const app = 'https://app.example.org'
   for (const [typed, origin = app] of [
-    [`${app}/`], ['HTTPS://App.Example.org'], [`${app}:443`], ['app.example.org'], [`${app}/board?x=1`], [` ${app}\n`], [`"${app}"`],
-    [`https://other.example, ${app},`], [`"https://other.example,${app}"`], ['localhost:5173', 'http://localhost:5173'],
-    ['https://bücher.example', 'https://xn--bcher-kva.example'], ['capacitor://localhost', 'capacitor://localhost'],
+    [`${app}/`],
+    ['HTTPS://App.Example.org'],
+    [`${app}:443`],
+    ['app.example.org'],
+    [`${app}/board?x=1`],
+    [` ${app}\n`],
+    [`"${app}"`],
+    [`https://other.example, ${app},`],
+    [`"https://other.example,${app}"`],
+    ['localhost:5173', 'http://localhost:5173'],
+    ['https://bücher.example', 'https://xn--bcher-kva.example'],
+    ['capacitor://localhost', 'capacitor://localhost'],
   ]) {
     const server = await relay(t, ['--memory', '--allow-origin', typed])
-    const status = async (origin) => (await server.request('/ws?room=r', { headers: { origin } })).status
+    const status = async (origin) =>
+      (await server.request('/ws?room=r', { headers: { origin } })).status
     assert.equal(await status(origin), 200, typed)
-    for (const other of ['http://app.example.org', `${app}:8443`, `${app}.example.com`, 'null']) assert.equal(await status(other), 403, typed)
+    for (const other of ['http://app.example.org', `${app}:8443`, `${app}.example.com`, 'null'])
+      assert.equal(await status(other), 403, typed)
   }
 })
 
 it('refuses a value that cannot work, and names its flag', async (t) => {
   for (const [flag, ...values] of [
-    ['--allow-origin', 'https://*.example.org', 'https://a.example https://b.example', 'https//a.example', 'wss://a.example'],
+    [
+      '--allow-origin',
+      'https://*.example.org',
+      'https://a.example https://b.example',
+      'https//a.example',
+      'wss://a.example',
+    ],
     ['--idle-timeout', '0', 'inf', 'NaN', '4,5'],
     ['--ping-interval', '0', 'inf'],
     ['--proxy', 'balancer', '10.0.0.0/33'],
     ['--data', 'postgres://127.0.0.1/rooms'],
     ['--bus', 'redis://127.0.0.1'],
-    ...['connections', 'per-address', 'message', 'queue', 'ahead', 'guests', 'room', 'rooms'].map((name) => [`--max-${name}`, '0', '1,000']),
-  ]) for (const value of values) await assert.rejects(relay(t, [flag, value]), new RegExp(`rror: .*${flag}`), `${flag} ${value}`)
-  assert.deepEqual(await visit(t, await relay(t, ['--idle-timeout', '1e300', '--log-format', 'JSON']), [1]), [1])
+    ...['connections', 'per-address', 'message', 'queue', 'ahead', 'guests', 'room', 'rooms'].map(
+      (name) => [`--max-${name}`, '0', '1,000'],
+    ),
+  ])
+    for (const value of values)
+      await assert.rejects(
+        relay(t, [flag, value]),
+        new RegExp(`rror: .*${flag}`),
+        `${flag} ${value}`,
+      )
+  assert.deepEqual(
+    await visit(t, await relay(t, ['--idle-timeout', '1e300', '--log-format', 'JSON']), [1]),
+    [1],
+  )
 })
 
 it('pings before a short --idle-timeout is over', async (t) => {
   const server = await relay(t, ['--idle-timeout', '2'])
   const socket = new WebSocket(`${server.url}?room=r&id=a`)
-  assert.equal(await Promise.race(['ping', 'close'].map((name) => once(socket, name).then(() => name))), 'ping')
+  assert.equal(
+    await Promise.race(['ping', 'close'].map((name) => once(socket, name).then(() => name))),
+    'ping',
+  )
 })
 
 it('does not start with no rooms because CONFLUX_DATABASE is empty', async (t) => {
@@ -54,11 +85,22 @@ it('does not start with no rooms because CONFLUX_DATABASE is empty', async (t) =
 })
 
 it('reads times in milliseconds as milliseconds', async (t) => {
-  const server = await relay(t, ['--memory', '--auth-key', 'key'], { cwd: folderWith({ key: secret }) })
-  for (const [times, status] of [[{ exp: Date.now() - 600e3 }, 401], [{ exp: Date.now() + 600e3, nbf: Date.now() }, 200], [{ exp: 253402300799 }, 200]]) {
-    const text = [{ alg: 'HS256' }, { room: 'r', sub: 'a', role: 'read', ...times }].map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
+  const server = await relay(t, ['--memory', '--auth-key', 'key'], {
+    cwd: folderWith({ key: secret }),
+  })
+  for (const [times, status] of [
+    [{ exp: Date.now() - 600e3 }, 401],
+    [{ exp: Date.now() + 600e3, nbf: Date.now() }, 200],
+    [{ exp: 253402300799 }, 200],
+  ]) {
+    const text = [{ alg: 'HS256' }, { room: 'r', sub: 'a', role: 'read', ...times }]
+      .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+      .join('.')
     const authorization = `Bearer ${text}.${createHmac('sha256', secret).update(text).digest('base64url')}`
-    assert.equal((await server.request('/api/rooms/r', { headers: { authorization } })).status, status)
+    assert.equal(
+      (await server.request('/api/rooms/r', { headers: { authorization } })).status,
+      status,
+    )
   }
 })
 
@@ -76,7 +118,11 @@ it('is not ready while its data folder cannot be written', async (t) => {
 
 it('is ready after a room was imported into its unused folder', async (t) => {
   const server = await relay(t)
-  await server.command('room', 'import', path.resolve('tests/released/1e9ff57/relay-data/board.room'))
+  await server.command(
+    'room',
+    'import',
+    path.resolve('tests/released/1e9ff57/relay-data/board.room'),
+  )
   await eventually(async () => (await server.status('/readyz')) === 200)
 })
 

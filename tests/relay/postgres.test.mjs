@@ -5,8 +5,10 @@ import { RELEASES } from '../releases.mjs'
 import { pgDump, postgres, psql } from './servers.mjs'
 import { eventually, join, numbers, relay, visit } from './support.mjs'
 
-const on = (t, url, args = [], options) => relay(t, args, { env: { CONFLUX_DATABASE: url }, ...options })
-const connections = (name) => `FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE application_name = '${name}' AND datname = current_database()`
+const on = (t, url, args = [], options) =>
+  relay(t, args, { env: { CONFLUX_DATABASE: url }, ...options })
+const connections = (name) =>
+  `FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE application_name = '${name}' AND datname = current_database()`
 
 it('a relay on PostgreSQL', async (t) => {
   const server = await postgres(t)
@@ -22,7 +24,10 @@ it('a relay on PostgreSQL', async (t) => {
     await server.crash()
     await server.start()
     const { actions } = JSON.parse((await (await on(t, db.url)).request('/api/rooms/r')).text)
-    assert.deepEqual(actions.map(({ action }) => action), numbers(1, 30))
+    assert.deepEqual(
+      actions.map(({ action }) => action),
+      numbers(1, 30),
+    )
   })
 
   await test('reads connection strings as other tools write them', async (t, db) => {
@@ -33,7 +38,8 @@ it('a relay on PostgreSQL', async (t) => {
       `"${db.url}"`,
       `${db.url}?schema=public&connection_limit=5&pgbouncer=true`,
       `host=127.0.0.1 port=${server.port} user=admin password='a sslmode=b' dbname=${db.name} sslmode=allow`,
-    ]) assert.match((await (await on(t, url)).request('/api/rooms/r')).text, /"action":1/, url)
+    ])
+      assert.match((await (await on(t, url)).request('/api/rooms/r')).text, /"action":1/, url)
     assert.deepEqual(await visit(t, await on(t, `${db.url}?schema=My%20App`), [2, 3]), [2, 3])
     assert.equal(await db.sql('SELECT name FROM "My App".conflux_rooms'), 'r')
     const url = db.url.replace('admin', 'admin:hunter2')
@@ -44,25 +50,43 @@ it('a relay on PostgreSQL', async (t) => {
       [`jdbc:${url}?ssl=true`, /must look like postgres:/],
       [`DATABASE_URL=${url}`, /must look like postgres:/],
       [url.replace('hunter2', 'a@hunter2'), /%40/],
-    ]) await assert.rejects(on(t, wrong), ({ message }) => cause.test(message) && !message.includes('hunter2'))
+    ])
+      await assert.rejects(
+        on(t, wrong),
+        ({ message }) => cause.test(message) && !message.includes('hunter2'),
+      )
   })
 
   await test('encrypts by default, and verifies the certificate on request', async (t, db) => {
     const url = `host=localhost hostaddr=127.0.0.1 port=${server.port} user=admin dbname=${db.name}`
     const roots = `sslrootcert=${server.tls.crt}`
-    for (const [name, more, ssl] of [['a', '', 't'], ['b', 'sslmode=disable', 'f'], ['c', 'sslmode=no-verify', 't'], ['d', `sslmode=verify-full ${roots}`, 't']]) {
+    for (const [name, more, ssl] of [
+      ['a', '', 't'],
+      ['b', 'sslmode=disable', 'f'],
+      ['c', 'sslmode=no-verify', 't'],
+      ['d', `sslmode=verify-full ${roots}`, 't'],
+    ]) {
       await on(t, `${url} application_name=${name} ${more}`)
       assert.equal(await db.sql(`SELECT DISTINCT ssl ${connections(name)}`), ssl, more)
     }
-    await relay(t, ['--database', `${url} sslmode=require`], { env: { SSL_CERT_FILE: server.tls.crt } })
+    await relay(t, ['--database', `${url} sslmode=require`], {
+      env: { SSL_CERT_FILE: server.tls.crt },
+    })
     await assert.rejects(on(t, `${url} sslmode=require`), /certificate/)
     await assert.rejects(on(t, `${db.url}?sslmode=verify-full&${roots}`), /not valid for name/)
   })
 
   await test('names the GRANT that is missing', async (t, db) => {
-    await db.sql('CREATE USER app', `GRANT ALL ON DATABASE ${db.name} TO app`, 'REVOKE CREATE ON SCHEMA public FROM PUBLIC')
+    await db.sql(
+      'CREATE USER app',
+      `GRANT ALL ON DATABASE ${db.name} TO app`,
+      'REVOKE CREATE ON SCHEMA public FROM PUBLIC',
+    )
     const url = db.url.replace('admin', 'app')
-    for (const next of ['REVOKE DELETE ON conflux_records FROM app', 'REVOKE CREATE ON SCHEMA public FROM app']) {
+    for (const next of [
+      'REVOKE DELETE ON conflux_records FROM app',
+      'REVOKE CREATE ON SCHEMA public FROM app',
+    ]) {
       const { message } = await on(t, url).catch((error) => error)
       await db.sql(/run `(GRANT .*)`/.exec(message)[1])
       await on(t, url)
@@ -82,7 +106,10 @@ it('a relay on PostgreSQL', async (t) => {
     await assert.rejects(on(t, db.url), /does not allow writes/)
     assert.equal(await running.metric('dependency_up{dependency="storage"}'), 0)
     // The second request leaves a read-only connection in the pool.
-    assert.deepEqual([await running.status('/readyz'), await running.status('/healthz')], [503, 200])
+    assert.deepEqual(
+      [await running.status('/readyz'), await running.status('/healthz')],
+      [503, 200],
+    )
     await server.sql(`ALTER DATABASE ${db.name} RESET default_transaction_read_only`)
     await pending
     await eventually(async () => (await running.status('/readyz')) === 200)
@@ -102,10 +129,14 @@ it('a relay on PostgreSQL', async (t) => {
   await test('leaves no setting behind in PgBouncer', async (t, db) => {
     await db.sql(`ALTER DATABASE ${db.name} SET synchronous_commit = off`, 'CREATE SCHEMA rooms')
     const url = await server.pooler(t, db)
-    const settings = () => psql(url, 'SELECT pg_backend_pid()', 'SELECT name, setting FROM pg_settings')
+    const settings = () =>
+      psql(url, 'SELECT pg_backend_pid()', 'SELECT name, setting FROM pg_settings')
     const before = await settings()
     const running = await on(t, `${url}?schema=rooms`)
-    for (const state of await Promise.all(['a', 'b', 'c'].map((room) => visit(t, running, numbers(1, 10), room)))) assert.deepEqual(state, numbers(1, 10))
+    for (const state of await Promise.all(
+      ['a', 'b', 'c'].map((room) => visit(t, running, numbers(1, 10), room)),
+    ))
+      assert.deepEqual(state, numbers(1, 10))
     assert.equal(await settings(), before)
   })
 
@@ -119,7 +150,9 @@ it('a relay on PostgreSQL', async (t) => {
     await Promise.all(numbers(1, 12).map((room) => visit(t, running, [1], String(room))))
     await running.logged(/waiting for a free database connection/)
     assert.equal(await running.metric('room_failures_total'), 0)
-    await eventually(async () => (await db.sql(`SELECT count(*) ${connections('conflux-relay')}`)) === '1')
+    await eventually(
+      async () => (await db.sql(`SELECT count(*) ${connections('conflux-relay')}`)) === '1',
+    )
   })
 
   await test('opens no more than --database-connections', async (t, db) => {
@@ -131,7 +164,15 @@ it('a relay on PostgreSQL', async (t) => {
   await test('does not serve its backups', async (t, db) => {
     const running = await on(t, db.url, ['--static-dir', '.'])
     for (const format of ['plain', 'custom']) {
-      await pgDump('--table', 'conflux_*', '--format', format, '--file', `${running.cwd}/${format}`, db.url)
+      await pgDump(
+        '--table',
+        'conflux_*',
+        '--format',
+        format,
+        '--file',
+        `${running.cwd}/${format}`,
+        db.url,
+      )
       assert.equal(await running.status(`/${format}`), 404)
     }
   })
@@ -139,28 +180,42 @@ it('a relay on PostgreSQL', async (t) => {
   /** The relay `binary` writes the rooms, and keeps running during the repair. */
   const migrates = (binary) => async (t, db) => {
     const large = (count) => numbers(1, count).map((number) => String(number).repeat(150_000))
-    // Each room's histories, in the order in which they were written. The large ones have snapshots.
-    const rooms = { a: [numbers(1, 5), [6, 7]], B: [[1, 2], numbers(3, 9)], c: [large(8), [1, 2]], D: [large(4), numbers(1, 30)], e: [[1, 2]], F: [[3]] }
+    // Each room's histories, in the order in which they were written. The large ones have
+    // snapshots.
+    const rooms = {
+      a: [numbers(1, 5), [6, 7]],
+      B: [[1, 2], numbers(3, 9)],
+      c: [large(8), [1, 2]],
+      D: [large(4), numbers(1, 30)],
+      e: [[1, 2]],
+      F: [[3]],
+    }
     const write = async ({ url }, which) => {
       const old = await on(t, url, [], { binary })
       for (const [room, { [which]: history }] of Object.entries(rooms)) {
         // Each visit starts an epoch, at the same index in both histories.
-        if (history) for (const part of [history.slice(0, 1), history.slice(1)]) await visit(t, old, part, room)
+        if (history)
+          for (const part of [history.slice(0, 1), history.slice(1)])
+            await visit(t, old, part, room)
       }
       await old.stop('SIGTERM')
     }
     const other = await server.database()
     await Promise.all([write(db, 0), write(other, 1)])
     const second = await on(t, db.url, [], { binary })
-    // What a new C library does: the indexes have another order than their collation, and miss duplicates.
+    // What a new C library does: the indexes have another order than their collation, and miss
+    // duplicates.
     const english = "(SELECT oid FROM pg_collation WHERE collname = 'en-x-icu')"
     const tables = 'conflux_(rooms|records|snapshots|chunks)'
-    const setIndexes = (change) => `UPDATE pg_index SET ${change} WHERE indrelid::regclass::text ~ '${tables}'`
+    const setIndexes = (change) =>
+      `UPDATE pg_index SET ${change} WHERE indrelid::regclass::text ~ '${tables}'`
     await pgDump('--data-only', '--table', tables, '--file', `${second.cwd}/rows`, other.url)
     await db.sql(setIndexes('indisunique = false'), `\\i ${second.cwd}/rows`)
     await db.sql(
       `ALTER DATABASE ${db.name} SET enable_seqscan = off`,
-      setIndexes(`indisunique = true, indcollation = regexp_replace(indcollation::text, '^\\d+', ${english}::text)::oidvector`),
+      setIndexes(
+        `indisunique = true, indcollation = regexp_replace(indcollation::text, '^\\d+', ${english}::text)::oidvector`,
+      ),
       `UPDATE pg_attribute SET attcollation = ${english} WHERE attcollation <> 0 AND attrelid::regclass::text ~ '${tables}'`,
     )
     await assert.rejects(db.sql('REINDEX TABLE conflux_rooms'), /could not create unique index/)
@@ -169,12 +224,17 @@ it('a relay on PostgreSQL', async (t) => {
     await repaired.logged(/migrated the text keys/)
     assert.deepEqual(await visit(t, second, [1], 'new'), [1])
     await second.stop('SIGTERM')
-    assert.equal(await db.sql(`SELECT count(*) FROM pg_index WHERE indcollation[0] = ${english}`), '0')
+    assert.equal(
+      await db.sql(`SELECT count(*) FROM pg_index WHERE indcollation[0] = ${english}`),
+      '0',
+    )
     for (const [room, histories] of Object.entries(rooms)) {
       const [longer, shorter] = histories.toSorted((a, b) => b.length - a.length)
       assert.deepEqual(await visit(t, repaired, [], room), longer, room)
       if (!shorter) continue
-      const [, file] = await repaired.logged(new RegExp(`two histories.* exported to (\\S+) room="${room}"`))
+      const [, file] = await repaired.logged(
+        new RegExp(`two histories.* exported to (\\S+) room="${room}"`),
+      )
       await repaired.command('room', 'import', file, '--name', `${room}2`, '--database', db.url)
       assert.deepEqual(await visit(t, repaired, [], `${room}2`), shorter, room)
     }

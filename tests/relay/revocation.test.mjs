@@ -13,14 +13,21 @@ import { eventually, join, numbers, run, secret } from './support.mjs'
 const { signToken } = createRequire(`${packageDir}/package.json`)('conflux-wasm/server')
 const now = () => Date.now() / 1000
 const user = (sub, claims) => sign({ sub, roomPrefix: '', ...claims })
-const read = async (server, token, room) => (await call(server, 'GET /api/rooms/{room}', { token, room })).status
+const read = async (server, token, room) =>
+  (await call(server, 'GET /api/rooms/{room}', { token, room })).status
 const nextError = (node) => new Promise((resolve) => node.on('error', resolve))
 
-/** Revokes at the first relay while the user has a socket and a stream at each. Returns the revoked token. */
+/**
+ * Revokes at the first relay while the user has a socket and a stream at each. Returns the revoked
+ * token.
+ */
 const removes = async (t, servers, sub = 'ada') => {
   const [token, ends, unaffected] = [user(sub), [], []]
   for (const server of servers) {
-    const [socket, stream] = [await enter(t, server, token), await call(server, 'GET /api/rooms/{room}/actions', { token })]
+    const [socket, stream] = [
+      await enter(t, server, token),
+      await call(server, 'GET /api/rooms/{room}/actions', { token }),
+    ]
     assert.equal(socket.outcome, 'open')
     ends.push(Promise.all([socket.closed, stream.body.text()]))
     unaffected.push(await enter(t, server, token, 'doc-10'), await enter(t, server, user('other')))
@@ -31,8 +38,14 @@ const removes = async (t, servers, sub = 'ada') => {
   t.diagnostic(`closed after ${Math.round(performance.now() - started)} ms`)
   for (const socket of unaffected) assert.equal(await socket.probe(), 'open')
   for (const server of servers) {
-    assert.deepEqual([await read(server, token), (await enter(t, server, token)).outcome], [401, 4401])
-    assert.deepEqual([await read(server, user(sub)), (await enter(t, server, user(sub))).outcome], [200, 'open'])
+    assert.deepEqual(
+      [await read(server, token), (await enter(t, server, token)).outcome],
+      [401, 4401],
+    )
+    assert.deepEqual(
+      [await read(server, user(sub)), (await enter(t, server, user(sub))).outcome],
+      [200, 'open'],
+    )
   }
   return token
 }
@@ -40,10 +53,13 @@ const removes = async (t, servers, sub = 'ada') => {
 it('a revocation', async (t) => {
   const server = await secured(t, ['--memory'])
 
-  await t.test('closes the sockets and streams of one user in one room, and is logged', async (t) => {
-    await removes(t, [server])
-    await server.logged(/revoked sub="ada" claim="room" rooms="doc-1"/)
-  })
+  await t.test(
+    'closes the sockets and streams of one user in one room, and is logged',
+    async (t) => {
+      await removes(t, [server])
+      await server.logged(/revoked sub="ada" claim="room" rooms="doc-1"/)
+    },
+  )
 
   await t.test("applies to a room, a prefix, or all rooms of the judge's token", async () => {
     for (const [sub, scope, claims, expected] of [
@@ -55,7 +71,13 @@ it('a revocation', async (t) => {
     ]) {
       const token = user(String(sub))
       await revoke(server, { sub, ...scope }, judgeToken(claims))
-      assert.deepEqual(await Promise.all(['doc-1', 'doc-10', 'doc-*', 'game'].map((room) => read(server, token, room))), expected, `${sub}`)
+      assert.deepEqual(
+        await Promise.all(
+          ['doc-1', 'doc-10', 'doc-*', 'game'].map((room) => read(server, token, room)),
+        ),
+        expected,
+        `${sub}`,
+      )
     }
   })
 
@@ -67,7 +89,12 @@ it('a revocation', async (t) => {
       [judgeToken({ roomPrefix: 'doc-' }), { roomPrefix: 'doc' }, 403],
       [removed, {}, 401],
       [removed, { room: 'doc-2' }, 200],
-    ]) assert.equal((await call(server, 'POST /api/revocations', { token, body: { sub: 'victim', ...scope } })).status, status)
+    ])
+      assert.equal(
+        (await call(server, 'POST /api/revocations', { token, body: { sub: 'victim', ...scope } }))
+          .status,
+        status,
+      )
     assert.equal(await read(server, victim), 200)
   })
 
@@ -93,7 +120,8 @@ it('a revocation', async (t) => {
     const ahead = Math.round(now()) + 30
     assert.equal(await revoke(server, { sub: 'iat' }, judgeToken({ iat: ahead })), ahead)
     await revoke(server, { sub: 'iat' })
-    for (const iat of [undefined, now() + 1, ahead, ahead * 1000, ahead + 3600]) assert.equal(await read(server, user('iat', { iat })), 401, `${iat}`)
+    for (const iat of [undefined, now() + 1, ahead, ahead * 1000, ahead + 3600])
+      assert.equal(await read(server, user('iat', { iat })), 401, `${iat}`)
     assert.equal(await read(server, user('iat', { iat: ahead + 0.001 })), 200)
   })
 
@@ -109,15 +137,27 @@ it('a revocation', async (t) => {
 
   await t.test('ends a request whose body is still arriving', async () => {
     const headers = { authorization: `Bearer ${user('slow')}`, expect: '100-continue' }
-    const request = http.request(`http://${server.address}/api/rooms/doc-1/perform`, { method: 'POST', headers, agent: false })
+    const request = http.request(`http://${server.address}/api/rooms/doc-1/perform`, {
+      method: 'POST',
+      headers,
+      agent: false,
+    })
     await once(request, 'continue')
-    const [[response]] = await Promise.all([once(request, 'response'), revoke(server, { sub: 'slow' })])
+    const [[response]] = await Promise.all([
+      once(request, 'response'),
+      revoke(server, { sub: 'slow' }),
+    ])
     assert.equal(response.statusCode, 401)
     request.destroy()
   })
 
   await t.test('drops an HTTP perform that is waiting for a judge', async (t) => {
-    const request = { token: user('held'), room: 'held', headers: { 'Idempotency-Key': 'k' }, body: { method: 'append', args: [1], timeout: 60_000 } }
+    const request = {
+      token: user('held'),
+      room: 'held',
+      headers: { 'Idempotency-Key': 'k' },
+      body: { method: 'append', args: [1], timeout: 60_000 },
+    }
     const twice = [1, 2].map(() => call(server, 'POST /api/rooms/{room}/perform', request))
     assert.equal((await Promise.race(twice)).code, 'RUNNING')
     await revoke(server, { sub: 'held' })
@@ -127,31 +167,46 @@ it('a revocation', async (t) => {
     assert.deepEqual(node.getState(), [2])
   })
 
-  await t.test('stops a page with a fixed token, and pauses one with a token function', async (t) => {
-    const [room, trusted] = ['pages', await judge(t, server, 'pages')]
-    let token = user('page')
-    const [fixed, renewing] = [join(t, server, { room, token }), join(t, server, { room, token: () => token })]
-    await Promise.all([fixed.read(), renewing.read()])
-    const errors = [fixed, renewing].map(nextError)
-    await revoke(server, { sub: 'page' })
-    for (const { code, message } of await Promise.all(errors)) assert.match(`${code} ${message}`, /^UNAUTHORIZED .*the token was revoked/)
-    await assert.rejects(fixed.perform('append', ['never']))
-    const pending = renewing.perform('append', ['later'])
-    await trusted.perform('append', ['private'])
-    assert.deepEqual(renewing.getState(), [])
-    token = user('page')
-    await pending
-    assert.deepEqual(renewing.getState(), ['private', 'later'])
-  })
+  await t.test(
+    'stops a page with a fixed token, and pauses one with a token function',
+    async (t) => {
+      const [room, trusted] = ['pages', await judge(t, server, 'pages')]
+      let token = user('page')
+      const [fixed, renewing] = [
+        join(t, server, { room, token }),
+        join(t, server, { room, token: () => token }),
+      ]
+      await Promise.all([fixed.read(), renewing.read()])
+      const errors = [fixed, renewing].map(nextError)
+      await revoke(server, { sub: 'page' })
+      for (const { code, message } of await Promise.all(errors))
+        assert.match(`${code} ${message}`, /^UNAUTHORIZED .*the token was revoked/)
+      await assert.rejects(fixed.perform('append', ['never']))
+      const pending = renewing.perform('append', ['later'])
+      await trusted.perform('append', ['private'])
+      assert.deepEqual(renewing.getState(), [])
+      token = user('page')
+      await pending
+      assert.deepEqual(renewing.getState(), ['private', 'later'])
+    },
+  )
 
   await t.test('with the documented command demotes a connected page', async (t) => {
-    const { code } = (await snippets('docs/keys.md', 'sh')).find(({ name }) => name === 'Revoking access')
+    const { code } = (await snippets('docs/keys.md', 'sh')).find(
+      ({ name }) => name === 'Revoking access',
+    )
     let role = 'write'
-    const page = join(t, server, { room: 'doc-1', token: () => signToken({ key: secret, room: 'doc-1', sub: 'ada', role }) })
+    const page = join(t, server, {
+      room: 'doc-1',
+      token: () => signToken({ key: secret, room: 'doc-1', sub: 'ada', role }),
+    })
     await Promise.all([judge(t, server, 'doc-1'), page.perform('append', [1])])
     role = 'read'
     const env = { PATH: process.env.PATH, JUDGE_TOKEN: judgeToken() }
-    await Promise.all([nextError(page), run('sh', ['-c', code.replace('localhost:8080', server.address)], { env })])
+    await Promise.all([
+      nextError(page),
+      run('sh', ['-c', code.replace('localhost:8080', server.address)], { env }),
+    ])
     await page.read()
     await assert.rejects(page.perform('append', [2]), { code: 'FORBIDDEN' })
   })
@@ -175,7 +230,14 @@ it('a revocation in SQLite survives a crash, a backup and the deletion of its ro
   await first.command('room', 'delete', 'doc-1')
   for (const args of [[], ['--data', 'copy']]) {
     const next = await secured(t, args, { cwd: first.cwd })
-    assert.deepEqual([(await enter(t, next, token)).outcome, await read(next, token), await read(next, token, 'doc-10')], [4401, 401, 200])
+    assert.deepEqual(
+      [
+        (await enter(t, next, token)).outcome,
+        await read(next, token),
+        await read(next, token, 'doc-10'),
+      ],
+      [4401, 401, 200],
+    )
   }
 })
 
@@ -213,7 +275,10 @@ it('a revocation in PostgreSQL', async (t) => {
     const [token, fresh] = [user('unread'), await start(t)]
     await revoke(one, { sub: 'unread' })
     await db.sql('ALTER TABLE conflux_about RENAME TO away')
-    assert.deepEqual([await read(fresh, token), (await enter(t, fresh, token)).outcome], [503, 4500])
+    assert.deepEqual(
+      [await read(fresh, token), (await enter(t, fresh, token)).outcome],
+      [503, 4500],
+    )
     await db.sql('ALTER TABLE away RENAME TO conflux_about')
     assert.equal(await read(fresh, token), 401)
   })
@@ -227,12 +292,22 @@ it('a revocation in PostgreSQL', async (t) => {
 })
 
 for (const { name, skip, relay } of RELEASES) {
-  it(`a revocation does not disturb a relay of ${name} that has created the tables and owns the room`, { skip }, async (t) => {
-    const [db, bus] = await Promise.all([postgres(t).then((server) => server.database()), redis(t)])
-    const start = (binary) => secured(t, ['--database', db.url, '--bus', bus.url], { binary })
-    const trusted = await judge(t, await start(relay), 'doc-1')
-    await removes(t, await Promise.all([start(), start()]), 'ann')
-    await join(t, await start(relay), { room: 'doc-1', token: sign({ room: 'doc-1' }) }).perform('append', [1])
-    await until([trusted], () => trusted.getState().length === 1)
-  })
+  it(
+    `a revocation does not disturb a relay of ${name} that has created the tables and owns the room`,
+    { skip },
+    async (t) => {
+      const [db, bus] = await Promise.all([
+        postgres(t).then((server) => server.database()),
+        redis(t),
+      ])
+      const start = (binary) => secured(t, ['--database', db.url, '--bus', bus.url], { binary })
+      const trusted = await judge(t, await start(relay), 'doc-1')
+      await removes(t, await Promise.all([start(), start()]), 'ann')
+      await join(t, await start(relay), { room: 'doc-1', token: sign({ room: 'doc-1' }) }).perform(
+        'append',
+        [1],
+      )
+      await until([trusted], () => trusted.getState().length === 1)
+    },
+  )
 }

@@ -12,7 +12,11 @@ it('relays that share a database', async (t) => {
   const test = (name, body) =>
     t.test(name, async (t) => {
       const db = await server.database()
-      await body(t, (bus, env) => relay(t, [], { env: { CONFLUX_DATABASE: db.url, CONFLUX_BUS: bus, ...env } }), db)
+      await body(
+        t,
+        (bus, env) => relay(t, [], { env: { CONFLUX_DATABASE: db.url, CONFLUX_BUS: bus, ...env } }),
+        db,
+      )
     })
   const shareRoom = async (t, one, other) => {
     await join(t, one).perform('append', [1])
@@ -26,18 +30,52 @@ it('relays that share a database', async (t) => {
 
   await test('meet over TLS', async (t, start) => {
     const [{ key, crt }, port] = [await certificate(), await freePort()]
-    const bus = await redis(t, ['--tls-port', port, '--tls-cert-file', crt, '--tls-key-file', key, '--tls-auth-clients', 'no'])
-    await shareRoom(t, await start(bus.url), await start(`rediss://localhost:${port}`, { SSL_CERT_FILE: crt }))
+    const bus = await redis(t, [
+      '--tls-port',
+      port,
+      '--tls-cert-file',
+      crt,
+      '--tls-key-file',
+      key,
+      '--tls-auth-clients',
+      'no',
+    ])
+    await shareRoom(
+      t,
+      await start(bus.url),
+      await start(`rediss://localhost:${port}`, { SSL_CERT_FILE: crt }),
+    )
   })
 
   await test('are not ready while the bus refuses them, and log the reason once', async (t, start) => {
     const bus = await redis(t)
-    await bus.cli('ACL', 'SETUSER', 'relay', 'on', '>right', '+publish', '+subscribe', 'resetchannels')
-    const relays = [await start(bus.url.replace('//', '//relay:hunter2@')), await start(bus.url.replace('//', '//relay:right@'))]
-    await eventually(async () => /total_connections_received:(\d+)/.exec(await bus.cli('INFO'))[1] > 40)
+    await bus.cli(
+      'ACL',
+      'SETUSER',
+      'relay',
+      'on',
+      '>right',
+      '+publish',
+      '+subscribe',
+      'resetchannels',
+    )
+    const relays = [
+      await start(bus.url.replace('//', '//relay:hunter2@')),
+      await start(bus.url.replace('//', '//relay:right@')),
+    ]
+    await eventually(
+      async () => /total_connections_received:(\d+)/.exec(await bus.cli('INFO'))[1] > 40,
+    )
     for (const each of relays) {
-      assert.deepEqual([await each.status('/readyz'), await each.status('/healthz'), await each.metric(BUS_UP)], [503, 200, 0])
-      assert.equal(each.log.match(/cannot use the bus.*(password|permission)/gi)?.length, 1, each.log)
+      assert.deepEqual(
+        [await each.status('/readyz'), await each.status('/healthz'), await each.metric(BUS_UP)],
+        [503, 200, 0],
+      )
+      assert.equal(
+        each.log.match(/cannot use the bus.*(password|permission)/gi)?.length,
+        1,
+        each.log,
+      )
       assert.ok(!each.log.includes('hunter2'))
     }
     await bus.cli('ACL', 'SETUSER', 'relay', '>hunter2', '&conflux:*')
@@ -61,18 +99,25 @@ it('relays that share a database', async (t) => {
     assert.equal(await good.metric(BUS_UP), 0)
     assert.deepEqual(await visit(t, good, [1]), [1])
     await redis(t, [], bus.port)
-    await eventually(async () => (await good.metric(BUS_UP)) === 1 && (await lost.status('/readyz')) === 503)
+    await eventually(
+      async () => (await good.metric(BUS_UP)) === 1 && (await lost.status('/readyz')) === 503,
+    )
   })
 
   await test('gather the nodes of a fixed cluster on one relay, and report the wrong one', async (t, start) => {
     const [relays, port] = [[await start(''), await start('')], await freePort()]
-    await nginx(t, `
+    await nginx(
+      t,
+      `
       upstream relays { ${relays.map(({ address }) => `server ${address};`).join(' ')} }
       server {
         listen 127.0.0.1:${port};
         location / { proxy_pass http://relays; proxy_http_version 1.1; proxy_set_header Upgrade $http_upgrade; proxy_set_header Connection upgrade; }
-      }`)
-    const nodes = ['a', 'b', 'c'].map((id) => join(t, { url: `ws://127.0.0.1:${port}/ws` }, {}, { id, clusterSize: 3 }))
+      }`,
+    )
+    const nodes = ['a', 'b', 'c'].map((id) =>
+      join(t, { url: `ws://127.0.0.1:${port}/ws` }, {}, { id, clusterSize: 3 }),
+    )
     const error = await new Promise((resolve) => nodes.forEach((node) => node.on('error', resolve)))
     assert.match(error.message, /another relay has this cluster/)
     await Promise.all(nodes.map((node) => node.perform('append', [1])))

@@ -9,17 +9,30 @@ import { eventually, folderWith, relay } from './support.mjs'
 export const { signToken } = await import(pathToFileURL(path.join(packageDir, 'server.js')).href)
 
 export const newSecret = () => crypto.randomBytes(32).toString('hex')
-export const pem = (key) => key.export({ type: key.type === 'public' ? 'spki' : 'pkcs8', format: 'pem' })
+export const pem = (key) =>
+  key.export({ type: key.type === 'public' ? 'spki' : 'pkcs8', format: 'pem' })
 export const jwk = (key, more) => ({ ...key.export({ format: 'jwk' }), ...more })
 export const jwks = (...keys) => JSON.stringify({ keys })
 
-/** Goes through PEM, because Node.js 20 can deadlock when it exports a generated KeyObject as a JWK. */
+/**
+ * Goes through PEM, because Node.js 20 can deadlock when it exports a generated KeyObject as a JWK.
+ */
 export const newPair = (type, options) => {
-  const encodings = { publicKeyEncoding: { type: 'spki', format: 'pem' }, privateKeyEncoding: { type: 'pkcs8', format: 'pem' } }
+  const encodings = {
+    publicKeyEncoding: { type: 'spki', format: 'pem' },
+    privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
+  }
   const { publicKey, privateKey } = crypto.generateKeyPairSync(type, { ...options, ...encodings })
-  return { publicKey: crypto.createPublicKey(publicKey), privateKey: crypto.createPrivateKey(privateKey) }
+  return {
+    publicKey: crypto.createPublicKey(publicKey),
+    privateKey: crypto.createPrivateKey(privateKey),
+  }
 }
-export const pairs = { EdDSA: newPair('ed25519'), RS256: newPair('rsa', { modulusLength: 2048 }), ES256: newPair('ec', { namedCurve: 'P-256' }) }
+export const pairs = {
+  EdDSA: newPair('ed25519'),
+  RS256: newPair('rsa', { modulusLength: 2048 }),
+  ES256: newPair('ec', { namedCurve: 'P-256' }),
+}
 
 export const claims = { sub: 'ann', role: 'write', room: 'r' }
 export const token = (key, more) => signToken({ key, ...claims, ...more })
@@ -27,23 +40,39 @@ export const token = (key, more) => signToken({ key, ...claims, ...more })
 /** Signs with the key's own algorithm, whatever the header and the claims say. */
 export const rawToken = (key, header, more) => {
   const parts = [header, { ...claims, exp: Date.now() / 1000 + 600, ...more }]
-  const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
-  const signature = key.type === 'private'
-    ? crypto.sign(key.asymmetricKeyType === 'ed25519' ? null : 'sha256', Buffer.from(text), { key, dsaEncoding: 'ieee-p1363' })
-    : crypto.createHmac('sha256', key).update(text).digest()
+  const text = parts
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.')
+  const signature =
+    key.type === 'private'
+      ? crypto.sign(key.asymmetricKeyType === 'ed25519' ? null : 'sha256', Buffer.from(text), {
+          key,
+          dsaEncoding: 'ieee-p1363',
+        })
+      : crypto.createHmac('sha256', key).update(text).digest()
   return `${text}.${signature.toString('base64url')}`
 }
 
 /** Starts a relay with one `--auth-key` for each of these files. */
 export const relayWithKeys = async (t, files, args = [], options = {}) => {
   const keys = Object.keys(files).flatMap((name) => ['--auth-key', name])
-  const server = await relay(t, ['--memory', ...keys, ...args], { cwd: folderWith(files), ...options })
+  const server = await relay(t, ['--memory', ...keys, ...args], {
+    cwd: folderWith(files),
+    ...options,
+  })
   const reloads = () => server.log.match(/(tokens are verified with|keeping the old keys).*\n/g)
   return Object.assign(server, {
     reloads,
     statusOf: async (token, room = 'r') =>
-      (await server.request(`/api/rooms/${encodeURIComponent(room)}`, { headers: { authorization: `Bearer ${token}` } })).status,
-    /** Overwrites a key file, or calls a function with its path. Returns what the relay logs about it. */
+      (
+        await server.request(`/api/rooms/${encodeURIComponent(room)}`, {
+          headers: { authorization: `Bearer ${token}` },
+        })
+      ).status,
+    /**
+     * Overwrites a key file, or calls a function with its path. Returns what the relay logs about
+     * it.
+     */
     change(name, content) {
       const [file, count] = [path.join(server.cwd, name), reloads().length]
       if (typeof content === 'function') content(file)
@@ -52,7 +81,13 @@ export const relayWithKeys = async (t, files, args = [], options = {}) => {
         writeFileSync(`${file}.new`, content)
         renameSync(`${file}.new`, file)
       }
-      return eventually(() => reloads().slice(count).find((line) => line.includes(` ${name}`)), () => server.log)
+      return eventually(
+        () =>
+          reloads()
+            .slice(count)
+            .find((line) => line.includes(` ${name}`)),
+        () => server.log,
+      )
     },
   })
 }

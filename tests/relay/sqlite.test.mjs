@@ -7,7 +7,8 @@ import { RELEASES } from '../releases.mjs'
 import { join, numbers, relay, run, start, visit } from './support.mjs'
 
 const file = 'conflux-data/rooms.sqlite'
-const sql = ({ cwd }, statement) => run('sqlite3', ['-cmd', '.timeout 10000', file, statement], { cwd })
+const sql = ({ cwd }, statement) =>
+  run('sqlite3', ['-cmd', '.timeout 10000', file, statement], { cwd })
 
 /** Lets `disturb` run between two writes, kills the relay, and expects both writes. */
 const survives = async (t, disturb, options) => {
@@ -20,24 +21,38 @@ const survives = async (t, disturb, options) => {
 }
 
 it('loses nothing when sqlite3 reads the database', (t) =>
-  survives(t, async (server) => assert.equal(await sql(server, 'SELECT name FROM conflux_rooms'), 'r')))
+  survives(t, async (server) =>
+    assert.equal(await sql(server, 'SELECT name FROM conflux_rooms'), 'r'),
+  ))
 
 it('keeps its locks when the database is requested over HTTP', (t) =>
   survives(t, async (server) => {
     linkSync(path.join(server.cwd, file), path.join(server.cwd, 'hard.txt'))
     symlinkSync(file, path.join(server.cwd, 'soft.txt'))
-    for (const name of [file, `${file}-shm`, 'hard.txt', 'soft.txt']) assert.equal(await server.status(`/${name}`), 404)
+    for (const name of [file, `${file}-shm`, 'hard.txt', 'soft.txt'])
+      assert.equal(await server.status(`/${name}`), 404)
     await sql(server, 'SELECT name FROM conflux_rooms')
   }))
 
-const commands = ['backup copy', 'room list', 'room export r r.room', 'room import r.room --name other', 'room delete other']
+const commands = [
+  'backup copy',
+  'room list',
+  'room export r r.room',
+  'room import r.room --name other',
+  'room delete other',
+]
 
 for (const { name, skip, relay: binary } of [{ name: 'this build' }, ...RELEASES]) {
   it(`loses nothing when the commands run beside a relay of ${name}`, { skip }, (t) =>
-    survives(t, async (server) => {
-      for (const command of commands) await server.command(...command.split(' '))
-      assert.deepEqual(readdirSync(path.join(server.cwd, 'copy')), ['rooms.sqlite'])
-    }, { binary }))
+    survives(
+      t,
+      async (server) => {
+        for (const command of commands) await server.command(...command.split(' '))
+        assert.deepEqual(readdirSync(path.join(server.cwd, 'copy')), ['rooms.sqlite'])
+      },
+      { binary },
+    ),
+  )
 }
 
 it('has no command that removes the WAL of a relay without locks', async (t) => {
@@ -64,15 +79,26 @@ it('lists, exports and backs up rooms without the write lock', async (t) => {
 it('deletes a large room in several transactions, and finishes after an interruption', async (t) => {
   const server = await relay(t)
   await visit(t, server, [1])
-  await sql(server, `
+  await sql(
+    server,
+    `
     INSERT INTO conflux_rooms VALUES ('large', 0, 0, 200, 1, 0);
     INSERT INTO conflux_records SELECT 'large', value, zeroblob(100000) FROM generate_series(1, 200);
-    CREATE TRIGGER interrupt BEFORE DELETE ON conflux_records WHEN old.first = 150 BEGIN SELECT raise(ABORT, 'interrupted'); END`)
+    CREATE TRIGGER interrupt BEFORE DELETE ON conflux_records WHEN old.first = 150 BEGIN SELECT raise(ABORT, 'interrupted'); END`,
+  )
   await assert.rejects(server.command('room', 'delete', 'large'), /interrupted/)
-  const left = Number(await sql(server, "DROP TRIGGER interrupt; SELECT count(*) FROM conflux_records WHERE room = 'large'"))
+  const left = Number(
+    await sql(
+      server,
+      "DROP TRIGGER interrupt; SELECT count(*) FROM conflux_records WHERE room = 'large'",
+    ),
+  )
   assert.ok(left > 50 && left < 200, `${left} records are left`)
   await server.command('room', 'export', 'r', 'r.room')
-  await assert.rejects(server.command('room', 'import', 'r.room', '--name', 'large'), /being deleted/)
+  await assert.rejects(
+    server.command('room', 'import', 'r.room', '--name', 'large'),
+    /being deleted/,
+  )
   await server.command('room', 'delete', 'large')
   assert.ok(statSync(path.join(server.cwd, file)).size < 1e6)
   assert.deepEqual(await visit(t, server, [2], 'large'), [2])

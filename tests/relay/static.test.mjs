@@ -6,7 +6,8 @@ import { it } from 'node:test'
 import { folderWith, relay, run, secret, visit } from './support.mjs'
 
 const expectStatus = async (server, status, names) => {
-  for (const name of names.trim().split(/\s+/)) assert.equal(await server.status(name), status, name)
+  for (const name of names.trim().split(/\s+/))
+    assert.equal(await server.status(name), status, name)
 }
 
 it('serves the pages, and neither keys nor rooms under any name', async (t) => {
@@ -28,32 +29,66 @@ it('serves the pages, and neither keys nor rooms under any name', async (t) => {
   await first.command('backup', 'backup')
   await first.command('room', 'export', 'r', 'export.txt')
   await first.stop()
-  await run('sh', ['-ec', `
+  await run(
+    'sh',
+    [
+      '-ec',
+      `
     ln -s .pnpm/conflux-wasm@1 node_modules/conflux-wasm; ln -s conflux-data linked
     ln -s signing.txt soft.txt; ln signing.txt hard.txt; cp signing.txt copy.txt
     mkdir page; ln -s ../signing.txt page/index.html
     cp backup/rooms.sqlite monday.db; cp conflux-data/rooms.sqlite-wal monday.log; tar czf conflux-data.tgz conflux-data
     sqlite3 monday.db .dump > dump.txt; sqlite3 app.sqlite 'CREATE TABLE cities (name)'
-    openssl genpkey -algorithm ed25519 -out private.pem`], { cwd })
-  const args = ['--static-dir', '.', '--auth-key', 'signing.txt', '--forget-after', '90', '--archive', 'old']
+    openssl genpkey -algorithm ed25519 -out private.pem`,
+    ],
+    { cwd },
+  )
+  const args = [
+    '--static-dir',
+    '.',
+    '--auth-key',
+    'signing.txt',
+    '--forget-after',
+    '90',
+    '--archive',
+    'old',
+  ]
   for (const dotfiles of [false, true]) {
     const server = await relay(t, dotfiles ? [...args, '--serve-dotfiles'] : args, { cwd })
-    await expectStatus(server, 200, '/ /index.html /.well-known/security.txt /node_modules/conflux-wasm/browser.js /app.sqlite')
-    await expectStatus(server, dotfiles ? 200 : 404, '/.env /%2eenv /.git/config /.git%2Fconfig /.well-known/.env')
-    await expectStatus(server, 404, `
+    await expectStatus(
+      server,
+      200,
+      '/ /index.html /.well-known/security.txt /node_modules/conflux-wasm/browser.js /app.sqlite',
+    )
+    await expectStatus(
+      server,
+      dotfiles ? 200 : 404,
+      '/.env /%2eenv /.git/config /.git%2Fconfig /.well-known/.env',
+    )
+    await expectStatus(
+      server,
+      404,
+      `
       /signing.txt //signing.txt /./signing.txt /%73igning.txt /signing.txt/ /page/../signing.txt /signing.txt?x
       /soft.txt /hard.txt /copy.txt /page/ /Relay.KEY.old /other.key /private.pem
       /conflux-data/rooms.sqlite /conflux-data/rooms.sqlite-wal /conflux-data%2fnotes.txt /linked/notes.txt /old/notes.txt
-      /backup/rooms.sqlite /export.txt /monday.db /monday.log /dump.txt /conflux-data.tgz`)
+      /backup/rooms.sqlite /export.txt /monday.db /monday.log /dump.txt /conflux-data.tgz`,
+    )
     await server.stop()
   }
 })
 
 it('serves a site that shares its folder with the rooms', async (t) => {
-  const server = await relay(t, ['--static-dir', '.', '--data', '.'], { cwd: folderWith({ 'index.html': '', 'relay.key': secret }) })
+  const server = await relay(t, ['--static-dir', '.', '--data', '.'], {
+    cwd: folderWith({ 'index.html': '', 'relay.key': secret }),
+  })
   await visit(t, server, [1])
   await expectStatus(server, 200, '/')
-  await expectStatus(server, 404, '/rooms.sqlite /rooms.sqlite-wal /rooms.sqlite-shm /relay.lock /relay.key')
+  await expectStatus(
+    server,
+    404,
+    '/rooms.sqlite /rooms.sqlite-wal /rooms.sqlite-shm /relay.lock /relay.key',
+  )
 })
 
 it('serves a new release whose files have the same size and time', async (t) => {
@@ -64,11 +99,22 @@ it('serves a new release whose files have the same size and time', async (t) => 
   }
   release('one')
   const { etag } = (await server.request('/app.js')).headers
-  assert.equal((await server.request('/app.js', { headers: { 'if-none-match': `W/${etag}` } })).status, 304)
-  assert.equal((await server.request('/app.js', { headers: { 'if-range': etag, range: 'bytes=1-' } })).text, 'ne')
+  assert.equal(
+    (await server.request('/app.js', { headers: { 'if-none-match': `W/${etag}` } })).status,
+    304,
+  )
+  assert.equal(
+    (await server.request('/app.js', { headers: { 'if-range': etag, range: 'bytes=1-' } })).text,
+    'ne',
+  )
   const next = await relay(t, ['--static-dir', '.'], { cwd: server.cwd })
   release('two')
-  for (const headers of [{ 'if-none-match': etag }, { 'if-modified-since': new Date().toUTCString() }, { 'if-range': etag, range: 'bytes=1-' }]) {
-    for (const each of [server, next]) assert.equal((await each.request('/app.js', { headers })).text, 'two')
+  for (const headers of [
+    { 'if-none-match': etag },
+    { 'if-modified-since': new Date().toUTCString() },
+    { 'if-range': etag, range: 'bytes=1-' },
+  ]) {
+    for (const each of [server, next])
+      assert.equal((await each.request('/app.js', { headers })).text, 'two')
   }
 })

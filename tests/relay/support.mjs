@@ -1,4 +1,5 @@
-// Runs the relay as an operator does: in a folder, with flags and variables, and with an eye on its log.
+// Runs the relay as an operator does: in a folder, with flags and variables, and with an eye on its
+// log.
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -51,7 +52,10 @@ export const start = (t, command, args, options) => {
     log: '',
     hasExited: false,
     logged: (pattern) =>
-      eventually(() => pattern.exec(self.log) ?? assert.ok(!self.hasExited, self.log), () => `${pattern} in ${self.log}`),
+      eventually(
+        () => pattern.exec(self.log) ?? assert.ok(!self.hasExited, self.log),
+        () => `${pattern} in ${self.log}`,
+      ),
     async stop(signal = options?.killSignal ?? 'SIGKILL') {
       child.kill(signal)
       await exited
@@ -64,17 +68,33 @@ export const start = (t, command, args, options) => {
 }
 
 /** Starts a relay. Rejects with its log if it exits instead of opening its rooms. */
-export const relay = async (t, args = [], { cwd = folderWith(), env, port = 0, binary = program } = {}) => {
-  const self = start(t, binary, ['--port', String(port), ...args], { cwd, env: { ...process.env, ...env } })
+export const relay = async (
+  t,
+  args = [],
+  { cwd = folderWith(), env, port = 0, binary = program } = {},
+) => {
+  const self = start(t, binary, ['--port', String(port), ...args], {
+    cwd,
+    env: { ...process.env, ...env },
+  })
   const [, address] = await self.logged(/open http:\/\/([^/]+)\//)
   /** Unlike `fetch`, this sends the path as it is written. */
-  const request = async (path, { body, method = body === undefined ? 'GET' : 'POST', headers } = {}) => {
-    const [response] = await once(http.request(`http://${address}`, { path, method, headers, agent: false }).end(body), 'response')
+  const request = async (
+    path,
+    { body, method = body === undefined ? 'GET' : 'POST', headers } = {},
+  ) => {
+    const [response] = await once(
+      http.request(`http://${address}`, { path, method, headers, agent: false }).end(body),
+      'response',
+    )
     return { status: response.statusCode, headers: response.headers, text: await text(response) }
   }
   await eventually(async () => {
     assert.ok(!self.hasExited, self.log)
-    return request('/readyz').then(({ text }) => !/being opened|connecting to the bus/.test(text), () => false)
+    return request('/readyz').then(
+      ({ text }) => !/being opened|connecting to the bus/.test(text),
+      () => false,
+    )
   })
   return Object.assign(self, {
     cwd,
@@ -83,12 +103,19 @@ export const relay = async (t, args = [], { cwd = folderWith(), env, port = 0, b
     url: `ws://${address}/ws`,
     request,
     status: async (path) => (await request(path)).status,
-    metric: async (name) => Number((await request('/metrics')).text.split(`\nconflux_${name} `)[1].split('\n')[0]),
+    metric: async (name) =>
+      Number((await request('/metrics')).text.split(`\nconflux_${name} `)[1].split('\n')[0]),
     command: (...args) => run(program, args, { cwd }),
     /** Returns the status, and the action or the error's code. */
     async perform(body, { room = 'r', key, token } = {}) {
-      const headers = { ...(key && { 'idempotency-key': key }), ...(token && { authorization: `Bearer ${token}` }) }
-      const { status, text } = await request(`/api/rooms/${room}/perform`, { body: JSON.stringify(body), headers })
+      const headers = {
+        ...(key && { 'idempotency-key': key }),
+        ...(token && { authorization: `Bearer ${token}` }),
+      }
+      const { status, text } = await request(`/api/rooms/${room}/perform`, {
+        body: JSON.stringify(body),
+        headers,
+      })
       const { action, error } = JSON.parse(text)
       return [status, error?.code ?? action]
     },
@@ -97,7 +124,12 @@ export const relay = async (t, args = [], { cwd = folderWith(), env, port = 0, b
 
 /** Joins a room until the test ends. */
 export const join = (t, { url }, channel, options) => {
-  const node = conflux({ channel: { name: 'websocket', url, room: 'r', WebSocket, ...channel }, methods, reduce, ...options })
+  const node = conflux({
+    channel: { name: 'websocket', url, room: 'r', WebSocket, ...channel },
+    methods,
+    reduce,
+    ...options,
+  })
   node.on('error', () => {})
   t.after(() => node.close())
   return node

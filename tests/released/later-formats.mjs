@@ -1,10 +1,22 @@
-// The two formats that 1d45822 added: an offline queue in IndexedDB, and a relay's tables in PostgreSQL.
+// The two formats that 1d45822 added: an offline queue in IndexedDB, and a relay's tables in
+// PostgreSQL.
 //   node later-formats.mjs --package=FOLDER --relay=PROGRAM --database=URL --in=FOLDER [--modules=FOLDER] [--make=yes]
-// `database` is an empty PostgreSQL database; `psql` and `pg_dump` must be on the path. Exits with 1 if something is missing.
+// `database` is an empty PostgreSQL database; `psql` and `pg_dump` must be on the path. Exits with
+// 1 if something is missing.
 import { execFileSync } from 'node:child_process'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { WebSocket, arguments_, browser, dump, here, load, relay, restore, serve } from './common.mjs'
+import {
+  WebSocket,
+  arguments_,
+  browser,
+  dump,
+  here,
+  load,
+  relay,
+  restore,
+  serve,
+} from './common.mjs'
 import { fill, methods, reduce, shows } from './app.mjs'
 
 const { package: folder, relay: program, database, in: at, make } = arguments_

@@ -11,15 +11,24 @@ import { postgresBin, startPostgres } from '../node/postgres.mjs'
 import { packageDir } from '../node/support.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
-const releases = (await readdir(here, { withFileTypes: true })).filter((entry) => entry.isDirectory())
+const releases = (await readdir(here, { withFileTypes: true })).filter((entry) =>
+  entry.isDirectory(),
+)
 assert.ok(releases.length >= 4)
 
 /** Runs a script of this folder on the data of a release, and returns its output. */
 const check = async (script, release, more) => {
-  const options = { package: path.resolve(packageDir), relay: path.resolve(process.env.CONFLUX_RELAY), in: path.join(here, release), modules: path.resolve('.'), ...more }
+  const options = {
+    package: path.resolve(packageDir),
+    relay: path.resolve(process.env.CONFLUX_RELAY),
+    in: path.join(here, release),
+    modules: path.resolve('.'),
+    ...more,
+  }
   const words = Object.entries(options).map(([option, value]) => `--${option}=${value}`)
   const env = { ...process.env, PATH: `${postgresBin()}${path.delimiter}${process.env.PATH}` }
-  return (await promisify(execFile)(process.execPath, [path.join(here, script), ...words], { env })).stdout
+  return (await promisify(execFile)(process.execPath, [path.join(here, script), ...words], { env }))
+    .stdout
 }
 
 for (const { name } of releases) {
@@ -33,7 +42,10 @@ for (const { name } of releases) {
   it(`opens the PostgreSQL tables and the offline queue of ${name}`, async (t) => {
     const postgres = await startPostgres()
     t.after(postgres.stop)
-    assert.match(await check('later-formats.mjs', name, { database: postgres.url }), /^ok +postgres\.sql.*\nok +offline-queue\.json/m)
+    assert.match(
+      await check('later-formats.mjs', name, { database: postgres.url }),
+      /^ok +postgres\.sql.*\nok +offline-queue\.json/m,
+    )
   })
 }
 

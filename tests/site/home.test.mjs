@@ -15,18 +15,26 @@ const newContext = async (t, options) => {
 }
 const violations = async (page) => {
   await page.evaluate(axe)
-  return page.evaluate('axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))')
+  return page.evaluate(
+    'axe.run().then(({ violations }) => violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`))',
+  )
 }
 const agree = (page, count) =>
-  page.waitForFunction(`new Set([...document.querySelectorAll('ol')].map((list) => list.innerHTML)).size === 1 && document.querySelectorAll('li:not(.pending)').length === ${3 * count}`)
+  page.waitForFunction(
+    `new Set([...document.querySelectorAll('ol')].map((list) => list.innerHTML)).size === 1 && document.querySelectorAll('li:not(.pending)').length === ${3 * count}`,
+  )
 
-for (const [size, options] of [['desktop', {}], ['phone', PHONE]]) {
+for (const [size, options] of [
+  ['desktop', {}],
+  ['phone', PHONE],
+]) {
   for (const colorScheme of ['light', 'dark']) {
     it(`three nodes agree after one was offline, by keyboard and without violations (${size}, ${colorScheme})`, async (t) => {
       const page = await openPage(await newContext(t, { ...options, colorScheme }), url)
       await agree(page, 3)
       await page.press('[data-color=orange] input', 'Space')
-      for (const color of ['orange', 'teal', 'orange']) await page.press(`[data-color=${color}] button`, 'Enter')
+      for (const color of ['orange', 'teal', 'orange'])
+        await page.press(`[data-color=${color}] button`, 'Enter')
       await page.waitForSelector('[data-color=orange] output:text-is("2 pending")')
       await page.waitForSelector('[data-color=violet] li:nth-child(4):not(.pending)')
       await page.evaluate('scrollTo(0, 0)')
@@ -43,7 +51,9 @@ it('its code runs as it is written', async (t) => {
   const code = (await page.textContent('pre')).replace(/^import .*/, '')
   await page.goto(`${url}demo/`)
   await page.waitForFunction('window.conflux !== undefined')
-  const dots = await page.evaluate(`new Promise((render) => { const button = {}; ${code}; button.onclick() })`)
+  const dots = await page.evaluate(
+    `new Promise((render) => { const button = {}; ${code}; button.onclick() })`,
+  )
   assert.deepEqual(dots, [{ color: 'teal' }])
 })
 
@@ -52,11 +62,19 @@ it('every section has the same links at its top', async (t) => {
   const found = []
   for (const folder of ['', 'demo/', 'examples/', 'playground/', 'lab/', 'docs/']) {
     await page.goto(url + folder)
-    found.push(await page.$$eval('.site div a, .VPNavBarMenuLink', (links) => links.slice(0, 5).map(({ href }) => href)))
+    found.push(
+      await page.$$eval('.site div a, .VPNavBarMenuLink', (links) =>
+        links.slice(0, 5).map(({ href }) => href),
+      ),
+    )
     assert.ok(await page.$eval('.site, .VPNavBar', ({ offsetHeight }) => offsetHeight < 80), folder)
     await shot(page, `header-${folder.slice(0, -1)}`)
   }
-  for (const links of found) assert.deepEqual(links, ['docs/', 'demo/', 'examples/', 'playground/', 'lab/'].map((folder) => url + folder))
+  for (const links of found)
+    assert.deepEqual(
+      links,
+      ['docs/', 'demo/', 'examples/', 'playground/', 'lab/'].map((folder) => url + folder),
+    )
 })
 
 it('each example shares what is entered with a second tab', async (t) => {

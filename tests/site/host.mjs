@@ -26,6 +26,13 @@ export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true }
 
 /** Saves a screenshot if $CONFLUX_SHOTS names a folder. */
 export const shot = (page, name) =>
-  process.env.CONFLUX_SHOTS && page.screenshot?.({ path: path.join(process.env.CONFLUX_SHOTS, `${process.env.CONFLUX_ENGINE ?? 'chromium'}-${name}.png`) })
+  process.env.CONFLUX_SHOTS &&
+  page.screenshot?.({
+    path: path.join(
+      process.env.CONFLUX_SHOTS,
+      `${process.env.CONFLUX_ENGINE ?? 'chromium'}-${name}.png`,
+    ),
+  })
 
-export const overflows = (page) => page.evaluate('document.documentElement.scrollWidth > document.documentElement.clientWidth')
+export const overflows = (page) =>
+  page.evaluate('document.documentElement.scrollWidth > document.documentElement.clientWidth')

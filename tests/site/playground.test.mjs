@@ -13,20 +13,41 @@ const REDUCE = 'const reduce = (list = [], item) => (item ? [...list, item] : li
 const open = async (t, fragment = '', options = undefined) => {
   const context = await browser.newContext(options)
   t.after(() => context.close())
-  // Not `openPage`, because browsers report the errors that these programs are meant to cause as errors of the page.
+  // Not `openPage`, because browsers report the errors that these programs are meant to cause as
+  // errors of the page.
   const page = await context.newPage()
   await page.goto(`${url}playground/${fragment}`)
   return page
 }
 const shows = (page, selector, text) =>
-  page.waitForFunction(([selector, text]) => document.querySelector(selector)?.textContent.replace(/\s+/g, ' ').includes(text), [selector, text], { polling: 20 })
-const formed = (page) => page.waitForFunction(() => [...document.querySelectorAll('.role')].map((role) => role.textContent).sort().join() === 'follower,follower,leader', null, { polling: 20 })
-const add = (page, id, item) => page.evaluate(([id, item]) => {
-  document.querySelector(`#${id} input`).value = item
-  document.querySelector(`#${id} form button`).click()
-}, [id, item])
-const crash = (page, id) => page.evaluate((id) => document.querySelector(`#${id} .crash`).click(), id)
-const load = (page, source) => page.evaluate((fragment) => void (location.hash = fragment), toFragment(source))
+  page.waitForFunction(
+    ([selector, text]) =>
+      document.querySelector(selector)?.textContent.replace(/\s+/g, ' ').includes(text),
+    [selector, text],
+    { polling: 20 },
+  )
+const formed = (page) =>
+  page.waitForFunction(
+    () =>
+      [...document.querySelectorAll('.role')]
+        .map((role) => role.textContent)
+        .sort()
+        .join() === 'follower,follower,leader',
+    null,
+    { polling: 20 },
+  )
+const add = (page, id, item) =>
+  page.evaluate(
+    ([id, item]) => {
+      document.querySelector(`#${id} input`).value = item
+      document.querySelector(`#${id} form button`).click()
+    },
+    [id, item],
+  )
+const crash = (page, id) =>
+  page.evaluate((id) => document.querySelector(`#${id} .crash`).click(), id)
+const load = (page, source) =>
+  page.evaluate((fragment) => void (location.hash = fragment), toFragment(source))
 
 it('shares the state, continues without a crashed leader, and loses nothing when all nodes crash', async (t) => {
   const page = await open(t)
@@ -60,12 +81,17 @@ it('shows each kind of error at its line', async (t) => {
     [`const methods = {}\nfunction reduce() { throw new Error('no state') }`, 'Line 2: no state'],
     [`${REDUCE}\nconst methods = {}\nsetTimeout(() => { throw new Error('later') })`, 'later'],
     [`${REDUCE}\nconst methods = {\n  first: (item) => missing,\n}`, 'Line 3: ', 'first'],
-    [`const methods = { second: (item) => item }\nfunction reduce(state = 0, action) {\n\n  return action ? action.a.b : state\n}`, 'Line 4: ', 'second'],
+    [
+      `const methods = { second: (item) => item }\nfunction reduce(state = 0, action) {\n\n  return action ? action.a.b : state\n}`,
+      'Line 4: ',
+      'second',
+    ],
   ]) {
     await load(page, source)
     if (needsCall) await shows(page, '#A form', needsCall).then(() => add(page, 'A', 'x'))
     await shows(page, '#problem', problem)
-    if (problem.startsWith('Line')) await page.waitForFunction("document.querySelector('.cm-lint-marker-error') !== null")
+    if (problem.startsWith('Line'))
+      await page.waitForFunction("document.querySelector('.cm-lint-marker-error') !== null")
   }
   await page.evaluate("location.hash = '#code=%%%'")
   await shows(page, '#problem', 'damaged')
@@ -80,7 +106,10 @@ it('stops a program that hangs or floods the page, and runs the next one', async
   await formed(page)
   await add(page, 'A', 'x')
   await shows(page, '#problem', 'did not respond')
-  await load(page, `${REDUCE}\nconst methods = {}\nMessagePort.prototype.addEventListener = function () { for (let i = 0; i < 1e4; i++) this.postMessage({ type: 'result' }) }`)
+  await load(
+    page,
+    `${REDUCE}\nconst methods = {}\nMessagePort.prototype.addEventListener = function () { for (let i = 0; i < 1e4; i++) this.postMessage({ type: 'result' }) }`,
+  )
   await shows(page, '#problem', 'too many messages')
   await load(page, `${REDUCE}\nconst methods = { fine: (item) => item }`)
   await shows(page, '#A form', 'fine')
@@ -90,7 +119,9 @@ it('stops a program that hangs or floods the page, and runs the next one', async
 
 it("gives a program neither the network nor the site's storage", async (t) => {
   const target = `${url}leak`
-  const page = await open(t, toFragment(`${REDUCE}
+  const page = await open(
+    t,
+    toFragment(`${REDUCE}
     const event = (target) => new Promise((resolve, reject) => Object.assign(target, { onopen: resolve, onsuccess: resolve, onerror: reject }))
     const attempts = [
       () => fetch('${target}', { mode: 'no-cors' }),
@@ -103,17 +134,29 @@ it("gives a program neither the network nor the site's storage", async (t) => {
     ]
     let results
     Promise.allSettled(attempts.map(async (attempt) => attempt())).then((all) => (results = all.map(({ status }) => status).join()))
-    const methods = { report: (item) => results ?? new Error('not yet') }`))
+    const methods = { report: (item) => results ?? new Error('not yet') }`),
+  )
   await formed(page)
-  await page.waitForFunction(() => document.querySelector('#B pre').textContent.includes('"') || document.querySelector('#A form button').click(), null, { polling: 100 })
+  await page.waitForFunction(
+    () =>
+      document.querySelector('#B pre').textContent.includes('"') ||
+      document.querySelector('#A form button').click(),
+    null,
+    { polling: 100 },
+  )
   const [results] = JSON.parse(await page.evaluate("document.querySelector('#B pre').textContent"))
   assert.equal(results, Array(7).fill('rejected').join())
-  assert.deepEqual(requests.filter((request) => request.includes('leak')), [])
+  assert.deepEqual(
+    requests.filter((request) => request.includes('leak')),
+    [],
+  )
 })
 
 it('runs every example that the docs link to it', async (t) => {
   const pages = (await readdir(path.join(folder, 'docs'))).filter((name) => name.endsWith('.html'))
-  const texts = await Promise.all(pages.map((name) => readFile(path.join(folder, 'docs', name), 'utf8')))
+  const texts = await Promise.all(
+    pages.map((name) => readFile(path.join(folder, 'docs', name), 'utf8')),
+  )
   const fragments = new Set(texts.flatMap((text) => text.match(/#code=[\w-]+/g) ?? []))
   assert.ok(fragments.size >= 5)
   const page = await open(t)
@@ -122,21 +165,31 @@ it('runs every example that the docs link to it', async (t) => {
     await load(page, `${fromFragment(fragment)}\nmethods.example${index} = () => {}`)
     await shows(page, '#A fieldset', `example${index}`)
     await formed(page)
-    assert.equal(await page.evaluate("document.querySelector('#problem').textContent"), '', fromFragment(fragment))
+    assert.equal(
+      await page.evaluate("document.querySelector('#problem').textContent"),
+      '',
+      fromFragment(fragment),
+    )
   }
 })
 
-it('runs an edit on a phone, and keeps it in the URL', leftOut({ webkit: 'the driver cannot set a viewport' }), async (t) => {
-  const page = await open(t, '', PHONE)
-  await formed(page)
-  await page.click('.cm-line')
-  await page.keyboard.press('Control+End')
-  await page.keyboard.type("methods.cheer = function () { return this && methods.add.call(this, 'ü') }")
-  await shows(page, '#A fieldset', 'cheer')
-  await page.click('#A button:text-is("cheer")')
-  await shows(page, '#B pre', '"ü"')
-  assert.equal(await overflows(page), false)
-  await shot(page, 'playground-phone')
-  await page.reload()
-  await shows(page, '#A fieldset', 'cheer')
-})
+it(
+  'runs an edit on a phone, and keeps it in the URL',
+  leftOut({ webkit: 'the driver cannot set a viewport' }),
+  async (t) => {
+    const page = await open(t, '', PHONE)
+    await formed(page)
+    await page.click('.cm-line')
+    await page.keyboard.press('Control+End')
+    await page.keyboard.type(
+      "methods.cheer = function () { return this && methods.add.call(this, 'ü') }",
+    )
+    await shows(page, '#A fieldset', 'cheer')
+    await page.click('#A button:text-is("cheer")')
+    await shows(page, '#B pre', '"ü"')
+    assert.equal(await overflows(page), false)
+    await shot(page, 'playground-phone')
+    await page.reload()
+    await shows(page, '#A fieldset', 'cheer')
+  },
+)

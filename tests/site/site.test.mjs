@@ -19,10 +19,16 @@ const newContext = async (t, options) => {
   return context
 }
 
-for (const [size, options] of [['desktop', {}], ['phone', { ...PHONE, colorScheme: 'dark' }]]) {
+for (const [size, options] of [
+  ['desktop', {}],
+  ['phone', { ...PHONE, colorScheme: 'dark' }],
+]) {
   it(`the demo shares a note, explains that a phone needs a relay, and links to the lab (${size})`, async (t) => {
     const context = await newContext(t, options)
-    const [two, one] = [await openPage(context, `${url}demo/`), await openPage(context, `${url}demo/`)]
+    const [two, one] = [
+      await openPage(context, `${url}demo/`),
+      await openPage(context, `${url}demo/`),
+    ]
     await one.waitForFunction('window.node?.status().members.length === 2')
     await one.click('#add-note')
     await two.waitForSelector('.note', { state: 'attached' })
@@ -32,7 +38,10 @@ for (const [size, options] of [['desktop', {}], ['phone', { ...PHONE, colorSchem
     await shot(one, `demo-${size}`)
     await one.click('[data-part=lab]')
     await one.waitForFunction(() => Boolean(globalThis.lab?.run))
-    assert.deepEqual(requests.filter((request) => !request.startsWith('/conflux/')), [])
+    assert.deepEqual(
+      requests.filter((request) => !request.startsWith('/conflux/')),
+      [],
+    )
   })
 
   it(`the docs have search, both themes, and examples that open in the playground (${size})`, async (t) => {
@@ -40,7 +49,12 @@ for (const [size, options] of [['desktop', {}], ['phone', { ...PHONE, colorSchem
     await page.click('text=Get started')
     await page.waitForSelector('h1:has-text("Quick start")')
     await page.waitForFunction("document.querySelector('#app').__vue_app__ !== undefined")
-    assert.equal(await page.evaluate("document.documentElement.classList.contains('dark') === matchMedia('(prefers-color-scheme: dark)').matches"), true)
+    assert.equal(
+      await page.evaluate(
+        "document.documentElement.classList.contains('dark') === matchMedia('(prefers-color-scheme: dark)').matches",
+      ),
+      true,
+    )
     assert.equal(await overflows(page), false)
     await shot(page, `docs-${size}`)
     await page.click('#local-search button')
@@ -61,18 +75,32 @@ for (const [size, options] of [['desktop', {}], ['phone', { ...PHONE, colorSchem
 
 it('every link, anchor and asset of the site exists, also in llms.txt', async () => {
   const pages = new Map()
-  const get = (address) => pages.get(address) ?? pages.set(address, fetch(address).then((response) => (response.ok ? response.text() : undefined))).get(address)
+  const get = (address) =>
+    pages.get(address) ??
+    pages
+      .set(
+        address,
+        fetch(address).then((response) => (response.ok ? response.text() : undefined)),
+      )
+      .get(address)
   const broken = []
-  const names = (await readdir(folder, { recursive: true })).filter((name) => /\.html$|llms\.txt$/.test(name))
+  const names = (await readdir(folder, { recursive: true })).filter((name) =>
+    /\.html$|llms\.txt$/.test(name),
+  )
   for (const name of names) {
     const text = await readFile(path.join(folder, name), 'utf8')
-    const links = [...text.matchAll(name.endsWith('.html') ? /<\w[^<>]* (?:href|src)="([^"]+)"/g : /^- \[.*?\]\((\S+?)\)/gm)]
+    const links = [
+      ...text.matchAll(
+        name.endsWith('.html') ? /<\w[^<>]* (?:href|src)="([^"]+)"/g : /^- \[.*?\]\((\S+?)\)/gm,
+      ),
+    ]
     assert.ok(links.length > 0, name)
     for (const [, link] of links.filter(([, link]) => !/^[a-z]+:/.test(link))) {
       const { origin, pathname, hash } = new URL(link, url + name)
       const target = await get(origin + pathname)
       const anchor = pathname.includes('/docs/') && decodeURIComponent(hash.slice(1))
-      if (target === undefined || (anchor && !target.includes(`id="${anchor}"`))) broken.push(`${name}: ${link}`)
+      if (target === undefined || (anchor && !target.includes(`id="${anchor}"`)))
+        broken.push(`${name}: ${link}`)
     }
   }
   assert.deepEqual(broken, [])

@@ -7,7 +7,8 @@ import { load } from 'conflux-wasm/slim'
 import { enhanceServerForSocketIOChannel } from 'conflux-wasm/socket.io'
 import { createServer } from 'node:http'
 
-type Equal<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
+type Equal<A, B> =
+  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
 const same = <A, B>(_: Equal<A, B>) => {}
 
 const node = conflux({
@@ -15,7 +16,8 @@ const node = conflux({
   clusterSize: 1,
   channel: { name: 'redis', channelName: 'x', connectionString: 'redis://127.0.0.1' },
   methods: { append: (word: string) => word },
-  reduce: (state: string[] | undefined, action): string[] => (action === null ? [] : [...(state ?? []), action]),
+  reduce: (state: string[] | undefined, action): string[] =>
+    action === null ? [] : [...(state ?? []), action],
 })
 
 const state = useConflux(node)
@@ -31,7 +33,13 @@ type Action = { type: 'add'; text: string } | { type: 'clear' }
 const reducer = (state: string[] = [], action: Action): string[] =>
   action.type === 'add' ? [...state, action.text] : action.type === 'clear' ? [] : state
 const store = createStore(
-  conflux(reduxOptions(reducer, { id: 'a', clusterSize: 1, channel: { name: 'socket.io', host: 'http://x', channel: 'y' } })),
+  conflux(
+    reduxOptions(reducer, {
+      id: 'a',
+      clusterSize: 1,
+      channel: { name: 'socket.io', host: 'http://x', channel: 'y' },
+    }),
+  ),
 )
 const todos = store.getState()
 same<typeof todos, string[]>(true)
@@ -51,7 +59,10 @@ node.on('commit', ({ index, nodeId, action }) => {
   same<typeof nodeId, string | null>(true)
   same<typeof action, string | undefined>(true)
 })
-createStore(store.node, { devTools: { name: 'todos' }, onError: (error, { type }) => void [error.code, type] })
+createStore(store.node, {
+  devTools: { name: 'todos' },
+  onError: (error, { type }) => void [error.code, type],
+})
 // @ts-expect-error the extension is told a name, and nothing else
 createStore(store.node, { devTools: 'todos' })
 

@@ -1,4 +1,14 @@
-import { type Collection, changes, empty, get, remove, set, setMany, update, values } from 'conflux-wasm/collection'
+import {
+  type Collection,
+  changes,
+  empty,
+  get,
+  remove,
+  set,
+  setMany,
+  update,
+  values,
+} from 'conflux-wasm/collection'
 
 interface Shape {
   x: number

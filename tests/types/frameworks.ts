@@ -4,7 +4,8 @@ import * as solid from 'conflux-wasm/solid'
 import * as svelte from 'conflux-wasm/svelte'
 import * as vue from 'conflux-wasm/vue'
 
-type Equal<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
+type Equal<A, B> =
+  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
 const same = <A, B>(_: Equal<A, B>) => {}
 
 const make = () =>
@@ -13,7 +14,8 @@ const make = () =>
     cluster: 'a',
     optimistic: true,
     methods: { append: (word: string) => word },
-    reduce: (state: string[] | undefined, action): string[] => (action === null ? [] : [...(state ?? []), action]),
+    reduce: (state: string[] | undefined, action): string[] =>
+      action === null ? [] : [...(state ?? []), action],
   })
 const node = make()
 void node.perform('append', ['x'], { optimistic: false, timeout: 100 })
@@ -39,7 +41,10 @@ same<ReturnType<typeof people>, readonly Present<string>[]>(true)
 const current = svelte.useConflux(node)
 same<(typeof current)['current'], string[]>(true)
 const mine = svelte.useNode(make)
-const size = svelte.useConflux(() => mine.current, (state) => state.length)
+const size = svelte.useConflux(
+  () => mine.current,
+  (state) => state.length,
+)
 same<(typeof size)['current'], number | undefined>(true)
 
 const names = svelte.usePresence(node, (everybody) => everybody.map(({ id }) => id))

@@ -1,7 +1,9 @@
-// What TypeScript infers from options without `as const` and with few annotations, and where it shows an error.
+// What TypeScript infers from options without `as const` and with few annotations, and where it
+// shows an error.
 import conflux, { type Node } from 'conflux-wasm'
 
-type Equal<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
+type Equal<A, B> =
+  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
 const same = <A, B>(_: Equal<A, B>) => {}
 const one = { id: 'a', clusterSize: 1, channel: { name: 'memory' } } as const
 
@@ -20,7 +22,8 @@ const counts = conflux({
 })
 same<ReturnType<typeof counts.getState>, { sum: number; all: number[] }>(true)
 
-// One annotation is enough for every other reducer. The reducer tells the actions apart by their `type`.
+// One annotation is enough for every other reducer. The reducer tells the actions apart by their
+// `type`.
 const list = conflux({
   ...one,
   methods: {
@@ -55,7 +58,8 @@ const door = conflux({
       return this.getState().by === by ? null : { type: 'PUSH', by }
     },
   },
-  reduce: (state, action): Door => (action ? { open: !state?.open, by: action.by } : { open: false }),
+  reduce: (state, action): Door =>
+    action ? { open: !state?.open, by: action.by } : { open: false },
 })
 same<ReturnType<typeof door.getState>, Door>(true)
 

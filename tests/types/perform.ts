@@ -1,7 +1,8 @@
 // What the types must infer, and what they must refuse.
 import conflux, { type ConfluxError, type Node, type Performer, type Status } from 'conflux-wasm'
 
-type Equal<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
+type Equal<A, B> =
+  (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false
 const same = <A, B>(_: Equal<A, B>) => {}
 
 const node = conflux({
@@ -97,17 +98,29 @@ conflux({ channel: { ...room, token: 'x.y.z' }, methods: {}, reduce })
 // @ts-expect-error a token is text
 conflux({ channel: { ...room, token: 7 }, methods: {}, reduce })
 // @ts-expect-error only a websocket has tokens
-conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory', token: 'x.y.z' }, methods: {}, reduce })
+conflux({
+  id: 'a',
+  clusterSize: 1,
+  channel: { name: 'memory', token: 'x.y.z' },
+  methods: {},
+  reduce,
+})
 
 // @ts-expect-error a websocket needs a room
-conflux({ id: 'a', clusterSize: 1, channel: { name: 'websocket', url: 'ws://x' }, methods: {}, reduce: () => 0 })
+conflux({
+  id: 'a',
+  clusterSize: 1,
+  channel: { name: 'websocket', url: 'ws://x' },
+  methods: {},
+  reduce: () => 0,
+})
 // @ts-expect-error no such channel
 conflux({ id: 'a', clusterSize: 1, channel: { name: 'pigeon' }, methods: {}, reduce: () => 0 })
 // @ts-expect-error methods are required
 conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, reduce: () => 0 })
 
-// The example of the original's README in TypeScript: arguments without annotation are `unknown`, and `perform` accepts
-// them.
+// The example of the original's README in TypeScript: arguments without annotation are `unknown`,
+// and `perform` accepts them.
 const loose = conflux({
   id: 'a',
   clusterSize: 1,

@@ -1,7 +1,20 @@
 // The Redux enhancer and the Zustand middleware need no cast.
-import { type PayloadAction, combineSlices, configureStore, createAsyncThunk, createListenerMiddleware, createSlice } from '@reduxjs/toolkit'
+import {
+  type PayloadAction,
+  combineSlices,
+  configureStore,
+  createAsyncThunk,
+  createListenerMiddleware,
+  createSlice,
+} from '@reduxjs/toolkit'
 import conflux from 'conflux-wasm'
-import { actionRejected, confluxEnhancer, invertSync, sharedChanged, sharedOptions } from 'conflux-wasm/redux'
+import {
+  actionRejected,
+  confluxEnhancer,
+  invertSync,
+  sharedChanged,
+  sharedOptions,
+} from 'conflux-wasm/redux'
 import { createUndo } from 'conflux-wasm/undo'
 import { shared } from 'conflux-wasm/zustand'
 import { legacy_createStore } from 'redux'
@@ -10,19 +23,34 @@ import { devtools, persist } from 'zustand/middleware'
 import { immer } from 'zustand/middleware/immer'
 
 const where = { cluster: 'shop', channel: { name: 'broadcast' } } as const
-const cart = createSlice({ name: 'cart', initialState: { count: 0 }, reducers: { added: (state, { payload }: PayloadAction<number>) => void (state.count += payload) } })
-const ui = createSlice({ name: 'ui', initialState: '', reducers: {}, extraReducers: (builder) => builder.addCase(actionRejected, (_, { payload }) => payload.error.message) })
+const cart = createSlice({
+  name: 'cart',
+  initialState: { count: 0 },
+  reducers: { added: (state, { payload }: PayloadAction<number>) => void (state.count += payload) },
+})
+const ui = createSlice({
+  name: 'ui',
+  initialState: '',
+  reducers: {},
+  extraReducers: (builder) =>
+    builder.addCase(actionRejected, (_, { payload }) => payload.error.message),
+})
 const reducer = combineSlices(cart, ui)
 
 const store = configureStore({
   reducer,
   enhancers: (defaults) =>
-    defaults().concat(confluxEnhancer(conflux, {
-      shared: { cart: cart.reducer },
-      validate: (action, state, { name }) => !cart.actions.added.match(action) || state.cart.count + action.payload < 9 || `too many, ${name}`,
-      migrate: (old) => ({ cart: { count: old.count } }),
-      ...where,
-    })),
+    defaults().concat(
+      confluxEnhancer(conflux, {
+        shared: { cart: cart.reducer },
+        validate: (action, state, { name }) =>
+          !cart.actions.added.match(action) ||
+          state.cart.count + action.payload < 9 ||
+          `too many, ${name}`,
+        migrate: (old) => ({ cart: { count: old.count } }),
+        ...where,
+      }),
+    ),
 })
 store.getState().ui satisfies string
 store.node.getState().cart.count satisfies number
@@ -30,10 +58,17 @@ store.dispatch(() => 1) satisfies number
 store.connect({ cluster: 'other' })
 // @ts-expect-error the node has only the shared slices
 store.node.getState().ui
-createListenerMiddleware().startListening({ actionCreator: sharedChanged, effect: ({ payload }) => void payload.commits[0]?.performer.id })
-conflux(sharedOptions({ shared: { cart: cart.reducer }, ...where })).getState().cart.count satisfies number
+createListenerMiddleware().startListening({
+  actionCreator: sharedChanged,
+  effect: ({ payload }) => void payload.commits[0]?.performer.id,
+})
+conflux(sharedOptions({ shared: { cart: cart.reducer }, ...where })).getState().cart
+  .count satisfies number
 
-const later = legacy_createStore(reducer, confluxEnhancer(conflux, { shared: { cart: cart.reducer }, autoConnect: false, ...where }))
+const later = legacy_createStore(
+  reducer,
+  confluxEnhancer(conflux, { shared: { cart: cart.reducer }, autoConnect: false, ...where }),
+)
 // @ts-expect-error there may be no node yet
 later.node.ready
 // @ts-expect-error a slice is not a reducer
@@ -45,11 +80,19 @@ interface Counter {
   reset: () => void
 }
 const useCounter = create<Counter>()(
-  devtools(persist(shared(immer((set, _get, { operation }) => ({
-    count: 0,
-    add: operation((state, by) => ({ count: state.count + by })),
-    reset: () => set((state) => void (state.count = 0), false, 'reset'),
-  })), { conflux, keys: ['count'], ...where }), { name: 'counter' })),
+  devtools(
+    persist(
+      shared(
+        immer((set, _get, { operation }) => ({
+          count: 0,
+          add: operation((state, by) => ({ count: state.count + by })),
+          reset: () => set((state) => void (state.count = 0), false, 'reset'),
+        })),
+        { conflux, keys: ['count'], ...where },
+      ),
+      { name: 'counter' },
+    ),
+  ),
 )
 useCounter.conflux.node.getState().count satisfies number
 useCounter.persist.rehydrate()
@@ -59,18 +102,25 @@ create<{ count: number }>()(shared(() => ({ count: 0 }), { conflux, keys: ['cuon
 const synced = configureStore({
   reducer,
   enhancers: (defaults) =>
-    defaults().concat(confluxEnhancer(conflux, {
-      sync: ['cart'],
-      local: { 'cart.hovered': false },
-      load: [createAsyncThunk('cart/fetch', async () => 1), cart.actions.added],
-      logout: 'auth/logout',
-      validate: ({ paths }, _before, _performer, after) => !paths?.some(([key]) => key === 'ui') && after?.cart.count < 9,
-      undo: (node) => createUndo(node, { invert: invertSync, pause: 500 }),
-      ...where,
-    })),
+    defaults().concat(
+      confluxEnhancer(conflux, {
+        sync: ['cart'],
+        local: { 'cart.hovered': false },
+        load: [createAsyncThunk('cart/fetch', async () => 1), cart.actions.added],
+        logout: 'auth/logout',
+        validate: ({ paths }, _before, _performer, after) =>
+          !paths?.some(([key]) => key === 'ui') && after?.cart.count < 9,
+        undo: (node) => createUndo(node, { invert: invertSync, pause: 500 }),
+        ...where,
+      }),
+    ),
 })
 synced.undo?.redo()
 const useList = create<{ list: string[]; fetch(): void }>()(
-  shared((set, _get, { load }) => ({ list: [], fetch: () => load(() => set({ list: ['a'] })) }), { conflux, sync: ['list'], ...where }),
+  shared((set, _get, { load }) => ({ list: [], fetch: () => load(() => set({ list: ['a'] })) }), {
+    conflux,
+    sync: ['list'],
+    ...where,
+  }),
 )
 useList.logout(() => useList.setState(useList.getInitialState(), true))

@@ -31,8 +31,11 @@ export const ACTIONS = {
     expect({ item: `item${step}`, isLastClick: true })
     await user.page.click('#leave')
     await user.until("location.pathname === '/blank.html' && document.readyState === 'complete'")
-    // WebKit's driver never answers a script that races with a navigation of which it does not know.
-    await (engine === 'webkit' ? user.page.goBack() : user.page.evaluate('void setTimeout(() => history.back())'))
+    // WebKit's driver never answers a script that races with a navigation of which it does not
+    // know.
+    await (engine === 'webkit'
+      ? user.page.goBack()
+      : user.page.evaluate('void setTimeout(() => history.back())'))
   },
   async popup({ user, step, expect }) {
     await user.reconnectIfNeeded()
@@ -40,7 +43,9 @@ export const ACTIONS = {
     await user.page.click('#popup')
     await user.until("app.popup.app.hasState() && app.popup.document.querySelector('#leave')")
     expect({ item: `item${step}`, isLastClick: true })
-    await user.page.evaluate(`app.popup.app.step = ${step}; app.popup.document.querySelector('#leave').click()`)
+    await user.page.evaluate(
+      `app.popup.app.step = ${step}; app.popup.document.querySelector('#leave').click()`,
+    )
     await user.until('app.popup.closed')
   },
   async switch(turn) {
@@ -72,16 +77,26 @@ export const ACTIONS = {
   async mutate({ user }) {
     await user.page.click('#mutate')
     // Checked now, because a reload may hide it.
-    assert.ok(await user.page.evaluate("!JSON.stringify(app.node.getProvisionalState()).includes('mutated')"), "a component changed the node's state")
+    assert.ok(
+      await user.page.evaluate(
+        "!JSON.stringify(app.node.getProvisionalState()).includes('mutated')",
+      ),
+      "a component changed the node's state",
+    )
   },
   async paste({ user, step, expect, random }) {
     // On either side of `maxActionBytes`.
     const length = random.pick([1_000_000, 1_200_000])
     expect({ body: `${step}:${length}`, mustFail: length > 2 ** 20 })
-    await user.page.evaluate(([step, length]) => {
-      const field = document.querySelector('textarea')
-      field.setRangeText(`${step}:`.padEnd(length, 'pasted text '), 0, field.value.length)
-      field.dispatchEvent(new InputEvent('input', { bubbles: true, inputType: 'insertFromPaste' }))
-    }, [step, length])
+    await user.page.evaluate(
+      ([step, length]) => {
+        const field = document.querySelector('textarea')
+        field.setRangeText(`${step}:`.padEnd(length, 'pasted text '), 0, field.value.length)
+        field.dispatchEvent(
+          new InputEvent('input', { bubbles: true, inputType: 'insertFromPaste' }),
+        )
+      },
+      [step, length],
+    )
   },
 }

@@ -5,7 +5,9 @@ import { ACTIONS } from './actions.mjs'
 import { runSeed, setupOf } from './seed.mjs'
 
 const names = ['seed', 'seeds', 'minutes', 'rounds', 'without']
-const { values } = parseArgs({ options: Object.fromEntries(names.map((name) => [name, { type: 'string' }])) })
+const { values } = parseArgs({
+  options: Object.fromEntries(names.map((name) => [name, { type: 'string' }])),
+})
 const integer = (name, fallback) => {
   if (values[name] === undefined) return fallback
   assert.match(values[name], /^[1-9]\d*$/, `--${name} must be a positive integer`)
@@ -15,7 +17,10 @@ const first = integer('seed', 1)
 const count = integer('seeds', values.minutes ? Infinity : 1)
 const deadline = performance.now() + integer('minutes', Infinity) * 60_000
 const options = { rounds: integer('rounds', 1), without: values.without?.split(',') ?? [] }
-assert.ok(options.without.every((name) => name in ACTIONS), `--without takes ${Object.keys(ACTIONS)}`)
+assert.ok(
+  options.without.every((name) => name in ACTIONS),
+  `--without takes ${Object.keys(ACTIONS)}`,
+)
 
 for (let seed = first; seed < first + count && performance.now() < deadline; seed++) {
   const { kind, framework } = setupOf(seed)

@@ -11,13 +11,23 @@ const KINDS = ['tabs', 'offline-room', 'room']
 const FRAMEWORKS = ['svelte', 'react', 'vue', 'solid']
 
 /** Any twelve consecutive seeds cover every combination. */
-export const setupOf = (seed) => ({ kind: KINDS[seed % KINDS.length], framework: FRAMEWORKS[seed % FRAMEWORKS.length] })
+export const setupOf = (seed) => ({
+  kind: KINDS[seed % KINDS.length],
+  framework: FRAMEWORKS[seed % FRAMEWORKS.length],
+})
 
 /** Runs in the page: the rendered list and the committed state. */
 const readPage = () => {
   const { fields, ...lists } = window.app.node.getState()
-  const abbreviate = ([name, text]) => [name, name.endsWith('body') ? `${parseInt(text)}:${text.length}` : text]
-  return { shown: document.querySelector('p').textContent, items: Object.values(lists)[0], fields: Object.fromEntries(Object.entries(fields).map(abbreviate)) }
+  const abbreviate = ([name, text]) => [
+    name,
+    name.endsWith('body') ? `${parseInt(text)}:${text.length}` : text,
+  ]
+  return {
+    shown: document.querySelector('p').textContent,
+    items: Object.values(lists)[0],
+    fields: Object.fromEntries(Object.entries(fields).map(abbreviate)),
+  }
 }
 
 const noticesOf = async (users) => (await Promise.all(users.map((user) => user.notices()))).flat()
@@ -27,12 +37,17 @@ const verify = async (users, works, name) => {
     await user.reconnect()
     if (user.document !== name) await user.switchDocument()
     await user.waitForEditor()
-    // Only what was stored or replicated counts. The new page also sends what closed pages have left.
+    // Only what was stored or replicated counts. The new page also sends what closed pages have
+    // left.
     await user.reload()
   }
   await eventually(async () => {
     const [first, second] = await Promise.all(users.map((user) => user.page.evaluate(readPage)))
-    const found = violations(works.filter((work) => work.document === name), await noticesOf(users), first)
+    const found = violations(
+      works.filter((work) => work.document === name),
+      await noticesOf(users),
+      first,
+    )
     assert.ok(found.length === 0, `${found.join('\n')}\ndocument ${name}: ${JSON.stringify(first)}`)
     assert.deepEqual(second, first)
     assert.equal(first.shown, first.items.join(' '))
@@ -54,7 +69,8 @@ const play = async (users, random, { rounds = 1, without = [] }, trace) => {
     trace.push(`${step} ${user.name} ${name} (${user.document})`)
     await user.page.bringToFront()
     await user.page.evaluate(`app.step = ${step}`)
-    const expect = (work) => works.push({ ...work, step, user: user.name, document: user.document, visit: user.visit })
+    const expect = (work) =>
+      works.push({ ...work, step, user: user.name, document: user.document, visit: user.visit })
     await ACTIONS[name]({ user, step, expect, random: own })
     await user.waitForEditor()
   }
@@ -84,9 +100,22 @@ export const runSeed = async (seed, options = {}) => {
     assert.ok(reported.length <= valid.length / 2, 'most of the valid work was refused')
     return `${trace.length} steps, ${valid.length} valid edits, ${reported.length} of them reported as failed`
   } catch (cause) {
-    const notices = (await noticesOf(users).catch(() => [])).map(({ user, code, steps }) => `${user} ${code} ${steps}`)
-    const statuses = await Promise.all(users.map((user) => user.page?.evaluate("JSON.stringify(app.node.status(), ['phase', 'role', 'connected', 'pending', 'hasState'])").catch(String)))
-    throw new Error(`${cause.message}\n${statuses.join('\n')}\nsteps: ${trace.join(', ')}\nnotices: ${[...new Set(notices)].join(', ')}`, { cause })
+    const notices = (await noticesOf(users).catch(() => [])).map(
+      ({ user, code, steps }) => `${user} ${code} ${steps}`,
+    )
+    const statuses = await Promise.all(
+      users.map((user) =>
+        user.page
+          ?.evaluate(
+            "JSON.stringify(app.node.status(), ['phase', 'role', 'connected', 'pending', 'hasState'])",
+          )
+          .catch(String),
+      ),
+    )
+    throw new Error(
+      `${cause.message}\n${statuses.join('\n')}\nsteps: ${trace.join(', ')}\nnotices: ${[...new Set(notices)].join(', ')}`,
+      { cause },
+    )
   } finally {
     await Promise.allSettled(contexts.map((context) => context.close()))
     await Promise.allSettled(browsers.map((browser) => browser.close()))

@@ -9,13 +9,15 @@ import { freePort, packageDir, startRelay } from '../node/support.mjs'
 const here = (name) => fileURLToPath(new URL(name, import.meta.url))
 const svelte = {
   name: 'svelte',
-  setup: ({ onLoad }) => onLoad({ filter: /\.svelte$/ }, async (file) => {
-    const { compile } = await import('svelte/compiler')
-    return { contents: compile(await readFile(file.path, 'utf8'), {}).js.code }
-  }),
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /\.svelte$/ }, async (file) => {
+      const { compile } = await import('svelte/compiler')
+      return { contents: compile(await readFile(file.path, 'utf8'), {}).js.code }
+    }),
 }
 // Laying out a megabyte of text would take most of the test's time.
-const PAGE = '<!doctype html><style>textarea { display: none }</style><div></div><script type="module" src="app.js"></script>'
+const PAGE =
+  '<!doctype html><style>textarea { display: none }</style><div></div><script type="module" src="app.js"></script>'
 
 export const startSite = async (kind, framework) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-user-'))
@@ -43,6 +45,16 @@ export const startSite = async (kind, framework) => {
   await deploy()
   const port = await freePort()
   // Sockets arrive through each user's proxy, so the relay does not recognize its own origin.
-  const relay = await startRelay({ port, args: ['--allow-origin', `http://127.0.0.1:${port}`, '--static-dir', file(''), '--data', path.join(folder, 'rooms')] })
+  const relay = await startRelay({
+    port,
+    args: [
+      '--allow-origin',
+      `http://127.0.0.1:${port}`,
+      '--static-dir',
+      file(''),
+      '--data',
+      path.join(folder, 'rooms'),
+    ],
+  })
   return { port, deploy, stop: () => relay.stop().then(() => rm(folder, { recursive: true })) }
 }

@@ -21,8 +21,11 @@ export const eventually = async (check) => {
 
 /** Runs in the page: how many records the browser has of a document's room. */
 const countStored = async (room) => {
-  const result = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-  const found = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:room:') && name.endsWith(room))
+  const result = (request) =>
+    new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
+  const found = (await indexedDB.databases()).find(
+    ({ name }) => name.startsWith('conflux:room:') && name.endsWith(room),
+  )
   if (!found) return 0
   const database = await result(indexedDB.open(found.name))
   const count = await result(database.transaction('records').objectStore('records').count())
@@ -47,7 +50,10 @@ export class User {
     this.#upstream.port = this.site.port
     this.#network = await startBalancer([this.#upstream])
     this.page = await context.newPage()
-    const query = new URLSearchParams({ user: this.name, url: `ws://127.0.0.1:${this.#network.port}/ws` })
+    const query = new URLSearchParams({
+      user: this.name,
+      url: `ws://127.0.0.1:${this.#network.port}/ws`,
+    })
     await this.page.goto(`http://127.0.0.1:${this.site.port}/index.html?${query}#a`)
     await this.waitForEditor()
   }
@@ -57,7 +63,12 @@ export class User {
   }
 
   until(expression) {
-    return eventually(async () => assert.ok(await this.page.evaluate(`Boolean(${expression})`), `${this.name} waits for ${expression}`))
+    return eventually(async () =>
+      assert.ok(
+        await this.page.evaluate(`Boolean(${expression})`),
+        `${this.name} waits for ${expression}`,
+      ),
+    )
   }
 
   disconnect() {
@@ -73,12 +84,17 @@ export class User {
 
   /** Waits until the document is shown, and reloads if the app asks for it. */
   async waitForEditor() {
-    await this.until(`app.isOutdated || (app.name === '${this.document}' && app.hasState() && document.querySelector('main#${this.document}'))`)
+    await this.until(
+      `app.isOutdated || (app.name === '${this.document}' && app.hasState() && document.querySelector('main#${this.document}'))`,
+    )
     if (await this.page.evaluate('app.isOutdated')) await this.reload()
     this.#seen.add(this.document)
   }
 
-  /** The user does not wait for pending performs. Without `offline`, the next page needs the network to show the document. */
+  /**
+   * The user does not wait for pending performs. Without `offline`, the next page needs the network
+   * to show the document.
+   */
   async prepareToLeave() {
     this.visit += 1
     if (this.kind !== 'offline-room') await this.reconnect()
@@ -106,10 +122,18 @@ export class User {
     if (this.kind !== 'offline-room' || !this.#seen.has(this.document)) await this.reconnect()
   }
 
-  /** A second window can show the document offline only after the first one has stored it, a second after it was first opened. */
+  /**
+   * A second window can show the document offline only after the first one has stored it, a second
+   * after it was first opened.
+   */
   async waitForCopy() {
     if (this.kind !== 'offline-room' || this.#upstream.port) return
-    await eventually(async () => assert.ok(await this.page.evaluate(countStored, this.document), `${this.name} waits for a stored copy`))
+    await eventually(async () =>
+      assert.ok(
+        await this.page.evaluate(countStored, this.document),
+        `${this.name} waits for a stored copy`,
+      ),
+    )
   }
 
   /** Types at the end of a field, with real key events. */

@@ -8,7 +8,10 @@ import { fail, projectFiles, writeProject } from './project.js'
 const QUESTIONS = {
   framework: {
     message: 'Framework',
-    options: ['React', 'Vue', 'Svelte', 'Solid', 'None'].map((label) => ({ value: label.toLowerCase(), label })),
+    options: ['React', 'Vue', 'Svelte', 'Solid', 'None'].map((label) => ({
+      value: label.toLowerCase(),
+      label,
+    })),
   },
   share: {
     message: 'Share the state between',
@@ -18,54 +21,93 @@ const QUESTIONS = {
     ],
   },
 }
-const valuesOf = (/** @type {keyof typeof QUESTIONS} */ flag) => QUESTIONS[flag].options.map(({ value }) => value)
+const valuesOf = (/** @type {keyof typeof QUESTIONS} */ flag) =>
+  QUESTIONS[flag].options.map(({ value }) => value)
 const USAGE = `Usage: npm create conflux@latest [NAME] -- [--framework ${valuesOf('framework').join('|')}] [--share ${valuesOf('share').join('|')}]`
 
 const readArguments = () => {
   try {
-    const options = /** @type {const} */ ({ framework: { type: 'string' }, share: { type: 'string' }, help: { type: 'boolean', short: 'h' } })
+    const options = /** @type {const} */ ({
+      framework: { type: 'string' },
+      share: { type: 'string' },
+      help: { type: 'boolean', short: 'h' },
+    })
     // Unlike npm, pnpm and Yarn pass the separator on.
-    const { values, positionals } = parseArgs({ options, allowPositionals: true, args: process.argv.slice(2).filter((arg) => arg !== '--') })
-    // Without the separator, which PowerShell removes, npm keeps the flags and passes only their values.
+    const { values, positionals } = parseArgs({
+      options,
+      allowPositionals: true,
+      args: process.argv.slice(2).filter((arg) => arg !== '--'),
+    })
+    // Without the separator, which PowerShell removes, npm keeps the flags and passes only their
+    // values.
     const [name, ...rest] = positionals
-    const [framework, share] = [valuesOf('framework'), valuesOf('share')].map((known) => rest.find((value) => known.includes(value)))
-    if (rest.some((value) => value !== framework && value !== share)) throw new Error(`Expected one name, but got: ${positionals.join(', ')}`)
+    const [framework, share] = [valuesOf('framework'), valuesOf('share')].map((known) =>
+      rest.find((value) => known.includes(value)),
+    )
+    if (rest.some((value) => value !== framework && value !== share))
+      throw new Error(`Expected one name, but got: ${positionals.join(', ')}`)
     return { framework, share, ...values, name }
   } catch (/** @type {any} */ error) {
     throw fail('INVALID_ARGUMENT', `${error.message}\n${USAGE}`)
   }
 }
 
-/** @param {string} what @param {() => Promise<string | symbol>} prompt */
+/**
+ * @param {string} what
+ * @param {() => Promise<string | symbol>} prompt
+ */
 const ask = async (what, prompt) => {
-  if (!process.stdin.isTTY) throw fail('MISSING_ARGUMENT', `${what} is missing, and there is no terminal to ask in.\n${USAGE}`)
+  if (!process.stdin.isTTY)
+    throw fail(
+      'MISSING_ARGUMENT',
+      `${what} is missing, and there is no terminal to ask in.\n${USAGE}`,
+    )
   const answer = await prompt()
   if (typeof answer === 'string') return answer
   prompts.cancel('Nothing was written.')
   return process.exit(130)
 }
 
-/** @param {keyof typeof QUESTIONS} flag @param {string} [given] */
+/**
+ * @param {keyof typeof QUESTIONS} flag
+ * @param {string} [given]
+ */
 const choose = async (flag, given) => {
-  const value = given?.toLowerCase() ?? (await ask(`--${flag}`, () => prompts.select(QUESTIONS[flag])))
+  const value =
+    given?.toLowerCase() ?? (await ask(`--${flag}`, () => prompts.select(QUESTIONS[flag])))
   if (valuesOf(flag).includes(value)) return value
-  throw fail('INVALID_ARGUMENT', `--${flag} must be one of ${valuesOf(flag).join(', ')}, but is ${JSON.stringify(given)}.`)
+  throw fail(
+    'INVALID_ARGUMENT',
+    `--${flag} must be one of ${valuesOf(flag).join(', ')}, but is ${JSON.stringify(given)}.`,
+  )
 }
 
-/** Single quotes keep `$` and backticks as text, in POSIX shells and in PowerShell. @param {string} text */
-const forShell = (text) => (/^[\w./-]+$/.test(text) ? text : `'${text.replaceAll("'", process.platform === 'win32' ? "''" : "'\\''")}'`)
+/**
+ * Single quotes keep `$` and backticks as text, in POSIX shells and in PowerShell.
+ * @param {string} text
+ */
+const forShell = (text) =>
+  /^[\w./-]+$/.test(text)
+    ? text
+    : `'${text.replaceAll("'", process.platform === 'win32' ? "''" : "'\\''")}'`
 
 const main = async () => {
   const given = readArguments()
   if (given.help) return console.log(USAGE)
-  const folder = given.name || (await ask('The name', () => prompts.text({ message: 'Project name', placeholder: 'my-app', defaultValue: 'my-app' })))
+  const folder =
+    given.name ||
+    (await ask('The name', () =>
+      prompts.text({ message: 'Project name', placeholder: 'my-app', defaultValue: 'my-app' }),
+    ))
   const framework = await choose('framework', given.framework)
   const share = await choose('share', given.share)
   const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'))
   writeProject(folder, projectFiles({ folder, framework, share, version }))
   const manager = /^(pnpm|yarn|bun)\//.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? 'npm'
   const cd = folder === '.' ? '' : `  cd ${forShell(folder.replace(/^-/, './-'))}\n`
-  console.log(`\nDone. Run this, and open the printed address in two tabs:\n\n${cd}  ${manager} install\n  ${manager} run dev\n`)
+  console.log(
+    `\nDone. Run this, and open the printed address in two tabs:\n\n${cd}  ${manager} install\n  ${manager} run dev\n`,
+  )
 }
 
 await main().catch(({ code, message }) => {

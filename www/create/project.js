@@ -1,4 +1,5 @@
-// A project is three templates on top of each other: the shared files, a framework, and a way to share the state.
+// A project is three templates on top of each other: the shared files, a framework, and a way to
+// share the state.
 import { lstatSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,9 +9,17 @@ const templates = fileURLToPath(new URL('templates', import.meta.url))
 /** @type {(code: string, message: string) => Error} */
 export const fail = (code, message) => Object.assign(new Error(message), { code })
 
-/** A name that is valid for an npm package, and safe in HTML and in a string literal. @param {string} folder */
+/**
+ * A name that is valid for an npm package, and safe in HTML and in a string literal.
+ * @param {string} folder
+ */
 const nameOf = (folder) => {
-  const words = path.basename(path.resolve(folder)).normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().match(/[a-z\d]+/g)
+  const words = path
+    .basename(path.resolve(folder))
+    .normalize('NFKD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/[a-z\d]+/g)
   return words?.join('-').slice(0, 100) ?? 'conflux-app'
 }
 
@@ -18,16 +27,28 @@ const nameOf = (folder) => {
 const merge = (base, more) => {
   if (!base || typeof more !== 'object') return more
   if (Array.isArray(more)) return [...base, ...more]
-  return { ...base, ...Object.fromEntries(Object.entries(more).map(([key, value]) => [key, merge(base[key], value)])) }
+  return {
+    ...base,
+    ...Object.fromEntries(
+      Object.entries(more).map(([key, value]) => [key, merge(base[key], value)]),
+    ),
+  }
 }
 
-/** A later template adds to a JSON or Markdown file, and replaces any other. @type {(name: string, base: string | undefined, more: string) => string} */
+/**
+ * A later template adds to a JSON or Markdown file, and replaces any other.
+ * @type {(name: string, base: string | undefined, more: string) => string}
+ */
 const combine = (name, base, more) => {
-  if (base && name.endsWith('.json')) return `${JSON.stringify(merge(JSON.parse(base), JSON.parse(more)), null, 2)}\n`
+  if (base && name.endsWith('.json'))
+    return `${JSON.stringify(merge(JSON.parse(base), JSON.parse(more)), null, 2)}\n`
   return base && name.endsWith('.md') ? `${base}\n${more}` : more
 }
 
-/** Returns the text of each file by its path. @param {{ folder: string, framework: string, share: string, version: string }} choices */
+/**
+ * Returns the text of each file by its path.
+ * @param {{ folder: string, framework: string, share: string, version: string }} choices
+ */
 export const projectFiles = ({ folder, framework, share, version }) => {
   /** @type {Map<string, string>} */
   const files = new Map()
@@ -38,20 +59,40 @@ export const projectFiles = ({ folder, framework, share, version }) => {
       // npm leaves .gitignore out of packages.
       const name = file.replace(/^_/, '.')
       const text = readFileSync(path.join(template, file), 'utf8')
-      files.set(name, combine(name, files.get(name), text.replaceAll('__NAME__', nameOf(folder)).replaceAll('__VERSION__', version).replaceAll('__ENTRY__', entry)))
+      files.set(
+        name,
+        combine(
+          name,
+          files.get(name),
+          text
+            .replaceAll('__NAME__', nameOf(folder))
+            .replaceAll('__VERSION__', version)
+            .replaceAll('__ENTRY__', entry),
+        ),
+      )
     }
   }
   return files
 }
 
-/** Writes all files, or none if one of them exists. @param {string} folder @param {Map<string, string>} files */
+/**
+ * Writes all files, or none if one of them exists.
+ * @param {string} folder
+ * @param {Map<string, string>} files
+ */
 export const writeProject = (folder, files) => {
-  const stat = (/** @type {string} */ name) => lstatSync(path.join(folder, name), { throwIfNoEntry: false })
+  const stat = (/** @type {string} */ name) =>
+    lstatSync(path.join(folder, name), { throwIfNoEntry: false })
   const folders = [...new Set(['.', ...[...files.keys()].map(path.dirname)])]
-  const notFolder = folders.find((name) => statSync(path.join(folder, name), { throwIfNoEntry: false })?.isDirectory() === false)
+  const notFolder = folders.find(
+    (name) => statSync(path.join(folder, name), { throwIfNoEntry: false })?.isDirectory() === false,
+  )
   const existing = notFolder ? [notFolder] : [...files.keys()].filter(stat)
   if (existing.length > 0) {
-    throw fail('FILES_EXIST', `Nothing was written, because these exist: ${existing.map((name) => path.join(folder, name)).join(', ')}. Choose another name.`)
+    throw fail(
+      'FILES_EXIST',
+      `Nothing was written, because these exist: ${existing.map((name) => path.join(folder, name)).join(', ')}. Choose another name.`,
+    )
   }
   for (const name of folders) mkdirSync(path.join(folder, name), { recursive: true })
   for (const [name, text] of files) writeFileSync(path.join(folder, name), text, { flag: 'wx' })

@@ -1,4 +1,5 @@
-// The board: what everybody has drawn and written, who points where, and what this user draws, writes and moves.
+// The board: what everybody has drawn and written, who points where, and what this user draws,
+// writes and moves.
 import { changes, empty, size, values } from './conflux-wasm/collection.js'
 import { bindText } from './conflux-wasm/text.js'
 import { $, make, tint } from './dom.js'
@@ -25,18 +26,28 @@ const colours = new Map()
 const colourOf = (/** @type {number} */ hue) => {
   const isDark = matchMedia('(prefers-color-scheme: dark)').matches
   const key = `${hue} ${isDark}`
-  if (!colours.has(key)) colours.set(key, isDark ? `oklch(0.8 0.13 ${hue})` : `oklch(0.55 0.16 ${hue})`)
+  if (!colours.has(key))
+    colours.set(key, isDark ? `oklch(0.8 0.13 ${hue})` : `oklch(0.55 0.16 ${hue})`)
   return colours.get(key)
 }
 
-/** @param {CanvasRenderingContext2D} context @param {number[]} points @param {number} hue */
+/**
+ * @param {CanvasRenderingContext2D} context
+ * @param {number[]} points
+ * @param {number} hue
+ */
 const stroke = (context, points, hue) => {
   context.strokeStyle = colourOf(hue)
   context.beginPath()
   context.moveTo(points[0], points[1])
   // Curves through the middles between points are smooth.
   for (let i = 2; i < points.length - 2; i += 2) {
-    context.quadraticCurveTo(points[i], points[i + 1], (points[i] + points[i + 2]) / 2, (points[i + 1] + points[i + 3]) / 2)
+    context.quadraticCurveTo(
+      points[i],
+      points[i + 1],
+      (points[i] + points[i + 2]) / 2,
+      (points[i + 1] + points[i + 3]) / 2,
+    )
   }
   context.lineTo(points[points.length - 2], points[points.length - 1])
   context.stroke()
@@ -55,9 +66,15 @@ const stroke = (context, points, hue) => {
 export const showBoard = ({ node, undo, me, say, fail }) => {
   const board = $('board')
   const [ink, live] = [contextOf('ink'), contextOf('live')]
-  /** The strokes that are on the canvas. @type {Board['strokes']} */
+  /**
+   * The strokes that are on the canvas.
+   * @type {Board['strokes']}
+   */
   let drawn = empty
-  /** The stroke that is being drawn here. @type {number[] | null} */
+  /**
+   * The stroke that is being drawn here.
+   * @type {number[] | null}
+   */
   let line = null
   let isDue = false
   /** What is shown: the node, or its history. */
@@ -86,12 +103,16 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     // Only when something has gone, everything is drawn again.
     const isAdded = changed.every(({ before }) => !before)
     if (!isAdded) ink.clearRect(0, 0, WIDTH, HEIGHT)
-    for (const { points, hue } of isAdded ? changed.map(({ after }) => after) : values(strokes)) stroke(ink, points, hue)
+    for (const { points, hue } of isAdded ? changed.map(({ after }) => after) : values(strokes))
+      stroke(ink, points, hue)
     drawn = strokes
   }
 
-  // ── Notes ────────────────────────────────────────────────────────────────────────────────────────
-  /** @type {Map<string, { element: HTMLElement, text: HTMLTextAreaElement, unbind: () => void }>} */
+  // ── Notes
+  // ────────────────────────────────────────────────────────────────────────────────────────
+  /**
+   * @type {Map<string, { element: HTMLElement, text: HTMLTextAreaElement, unbind: () => void }>}
+   */
   const notes = new Map()
   /** A note that this user has just put there, to write into. */
   let fresh = false
@@ -107,7 +128,9 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     const end = undo.group()
     handle.onpointermove = (move) => {
       const [nowX, nowY] = place(move)
-      undo.perform('move', [id, Math.round(x + nowX - startX), Math.round(y + nowY - startY)]).catch(fail)
+      undo
+        .perform('move', [id, Math.round(x + nowX - startX), Math.round(y + nowY - startY)])
+        .catch(fail)
     }
     handle.onpointerup = handle.onpointercancel = () => {
       handle.onpointermove = handle.onpointerup = handle.onpointercancel = null
@@ -116,8 +139,18 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
   }
 
   const addNote = (/** @type {Note} */ { id }) => {
-    const text = make('textarea', { rows: 1, maxLength: 500, ariaLabel: 'Text of the note', spellcheck: false, placeholder: 'Write…' })
-    const remove = make('button', { type: 'button', textContent: '×', ariaLabel: 'Remove the note' })
+    const text = make('textarea', {
+      rows: 1,
+      maxLength: 500,
+      ariaLabel: 'Text of the note',
+      spellcheck: false,
+      placeholder: 'Write…',
+    })
+    const remove = make('button', {
+      type: 'button',
+      textContent: '×',
+      ariaLabel: 'Remove the note',
+    })
     const handle = make('div', { className: 'handle' }, remove)
     const element = make('div', { className: 'note' }, handle, text)
     handle.onpointerdown = (event) => event.target !== remove && drag(event, id)
@@ -127,7 +160,14 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     text.onfocus = () => (end = undo.group())
     text.onblur = () => end()
     const select = (/** @type {Board} */ state) => state.notes.find((note) => note.id === id)?.text
-    const stop = bindText(text, { node: source, undo, select, method: 'write', args: [id], onError: fail })
+    const stop = bindText(text, {
+      node: source,
+      undo,
+      select,
+      method: 'write',
+      args: [id],
+      onError: fail,
+    })
     // A field that is removed while it has the focus may not fire `blur`.
     const unbind = () => [stop, end].forEach((call) => call())
     $('notes').append(element)
@@ -156,20 +196,25 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     }
   }
 
-  // ── People ───────────────────────────────────────────────────────────────────────────────────────
+  // ── People
+  // ───────────────────────────────────────────────────────────────────────────────────────
   /** @type {Map<string, HTMLElement>} */
   const cursors = new Map()
   const drawPeople = () => {
     live.clearRect(0, 0, WIDTH, HEIGHT)
     if (line) stroke(live, line, me.hue)
-    const others = source.presence.all().filter(({ isOwn, value }) => !isOwn && typeof value?.name === 'string')
+    const others = source.presence
+      .all()
+      .filter(({ isOwn, value }) => !isOwn && typeof value?.name === 'string')
     for (const { id, value } of others) {
       if (value.line) stroke(live, value.line, value.hue)
       const cursor = cursors.get(id) ?? make('div', { className: 'cursor' })
       cursors.set(id, cursor)
       cursor.hidden = !value.at
       if (cursor.textContent !== value.name) cursor.textContent = value.name
-      if (value.at) tint(cursor, value.hue).style.translate = `${value.at[0] * scale}px ${value.at[1] * scale}px`
+      if (value.at)
+        tint(cursor, value.hue).style.translate =
+          `${value.at[0] * scale}px ${value.at[1] * scale}px`
       if (!cursor.isConnected) $('cursors').append(cursor)
     }
     for (const [id, cursor] of cursors) {
@@ -190,17 +235,24 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
       drawNotes(state.notes)
       drawPeople()
       const isDrawn = node.presence.all().some(({ value }) => value?.line)
-      $('empty').hidden = size(state.strokes) + state.notes.length > 0 || isDrawn || line !== null || source !== node
+      $('empty').hidden =
+        size(state.strokes) + state.notes.length > 0 || isDrawn || line !== null || source !== node
     })
   }
 
-  // ── The pen ──────────────────────────────────────────────────────────────────────────────────────
-  /** Where on the board an event is. @param {MouseEvent} event @returns {[number, number]} */
+  // ── The pen
+  // ──────────────────────────────────────────────────────────────────────────────────────
+  /**
+   * Where on the board an event is.
+   * @param {MouseEvent} event
+   * @returns {[number, number]}
+   */
   const place = ({ clientX, clientY }) => {
     const { left, top } = board.getBoundingClientRect()
     return [Math.round((clientX - left) / scale), Math.round((clientY - top) / scale)]
   }
-  const isBoard = (/** @type {Event} */ { target }) => target === board || target instanceof HTMLCanvasElement
+  const isBoard = (/** @type {Event} */ { target }) =>
+    target === board || target instanceof HTMLCanvasElement
 
   board.onpointerdown = (event) => {
     if (!isBoard(event) || event.button !== 0) return
@@ -234,7 +286,12 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
 
   const put = (/** @type {number} */ x, /** @type {number} */ y) => {
     fresh = true
-    undo.perform('put', [{ x, y, hue: me.hue, text: '' }, { name: me.name, hue: me.hue }]).catch(fail)
+    undo
+      .perform('put', [
+        { x, y, hue: me.hue, text: '' },
+        { name: me.name, hue: me.hue },
+      ])
+      .catch(fail)
   }
   board.ondblclick = (event) => isBoard(event) && put(...place(event))
   $('add-note').onclick = () => {

@@ -1,6 +1,9 @@
 // Small helpers for the page.
 
-/** @template {HTMLElement} [T=HTMLElement] @param {string} id */
+/**
+ * @template {HTMLElement} [T=HTMLElement]
+ * @param {string} id
+ */
 export const $ = (id) => /** @type {T} */ (document.getElementById(id))
 
 /**
@@ -17,7 +20,11 @@ export const make = (tag, properties = {}, ...children) => {
   return element
 }
 
-/** Gives an element the colour of a person. @param {HTMLElement} element @param {number} hue */
+/**
+ * Gives an element the colour of a person.
+ * @param {HTMLElement} element
+ * @param {number} hue
+ */
 export const tint = (element, hue) => {
   element.style.setProperty('--hue', String(hue))
   return element

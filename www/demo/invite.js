@@ -1,8 +1,12 @@
 // Rooms: people on different devices share a board. Whoever has its address is in.
 import { $ } from './dom.js'
 
-/** The name of the room in this page's address, if there is one. It is behind the `#`, so no server logs it. */
-export const roomOf = (/** @type {Location} */ { hash }) => new URLSearchParams(hash.slice(1)).get('room')
+/**
+ * The name of the room in this page's address, if there is one. It is behind the `#`, so no server
+ * logs it.
+ */
+export const roomOf = (/** @type {Location} */ { hash }) =>
+  new URLSearchParams(hash.slice(1)).get('room')
 
 /** The name of a new room. Nobody can guess it. */
 export const newRoom = () => {
@@ -30,7 +34,9 @@ export const invite = () => {
   $('anywhere').hidden = isLocal
   $('qr').hidden = isLocal
   if (!isLocal) {
-    import('./qr.js').then(({ drawQr }) => ($('qr').innerHTML = drawQr(location.href))).catch(() => ($('qr').hidden = true))
+    import('./qr.js')
+      .then(({ drawQr }) => ($('qr').innerHTML = drawQr(location.href)))
+      .catch(() => ($('qr').hidden = true))
   }
   dialog.showModal()
 }

@@ -11,7 +11,10 @@ import { $ } from './dom.js'
 export const offerHistory = ({ node, undo, me, show, fail }) => {
   /** @type {AnyNode | undefined} */
   let history
-  /** Tabs have no login, so strokes and notes say whose they are. @type {Map<unknown, { name?: string, hue?: number }>} */
+  /**
+   * Tabs have no login, so strokes and notes say whose they are.
+   * @type {Map<unknown, { name?: string, hue?: number }>}
+   */
   const people = new Map()
   const personOf = (/** @type {Entry} */ { performer, action }) => {
     if (action.by) people.set(performer?.id, action.by)
@@ -20,10 +23,21 @@ export const offerHistory = ({ node, undo, me, show, fail }) => {
 
   const toggle = async () => {
     history?.close()
-    const past = history = history ? undefined : await openHistory(node)
-    const onRestore = () => undo.perform('restore', [past.getState(), { name: me.name, hue: me.hue }]).then(toggle)
+    const past = (history = history ? undefined : await openHistory(node))
+    const onRestore = () =>
+      undo.perform('restore', [past.getState(), { name: me.name, hue: me.hue }]).then(toggle)
     const colorOf = (/** @type {Entry} */ entry) => `oklch(0.65 0.16 ${personOf(entry).hue ?? 0})`
-    $('timeline').replaceChildren(...(past ? [timeline(past, { nameOf: (/** @type {Entry} */ entry) => personOf(entry).name, colorOf, onRestore })] : []))
+    $('timeline').replaceChildren(
+      ...(past
+        ? [
+            timeline(past, {
+              nameOf: (/** @type {Entry} */ entry) => personOf(entry).name,
+              colorOf,
+              onRestore,
+            }),
+          ]
+        : []),
+    )
     $('history').textContent = past ? 'Back to now' : 'History'
     document.body.classList.toggle('past', Boolean(past))
     show(past ?? node)

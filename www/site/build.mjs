@@ -1,4 +1,5 @@
-// `node www/site/build.mjs FOLDER PACKAGE LAB`: builds the website from the packed package and the built lab.
+// `node www/site/build.mjs FOLDER PACKAGE LAB`: builds the website from the packed package and the
+// built lab.
 import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -14,7 +15,8 @@ const [site, conflux, lab] = process.argv.slice(2).map((folder) => path.resolve(
 const { homepage, repository } = project()
 const source = (/** @type {string} */ name) => fileURLToPath(new URL(name, import.meta.url))
 /** @type {(from: string, to: string, names: string[]) => void} */
-const copy = (from, to, names) => names.forEach((name) => cpSync(path.join(from, name), path.join(to, name)))
+const copy = (from, to, names) =>
+  names.forEach((name) => cpSync(path.join(from, name), path.join(to, name)))
 
 /** @type {esbuild.BuildOptions} */
 const options = {
@@ -22,10 +24,18 @@ const options = {
   minify: true,
   format: 'esm',
   logLevel: 'warning',
-  plugins: [{
-    name: 'conflux',
-    setup: (build) => build.onResolve({ filter: /(^|\/)conflux-wasm($|\/)/ }, (args) => ({ path: path.join(conflux, `${path.basename(args.path, '.js').replace('conflux-wasm', 'browser')}.js`) })),
-  }],
+  plugins: [
+    {
+      name: 'conflux',
+      setup: (build) =>
+        build.onResolve({ filter: /(^|\/)conflux-wasm($|\/)/ }, (args) => ({
+          path: path.join(
+            conflux,
+            `${path.basename(args.path, '.js').replace('conflux-wasm', 'browser')}.js`,
+          ),
+        })),
+    },
+  ],
 }
 
 const home = async () => {
@@ -34,7 +44,12 @@ const home = async () => {
   copy(conflux, site, RUNTIME)
   copy(source('home'), path.join(site, 'examples'), ['style.css'])
   cpSync(source('home/examples.html'), path.join(site, 'examples/index.html'))
-  await esbuild.build({ ...options, entryPoints: [source('home/app.js')], outdir: site, splitting: true })
+  await esbuild.build({
+    ...options,
+    entryPoints: [source('home/app.js')],
+    outdir: site,
+    splitting: true,
+  })
 }
 
 /** Bundled, and with everything preloaded, because each level of imports costs a round trip. */
@@ -42,14 +57,29 @@ const demo = async () => {
   const outdir = path.join(site, 'demo')
   copy(source('../demo'), outdir, ['crashed.html', 'icon.svg', 'style.css'])
   copy(conflux, outdir, RUNTIME)
-  const { metafile } = await esbuild.build({ ...options, entryPoints: [source('../demo/app.js')], outdir, splitting: true, metafile: true })
-  const imports = Object.entries(metafile.outputs).find(([name]) => path.basename(name) === 'app.js')?.[1].imports ?? []
+  const { metafile } = await esbuild.build({
+    ...options,
+    entryPoints: [source('../demo/app.js')],
+    outdir,
+    splitting: true,
+    metafile: true,
+  })
+  const imports =
+    Object.entries(metafile.outputs).find(([name]) => path.basename(name) === 'app.js')?.[1]
+      .imports ?? []
   const preloads = [
-    ...imports.filter(({ kind }) => kind === 'import-statement').map((chunk) => `<link rel="modulepreload" href="${path.basename(chunk.path)}" />`),
+    ...imports
+      .filter(({ kind }) => kind === 'import-statement')
+      .map((chunk) => `<link rel="modulepreload" href="${path.basename(chunk.path)}" />`),
     '<link rel="preload" href="conflux_bg.wasm" as="fetch" crossorigin />',
   ]
   const page = readFileSync(source('../demo/index.html'), 'utf8')
-  writeFileSync(path.join(outdir, 'index.html'), page.replace('</head>', `${preloads.join('')}</head>`).replace('data-part="lab"', '$& data-href="../lab/"'))
+  writeFileSync(
+    path.join(outdir, 'index.html'),
+    page
+      .replace('</head>', `${preloads.join('')}</head>`)
+      .replace('data-part="lab"', '$& data-href="../lab/"'),
+  )
   writeFileSync(path.join(outdir, 'parts.json'), JSON.stringify({ rooms: 'absent', lab: 'ready' }))
 }
 
@@ -58,8 +88,16 @@ const playground = async () => {
   copy(source('playground'), outdir, ['index.html', 'style.css', 'example.txt'])
   cpSync(source('../demo/style.css'), path.join(outdir, 'base.css'))
   await esbuild.build({ ...options, entryPoints: [source('playground/app.js')], outdir })
-  // A classic script, because Chromium starts no module worker in a sandboxed frame. Only pages use the URL.
-  await esbuild.build({ ...options, entryPoints: [source('playground/worker.js')], outdir, format: 'iife', target: 'es2022', define: { 'import.meta.url': '""' } })
+  // A classic script, because Chromium starts no module worker in a sandboxed frame. Only pages use
+  // the URL.
+  await esbuild.build({
+    ...options,
+    entryPoints: [source('playground/worker.js')],
+    outdir,
+    format: 'iife',
+    target: 'es2022',
+    define: { 'import.meta.url': '""' },
+  })
 }
 
 const docs = async () => {
@@ -69,7 +107,10 @@ const docs = async () => {
   // Hosts serve this page at any depth, where its relative URLs would be wrong.
   rmSync(path.join(outDir, '404.html'))
   relocateFiles(outDir, homepage && `${homepage}docs/`)
-  writeFileSync(path.join(site, 'llms.txt'), readFileSync(path.join(outDir, 'llms.txt'), 'utf8').replaceAll('](./', '](docs/'))
+  writeFileSync(
+    path.join(site, 'llms.txt'),
+    readFileSync(path.join(outDir, 'llms.txt'), 'utf8').replaceAll('](./', '](docs/'),
+  )
 }
 
 rmSync(site, { recursive: true, force: true })
@@ -79,6 +120,9 @@ for (const name of ['', 'demo/', 'examples/', 'playground/', 'lab/']) {
   const [folder, page] = [path.join(site, name), path.join(site, name, 'index.html')]
   copy(source('.'), folder, ['header.css'])
   writeFileSync(page, withHeader(readFileSync(page, 'utf8'), name, repository))
-  freeze(folder, readdirSync(folder).filter((name) => /\.(js|css|wasm)$|^example\.txt$/.test(name)))
+  freeze(
+    folder,
+    readdirSync(folder).filter((name) => /\.(js|css|wasm)$|^example\.txt$/.test(name)),
+  )
 }
 listAssets(site)

@@ -21,19 +21,34 @@ WebSocket.prototype.send = function (data) {
 }
 
 export const start = async (isConflux, url, room) => {
-  const provider = isConflux ? new ConfluxProvider(conflux, doc, { channel: { name: 'websocket', url, room }, offline: true }) : new WebsocketProvider(url, room, doc)
+  const provider = isConflux
+    ? new ConfluxProvider(conflux, doc, {
+        channel: { name: 'websocket', url, room },
+        offline: true,
+      })
+    : new WebsocketProvider(url, room, doc)
   if (!isConflux) new IndexeddbPersistence(room, doc)
   provider.awareness.setLocalState(null)
   node = provider.node
-  editor = new Editor({ element: document.body, extensions: [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ document: doc })] })
+  editor = new Editor({
+    element: document.body,
+    extensions: [
+      StarterKit.configure({ undoRedo: false }),
+      Collaboration.configure({ document: doc }),
+    ],
+  })
   await new Promise((resolve) => provider.once('sync', resolve))
   editor.commands.focus()
 }
 
 /** One key in ten deletes, and the caret jumps every 100 keys. */
 const press = () => {
-  if (++keys % 100 === 0) editor.commands.setTextSelection(1 + random(editor.state.doc.content.size - 1))
-  const { tr, selection: { $from, from } } = editor.state
+  if (++keys % 100 === 0)
+    editor.commands.setTextSelection(1 + random(editor.state.doc.content.size - 1))
+  const {
+    tr,
+    selection: { $from, from },
+  } = editor.state
   const isInText = $from.parent.isTextblock
   if (isInText && keys % 400 === 0) tr.split(from)
   else if (isInText && $from.parentOffset > 0 && random(10) === 0) tr.delete(from - 1, from)
@@ -51,4 +66,5 @@ export const type = async (count, pause) => {
 
 export const content = () => JSON.stringify(editor.getJSON())
 export const upload = () => uploaded
-export const overhead = () => JSON.stringify(node.getState()).length / Y.encodeStateAsUpdate(doc).length
+export const overhead = () =>
+  JSON.stringify(node.getState()).length / Y.encodeStateAsUpdate(doc).length

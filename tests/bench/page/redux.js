@@ -6,21 +6,39 @@ import { confluxEnhancer } from './conflux-wasm/redux.js'
 
 const ENTITIES = 10_000
 const adapter = createEntityAdapter()
-// redux-state-sync adds fields to actions, after which the adapter no longer unwraps their payload itself.
-const reducers = { add: (state, { payload }) => adapter.addMany(state, payload), update: (state, { payload }) => adapter.updateOne(state, payload) }
+// redux-state-sync adds fields to actions, after which the adapter no longer unwraps their payload
+// itself.
+const reducers = {
+  add: (state, { payload }) => adapter.addMany(state, payload),
+  update: (state, { payload }) => adapter.updateOne(state, payload),
+}
 const jobs = createSlice({ name: 'jobs', initialState: adapter.getInitialState(), reducers })
-const log = createSlice({ name: 'log', initialState: [], reducers: { added: (list, { payload }) => void list.push({ id: payload }) } })
-const ui = createSlice({ name: 'ui', initialState: { hovered: 0 }, reducers: { hovered: (state, { payload }) => void (state.hovered = payload) } })
+const log = createSlice({
+  name: 'log',
+  initialState: [],
+  reducers: { added: (list, { payload }) => void list.push({ id: payload }) },
+})
+const ui = createSlice({
+  name: 'ui',
+  initialState: { hovered: 0 },
+  reducers: { hovered: (state, { payload }) => void (state.hovered = payload) },
+})
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
 let store
 
 export const start = async (way, name) => {
   const predicate = ({ type }) => !type.startsWith('ui/')
-  const parts = { conflux: { shared: { jobs: jobs.reducer, log: log.reducer } }, changes: { sync: ['jobs', 'log'] } }[way]
+  const parts = {
+    conflux: { shared: { jobs: jobs.reducer, log: log.reducer } },
+    changes: { sync: ['jobs', 'log'] },
+  }[way]
   const options = { ...parts, cluster: name, channel: { name: 'broadcast' } }
   store = configureStore({
     reducer: combineSlices(jobs, log, ui),
-    middleware: (defaults) => defaults().concat(way === 'sync' ? createStateSyncMiddleware({ channel: name, predicate }) : []),
+    middleware: (defaults) =>
+      defaults().concat(
+        way === 'sync' ? createStateSyncMiddleware({ channel: name, predicate }) : [],
+      ),
     enhancers: (defaults) => defaults().concat(parts ? confluxEnhancer(conflux, options) : []),
   })
   if (way === 'sync') initMessageListener(store)
@@ -41,17 +59,31 @@ export const shared = async (count) => {
     const begin = performance.now()
     store.dispatch(action)
     const returned = performance.now() - begin
-    if (store.node) await new Promise((resolve) => { const stop = store.node.subscribe(() => resolve(stop())) })
+    if (store.node)
+      await new Promise((resolve) => {
+        const stop = store.node.subscribe(() => resolve(stop()))
+      })
     const committed = performance.now() - begin
     await pause(20)
     return { returned, committed }
   }
-  const all = Array.from({ length: ENTITIES }, (_, i) => ({ id: `job-${i}`, title: `Job ${i}`, rank: 0 }))
+  const all = Array.from({ length: ENTITIES }, (_, i) => ({
+    id: `job-${i}`,
+    title: `Job ${i}`,
+    rank: 0,
+  }))
   // In parts, because one change with all of them exceeds `maxActionBytes`.
-  for (let i = 0; i < ENTITIES; i += 2_500) await dispatch(jobs.actions.add(all.slice(i, i + 2_500)))
+  for (let i = 0; i < ENTITIES; i += 2_500)
+    await dispatch(jobs.actions.add(all.slice(i, i + 2_500)))
   const times = []
-  for (let i = 1; i <= count + 10; i++) times.push(await dispatch(jobs.actions.update({ id: `job-${(i * 7919) % ENTITIES}`, changes: { rank: i } })))
-  if (store.getState().jobs.entities['job-7919'].rank !== 1) throw new Error('the updates had no effect')
+  for (let i = 1; i <= count + 10; i++)
+    times.push(
+      await dispatch(
+        jobs.actions.update({ id: `job-${(i * 7919) % ENTITIES}`, changes: { rank: i } }),
+      ),
+    )
+  if (store.getState().jobs.entities['job-7919'].rank !== 1)
+    throw new Error('the updates had no effect')
   return times.slice(10)
 }
 

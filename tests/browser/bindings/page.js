@@ -11,12 +11,17 @@ import * as vue from './vue.js'
 const reduce = (state = { title: '', note: 'first', saved: [] }, action) => {
   const { type, text, ...fields } = action ?? {}
   if (type === 'doc/save') return { ...state, saved: [...state.saved, text] }
-  // A Redux store runs `validate` only on the judge, so only its reducer can refuse a character during an outage.
+  // A Redux store runs `validate` only on the judge, so only its reducer can refuse a character
+  // during an outage.
   if (fields.title?.includes('?')) return state
   return type === 'doc/set' ? { ...state, ...fields } : state
 }
 const check = (action) => (/[!?]/.test(action.title) ? new Error('no punctuation') : undefined)
-const model = { optimistic: true, methods: { dispatch: (action) => check(action) ?? action }, reduce }
+const model = {
+  optimistic: true,
+  methods: { dispatch: (action) => check(action) ?? action },
+  reduce,
+}
 const slices = { shared: { doc: reduce }, validate: check }
 const dispatch = (node, action) => node.perform('dispatch', [action]).catch(() => {})
 
@@ -26,28 +31,47 @@ globalThis.reset = async (library, id) => {
   document.body.innerHTML = '<main></main><button>Next</button>'
   const target = document.querySelector('main')
   const components = { react, redux, solid, svelte, vue }[library]
-  const channel = (room) => ({ name: 'websocket', url: `ws://${location.host}/ws`, room: `${id}-${room}` })
+  const channel = (room) => ({
+    name: 'websocket',
+    url: `ws://${location.host}/ws`,
+    room: `${id}-${room}`,
+  })
   const rooms = new Map()
   const track = (node, room) => {
     app.nodes.push(node)
     rooms.set(node, room)
     return (app.node = node)
   }
-  const enhanced = (options) => redux.enhanced(conflux, { ...slices, ...options }, ({ text }) => app.lost.push(text))
+  const enhanced = (options) =>
+    redux.enhanced(conflux, { ...slices, ...options }, ({ text }) => app.lost.push(text))
   const create = async (options, store = library === 'redux' && enhanced(options)) => {
     const node = track(store ? store.node : conflux({ ...model, ...options }))
     await node.ready
-    return { node, store, probe: app, isEqual: (a, b) => a[0] === b[0], write: (title) => void app.set({ title }) }
+    return {
+      node,
+      store,
+      probe: app,
+      isEqual: (a, b) => a[0] === b[0],
+      write: (title) => void app.set({ title }),
+    }
   }
-  const app = globalThis.app = {
-    nodes: [], selections: [], seen: [], lost: [],
+  const app = (globalThis.app = {
+    nodes: [],
+    selections: [],
+    seen: [],
+    lost: [],
     selected: ([note]) => app.selections.push(note),
     saw: (room, node, note) => app.seen.push({ room, nodeRoom: rooms.get(node), note }),
     set: (fields) => dispatch(app.node, { type: 'doc/set', ...fields }),
     create,
-    field: async (own = channel('a')) => void components.field(target, await create({ channel: own })),
+    field: async (own = channel('a')) =>
+      void components.field(target, await create({ channel: own })),
     async replicatedField() {
-      const node = conflux(reduxOptions((state, action) => ({ doc: reduce(state?.doc, action) }), { channel: channel('a') }))
+      const node = conflux(
+        reduxOptions((state, action) => ({ doc: reduce(state?.doc, action) }), {
+          channel: channel('a'),
+        }),
+      )
       components.field(target, await create({}, createStore(node, { provisional: true })))
     },
     async past(titles) {
@@ -57,7 +81,11 @@ globalThis.reset = async (library, id) => {
       app.history = await openHistory(node)
       components.field(target, { ...props, node: app.history })
     },
-    slowTransition: async () => components.slowTransition(target, await create({ id: 'a', clusterSize: 1, channel: { name: 'memory' } })),
+    slowTransition: async () =>
+      components.slowTransition(
+        target,
+        await create({ id: 'a', clusterSize: 1, channel: { name: 'memory' } }),
+      ),
     async link(html) {
       const props = await create({ cluster: id, channel: { name: 'broadcast' } })
       await app.set({ note: 'late' })
@@ -68,20 +96,31 @@ globalThis.reset = async (library, id) => {
     editor(timeout) {
       const store = library === 'redux' && enhanced({ autoConnect: false })
       const open = (room) => {
-        const node = store ? store.connect({ channel: channel(room) }) : conflux({ ...model, channel: channel(room) })
+        const node = store
+          ? store.connect({ channel: channel(room) })
+          : conflux({ ...model, channel: channel(room) })
         node.on('refused', ({ args }) => app.lost.push(args[0].text))
         return track(node, room)
       }
-      document.querySelector('button').onclick = () => app.go(app.seen.at(-1).room === 'a' ? 'b' : 'a')
-      components.editor(target, { probe: app, store, open, timeout, save: (node, text) => dispatch(node, { type: 'doc/save', text }) })
+      document.querySelector('button').onclick = () =>
+        app.go(app.seen.at(-1).room === 'a' ? 'b' : 'a')
+      components.editor(target, {
+        probe: app,
+        store,
+        open,
+        timeout,
+        save: (node, text) => dispatch(node, { type: 'doc/save', text }),
+      })
     },
     /** What a newcomer finds in a room. */
     async saved(room) {
       const options = { channel: channel(room), storage: 'memory' }
-      const node = conflux(library === 'redux' ? sharedOptions({ ...slices, ...options }) : { ...model, ...options })
+      const node = conflux(
+        library === 'redux' ? sharedOptions({ ...slices, ...options }) : { ...model, ...options },
+      )
       await node.ready
       await node.close()
       return (node.getState().doc ?? node.getState()).saved
     },
-  }
+  })
 }

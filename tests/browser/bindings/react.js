@@ -2,7 +2,10 @@ import { StrictMode, createElement as h, startTransition, useEffect, useState } 
 import { createRoot, hydrateRoot } from 'react-dom/client'
 import { useConflux, useNode, useProvisional, useStatus } from 'conflux-wasm/react'
 
-/** Shared with the Redux column. `use` returns the title, a selection and a function that writes the title. */
+/**
+ * Shared with the Redux column. `use` returns the title, a selection and a function that writes the
+ * title.
+ */
 export const Field = ({ use, probe }) => {
   const [title, selection, write] = use()
   const [step, setStep] = useState(0)
@@ -12,11 +15,20 @@ export const Field = ({ use, probe }) => {
     probe.selected(selection)
     setCopy(selection)
   }, [selection])
-  return h('div', null, h('input', { value: title, onChange: (event) => write(event.target.value) }), h('output', null, `${step}:${title}`))
+  return h(
+    'div',
+    null,
+    h('input', { value: title, onChange: (event) => write(event.target.value) }),
+    h('output', null, `${step}:${title}`),
+  )
 }
 
 export const field = (target, { node, ...props }) => {
-  const use = () => [useProvisional(node, (state) => state.title), useConflux(node, (state) => [state.note], props.isEqual), props.write]
+  const use = () => [
+    useProvisional(node, (state) => state.title),
+    useConflux(node, (state) => [state.note], props.isEqual),
+    props.write,
+  ]
   createRoot(target).render(h(Field, { use, ...props }))
 }
 
@@ -40,21 +52,28 @@ export const editor = (target, { probe, open, save, timeout }) => {
   createRoot(target).render(h(StrictMode, null, h(Editor)))
 }
 
-/** Resolves with how often a transition renders a slow row while performs commit. React renders it again if it has to block. */
-export const slowTransition = (target, { node, write }) => new Promise((resolve) => {
-  let renders = 0
-  const Row = () => {
-    useStatus(node)
-    renders += 1
-    queueMicrotask(() => write(`${renders}`))
-    // Longer than React's time slice, so that it yields after each row.
-    for (const end = performance.now() + 6; performance.now() < end;);
-    return null
-  }
-  const Page = () => {
-    const [length, setLength] = useState(0)
-    useEffect(() => (length ? resolve(renders / length) : startTransition(() => setLength(10))), [length])
-    return Array.from({ length }, (_, key) => h(Row, { key }))
-  }
-  createRoot(target).render(h(Page))
-})
+/**
+ * Resolves with how often a transition renders a slow row while performs commit. React renders it
+ * again if it has to block.
+ */
+export const slowTransition = (target, { node, write }) =>
+  new Promise((resolve) => {
+    let renders = 0
+    const Row = () => {
+      useStatus(node)
+      renders += 1
+      queueMicrotask(() => write(`${renders}`))
+      // Longer than React's time slice, so that it yields after each row.
+      for (const end = performance.now() + 6; performance.now() < end;);
+      return null
+    }
+    const Page = () => {
+      const [length, setLength] = useState(0)
+      useEffect(
+        () => (length ? resolve(renders / length) : startTransition(() => setLength(10))),
+        [length],
+      )
+      return Array.from({ length }, (_, key) => h(Row, { key }))
+    }
+    createRoot(target).render(h(Page))
+  })

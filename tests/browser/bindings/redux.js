@@ -7,7 +7,11 @@ import { Field } from './react.js'
 
 export const field = (target, { store, ...props }) => {
   const write = (title) => store.dispatch({ type: 'doc/set', title })
-  const use = () => [useSelector(({ doc }) => doc.title), useSelector(({ doc }) => [doc.note], props.isEqual), write]
+  const use = () => [
+    useSelector(({ doc }) => doc.title),
+    useSelector(({ doc }) => [doc.note], props.isEqual),
+    write,
+  ]
   createRoot(target).render(h(Provider, { store }, h(Field, { use, ...props })))
 }
 
@@ -20,12 +24,20 @@ export const link = (target, { store }) => {
 }
 
 export const enhanced = (conflux, options, onRejected) => {
-  const errors = (_, action) => (actionRejected.match(action) ? onRejected(action.payload.action) : null)
-  return legacy_createStore(combineReducers({ ...options.shared, errors }), confluxEnhancer(conflux, options))
+  const errors = (_, action) =>
+    actionRejected.match(action) ? onRejected(action.payload.action) : null
+  return legacy_createStore(
+    combineReducers({ ...options.shared, errors }),
+    confluxEnhancer(conflux, options),
+  )
 }
 
 export const editor = (target, { probe, store, open }) => {
   probe.go = (room) => probe.saw(room, open(room), store.getState().doc.note)
   probe.go('a')
-  createRoot(target).render(h('input', { onBlur: (event) => store.dispatch({ type: 'doc/save', text: event.target.value }) }))
+  createRoot(target).render(
+    h('input', {
+      onBlur: (event) => store.dispatch({ type: 'doc/save', text: event.target.value }),
+    }),
+  )
 }

@@ -9,7 +9,10 @@ const node = conflux({
   reduce: (sum: number = 0, n) => sum + (n ?? 0),
 })
 
-@Component({ selector: 'app-root', template: '<button (click)="add()">state {{ state() }}</button>' })
+@Component({
+  selector: 'app-root',
+  template: '<button (click)="add()">state {{ state() }}</button>',
+})
 class App {
   state = signal(node.getState())
   add = () => node.perform('add', [7])
@@ -19,4 +22,6 @@ class App {
   }
 }
 
-bootstrapApplication(App, { providers: 'Zone' in globalThis ? [] : [provideZonelessChangeDetection()] })
+bootstrapApplication(App, {
+  providers: 'Zone' in globalThis ? [] : [provideZonelessChangeDetection()],
+})

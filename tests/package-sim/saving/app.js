@@ -1,4 +1,5 @@
-// The application of the runs about saving: a list of operations, each with the user who was its performer and its id.
+// The application of the runs about saving: a list of operations, each with the user who was its
+// performer and its id.
 import { conflux } from 'conflux-wasm'
 import { logout } from 'conflux-wasm/background'
 
@@ -9,13 +10,15 @@ const methods = {
   refuse: () => new Error('refused'),
 }
 
-const reduce = (state = [], action) => (action ? [...state, { op: action.op, by: action.by, id: action.id }] : state)
+const reduce = (state = [], action) =>
+  action ? [...state, { op: action.op, by: action.by, id: action.id }] : state
 
 globalThis.logout = logout
 
 /** Makes the page's node. `observe` gets what happens to it. */
 globalThis.start = (options, observe) => {
   const node = conflux({ ...options, methods, reduce, optimistic: true })
-  for (const event of ['error', 'refused', 'provisional', 'divergence']) node.on(event, (value) => observe(event, value))
+  for (const event of ['error', 'refused', 'provisional', 'divergence'])
+    node.on(event, (value) => observe(event, value))
   return node
 }

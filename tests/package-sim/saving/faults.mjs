@@ -29,12 +29,16 @@ export class Faults {
   }
 
   async step() {
-    const { world, world: { random } } = this
+    const {
+      world,
+      world: { random },
+    } = this
     const page = random.pick(this.#running())
     if (page) await random.pick(this.kinds)(page)
     else if (random.chance(1, 2) || !(await this.#open())) this.#wake()
     await world.pass(random.below(random.pick([1, 5, 5, 50, 50, 400])))
-    for (const page of this.#running()) page.enter(() => world.oracle.checkView(page) ?? world.oracle.checkLoggedOut(page))
+    for (const page of this.#running())
+      page.enter(() => world.oracle.checkView(page) ?? world.oracle.checkLoggedOut(page))
   }
 
   async #open() {
@@ -47,13 +51,28 @@ export class Faults {
   }
 
   #click(page) {
-    const { world, world: { random, conditions } } = this
-    // Nobody can tell whose click it is in another user's page, or in one that has presumed another user.
-    if (page.isStale || page.isClosing || (conditions.users === 'switch' && !page.hasToken) || (conditions.isPrivate && page.user === 'bob')) return
+    const {
+      world,
+      world: { random, conditions },
+    } = this
+    // Nobody can tell whose click it is in another user's page, or in one that has presumed another
+    // user.
+    if (
+      page.isStale ||
+      page.isClosing ||
+      (conditions.users === 'switch' && !page.hasToken) ||
+      (conditions.isPrivate && page.user === 'bob')
+    )
+      return
     for (let count = random.between(1, 3); count > 0 && !page.isDead; count--) {
       if (random.chance(1, 8)) world.perform(page, 'refuse')
       else if (conditions.latest && random.chance(1, 2)) world.perform(page, 'add', { latest: 1 })
-      else world.perform(page, 'add', random.chance(1, 10) ? { timeout: random.between(1, 2_000) } : {})
+      else
+        world.perform(
+          page,
+          'add',
+          random.chance(1, 10) ? { timeout: random.between(1, 2_000) } : {},
+        )
     }
   }
 
@@ -77,7 +96,11 @@ export class Faults {
   #closeNode(page) {
     this.world.note(`page ${page.name} closes its node`)
     page.isClosing = true
-    page.enter(() => page.node.close().then(() => this.world.schedule(1_000, () => this.world.kill(page, 'is closed'))))
+    page.enter(() =>
+      page.node
+        .close()
+        .then(() => this.world.schedule(1_000, () => this.world.kill(page, 'is closed'))),
+    )
   }
 
   #crash(page) {
@@ -129,7 +152,8 @@ export class Faults {
     const { world } = this
     world.isOffline = !world.isOffline
     world.note(`the network is ${world.isOffline ? 'down' : 'up'}`)
-    if (world.isOffline) world.relay.cut((page) => !page.isRemote, world.random.pick([0, 0, 500_000]))
+    if (world.isOffline)
+      world.relay.cut((page) => !page.isRemote, world.random.pick([0, 0, 500_000]))
     else for (const page of this.#running()) page.dispatch('window', 'online')
   }
 
@@ -145,7 +169,10 @@ export class Faults {
     else local.isFull = !local.isFull
   }
 
-  /** All pages close for longer than the performs without `offline` last, and perhaps than their sessions do. */
+  /**
+   * All pages close for longer than the performs without `offline` last, and perhaps than their
+   * sessions do.
+   */
   async #leaveForLong() {
     const { world } = this
     for (const page of this.#running()) await this.close(page)
@@ -156,13 +183,19 @@ export class Faults {
   async logIn(user, isForced = false) {
     const { world } = this
     const current = () => world.tabs().filter(({ isStale }) => !isStale)
-    const canLogOut = (page) => page.hasToken && page.frozen === 'no' && page.crashAfter === Infinity && !page.isClosing
+    const canLogOut = (page) =>
+      page.hasToken && page.frozen === 'no' && page.crashAfter === Infinity && !page.isClosing
     if (isForced) {
       const page = await world.open()
       await world.until(() => current().every(({ hasToken }) => hasToken), page, 'gets no token')
     }
     const page = current().find(canLogOut)
-    if (!page || world.local.isFull || (world.conditions.users === 'switch' && !current().every(({ hasToken }) => hasToken))) return
+    if (
+      !page ||
+      world.local.isFull ||
+      (world.conditions.users === 'switch' && !current().every(({ hasToken }) => hasToken))
+    )
+      return
     for (const page of current()) Object.assign(page, { isStale: true, mayHaveHandedOver: true })
     if (world.conditions.users === 'logout') {
       let isDone = false
@@ -181,7 +214,9 @@ export class Faults {
   /** A frozen page with an unfinished transaction keeps its database busy. */
   #wakeAll() {
     const { world } = this
-    if (world.conditions.holdsFrozenRequests) for (const page of world.tabs()) if (page.connections.size > 0 && world.random.chance(1, 4)) this.#thaw(page)
+    if (world.conditions.holdsFrozenRequests)
+      for (const page of world.tabs())
+        if (page.connections.size > 0 && world.random.chance(1, 4)) this.#thaw(page)
     return false
   }
 
@@ -194,6 +229,10 @@ export class Faults {
       Object.assign(page, { crashAfter: Infinity, faults: { quota: 0 } })
       this.#thaw(page)
     }
-    await world.until(() => world.tabs().every(({ isClosing }) => !isClosing), world.tabs()[0], 'never closes')
+    await world.until(
+      () => world.tabs().every(({ isClosing }) => !isClosing),
+      world.tabs()[0],
+      'never closes',
+    )
   }
 }

@@ -1,4 +1,5 @@
-// localStorage as browsers have it: each page reads and writes its own view, which follows the others' writes after a delay.
+// localStorage as browsers have it: each page reads and writes its own view, which follows the
+// others' writes after a delay.
 
 export class LocalStorage {
   /** What the browser has. */
@@ -17,10 +18,14 @@ export class LocalStorage {
   of(page) {
     const write = (key, value) => {
       page.effect()
-      if (this.isFull && value?.length > (view.items[key]?.length ?? 0)) throw new DOMException('localStorage is full', 'QuotaExceededError')
+      if (this.isFull && value?.length > (view.items[key]?.length ?? 0))
+        throw new DOMException('localStorage is full', 'QuotaExceededError')
       set(view.items, key, value)
       view.unconfirmed.set(key, (view.unconfirmed.get(key) ?? 0) + 1)
-      view.sentUntil = this.#after(view.sentUntil, () => page.hasLostWrites || this.#store(page, key, value))
+      view.sentUntil = this.#after(
+        view.sentUntil,
+        () => page.hasLostWrites || this.#store(page, key, value),
+      )
     }
     const api = {
       key: () => null,
@@ -28,7 +33,12 @@ export class LocalStorage {
       setItem: (key, value) => write(key, String(value)),
       removeItem: (key) => key in view.items && write(key, undefined),
     }
-    const view = { items: Object.assign(Object.create(api), Object.fromEntries(this.items)), unconfirmed: new Map(), sentUntil: 0, receivedUntil: 0 }
+    const view = {
+      items: Object.assign(Object.create(api), Object.fromEntries(this.items)),
+      unconfirmed: new Map(),
+      sentUntil: 0,
+      receivedUntil: 0,
+    }
     this.#views.set(page, view)
     return view.items
   }
@@ -47,7 +57,10 @@ export class LocalStorage {
     this.onStore(value ?? '')
     for (const [page, view] of this.#views) {
       if (page.isDead) this.#views.delete(page)
-      else view.receivedUntil = this.#after(view.receivedUntil, () => this.#receive(page, view, page === writer, key, value))
+      else
+        view.receivedUntil = this.#after(view.receivedUntil, () =>
+          this.#receive(page, view, page === writer, key, value),
+        )
     }
   }
 
@@ -55,9 +68,13 @@ export class LocalStorage {
     const apply = () => {
       if (isOwn) view.unconfirmed.set(key, view.unconfirmed.get(key) - 1)
       else if (!view.unconfirmed.get(key)) set(view.items, key, value)
-      if (!isOwn) page.task('storage event', 0, () => page.dispatch('window', 'storage', { key, newValue: value ?? null }))
+      if (!isOwn)
+        page.task('storage event', 0, () =>
+          page.dispatch('window', 'storage', { key, newValue: value ?? null }),
+        )
     }
-    // The view belongs to the page's process, which goes on while the page is frozen, but not while its script is busy.
+    // The view belongs to the page's process, which goes on while the page is frozen, but not while
+    // its script is busy.
     if (page.isBlocked || view.waiting > 0) {
       view.waiting = (view.waiting ?? 0) + 1
       page.task('storage event', 0, () => {

@@ -1,5 +1,6 @@
-// Faults that earlier releases had, put back into the package. The text `from` must be in the file exactly once.
-// `failure` is what the simulator then reports, and `conditions` make that take fewer seeds.
+// Faults that earlier releases had, put back into the package. The text `from` must be in the file
+// exactly once. `failure` is what the simulator then reports, and `conditions` make that take fewer
+// seeds.
 
 export const MISTAKES = [
   {
@@ -35,7 +36,7 @@ export const MISTAKES = [
     failure: /another user|last user's work|is applied as|another token/,
     conditions: { isRoom: true, users: 'logout', offline: true },
     file: 'recovery.js',
-    from: "(database && this.#host.options.offline !== true) ||",
+    from: '(database && this.#host.options.offline !== true) ||',
     to: 'database ||',
   },
   {

@@ -5,7 +5,8 @@ import { packageDir } from '../bundle.mjs'
 
 const { CoreRoom } = createRequire(import.meta.url)(path.join(packageDir, 'conflux.cjs'))
 
-export const tokenOf = (sub) => `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`
+export const tokenOf = (sub) =>
+  `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`
 const subjectOf = (token) => token && JSON.parse(Buffer.from(token.split('.')[1], 'base64url')).sub
 
 export class Relay {
@@ -35,7 +36,12 @@ export class Relay {
 
       send(data) {
         page.effect()
-        relay.#toRelay(this.link, () => relay.#receive(this.link, typeof data === 'string' ? JSON.parse(data) : Uint8Array.from(data)))
+        relay.#toRelay(this.link, () =>
+          relay.#receive(
+            this.link,
+            typeof data === 'string' ? JSON.parse(data) : Uint8Array.from(data),
+          ),
+        )
       }
 
       close() {
@@ -63,15 +69,18 @@ export class Relay {
     const link = { page, socket, name, number: ++this.#lastSocket, sentUntil: 0, isOpen: true }
     this.#sockets.set(link.number, link)
     if (this.world.isOffline && !page.isRemote) this.#close(link, 1006)
-    else this.#toPage(link, () => {
-      page.isCut = false
-      Object.assign(socket, { readyState: 1 }).onopen?.()
-    })
+    else
+      this.#toPage(link, () => {
+        page.isCut = false
+        Object.assign(socket, { readyState: 1 }).onopen?.()
+      })
     return link
   }
 
   #send(link, data) {
-    this.#toPage(link, (socket) => socket.onmessage?.({ data: ArrayBuffer.isView(data) ? data : JSON.stringify(data) }))
+    this.#toPage(link, (socket) =>
+      socket.onmessage?.({ data: ArrayBuffer.isView(data) ? data : JSON.stringify(data) }),
+    )
   }
 
   #receive(link, message) {
@@ -133,7 +142,10 @@ export class Relay {
     world.schedule(this.#due - world.now, () => this.#run())
   }
 
-  /** Breaks the connections of some pages. With `delay`, they first carry nothing for so long, in µs. */
+  /**
+   * Breaks the connections of some pages. With `delay`, they first carry nothing for so long, in
+   * µs.
+   */
   cut(isCut, delay = 0) {
     for (const link of [...this.#sockets.values()].filter(({ page }) => isCut(page))) {
       link.isMute = true
@@ -143,7 +155,9 @@ export class Relay {
 
   /** A page is gone. What it has sent last may still arrive. */
   disconnect(page) {
-    this.world.schedule(this.world.random.below(2 * this.world.conditions.network), () => this.cut((other) => other === page))
+    this.world.schedule(this.world.random.below(2 * this.world.conditions.network), () =>
+      this.cut((other) => other === page),
+    )
   }
 
   free() {

@@ -1,5 +1,6 @@
-// A browser whose pages leave with pending performs, in a room or an elastic cluster, with and without `offline`, while two
-// users take turns. When the faults have stopped, each user comes back once, and the oracle checks the result.
+// A browser whose pages leave with pending performs, in a room or an elastic cluster, with and
+// without `offline`, while two users take turns. When the faults have stopped, each user comes back
+// once, and the oracle checks the result.
 import { Channels } from '../channels.mjs'
 import { listKeys } from '../indexeddb.mjs'
 import { Locks } from '../locks.mjs'
@@ -25,19 +26,28 @@ const conditionsOf = (random) => {
   const offline = isRoom && random.pick([false, 'named', users === 'switch' ? false : true])
   const latest = random.chance(1, 3)
   return {
-    isRoom, users, offline, latest,
+    isRoom,
+    users,
+    offline,
+    latest,
     isPrivate: users !== 'none' && random.chance(1, 4),
     tabs: random.between(1, 3),
     network: random.pick([500, 10_000, 80_000]),
     storage: random.pick([300, 3_000, 30_000]),
     lock: random.between(100, 3_000),
-    // ARCHITECTURE.md explains why a replaced offline perform needs its tail to be visible by the time the lock is free.
+    // ARCHITECTURE.md explains why a replaced offline perform needs its tail to be visible by the
+    // time the lock is free.
     staleness: offline && latest ? 1_000 : random.pick([200, 20_000, 400_000]),
     quota: isRoom && random.chance(1, 10),
     absences: random.chance(1, 12),
     padding: random.chance(1, 25) ? 70_000 : 0,
     holdsFrozenRequests: random.chance(1, 2),
-    latency: 2_000, loss: 0, repeats: 0, worker: 'works', ports: 'refused', throttle: 1,
+    latency: 2_000,
+    loss: 0,
+    repeats: 0,
+    worker: 'works',
+    ports: 'refused',
+    throttle: 1,
   }
 }
 
@@ -56,17 +66,30 @@ export class SavingWorld extends Timeline {
     this.steps ??= this.random.between(5, 40)
     this.conditions = { ...conditionsOf(this.random), ...conditions }
     this.user = this.conditions.users === 'none' ? undefined : 'ann'
-    for (const [name, Part] of Object.entries({ storage: Storage, locks: Locks, channels: Channels, ports: Ports, local: LocalStorage, relay: Relay, oracle: Oracle })) {
+    for (const [name, Part] of Object.entries({
+      storage: Storage,
+      locks: Locks,
+      channels: Channels,
+      ports: Ports,
+      local: LocalStorage,
+      relay: Relay,
+      oracle: Oracle,
+    })) {
       this[name] = new Part(this)
     }
     this.local.onStore = (text) => this.oracle.stored(text)
     this.storage.onCommit = ({ name, stores }, { isWrite }) => {
-      if (isWrite && name.startsWith('conflux:queue:')) for (const bytes of stores.get('records').values()) this.oracle.stored(Buffer.from(bytes).toString('latin1'))
+      if (isWrite && name.startsWith('conflux:queue:'))
+        for (const bytes of stores.get('records').values())
+          this.oracle.stored(Buffer.from(bytes).toString('latin1'))
     }
   }
 
   expectsWarning(text) {
-    return /another user of this browser|the worker .* cannot start/.test(text) || (this.conditions.quota && /cannot store the logout/.test(text))
+    return (
+      /another user of this browser|the worker .* cannot start/.test(text) ||
+      (this.conditions.quota && /cannot store the logout/.test(text))
+    )
   }
 
   observe(page, event, [value]) {
@@ -80,14 +103,21 @@ export class SavingWorld extends Timeline {
 
   /** Opens a page for the present user; with `isRemote`, on another device. */
   async open(isRemote = false) {
-    const page = Object.assign(new Page(this, isRemote ? 'remote' : 'tab', ++this.stats.opened), { isRemote, user: isRemote ? 'carol' : this.user })
-    const later = (source, most) => new page.global.Promise((resolve) => page.task(source, this.random.between(100, most), resolve))
+    const page = Object.assign(new Page(this, isRemote ? 'remote' : 'tab', ++this.stats.opened), {
+      isRemote,
+      user: isRemote ? 'carol' : this.user,
+    })
+    const later = (source, most) =>
+      new page.global.Promise((resolve) =>
+        page.task(source, this.random.between(100, most), resolve),
+      )
     page.viewer = page.user
     this.pages.push(page)
     this.oracle.opened(page)
     this.note(`page ${page.name} opens for ${page.user}`)
     Object.assign(page.global, {
-      atob, structuredClone,
+      atob,
+      structuredClone,
       AbortSignal: { timeout() {} },
       WebSocket: this.relay.of(page),
       localStorage: isRemote ? undefined : this.local.of(page),
@@ -95,14 +125,23 @@ export class SavingWorld extends Timeline {
       ...intervalsOf(page.global),
     })
     page.global.Date.now = () => 1_800_000_000_000 + Math.floor(this.now / 1000)
-    page.enter(() => page.load(this.#optionsOf(page, later)).catch((error) => page.isDead || this.fail(page, 'cannot start', error)))
+    page.enter(() =>
+      page
+        .load(this.#optionsOf(page, later))
+        .catch((error) => page.isDead || this.fail(page, 'cannot start', error)),
+    )
     await this.pass(0)
     return page
   }
 
   #optionsOf(page, later) {
     const { isRoom, users, offline, network } = this.conditions
-    if (!isRoom) return { cluster: 'list', channel: { name: 'broadcast' }, electionTimeout: { min: 150, max: 300 } }
+    if (!isRoom)
+      return {
+        cluster: 'list',
+        channel: { name: 'broadcast' },
+        electionTimeout: { min: 150, max: 300 },
+      }
     const token = () => {
       const user = page.isRemote ? page.user : this.user
       const fails = !page.isRemote && (!user || (this.isOffline && this.random.chance(1, 2)))
@@ -113,8 +152,15 @@ export class SavingWorld extends Timeline {
         return tokenOf(user)
       })
     }
-    const channel = { name: 'websocket', url: 'ws://relay.example/ws', room: 'list', token: users === 'none' ? undefined : token }
-    return page.isRemote ? { channel, storage: 'memory' } : { channel, offline: offline === 'named' ? page.user ?? 'ann' : offline }
+    const channel = {
+      name: 'websocket',
+      url: 'ws://relay.example/ws',
+      room: 'list',
+      token: users === 'none' ? undefined : token,
+    }
+    return page.isRemote
+      ? { channel, storage: 'memory' }
+      : { channel, offline: offline === 'named' ? (page.user ?? 'ann') : offline }
   }
 
   perform(page, method = 'add', options = {}) {
@@ -122,8 +168,14 @@ export class SavingWorld extends Timeline {
     const padding = '-'.repeat(this.random.chance(1, 3) ? this.conditions.padding : 0)
     this.note(`page ${page.name} performs ${op.name} ${method} ${JSON.stringify(options)}`)
     page.enter(() => {
-      page.node.perform(method, page.global.Array.of(op.name, padding), options, (error) => page.isDead || this.oracle.settled(op, error))
-      if (!page.mayHaveHandedOver) op.id = page.node.getProvisionalState().find((entry) => entry.op === op.name)?.id
+      page.node.perform(
+        method,
+        page.global.Array.of(op.name, padding),
+        options,
+        (error) => page.isDead || this.oracle.settled(op, error),
+      )
+      if (!page.mayHaveHandedOver)
+        op.id = page.node.getProvisionalState().find((entry) => entry.op === op.name)?.id
     })
     return op
   }
@@ -148,21 +200,34 @@ export class SavingWorld extends Timeline {
     this.kill(page, 'is thrown out of the back/forward cache')
   }
 
-  /** Lets time pass until the browser has released what closed pages held, and their writes are visible. */
+  /**
+   * Lets time pass until the browser has released what closed pages held, and their writes are
+   * visible.
+   */
   calm() {
     return this.pass((LOCK_RELEASE + 2 * this.conditions.staleness) / 1000 + 10)
   }
 
   /** Lets time pass until `isDone`, which must not take minutes. */
   async until(isDone, page, what) {
-    for (let pause = 5, end = this.now + 150 * SECOND; !isDone() && !this.failure; pause = Math.min(2 * pause, 2_000)) {
-      if (this.now > end) return this.fail(page, `${what}: ${JSON.stringify(page.node?.status(), ['phase', 'role', 'connected', 'pending', 'reason'])}`)
+    for (
+      let pause = 5, end = this.now + 150 * SECOND;
+      !isDone() && !this.failure;
+      pause = Math.min(2 * pause, 2_000)
+    ) {
+      if (this.now > end)
+        return this.fail(
+          page,
+          `${what}: ${JSON.stringify(page.node?.status(), ['phase', 'role', 'connected', 'pending', 'reason'])}`,
+        )
       await this.pass(pause)
     }
   }
 
   async run() {
-    const rejected = (error) => error instanceof Dead || this.fail(undefined, 'a promise was rejected, and nobody handles it', error)
+    const rejected = (error) =>
+      error instanceof Dead ||
+      this.fail(undefined, 'a promise was rejected, and nobody handles it', error)
     process.on('unhandledRejection', rejected)
     this.note(JSON.stringify(this.conditions))
     try {
@@ -177,16 +242,31 @@ export class SavingWorld extends Timeline {
       this.relay.free()
       listKeys.clear()
     }
-    return { seed: this.seed, failure: this.failure, hash: this.hash, events: this.events, trace: this.trace, stats: this.stats }
+    return {
+      seed: this.seed,
+      failure: this.failure,
+      hash: this.hash,
+      events: this.events,
+      trace: this.trace,
+      stats: this.stats,
+    }
   }
 
   /** Each user comes back, and Ann last. Every page of that user must still work. */
   async #finish(faults) {
     const { users, isPrivate } = this.conditions
     let last
-    for (const user of users === 'none' ? [undefined] : isPrivate ? ['ann'] : this.user === 'ann' ? ['ann', 'bob'] : ['bob', 'ann']) {
+    for (const user of users === 'none'
+      ? [undefined]
+      : isPrivate
+        ? ['ann']
+        : this.user === 'ann'
+          ? ['ann', 'bob']
+          : ['bob', 'ann']) {
       if (user !== this.user) await faults.logIn(user, true)
-      for (const page of this.tabs().filter((page) => page.user === user && page.viewer === user && !page.isStale)) {
+      for (const page of this.tabs().filter(
+        (page) => page.user === user && page.viewer === user && !page.isStale,
+      )) {
         await this.until(() => users !== 'switch' || page.hasToken, page, 'gets no token')
         const op = this.perform(page)
         await this.until(() => op.isSettled, page, 'does not work any more')
@@ -194,20 +274,31 @@ export class SavingWorld extends Timeline {
       }
       for (const page of this.tabs()) await faults.close(page)
       await this.calm()
-      const page = last = await this.open()
+      const page = (last = await this.open())
       let isSettled = false
-      page.enter(() => page.node.ready.then(() => page.node.settled()).then(() => page.node.read()).then(() => (isSettled = true)))
+      page.enter(() =>
+        page.node.ready
+          .then(() => page.node.settled())
+          .then(() => page.node.read())
+          .then(() => (isSettled = true)),
+      )
       await this.until(() => isSettled, page, 'never sends what is stored')
       // A second version of a journal is found once the first is finished.
       // That includes one whose page had no token yet, which may be this user's.
       if (this.#hasTail(null)) await this.pass(5_000)
-      await this.until(() => page.node.status().pending === 0 && !this.#hasTail(user), page, 'leaves a journal in localStorage')
+      await this.until(
+        () => page.node.status().pending === 0 && !this.#hasTail(user),
+        page,
+        'leaves a journal in localStorage',
+      )
     }
     if (!this.failure) this.oracle.checkEnd(last.node.getState())
   }
 
   #hasTail(user = this.conditions.offline === 'named' ? 'ann' : '') {
-    return [...this.local.items].some(([key, value]) => key.startsWith('conflux:journal:') && JSON.parse(value).user === user)
+    return [...this.local.items].some(
+      ([key, value]) => key.startsWith('conflux:journal:') && JSON.parse(value).user === user,
+    )
   }
 }
 

@@ -10,7 +10,9 @@ const elastic = conflux({ ...counter, cluster: 'c', channel: { name: 'broadcast'
 
 export default {
   async test() {
-    const refusal = await Promise.resolve(fixed).then(conflux).catch(({ code }) => code)
+    const refusal = await Promise.resolve(fixed)
+      .then(conflux)
+      .catch(({ code }) => code)
     const node = (await load(module))(fixed)
     await node.perform('add', [7])
     await node.close()

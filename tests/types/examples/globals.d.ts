@@ -1,4 +1,7 @@
 // What the guide's examples use and do not define.
-declare function reducer(state: string[] | undefined, action: { type: 'add'; text: string }): string[]
+declare function reducer(
+  state: string[] | undefined,
+  action: { type: 'add'; text: string },
+): string[]
 declare function notify(message: string): void
 declare function draw(id: string, shape: unknown): void

@@ -1,29 +1,44 @@
 // The editor's nodes and event handlers, shared by the components of all frameworks.
 import conflux from 'conflux-wasm'
 
-const { version, kind, hasLatest } = await (await fetch('/deployment.json', { cache: 'no-store' })).json()
+const { version, kind, hasLatest } = await (
+  await fetch('/deployment.json', { cache: 'no-store' })
+).json()
 const { user, url } = Object.fromEntries(new URLSearchParams(location.search))
 
-/** What the test reads. It sets `step`, which every perform carries as its last argument, so that failures can be attributed. */
+/**
+ * What the test reads. It sets `step`, which every perform carries as its last argument, so that
+ * failures can be attributed.
+ */
 const app = (window.app = { step: 0, pending: 0, isOutdated: false, node: undefined })
 
 /** Records what the app was told, in a place that survives reloads and a closing popup. */
 const record = ({ code, message }, steps = []) => {
   const storage = (window.opener ?? window).sessionStorage
-  storage.notices = JSON.stringify([...JSON.parse(storage.notices ?? '[]'), { user, code, message, steps }])
+  storage.notices = JSON.stringify([
+    ...JSON.parse(storage.notices ?? '[]'),
+    { user, code, message, steps },
+  ])
 }
 addEventListener('error', ({ message }) => record({ code: 'UNCAUGHT', message }))
-addEventListener('unhandledrejection', ({ reason }) => record({ code: 'UNCAUGHT', message: String(reason) }))
+addEventListener('unhandledrejection', ({ reason }) =>
+  record({ code: 'UNCAUGHT', message: String(reason) }),
+)
 
 /** Each version keeps its list under another key, so a missed migration shows. */
 const LIST = `list${version}`
 const reduce = (state = { [LIST]: [], fields: {} }, action) => {
   if (!action) return state
-  return action.item ? { ...state, [LIST]: [...state[LIST], action.item] } : { ...state, fields: { ...state.fields, ...action.fields } }
+  return action.item
+    ? { ...state, [LIST]: [...state[LIST], action.item] }
+    : { ...state, fields: { ...state.fields, ...action.fields } }
 }
 
 export const open = (name) => {
-  const room = { channel: { name: 'websocket', url, room: name }, ...(kind === 'offline-room' && { offline: user }) }
+  const room = {
+    channel: { name: 'websocket', url, room: name },
+    ...(kind === 'offline-room' && { offline: user }),
+  }
   const node = conflux({
     ...(kind === 'tabs' ? { cluster: name, channel: { name: 'broadcast' } } : room),
     version,
@@ -42,7 +57,10 @@ export const open = (name) => {
   node.on('divergence', ({ message }) => record({ code: 'DIVERGED', message }))
   node.on('outdated', () => (app.isOutdated = true))
   let isReady = false
-  node.ready.then(() => (isReady = true), () => {})
+  node.ready.then(
+    () => (isReady = true),
+    () => {},
+  )
   // Earlier releases have no `hasState`.
   const hasState = () => node.status().hasState ?? (isReady || node.status().lastApplied > 0)
   Object.assign(app, { node, name, hasState })
@@ -50,17 +68,33 @@ export const open = (name) => {
 }
 
 export const route = () => location.hash.slice(1)
-export const select = (state) => ({ items: state[LIST], title: state.fields[`${user}-title`] ?? '', body: state.fields[`${user}-body`] ?? '' })
+export const select = (state) => ({
+  items: state[LIST],
+  title: state.fields[`${user}-title`] ?? '',
+  body: state.fields[`${user}-body`] ?? '',
+})
 
-/** The handlers of a component. `node` and `selection` return what it currently has from its hooks. */
+/**
+ * The handlers of a component. `node` and `selection` return what it currently has from its hooks.
+ */
 export const handlers = (node, selection) => {
   const perform = (name, args, options) => {
     const steps = [app.step]
     app.pending += 1
-    node().perform(name, [...args, steps], options).catch((error) => record(error, steps)).finally(() => (app.pending -= 1))
+    node()
+      .perform(name, [...args, steps], options)
+      .catch((error) => record(error, steps))
+      .finally(() => (app.pending -= 1))
   }
   const combine = (earlier, [field, text, steps]) => [field, text, [...earlier[2], ...steps]]
-  const write = (field) => ({ target }) => perform('write', [`${user}-${field}`, target.value], hasLatest ? { latest: field, combine } : {})
+  const write =
+    (field) =>
+    ({ target }) =>
+      perform(
+        'write',
+        [`${user}-${field}`, target.value],
+        hasLatest ? { latest: field, combine } : {},
+      )
   const add = () => perform('add', [`item${app.step}`])
   return {
     title: write('title'),

@@ -11,11 +11,14 @@ const Editor = () => {
   const node = useNode(() => open(name()), name)
   const shown = useProvisional(node, select)
   const on = handlers(node, shown)
-  return h('main', { id: () => shown() && name() },
+  return h(
+    'main',
+    { id: () => shown() && name() },
     h('input', { id: 'title', value: () => shown()?.title ?? '', onInput: on.title }),
     h('input', { id: 'note', onBlur: on.note }),
     h('textarea', { value: () => shown()?.body ?? '', onInput: on.body }),
     on.buttons.map(([id, onClick]) => h('button', { id, onClick }, id)),
-    h('p', () => shown()?.items.join(' ')))
+    h('p', () => shown()?.items.join(' ')),
+  )
 }
 render(h(Editor), document.querySelector('div'))

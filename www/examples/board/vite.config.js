@@ -6,7 +6,17 @@ const defaults = await resolveConfig({ configFile: false }, 'serve')
 
 export default {
   // The service worker lets the built page open without a connection.
-  plugins: [react(), VitePWA({ registerType: 'autoUpdate', manifest: false, workbox: { globPatterns: ['**/*.{js,css,html,wasm}'] } })],
+  plugins: [
+    react(),
+    VitePWA({
+      registerType: 'autoUpdate',
+      manifest: false,
+      workbox: { globPatterns: ['**/*.{js,css,html,wasm}'] },
+    }),
+  ],
   // Vite serves this folder, so it must skip the relay's key and rooms.
-  server: { fs: { deny: [...defaults.server.fs.deny, '**/data/**'] }, watch: { ignored: ['**/data/**'] } },
+  server: {
+    fs: { deny: [...defaults.server.fs.deny, '**/data/**'] },
+    watch: { ignored: ['**/data/**'] },
+  },
 }

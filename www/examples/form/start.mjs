@@ -4,9 +4,13 @@ import { once } from 'node:events'
 import vue from '@vitejs/plugin-vue'
 import { createServer } from 'vite'
 
-const relay = spawn(process.env.CONFLUX_RELAY ?? 'conflux-relay', ['--port', '0'], { stdio: ['ignore', 'pipe', 'inherit'] })
+const relay = spawn(process.env.CONFLUX_RELAY ?? 'conflux-relay', ['--port', '0'], {
+  stdio: ['ignore', 'pipe', 'inherit'],
+})
 relay.on('error', () => {
-  console.error('This example needs the relay. In a clone of the repository: cargo install --path relay')
+  console.error(
+    'This example needs the relay. In a clone of the repository: cargo install --path relay',
+  )
   process.exit(1)
 })
 relay.on('exit', (code) => process.exit(code ?? 1))

@@ -11,10 +11,24 @@ env.SESSION_SECRET = randomBytes(32).toString('hex')
 writeFileSync('relay.key', env.RELAY_KEY, { mode: 0o600 })
 
 const page = `http://localhost:${env.PORT}`
-const options = ['--port', '0', '--memory', '--auth-key', 'relay.key', '--judges', 'role', '--allow-origin', page]
-const relay = spawn(env.CONFLUX_RELAY ?? 'conflux-relay', options, { stdio: ['ignore', 'pipe', 'inherit'] })
+const options = [
+  '--port',
+  '0',
+  '--memory',
+  '--auth-key',
+  'relay.key',
+  '--judges',
+  'role',
+  '--allow-origin',
+  page,
+]
+const relay = spawn(env.CONFLUX_RELAY ?? 'conflux-relay', options, {
+  stdio: ['ignore', 'pipe', 'inherit'],
+})
 relay.on('error', () => {
-  console.error('This example needs the relay. In a clone of the repository: cargo install --path relay')
+  console.error(
+    'This example needs the relay. In a clone of the repository: cargo install --path relay',
+  )
   process.exit(1)
 })
 relay.on('exit', (code) => process.exit(code ?? 1))

@@ -1,5 +1,6 @@
-// A debugging panel: the members, pending performs, committed actions with their changes, and simulated network faults.
-// It is a custom element without dependencies, and uses only the public API.
+// A debugging panel: the members, pending performs, committed actions with their changes, and
+// simulated network faults. It is a custom element without dependencies, and uses only the public
+// API.
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
 /** @typedef {ConfluxNode<any, any>} AnyNode */
@@ -65,7 +66,8 @@ const make = (tag, properties = {}, ...children) => {
 
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => typeof value === 'object' && value !== null
-const write = (/** @type {unknown} */ value) => (value === undefined ? 'nothing' : JSON.stringify(value))
+const write = (/** @type {unknown} */ value) =>
+  value === undefined ? 'nothing' : JSON.stringify(value)
 
 /**
  * What differs between two states, as paths with the values before and after.
@@ -86,7 +88,10 @@ export const changes = function* (before, after, path = '') {
   }
 }
 
-/** Arguments for `simulate`. @type {Record<string, [on: object, off: object, title: string]>} */
+/**
+ * Arguments for `simulate`.
+ * @type {Record<string, [on: object, off: object, title: string]>}
+ */
 const FAULTS = {
   'Slow network': [{ latency: 400 }, { latency: 0 }, 'Each message takes 400 ms longer'],
   Offline: [{ isolated: true }, { isolated: false }, 'No messages are sent or received'],
@@ -94,9 +99,19 @@ const FAULTS = {
 }
 
 /** @type {Record<string, string>} */
-const ROLES = { leader: 'leader', judge: 'judge', candidate: 'candidate', learner: 'learner', follower: '', guest: '' }
+const ROLES = {
+  leader: 'leader',
+  judge: 'judge',
+  candidate: 'candidate',
+  learner: 'learner',
+  follower: '',
+  guest: '',
+}
 
-/** The class of the element. It is made when it is needed, because there are no elements on a server. */
+/**
+ * The class of the element. It is made when it is needed, because there are no elements on a
+ * server.
+ */
 const define = () => {
   class ConfluxDevtools extends HTMLElement {
     /** @type {AnyNode | undefined} */
@@ -119,7 +134,12 @@ const define = () => {
     constructor() {
       super()
       const faults = Object.entries(FAULTS).map(([name, [on, off, title]]) => {
-        const button = make('button', { type: 'button', title, textContent: name, ariaPressed: 'false' })
+        const button = make('button', {
+          type: 'button',
+          title,
+          textContent: name,
+          ariaPressed: 'false',
+        })
         button.onclick = () => {
           const isOn = button.ariaPressed !== 'true'
           button.ariaPressed = String(isOn)
@@ -129,10 +149,25 @@ const define = () => {
       })
       this.attachShadow({ mode: 'open' }).append(
         make('style', { textContent: STYLE }),
-        make('header', {}, make('b', { textContent: 'Conflux' }), this.#hint, make('button', { type: 'button', textContent: 'Close', onclick: () => this.#show(false) })),
+        make(
+          'header',
+          {},
+          make('b', { textContent: 'Conflux' }),
+          this.#hint,
+          make('button', {
+            type: 'button',
+            textContent: 'Close',
+            onclick: () => this.#show(false),
+          }),
+        ),
         make('section', {}, this.#state, this.#waits),
         make('section', {}, make('h3', { textContent: 'Nodes' }), this.#who),
-        make('section', {}, make('h3', { textContent: 'Simulate' }), make('div', { className: 'row' }, ...faults)),
+        make(
+          'section',
+          {},
+          make('h3', { textContent: 'Simulate' }),
+          make('div', { className: 'row' }, ...faults),
+        ),
         make('section', {}, make('h3', { textContent: 'Actions' }), this.#log),
       )
     }
@@ -151,13 +186,21 @@ const define = () => {
       if (this.isConnected) this.#watch()
     }
 
-    /** Directly in the body, the panel is an overlay in the top layer, which no layout or `z-index` can cover. */
+    /**
+     * Directly in the body, the panel is an overlay in the top layer, which no layout or `z-index`
+     * can cover.
+     */
     connectedCallback() {
       this.#watch()
       if (this.parentNode !== document.body) return this.removeAttribute('popover')
       // Hot reloading runs the code again that adds the panel.
       for (const other of [...document.body.children]) {
-        if (other !== this && other instanceof ConfluxDevtools && other.#node?.status().phase.startsWith('clos')) other.remove()
+        if (
+          other !== this &&
+          other instanceof ConfluxDevtools &&
+          other.#node?.status().phase.startsWith('clos')
+        )
+          other.remove()
       }
       this.setAttribute('popover', 'manual')
       this.#hint.textContent = `Alt+Shift+${this.shortcut.toUpperCase()}`
@@ -172,7 +215,12 @@ const define = () => {
 
     /** On macOS, Alt changes `key`, so this compares `code`. */
     #onKey = (/** @type {KeyboardEvent} */ event) => {
-      if (!event.altKey || !event.shiftKey || event.code.replace(/^(Key|Digit)/, '') !== this.shortcut.toUpperCase()) return
+      if (
+        !event.altKey ||
+        !event.shiftKey ||
+        event.code.replace(/^(Key|Digit)/, '') !== this.shortcut.toUpperCase()
+      )
+        return
       event.preventDefault()
       this.#show(Boolean(this.hidden))
     }
@@ -222,7 +270,13 @@ const define = () => {
       const { phase, connected, reason, pending, isolated, paused } = status
       const isWell = phase === 'member' && connected && !paused
       this.#state.className = isWell ? 'state' : 'state bad'
-      this.#state.textContent = paused ? 'frozen' : isolated ? 'offline' : connected ? phase : `not connected${reason ? `: ${reason}` : ''}`
+      this.#state.textContent = paused
+        ? 'frozen'
+        : isolated
+          ? 'offline'
+          : connected
+            ? phase
+            : `not connected${reason ? `: ${reason}` : ''}`
       this.#waits.textContent = pending === 0 ? '' : `${pending} pending`
       this.#who.replaceChildren(...this.#members(node, status))
       const news = this.#entries.filter(({ commit }) => commit.index > this.#newest)
@@ -231,13 +285,17 @@ const define = () => {
       const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
       this.#log.prepend(...news.reverse().map((entry) => this.#entry(entry, names)))
       while (this.#log.childElementCount > ENTRIES) this.#log.lastChild?.remove()
-      if (this.#log.childElementCount === 0) this.#log.append(make('li', { textContent: 'No actions yet.' }))
+      if (this.#log.childElementCount === 0)
+        this.#log.append(make('li', { textContent: 'No actions yet.' }))
     }
 
     #members(/** @type {AnyNode} */ node, /** @type {ReturnType<AnyNode['status']>} */ status) {
       const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
       // A room has no members: who says something about itself is known.
-      const ids = status.members.length > 0 ? status.members : [...new Set([status.id, ...names.keys()])].filter(Boolean)
+      const ids =
+        status.members.length > 0
+          ? status.members
+          : [...new Set([status.id, ...names.keys()])].filter(Boolean)
       return ids.map((id) => {
         const doing = [
           id === status.id && 'you',
@@ -248,17 +306,36 @@ const define = () => {
           status.hidden.includes(id) && 'hidden',
         ]
         const name = typeof names.get(id) === 'string' ? names.get(id) : id
-        return make('li', {}, make('b', { textContent: name, title: id }), make('span', { textContent: doing.filter(Boolean).join(', ') }))
+        return make(
+          'li',
+          {},
+          make('b', { textContent: name, title: id }),
+          make('span', { textContent: doing.filter(Boolean).join(', ') }),
+        )
       })
     }
 
-    #entry(/** @type {Entry} */ { commit, before, after }, /** @type {Map<string, unknown>} */ names) {
+    #entry(
+      /** @type {Entry} */ { commit, before, after },
+      /** @type {Map<string, unknown>} */ names,
+    ) {
       const { index, term, action, performer, isOwn } = commit
       const { type, ...rest } = isObject(action) ? action : { type: undefined }
       // What an action is called comes first, as in Redux.
-      const text = typeof type === 'string' ? [make('b', { textContent: type }), ` ${write(rest)}`] : [action === undefined ? 'a snapshot' : write(action)]
-      const by = isOwn ? 'you' : String(performer?.name ?? names.get(performer?.id ?? '') ?? performer?.id ?? '')
-      const summary = make('summary', { title: `entry ${index}, term ${term}` }, make('span', { textContent: `${index}` }), make('code', {}, ...text), make('span', { textContent: by }))
+      const text =
+        typeof type === 'string'
+          ? [make('b', { textContent: type }), ` ${write(rest)}`]
+          : [action === undefined ? 'a snapshot' : write(action)]
+      const by = isOwn
+        ? 'you'
+        : String(performer?.name ?? names.get(performer?.id ?? '') ?? performer?.id ?? '')
+      const summary = make(
+        'summary',
+        { title: `entry ${index}, term ${term}` },
+        make('span', { textContent: `${index}` }),
+        make('code', {}, ...text),
+        make('span', { textContent: by }),
+      )
       const details = make('details', {}, summary)
       // Large states take a moment to compare, so only what somebody looks at is compared.
       details.ontoggle = () => {
@@ -267,10 +344,18 @@ const define = () => {
         for (const change of changes(before, after)) {
           if (all.length === CHANGES) break
           // A shared text's history means nothing to a reader.
-          if (!/(^|\.)history$/.test(change[0]) || typeof change[2] !== 'string' || change[2][0] !== '[') all.push(change)
+          if (
+            !/(^|\.)history$/.test(change[0]) ||
+            typeof change[2] !== 'string' ||
+            change[2][0] !== '['
+          )
+            all.push(change)
         }
         const lines = all.flatMap(([path, old, now]) => [
-          `${path}: `, ...(old === undefined ? [] : [make('del', { textContent: write(old) }), ' → ']), make('ins', { textContent: now === undefined ? 'deleted' : write(now) }), '\n',
+          `${path}: `,
+          ...(old === undefined ? [] : [make('del', { textContent: write(old) }), ' → ']),
+          make('ins', { textContent: now === undefined ? 'deleted' : write(now) }),
+          '\n',
         ])
         details.append(make('pre', {}, ...(lines.length > 0 ? lines : ['No change.'])))
       }
@@ -291,7 +376,12 @@ let Panel
  */
 export const devtools = (node, { open = true, shortcut = 'D' } = {}) => {
   if (!/^[a-z\d]$/i.test(shortcut)) {
-    throw Object.assign(new Error(`Invalid options: \`shortcut\` must be one letter or digit, and is ${JSON.stringify(shortcut)}`), { code: 'INVALID_OPTIONS' })
+    throw Object.assign(
+      new Error(
+        `Invalid options: \`shortcut\` must be one letter or digit, and is ${JSON.stringify(shortcut)}`,
+      ),
+      { code: 'INVALID_OPTIONS' },
+    )
   }
   Panel ??= define()
   return Object.assign(new Panel(), { node, shortcut, hidden: !open })

@@ -1,5 +1,6 @@
-// Effects outside of the state, such as mails and calls of an API. Part of the state is their outbox. One node at a time, the
-// leader's or the judge's, carries out what is there, and a method says when it is done.
+// Effects outside of the state, such as mails and calls of an API. Part of the state is their
+// outbox. One node at a time, the leader's or the judge's, carries out what is there, and a method
+// says when it is done.
 import { report } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
@@ -13,13 +14,15 @@ const LONGEST_PAUSE = 60_000
 
 /** Resolves after so many ms, or when the signal is aborted. */
 const wait = (/** @type {number} */ ms, /** @type {AbortSignal} */ signal) =>
-  /** @type {Promise<void>} */ (new Promise((resolve) => {
-    const timer = setTimeout(resolve, ms)
-    signal.addEventListener('abort', () => {
-      clearTimeout(timer)
-      resolve()
+  /** @type {Promise<void>} */ (
+    new Promise((resolve) => {
+      const timer = setTimeout(resolve, ms)
+      signal.addEventListener('abort', () => {
+        clearTimeout(timer)
+        resolve()
+      })
     })
-  }))
+  )
 
 /**
  * @param {Node<any, any>} node
@@ -29,8 +32,12 @@ export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
   checkFunction('outbox', outbox)
   checkFunction('run', run)
   checkFunction('due', due)
-  if (typeof done !== 'string') throw invalid(`\`done\` must be the name of a method, and is ${describe(done)}`)
-  /** What is carried out here, by id. @type {Map<Item['id'], AbortController>} */
+  if (typeof done !== 'string')
+    throw invalid(`\`done\` must be the name of a method, and is ${describe(done)}`)
+  /**
+   * What is carried out here, by id.
+   * @type {Map<Item['id'], AbortController>}
+   */
   const running = new Map()
   /** @type {Set<Promise<unknown>>} */
   const attempts = new Set()
@@ -39,17 +46,33 @@ export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
   let timer
   const dueOf = (/** @type {Item} */ item) => Number(due(item)) || 0
   const isDue = (/** @type {Item} */ item) => dueOf(item) <= node.now()
-  const next = (/** @type {Item[]} */ items) => items.reduce((first, item) => Math.min(first, dueOf(item)), Infinity)
-  const isThere = (/** @type {Item} */ { id }) => [...outbox(node.getState())].some((item) => item.id === id)
+  const next = (/** @type {Item[]} */ items) =>
+    items.reduce((first, item) => Math.min(first, dueOf(item)), Infinity)
+  const isThere = (/** @type {Item} */ { id }) =>
+    [...outbox(node.getState())].some((item) => item.id === id)
 
-  /** Repeats something until it succeeds, or nobody needs it here any more. Returns whether it has succeeded. */
-  const insist = async (/** @type {Item} */ item, /** @type {AbortSignal} */ signal, /** @type {() => unknown} */ attempt) => {
-    for (let pause = SHORTEST_PAUSE; !signal.aborted && isThere(item); pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+  /**
+   * Repeats something until it succeeds, or nobody needs it here any more. Returns whether it has
+   * succeeded.
+   */
+  const insist = async (
+    /** @type {Item} */ item,
+    /** @type {AbortSignal} */ signal,
+    /** @type {() => unknown} */ attempt,
+  ) => {
+    for (
+      let pause = SHORTEST_PAUSE;
+      !signal.aborted && isThere(item);
+      pause = Math.min(2 * pause, LONGEST_PAUSE)
+    ) {
       try {
         const call = (async () => attempt())()
         // It ends a task later, when the step after it has begun.
         /** @type {Promise<unknown>} */
-        const tracked = call.catch(() => {}).then(() => new Promise((resolve) => setTimeout(resolve))).then(() => attempts.delete(tracked))
+        const tracked = call
+          .catch(() => {})
+          .then(() => new Promise((resolve) => setTimeout(resolve)))
+          .then(() => attempts.delete(tracked))
         attempts.add(tracked)
         await call
         return true
@@ -78,7 +101,8 @@ export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
     const { phase, role } = node.status()
     if (['closed', 'refused'].includes(phase)) ended.abort()
     if (phase !== 'member' || !['leader', 'judge'].includes(role)) return abortAll()
-    for (const item of outbox(node.getState())) if (!running.has(item.id) && isDue(item)) carryOut(item)
+    for (const item of outbox(node.getState()))
+      if (!running.has(item.id) && isDue(item)) carryOut(item)
     const time = next(waiting())
     clearTimeout(timer)
     // The clock may be corrected meanwhile.

@@ -1,8 +1,9 @@
-// Attaches Conflux's socket.io server to an HTTP server on which the application may run its own, on the same path and
-// attached earlier or later. If both answered a WebSocket request, the process would crash.
+// Attaches Conflux's socket.io server to an HTTP server on which the application may run its own,
+// on the same path and attached earlier or later. If both answered a WebSocket request, the process
+// would crash.
 //
-// Nodes mark their requests with `conflux=1`. Nodes of earlier releases do not, so Conflux also takes unmarked requests
-// that no other socket.io server takes.
+// Nodes mark their requests with `conflux=1`. Nodes of earlier releases do not, so Conflux also
+// takes unmarked requests that no other socket.io server takes.
 'use strict'
 
 /** @import { IncomingMessage, Server, ServerResponse } from 'node:http' */
@@ -10,7 +11,10 @@
 /** @param {IncomingMessage} request */
 const isMarked = ({ url = '' }) => /[?&]conflux=1(&|$)/.test(url)
 
-/** socket.io stores the parsed query on a request as soon as it takes it. @param {IncomingMessage} request */
+/**
+ * socket.io stores the parsed query on a request as soon as it takes it.
+ * @param {IncomingMessage} request
+ */
 const isTaken = (request) => '_query' in request
 
 /**
@@ -18,7 +22,10 @@ const isTaken = (request) => '_query' in request
  * @param {Server} server
  */
 const attachShared = (io, server) => {
-  const [requestListeners, upgradeListeners] = [server.listeners('request'), server.listeners('upgrade')]
+  const [requestListeners, upgradeListeners] = [
+    server.listeners('request'),
+    server.listeners('upgrade'),
+  ]
   // Every socket.io server listens for `close`, whichever transports it has.
   const mayHaveSocketIo = server.listenerCount('close') > 0
   io.attach(server)
@@ -27,19 +34,25 @@ const attachShared = (io, server) => {
   // Long polling goes to the server that was attached last, so pass the application's requests on.
   if (mayHaveSocketIo) {
     const handleRequest = engine.handleRequest.bind(engine)
-    engine.handleRequest = (/** @type {IncomingMessage} */ request, /** @type {ServerResponse} */ response) => {
+    engine.handleRequest = (
+      /** @type {IncomingMessage} */ request,
+      /** @type {ServerResponse} */ response,
+    ) => {
       if (isMarked(request) || requestListeners.length === 0) handleRequest(request, response)
       else for (const listener of requestListeners) listener.call(server, request, response)
     }
   }
 
   /** @type {any} */
-  const upgrade = server.listeners('upgrade').find((listener) => !upgradeListeners.includes(listener))
+  const upgrade = server
+    .listeners('upgrade')
+    .find((listener) => !upgradeListeners.includes(listener))
   if (!upgrade) return
   server.off('upgrade', upgrade)
   server.prependListener('upgrade', (request, socket, head) => {
     if (server.listenerCount('upgrade') === 1) return upgrade(request, socket, head)
-    // socket.io would close this connection if the application took more than a second to accept it.
+    // socket.io would close this connection if the application took more than a second to accept
+    // it.
     if (!request.url?.startsWith(io.path())) return
     if (isMarked(request)) {
       upgrade(request, socket, head)

@@ -1,14 +1,17 @@
-// Undo and redo of the local user's performs, while others keep editing. To undo a perform is to perform its inverse.
+// Undo and redo of the local user's performs, while others keep editing. To undo a perform is to
+// perform its inverse.
 //
-// A pending perform has only a predicted action. Its inverse is shown and stored at once, but sent only when the real action is
-// known (`sendAs`): the judge may reject the perform, or give a new item another id than predicted.
+// A pending perform has only a predicted action. Its inverse is shown and stored at once, but sent
+// only when the real action is known (`sendAs`): the judge may reject the perform, or give a new
+// item another id than predicted.
 import { checkFunction, describe, invalid } from '../common/options.js'
 
 /** @import { Node, PerformOptions, Prediction } from '../types/index.js' */
 /** @typedef {[name: string, args?: unknown[]]} Inverse */
 /**
- * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has settled. `redos` are the steps that
- * can no longer be redone once it has an effect. `timeout` is its error if it has timed out, and may still commit.
+ * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has
+ * settled. `redos` are the steps that can no longer be redone once it has an effect. `timeout` is
+ * its error if it has timed out, and may still commit.
  * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[],
  *   isReplaced?: boolean, timeout?: Error }} Entry
  */
@@ -20,7 +23,8 @@ import { checkFunction, describe, invalid } from '../common/options.js'
  */
 export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   checkFunction('invert', invert)
-  if (typeof pause !== 'number' || !(pause >= 0)) throw invalid(`\`pause\` must be 0 or more ms, and is ${describe(pause)}`)
+  if (typeof pause !== 'number' || !(pause >= 0))
+    throw invalid(`\`pause\` must be 0 or more ms, and is ${describe(pause)}`)
   /** @type {Step[]} */
   const done = []
   /** @type {Step[]} */
@@ -29,21 +33,35 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   const entries = new WeakMap()
   /** @type {Set<() => void>} */
   const subscribers = new Set()
-  /** The open group. @type {{ step?: Step } | undefined} */
+  /**
+   * The open group.
+   * @type {{ step?: Step } | undefined}
+   */
   let group
-  /** The steps that each unfinished group has seen begin, since the last undo or redo. @type {Map<object, Step[]>} */
+  /**
+   * The steps that each unfinished group has seen begin, since the last undo or redo.
+   * @type {Map<object, Step[]>}
+   */
   const unfinished = new Map()
-  /** The step that continues until a pause. @type {{ step?: Step, kind?: string, until: number }} */
+  /**
+   * The step that continues until a pause.
+   * @type {{ step?: Step, kind?: string, until: number }}
+   */
   let burst = { until: 0 }
   let before = node.getState()
   let status = { canUndo: false, canRedo: false }
-  /** Set while an undo or redo waits for a perform without a prediction. Later ones queue behind it. @type {Promise<unknown> | undefined} */
+  /**
+   * Set while an undo or redo waits for a perform without a prediction. Later ones queue behind it.
+   * @type {Promise<unknown> | undefined}
+   */
   let waiting
 
   /** Whether undoing this may change anything. */
-  const counts = (/** @type {Entry} */ { inverse, pending, isReplaced }) => Boolean(inverse || (pending && !isReplaced))
+  const counts = (/** @type {Entry} */ { inverse, pending, isReplaced }) =>
+    Boolean(inverse || (pending && !isReplaced))
   const lastOf = (/** @type {Step[]} */ list) => list.findLast((step) => [...step].some(counts))
-  const remove = (/** @type {Step[]} */ list, /** @type {Step} */ step) => list.includes(step) && list.splice(list.indexOf(step), 1)
+  const remove = (/** @type {Step[]} */ list, /** @type {Step} */ step) =>
+    list.includes(step) && list.splice(list.indexOf(step), 1)
 
   const notify = () => {
     const now = { canUndo: Boolean(lastOf(done)), canRedo: Boolean(lastOf(undone)) }
@@ -61,7 +79,10 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     return step
   }
 
-  /** Makes one step of several. @param {Step[]} steps */
+  /**
+   * Makes one step of several.
+   * @param {Step[]} steps
+   */
   const join = (steps) => {
     const [first, ...later] = steps.filter((step) => done.includes(step))
     for (const step of later) {
@@ -117,18 +138,28 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     return promise
   }
 
-  /** Performs an entry's inverse as part of the opposite step. @type {(entry: Entry, opposite: Step) => Promise<unknown> | undefined} */
+  /**
+   * Performs an entry's inverse as part of the opposite step.
+   * @type {(entry: Entry, opposite: Step) => Promise<unknown> | undefined}
+   */
   const reverse = (entry, opposite) => {
     const { inverse, pending, prediction, optimistic } = entry
     if (inverse) return record(opposite, inverse[0], inverse[1], { optimistic })
     if (entry.timeout) return Promise.reject(entry.timeout)
     const predicted = prediction && invert(prediction.action, prediction.before)
     const final = () => (entry.timeout ? Promise.reject(entry.timeout) : entry.inverse)
-    if (predicted) return record(opposite, predicted[0], predicted[1], { optimistic, sendAs: pending?.then(final) })
+    if (predicted)
+      return record(opposite, predicted[0], predicted[1], {
+        optimistic,
+        sendAs: pending?.then(final),
+      })
     return pending?.then(() => reverse(entry, opposite))
   }
 
-  /** Undoes the last step of one list, which adds a step to the other. @type {(from: Step[], to: Step[]) => Promise<void>} */
+  /**
+   * Undoes the last step of one list, which adds a step to the other.
+   * @type {(from: Step[], to: Step[]) => Promise<void>}
+   */
   const reverseLast = async (from, to) => {
     for (const open of [burst, group ?? burst]) open.step = undefined
     for (const steps of unfinished.values()) steps.length = 0
@@ -137,22 +168,36 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     remove(from, step)
     const opposite = add(to)
     const start = () => [...step].reverse().map((entry) => reverse(entry, opposite))
-    const unknown = () => [...step].flatMap((entry) => (counts(entry) && !entry.prediction && !entry.inverse && entry.pending) || [])
-    const performs = waiting || unknown().length > 0 ? startLater(opposite, unknown, start) : start()
+    const unknown = () =>
+      [...step].flatMap(
+        (entry) => (counts(entry) && !entry.prediction && !entry.inverse && entry.pending) || [],
+      )
+    const performs =
+      waiting || unknown().length > 0 ? startLater(opposite, unknown, start) : start()
     notify()
     await Promise.all(await performs)
   }
 
   /** @type {<T>(opposite: Step, unknown: () => Promise<void>[], start: () => T) => Promise<T>} */
   const startLater = (opposite, unknown, start) => {
-    const started = Promise.resolve(waiting).then(() => Promise.allSettled(unknown())).then(start)
+    const started = Promise.resolve(waiting)
+      .then(() => Promise.allSettled(unknown()))
+      .then(start)
     // The placeholder makes the opposite step available at once.
     const placeholder = /** @type {Entry} */ ({})
     opposite.add(placeholder)
-    const mine = waiting = placeholder.pending = started.then(() => {}, () => {}).then(() => {
-      if (waiting === mine) waiting = undefined
-      settle(opposite, placeholder)
-    })
+    const mine =
+      (waiting =
+      placeholder.pending =
+        started
+          .then(
+            () => {},
+            () => {},
+          )
+          .then(() => {
+            if (waiting === mine) waiting = undefined
+            settle(opposite, placeholder)
+          }))
     return started
   }
 
@@ -170,17 +215,24 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     }),
   ]
   return {
-    /** @type {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<unknown>} */
+    /**
+     * @type {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<unknown>}
+     */
     perform(name, args, how) {
       const options = typeof how === 'number' ? { timeout: how } : { ...how }
       const [kind, now] = [JSON.stringify([name, options.latest]), performance.now()]
-      burst = { step: kind === burst.kind && now < burst.until ? burst.step : undefined, kind, until: now + pause }
+      burst = {
+        step: kind === burst.kind && now < burst.until ? burst.step : undefined,
+        kind,
+        until: now + pause,
+      }
       const open = group ?? burst
       if (open !== burst) burst.step = undefined
       // One perform cannot belong to two steps.
-      if (!open.step && (pause > 0 || open !== burst) && options.latest !== undefined) options.combine = () => null
+      if (!open.step && (pause > 0 || open !== burst) && options.latest !== undefined)
+        options.combine = () => null
       if (!open.step) {
-        const step = open.step = new Set()
+        const step = (open.step = new Set())
         for (const steps of unfinished.values()) steps.push(step)
       }
       add(done, open.step)
@@ -189,9 +241,10 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       return promise
     },
     group() {
-      const mine = group = {}
+      const mine = (group = {})
       unfinished.set(mine, [])
-      // A group that is never ended must not swallow all later steps, so it takes those of inner groups only when it ends.
+      // A group that is never ended must not swallow all later steps, so it takes those of inner
+      // groups only when it ends.
       return () => {
         const steps = unfinished.get(mine)
         unfinished.delete(mine)

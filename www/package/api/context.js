@@ -5,34 +5,75 @@ import { Tickets } from './tickets.js'
 
 /** @typedef {(...args: any[]) => any} Callback */
 
-export const EVENTS = ['leader', 'members', 'status', 'error', 'divergence', 'outdated', 'commit', 'presence', 'provisional', 'pending', 'rejected', 'refused']
+export const EVENTS = [
+  'leader',
+  'members',
+  'status',
+  'error',
+  'divergence',
+  'outdated',
+  'commit',
+  'presence',
+  'provisional',
+  'pending',
+  'rejected',
+  'refused',
+]
 
 export class Context {
-  /** The public node. @type {any} */
+  /**
+   * The public node.
+   * @type {any}
+   */
   node
-  /** The guarded core, or a stub once the node has stopped. @type {any} */
+  /**
+   * The guarded core, or a stub once the node has stopped.
+   * @type {any}
+   */
   core
-  /** Held until freed, because garbage collection would call into a core that may have crashed. @type {any} */
+  /**
+   * Held until freed, because garbage collection would call into a core that may have crashed.
+   * @type {any}
+   */
   rawCore
-  /** Shared by the nodes of a WebAssembly instance: how to stop each, and the cause of a crash. @type {any} */
+  /**
+   * Shared by the nodes of a WebAssembly instance: how to stop each, and the cause of a crash.
+   * @type {any}
+   */
   instance
   /** @type {any} */ machine
-  /** The validated options. @type {any} */
+  /**
+   * The validated options.
+   * @type {any}
+   */
   options
-  /** The option `channel` as the app has passed it, with its functions. @type {any} */
+  /**
+   * The option `channel` as the app has passed it, with its functions.
+   * @type {any}
+   */
   channelOptions
   /**
-   * Resolves when this page's background nodes of the same room or cluster have closed, and prerendering has ended.
+   * Resolves when this page's background nodes of the same room or cluster have closed, and
+   * prerendering has ended.
    * @type {Promise<unknown> | undefined}
    */
   background
-  /** The last input event that caused an optimistic perform. @type {Event | undefined} */
+  /**
+   * The last input event that caused an optimistic perform.
+   * @type {Event | undefined}
+   */
   input
-  /** This and the next two cache the core's values, to stay readable after a crash. @type {unknown} */
+  /**
+   * This and the next two cache the core's values, to stay readable after a crash.
+   * @type {unknown}
+   */
   state
   /** @type {unknown} */ provisional
   /** @type {any} */ status
-  /** An elastic node's state and status during server-side rendering. @type {unknown} */
+  /**
+   * An elastic node's state and status during server-side rendering.
+   * @type {unknown}
+   */
   rendered
   /** @type {unknown} */ emittedProvisional
   /** @type {any} */ channel
@@ -42,30 +83,60 @@ export class Context {
   /** @type {any} */ files
   /** @type {any} */ page
   /** @type {import('../storage/journals.js').Journals | undefined} */ journals
-  /** Called after the core's next notice. @type {Callback | undefined} */
+  /**
+   * Called after the core's next notice.
+   * @type {Callback | undefined}
+   */
   onNotice
-  /** Resolves when the node that this one replaces has closed. @type {Promise<void> | undefined} */
+  /**
+   * Resolves when the node that this one replaces has closed.
+   * @type {Promise<void> | undefined}
+   */
   predecessor
   /** @type {Promise<void> | undefined} */ closing
-  /** Resolves `closing`. @type {Callback | undefined} */
+  /**
+   * Resolves `closing`.
+   * @type {Callback | undefined}
+   */
   closed
-  /** Set after a crash. @type {Error & { code: string } | undefined} */
+  /**
+   * Set after a crash.
+   * @type {Error & { code: string } | undefined}
+   */
   error
   /** The highest `pending` that `status()` has returned since a drop was last emitted. */
   shownPending = 0
   emittedPending = 0
-  /** When a perform was last rejected, by the error's message. @type {Map<string, number>} */
+  /**
+   * When a perform was last rejected, by the error's message.
+   * @type {Map<string, number>}
+   */
   rejections = new Map()
-  /** While set, `judge` records a method's state and result here. @type {{ before?: unknown, action?: any } | undefined} */
+  /**
+   * While set, `judge` records a method's state and result here.
+   * @type {{ before?: unknown, action?: any } | undefined}
+   */
   localRun
-  /** The relay's limit for a message, in bytes. @type {number | undefined} */
+  /**
+   * The relay's limit for a message, in bytes.
+   * @type {number | undefined}
+   */
   maxMessage
-  /** The role that the room has granted. @type {string | null} */
+  /**
+   * The role that the room has granted.
+   * @type {string | null}
+   */
   access = null
-  /** What `runEffects` has started on this node, for `serveRooms`. @type {Set<any>} */
+  /**
+   * What `runEffects` has started on this node, for `serveRooms`.
+   * @type {Set<any>}
+   */
   effects = new Set()
   isNearLimit = false
-  /** `this.now` of the method that is running. @type {number | undefined} */
+  /**
+   * `this.now` of the method that is running.
+   * @type {number | undefined}
+   */
   methodTime
   now = () => this.channel?.now?.() ?? Date.now()
   destroying = false

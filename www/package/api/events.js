@@ -8,7 +8,16 @@ import { wantsState } from '../common/listeners.js'
 /** Equal rejections that are at most this far apart have one cause, in ms. */
 const SAME_CAUSE = 3_000
 /** Fields that change too often to trigger a `status` event. */
-const BUSY = ['commitIndex', 'lastApplied', 'lastIndex', 'snapshotIndex', 'pending', 'matchIndex', 'framesSent', 'framesReceived']
+const BUSY = [
+  'commitIndex',
+  'lastApplied',
+  'lastIndex',
+  'snapshotIndex',
+  'pending',
+  'matchIndex',
+  'framesSent',
+  'framesReceived',
+]
 
 /** @type {(context: Context, event: string, value: unknown) => void} */
 export const emit = (context, event, value) => {
@@ -45,7 +54,10 @@ export const emitRefused = (context, refusal) => {
   withApplied(refusal.error)
   emitRejected(context, refusal)
   if (context.listeners.refused.size > 0) emit(context, 'refused', refusal)
-  else if (context.listeners.rejected.size === 0) console.warn(`conflux: a perform that an earlier page saved was refused: ${refusal.name}(${JSON.stringify(refusal.args)}): ${refusal.error.message}`)
+  else if (context.listeners.rejected.size === 0)
+    console.warn(
+      `conflux: a perform that an earlier page saved was refused: ${refusal.name}(${JSON.stringify(refusal.args)}): ${refusal.error.message}`,
+    )
 }
 
 /**
@@ -54,8 +66,9 @@ export const emitRefused = (context, refusal) => {
  */
 export const emitProvisional = (context) => {
   // A listener that performs is told after this turn. A method sees another state than the user.
-  if (context.listeners.provisional.size === 0 || context.isEmitting || context.node.performId) return
-  const state = context.provisional = context.core.provisional()
+  if (context.listeners.provisional.size === 0 || context.isEmitting || context.node.performId)
+    return
+  const state = (context.provisional = context.core.provisional())
   if (state === context.emittedProvisional) return
   context.emittedProvisional = state
   const isWanted = [...context.listeners.provisional].some(({ callback }) => wantsState(callback))
@@ -65,8 +78,8 @@ export const emitProvisional = (context) => {
 }
 
 /**
- * During an input event, makes `provisional` fire even if the state is unchanged, because the field may show rejected text.
- * Only once per event, or a listener that performs would loop.
+ * During an input event, makes `provisional` fire even if the state is unchanged, because the field
+ * may show rejected text. Only once per event, or a listener that performs would loop.
  * @type {(context: Context) => void}
  */
 export const resetField = (context) => {
@@ -84,21 +97,28 @@ export const emitStatus = (context) => {
   const status = context.node.status()
   const { leaderId, members } = status
   const last = context.emitted
-  context.emitted = { leaderId, members, status: JSON.stringify(status, (key, value) => (BUSY.includes(key) ? undefined : value)) }
+  context.emitted = {
+    leaderId,
+    members,
+    status: JSON.stringify(status, (key, value) => (BUSY.includes(key) ? undefined : value)),
+  }
   if (leaderId !== last.leaderId) emit(context, 'leader', leaderId)
   if (String(members) !== String(last.members)) emit(context, 'members', members)
   if (context.emitted.status !== last.status) emit(context, 'status', context.node.status())
 }
 
 /**
- * Emits `pending` if it has changed, and `status` if it has dropped below a value that the app may be showing.
+ * Emits `pending` if it has changed, and `status` if it has dropped below a value that the app may
+ * be showing.
  * @type {(context: Context) => void}
  */
 export const emitPending = (context) => {
   const { listeners } = context
-  if (listeners.pending.size === 0 && (context.shownPending === 0 || listeners.status.size === 0)) return
+  if (listeners.pending.size === 0 && (context.shownPending === 0 || listeners.status.size === 0))
+    return
   const status = context.node.status()
-  if (status.pending !== context.emittedPending) emit(context, 'pending', context.emittedPending = status.pending)
+  if (status.pending !== context.emittedPending)
+    emit(context, 'pending', (context.emittedPending = status.pending))
   if (status.pending < context.shownPending) emit(context, 'status', status)
   // Set last, so that a listener that performs does not trigger itself.
   context.shownPending = status.pending

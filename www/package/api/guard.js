@@ -10,19 +10,22 @@ export const crashed = (/** @type {any} */ cause) => {
 }
 
 /**
- * Wraps a call into the core. An exception (a trap or stack overflow) may have corrupted its memory, so all nodes of the
- * instance stop and `instead` runs from then on. If the stack is too full to stop them, the next guarded call does it.
+ * Wraps a call into the core. An exception (a trap or stack overflow) may have corrupted its
+ * memory, so all nodes of the instance stop and `instead` runs from then on. If the stack is too
+ * full to stop them, the next guarded call does it.
  * @type {(context: Context, enter: Callback, instead?: Callback) => Callback}
  */
-export const guard = (context, enter, instead) => (...args) => {
-  const instance = context.instance
-  if (!instance.cause) {
-    try {
-      return enter(...args)
-    } catch (/** @type {any} */ error) {
-      instance.cause = error ?? 'unknown'
+export const guard =
+  (context, enter, instead) =>
+  (...args) => {
+    const instance = context.instance
+    if (!instance.cause) {
+      try {
+        return enter(...args)
+      } catch (/** @type {any} */ error) {
+        instance.cause = error ?? 'unknown'
+      }
     }
+    for (const end of instance.ends.values()) end()
+    return instead?.(...args)
   }
-  for (const end of instance.ends.values()) end()
-  return instead?.(...args)
-}

@@ -8,7 +8,8 @@ import { retire } from './shutdown.js'
 /** @import { Callback, Context } from './context.js' */
 
 /** An event's `action` field, which snapshots lack. */
-const parsed = (/** @type {string | undefined} */ json) => json !== undefined && { action: JSON.parse(json) }
+const parsed = (/** @type {string | undefined} */ json) =>
+  json !== undefined && { action: JSON.parse(json) }
 
 /**
  * The core holds no borrow while it calls a hook, so hooks may call the node again.
@@ -24,7 +25,8 @@ export const createHooks = (context) => {
       return (run.action = machine.judge(context.node, name, args))
     },
     reduce: (state, action, isExact) => machine.reduce(state, JSON.parse(action), isExact),
-    replay: (state, action, from, isMigrated) => machine.replay(state, JSON.parse(action), from, isMigrated),
+    replay: (state, action, from, isMigrated) =>
+      machine.replay(state, JSON.parse(action), from, isMigrated),
     mayRepeat: () => !machine.mutates,
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
     save: machine.saver.next,
@@ -32,14 +34,18 @@ export const createHooks = (context) => {
     load: (json, old) => {
       const { first } = machine
       const state = machine.load(json, old)
-      // Elastic clusters compare initial states instead, which is exact: here the reducer may have deleted the field.
+      // Elastic clusters compare initial states instead, which is exact: here the reducer may have
+      // deleted the field.
       if (!old && !context.tabs && lacksField(first?.state, state)) {
-        console.warn('conflux: the state lacks a field of the initial state: if the field is new, raise `version` and add `migrate`')
+        console.warn(
+          'conflux: the state lacks a field of the initial state: if the field is new, raise `version` and add `migrate`',
+        )
       }
       return state
     },
     migrate: (state, from) => machine.migrate(state, from),
-    diverged: (index, action, code, message) => emit(context, 'divergence', { index, code, message, ...parsed(action) }),
+    diverged: (index, action, code, message) =>
+      emit(context, 'divergence', { index, code, message, ...parsed(action) }),
     committed: () => notifySubscribers(context),
     presence: (/** @type {Parameters<Context['people']['hear']>} */ ...what) => {
       const news = context.people.hear(...what)
@@ -50,7 +56,12 @@ export const createHooks = (context) => {
       const isOwn = ticket !== undefined
       const commit = { index, term, nodeId: node ?? null, performer, isOwn, ...parsed(action) }
       // Not enumerable, because a promise cannot be cloned.
-      if (isOwn) Object.defineProperty(commit, 'perform', { value: context.tickets.promise(ticket), writable: true, configurable: true })
+      if (isOwn)
+        Object.defineProperty(commit, 'perform', {
+          value: context.tickets.promise(ticket),
+          writable: true,
+          configurable: true,
+        })
       emit(context, 'commit', commit)
     },
     action: (ticket, action) => {
@@ -58,14 +69,18 @@ export const createHooks = (context) => {
       try {
         value = JSON.parse(action)
       } catch (/** @type {any} */ error) {
-        return context.tickets.settle(ticket, fail('NOT_JSON', `the action is not JSON: ${error.message}`))
+        return context.tickets.settle(
+          ticket,
+          fail('NOT_JSON', `the action is not JSON: ${error.message}`),
+        )
       }
       context.tickets.settle(ticket, null, value)
     },
     nothing: (ticket) => context.tickets.settle(ticket, null),
     failed: (ticket, code, message) => {
       const error = withApplied(fail(code, message), context.core.status().phase === 'refused')
-      // The core and other nodes know only its text. Here it also says where in the user's code it was thrown.
+      // The core and other nodes know only its text. Here it also says where in the user's code it
+      // was thrown.
       if (machine.thrown?.message === message) error.cause = machine.thrown
       context.tickets.settle(ticket, error)
     },
@@ -76,11 +91,13 @@ export const createHooks = (context) => {
     ask: (...what) => context.tabs.ask(...what),
     write: (...batch) => context.tabs.write(...batch),
     record: (...record) => context.files.write(...record),
-    keep: (/** @type {[number, number, boolean, Uint8Array]} */ ...record) => context.journals?.write(...record),
+    keep: (/** @type {[number, number, boolean, Uint8Array]} */ ...record) =>
+      context.journals?.write(...record),
     wake: (ms) => context.page?.wake(ms),
     turn: (due, late) => {
       const turn = () => {
-        // Without the stored performs, a field would show older text, and the next keystroke would overwrite theirs.
+        // Without the stored performs, a field would show older text, and the next keystroke would
+        // overwrite theirs.
         const reading = context.journals?.reading
         if (reading && !context.node.status().hasState) return void reading.then(turn)
         context.core?.turn?.(due)

@@ -1,17 +1,21 @@
-// The `hot` option: closes the nodes that a module created before hot module replacement ran it again.
+// The `hot` option: closes the nodes that a module created before hot module replacement ran it
+// again.
 
 /**
- * Vite and webpack create a new `hot` object for each run. Vite keeps its `data`, and webpack passes on what dispose handlers store.
- * Vite's `dispose` is not used, because it would replace the app's own callback.
+ * Vite and webpack create a new `hot` object for each run. Vite keeps its `data`, and webpack
+ * passes on what dispose handlers store. Vite's `dispose` is not used, because it would replace the
+ * app's own callback.
  * @param {{ data?: any, addDisposeHandler?(callback: (data: object) => void): void }} hot
  * @param {{ close(): Promise<void> }} node
  * @returns {Promise<void>[]} One promise for each node that is closing.
  */
 export const replaceEarlierRun = (hot, node) => {
-  const data = hot.data ??= {}
+  const data = (hot.data ??= {})
   /** @type {Map<typeof node, object>} */
-  const nodes = data.conflux ??= new Map()
+  const nodes = (data.conflux ??= new Map())
   hot.addDisposeHandler?.((next) => Object.assign(next, { conflux: nodes }))
   nodes.set(node, hot)
-  return [...nodes].flatMap(([old, run]) => (run === hot ? [] : old.close().then(() => void nodes.delete(old))))
+  return [...nodes].flatMap(([old, run]) =>
+    run === hot ? [] : old.close().then(() => void nodes.delete(old)),
+  )
 }

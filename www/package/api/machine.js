@@ -1,4 +1,5 @@
-// The user's methods and reducer, as the core calls them. To the core actions are JSON, and states are any values.
+// The user's methods and reducer, as the core calls them. To the core actions are JSON, and states
+// are any values.
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
@@ -18,7 +19,10 @@ const refusePromise = (value, code, message) => {
   throw fail(code, message)
 }
 
-/** The longest JSON of a state for which it is checked whether the reducer changes it, in characters. */
+/**
+ * The longest JSON of a state for which it is checked whether the reducer changes it, in
+ * characters.
+ */
 const SMALL = 10_000
 /** A loaded state with longer JSON is not copied: even listing its keys would slow down loading. */
 const LARGE = 4_000_000
@@ -33,22 +37,38 @@ export class Machine {
   #serializer
   /** Serializes the states that the core asks for. */
   saver
-  /** Absent with `deserialize`, and once the reducer has mutated a state. @type {ReturnType<typeof createViews> | undefined} */
+  /**
+   * Absent with `deserialize`, and once the reducer has mutated a state.
+   * @type {ReturnType<typeof createViews> | undefined}
+   */
   #views
-  /** The names of `undefined` properties that have had their warning. @type {Set<unknown>} */
+  /**
+   * The names of `undefined` properties that have had their warning.
+   * @type {Set<unknown>}
+   */
   #dropped = new Set()
   /**
-   * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's first state, `greeted` gets a relay's greeting, and the others may
-   * throw to refuse a loaded state, a call of a method or an older version's action.
+   * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's
+   * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
+   * state, a call of a method or an older version's action.
    * @type {{ start?(node: any): void, found?(): unknown, greeted?(greeting: object): void, load?(state: unknown): void, call?(node: any, name: string, args: unknown[]): void,
    *   replay?(action: unknown, isMigrated: boolean): void }}
    */
   hooks
-  /** The local first state and its JSON, until the cluster's is there. @type {{ state: unknown, json: string } | undefined} */
+  /**
+   * The local first state and its JSON, until the cluster's is there.
+   * @type {{ state: unknown, json: string } | undefined}
+   */
   #first
-  /** For how many more actions that is checked: who writes a reducer has a small state, and meets the mistake at once. */
+  /**
+   * For how many more actions that is checked: who writes a reducer has a small state, and meets
+   * the mistake at once.
+   */
   #watched = 20
-  /** What a method or the reducer has thrown last. @type {any} */
+  /**
+   * What a method or the reducer has thrown last.
+   * @type {any}
+   */
   thrown
   /** Whether the reducer was seen to mutate a state. */
   mutates = false
@@ -59,7 +79,8 @@ export class Machine {
     for (const [name, value] of Object.entries({ methods, reduce })) {
       if (isMissing(value)) throw invalid(`\`${name}\` is required`)
     }
-    if (typeof methods !== 'object') throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
+    if (typeof methods !== 'object')
+      throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
     checkFunction('reduce', reduce)
     for (const [name, method] of Object.entries(methods)) checkFunction(`methods.${name}`, method)
     this.hooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
@@ -67,12 +88,14 @@ export class Machine {
     this.#reduce = reduce
     this.#serializer = serializer(options)
     this.saver = createSaver(this.#serializer.pieces)
-    if (!options.deserialize) this.#views = createViews(() => this.#views && this.#mutated('in a recent action'))
+    if (!options.deserialize)
+      this.#views = createViews(() => this.#views && this.#mutated('in a recent action'))
     const state = this.reduce(undefined, null)
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)
     this.#first = { state, json: this.save(state) }
-    for (const name of ['migrate', 'migrateAction', 'migratePerform']) if (!isMissing(options[name])) checkFunction(name, options[name])
+    for (const name of ['migrate', 'migrateAction', 'migratePerform'])
+      if (!isMissing(options[name])) checkFunction(name, options[name])
     this.#migrate = migrate
     this.#migrateAction = options.migrateAction
   }
@@ -95,7 +118,8 @@ export class Machine {
    */
   judge(node, name, args) {
     const method = Object.hasOwn(this.#methods, name) ? this.#methods[name] : undefined
-    if (typeof method !== 'function') throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
+    if (typeof method !== 'function')
+      throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
     let action
     try {
       const list = JSON.parse(args)
@@ -107,11 +131,19 @@ export class Machine {
       throw error
     }
     if (isMissing(action)) return undefined
-    refusePromise(action, 'ASYNC_METHOD', `\`${name}\` returned a Promise: methods must be synchronous`)
+    refusePromise(
+      action,
+      'ASYNC_METHOD',
+      `\`${name}\` returned a Promise: methods must be synchronous`,
+    )
     return this.toJson(action, `\`${name}\`: action`)
   }
 
-  /** The JSON of an action or of arguments. Warns of `undefined` properties. @param {unknown} value @param {string} root */
+  /**
+   * The JSON of an action or of arguments. Warns of `undefined` properties.
+   * @param {unknown} value
+   * @param {string} root
+   */
   toJson(value, root) {
     return toJson(value, root, (path, key) => {
       if (this.#dropped.has(key) || this.#dropped.size >= MAX_WARNINGS) return
@@ -120,7 +152,10 @@ export class Machine {
     })
   }
 
-  /** The JSON of a state; nothing for one that has none, or that is too large to be watched. @param {unknown} state */
+  /**
+   * The JSON of a state; nothing for one that has none, or that is too large to be watched.
+   * @param {unknown} state
+   */
   #tellApart(state) {
     try {
       const json = this.save(state)
@@ -132,22 +167,35 @@ export class Machine {
     return undefined
   }
 
-  /** What the app gets instead of a state. @param {unknown} state */
+  /**
+   * What the app gets instead of a state.
+   * @param {unknown} state
+   */
   view(state) {
     const view = this.#views?.get(state)
     // `get` may have detected a mutation.
     return this.#views ? view : state
   }
 
-  /** Warns of a reducer that mutates. The app shares its objects from now on, because copies would go stale. @param {string} when */
+  /**
+   * Warns of a reducer that mutates. The app shares its objects from now on, because copies would
+   * go stale.
+   * @param {string} when
+   */
   #mutated(when) {
     this.mutates = true
     this.#watched = 0
     this.#views = undefined
-    console.warn(`conflux: the reducer has changed the old state, ${when}: it must return a new one, or React and others see no change`)
+    console.warn(
+      `conflux: the reducer has changed the old state, ${when}: it must return a new one, or React and others see no change`,
+    )
   }
 
-  /** @param {unknown} state @param {unknown} action @param {boolean} [isExact] The leader found nothing to normalize in the result. */
+  /**
+   * @param {unknown} state
+   * @param {unknown} action
+   * @param {boolean} [isExact] The leader found nothing to normalize in the result.
+   */
   reduce(state, action, isExact) {
     // An optimistic perform runs at once, and its reducer may mutate the state that is being saved.
     this.saver.finish()
@@ -162,53 +210,74 @@ export class Machine {
       this.#views?.invalidate()
     }
     const next = this.#serializer.settle(reduced, state, isExact)
-    if (before !== undefined && before !== this.#tellApart(state)) this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
-    if (next === undefined) throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
+    if (before !== undefined && before !== this.#tellApart(state))
+      this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
+    if (next === undefined)
+      throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
     refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
     return next
   }
 
   /**
    * Reduces an action of an older version.
-   * @param {unknown} state @param {unknown} action @param {number} from @param {boolean} isMigrated whether the state is of this version
+   * @param {unknown} state
+   * @param {unknown} action
+   * @param {number} from
+   * @param {boolean} isMigrated whether the state is of this version
    */
   replay(state, action, from, isMigrated) {
     this.hooks.replay?.(action, isMigrated)
     if (!this.#migrateAction) return this.reduce(state, action)
-    // This reducer knows only its own version. The core ignores the error, and keeps the result of migrating first.
+    // This reducer knows only its own version. The core ignores the error, and keeps the result of
+    // migrating first.
     if (!isMigrated) throw new Error()
     const migrated = this.#migrateAction(action, from)
-    return migrated === null ? state : this.reduce(state, JSON.parse(this.toJson(migrated, 'the result of `migrateAction`')))
+    return migrated === null
+      ? state
+      : this.reduce(state, JSON.parse(this.toJson(migrated, 'the result of `migrateAction`')))
   }
 
   /**
    * Throws if a new state cannot be saved. Returns whether it is exactly what the reducer returned.
    * @param {unknown} state
-   * @param {() => boolean} meetsUndefined whether a tab is there that keeps `undefined` properties, as earlier releases do
+   * @param {() => boolean} meetsUndefined whether a tab is there that keeps `undefined` properties,
+   *   as earlier releases do
    */
   check(state, meetsUndefined) {
     const isChanged = this.#serializer.isChanged(state)
     if (isChanged && meetsUndefined()) {
       const why = 'which a tab that was opened before an update of Conflux would keep'
-      throw fail('NOT_JSON', `the state has a property that is \`undefined\`, or -0, ${why}: reload all tabs, or keep it out of the state`)
+      throw fail(
+        'NOT_JSON',
+        `the state has a property that is \`undefined\`, or -0, ${why}: reload all tabs, or keep it out of the state`,
+      )
     }
     this.#serializer.check(state)
     return !isChanged
   }
 
-  /** @param {unknown} state @returns {string} */
+  /**
+   * @param {unknown} state
+   * @returns {string}
+   */
   save(state) {
     return [...this.#serializer.pieces(state)].join('')
   }
 
-  /** Serializes a cluster's first state. @param {unknown} state */
+  /**
+   * Serializes a cluster's first state.
+   * @param {unknown} state
+   */
   found(state) {
     const seed = this.hooks.found?.()
     if (seed) this.#serializer.check(seed)
     return this.save(seed ?? state)
   }
 
-  /** @param {string} json @param {boolean} isOld whether an older version of the application has saved it */
+  /**
+   * @param {string} json
+   * @param {boolean} isOld whether an older version of the application has saved it
+   */
   load(json, isOld) {
     if (json.length > SMALL) this.#watched = 0
     if (json.length > LARGE) this.#views?.markLarge()
@@ -220,9 +289,13 @@ export class Machine {
     return first?.json === json ? first.state : state
   }
 
-  /** @param {unknown} state @param {number} from */
+  /**
+   * @param {unknown} state
+   * @param {number} from
+   */
   migrate(state, from) {
-    if (!this.#migrate) throw fail('MIGRATION_FAILED', `there is no \`migrate\` for a state of version ${from}`)
+    if (!this.#migrate)
+      throw fail('MIGRATION_FAILED', `there is no \`migrate\` for a state of version ${from}`)
     const next = this.#serializer.settle(this.#migrate(state, from), state)
     refusePromise(next, 'MIGRATION_FAILED', '`migrate` returned a Promise: it must be synchronous')
     this.#serializer.check(next)

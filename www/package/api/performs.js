@@ -1,10 +1,13 @@
-// Hands performs to the core, and implements the JavaScript side of their options (src/client/latest.rs and dependent.rs).
+// Hands performs to the core, and implements the JavaScript side of their options
+// (src/client/latest.rs and dependent.rs).
 import { call, fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
 
 /** @import { Callback, Context } from './context.js' */
-/** @typedef {{ timeout?: number, optimistic?: boolean, latest?: string | number, combine?: Callback, sendAs?: unknown, onPredict?: Callback }} Options */
+/**
+ * @typedef {{ timeout?: number, optimistic?: boolean, latest?: string | number, combine?: Callback, sendAs?: unknown, onPredict?: Callback }} Options
+ */
 
 /** The core's key for a perform that waits for `amend`. */
 const DEPENDENT = 2 ** 32 - 1
@@ -13,7 +16,13 @@ const DEPENDENT = 2 ** 32 - 1
  * Submits a validated perform. Throws if `combine` does, or if the arguments are not JSON.
  * @type {(context: Context, ticket: number, name: string, args: unknown[], options: Options) => void}
  */
-export const submit = (context, ticket, name, args, { timeout, optimistic, latest, combine, sendAs, onPredict }) => {
+export const submit = (
+  context,
+  ticket,
+  name,
+  args,
+  { timeout, optimistic, latest, combine, sendAs, onPredict },
+) => {
   const { machine, tickets } = context
   const series = latest === undefined ? undefined : tickets.series(name, latest)
   const earlier = combine && context.core.replaceable?.(series?.key)
@@ -34,9 +43,17 @@ export const submit = (context, ticket, name, args, { timeout, optimistic, lates
   const json = machine.toJson(list, `\`${name}\`: arguments`)
   // Earlier performs run now, so that only this one runs in `predict`.
   if (onPredict) context.core.provisional()
-  const replaced = context.core.perform(ticket, name, json, timeout, optimistic, sendAs ? DEPENDENT : series?.key)
+  const replaced = context.core.perform(
+    ticket,
+    name,
+    json,
+    timeout,
+    optimistic,
+    sendAs ? DEPENDENT : series?.key,
+  )
   if (sendAs) sendLater(context, ticket, sendAs)
-  if (onPredict && machine.names.includes(name)) predict(context, onPredict, tickets.promise(replaced))
+  if (onPredict && machine.names.includes(name))
+    predict(context, onPredict, tickets.promise(replaced))
   tickets.performs.delete(replaced)
   tickets.performs.set(ticket, { name, args: list })
   if (series) tickets.join(ticket, series, replaced)
@@ -51,10 +68,15 @@ export const submit = (context, ticket, name, args, { timeout, optimistic, lates
  * @type {(context: Context, onPredict: Callback, replaces?: Promise<unknown>) => void}
  */
 const predict = (context, onPredict, replaces) => {
-  const run = context.localRun = /** @type {NonNullable<Context['localRun']>} */ ({})
+  const run = (context.localRun = /** @type {NonNullable<Context['localRun']>} */ ({}))
   const state = context.node.getProvisionalState()
   context.localRun = undefined
-  if ('before' in run) call(onPredict, { before: run.before, action: state === run.before ? undefined : JSON.parse(run.action), replaces })
+  if ('before' in run)
+    call(onPredict, {
+      before: run.before,
+      action: state === run.before ? undefined : JSON.parse(run.action),
+      replaces,
+    })
 }
 
 /**
@@ -65,7 +87,14 @@ const sendLater = async (context, ticket, sendAs) => {
   let [name, json, error] = ['', '', null]
   try {
     const final = /** @type {any} */ (await sendAs)
-    if (final) [name, json] = [`${final[0]}`, context.machine.toJson([...final[1] ?? []].map((arg) => arg ?? null), '`sendAs`')]
+    if (final)
+      [name, json] = [
+        `${final[0]}`,
+        context.machine.toJson(
+          [...(final[1] ?? [])].map((arg) => arg ?? null),
+          '`sendAs`',
+        ),
+      ]
   } catch (/** @type {any} */ thrown) {
     error = thrown
   }
@@ -75,7 +104,8 @@ const sendLater = async (context, ticket, sendAs) => {
 }
 
 /**
- * Warns once each time a size limit comes near. Without `latest` it only logs, because older apps may treat `error` as fatal.
+ * Warns once each time a size limit comes near. Without `latest` it only logs, because older apps
+ * may treat `error` as fatal.
  * @type {(context: Context, name: string, series?: { isNearLimit?: boolean }) => void}
  */
 const warnNearLimit = (context, name, series) => {

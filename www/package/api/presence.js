@@ -9,13 +9,22 @@ import { badArgument, describe } from '../common/options.js'
 const MAX_PRESENCE = 16384
 
 export class Presence {
-  /** The nodes that say something about themselves, by id, and the same as a list. @type {Map<string, Person>} */
+  /**
+   * The nodes that say something about themselves, by id, and the same as a list.
+   * @type {Map<string, Person>}
+   */
   #people = new Map()
   /** @type {Person[]} */
   #everybody = []
-  /** The names that a relay has verified, by id. @type {Map<string, string>} */
+  /**
+   * The names that a relay has verified, by id.
+   * @type {Map<string, string>}
+   */
   #names = new Map()
-  /** What the next event tells. @type {{ joined: Person[], changed: Person[], left: Person[] }} */
+  /**
+   * What the next event tells.
+   * @type {{ joined: Person[], changed: Person[], left: Person[] }}
+   */
   #news = { joined: [], changed: [], left: [] }
 
   /**
@@ -41,16 +50,23 @@ export class Presence {
     }
   }
 
-  /** A guest's token has this name. Returns what is new. @param {string} id @param {string} name */
+  /**
+   * A guest's token has this name. Returns what is new.
+   * @param {string} id
+   * @param {string} name
+   */
   name(id, name) {
     const isNew = (this.#names.get(id) ?? '') !== name
     const person = this.#people.get(id) ?? this.#people.get('')
     this.#names.set(id, name)
-    return isNew && person?.id === id ? this.hear(id, person.isOwn, JSON.stringify(person.value), false) : undefined
+    return isNew && person?.id === id
+      ? this.hear(id, person.isOwn, JSON.stringify(person.value), false)
+      : undefined
   }
 
   /**
-   * A node says this about itself, as JSON; nothing any more if that is empty. Returns what is new, unless there is `more`.
+   * A node says this about itself, as JSON; nothing any more if that is empty. Returns what is new,
+   * unless there is `more`.
    * @param {string} id
    * @param {boolean} isOwn
    * @param {string} json

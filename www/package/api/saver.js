@@ -17,7 +17,10 @@ export const createSaver = (pieces) => {
     }
   }
   return {
-    /** Returns the next piece as UTF-8, and nothing after the last one. Every call until then must pass the same state. */
+    /**
+     * Returns the next piece as UTF-8, and nothing after the last one. Every call until then must
+     * pass the same state.
+     */
     next(/** @type {unknown} */ state) {
       rest ??= pieces(state)
       advance()

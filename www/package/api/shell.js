@@ -1,4 +1,5 @@
-// The public API: `conflux({...})` and the methods of a node. The WebAssembly core makes all decisions.
+// The public API: `conflux({...})` and the methods of a node. The WebAssembly core makes all
+// decisions.
 import { call, fail } from '../common/errors.js'
 import { badArgument, describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
@@ -21,7 +22,11 @@ export const createConflux = (load, platform) => {
     context.node = new Conflux(context)
     start(context, options)
     // Writable, because apps may have put their own `room` on a node.
-    Object.defineProperty(context.node, 'room', { value: context.options.kind === 'room' ? context.options.channel.room : null, writable: true, configurable: true })
+    Object.defineProperty(context.node, 'room', {
+      value: context.options.kind === 'room' ? context.options.channel.room : null,
+      writable: true,
+      configurable: true,
+    })
     return context.node
   }
 }
@@ -37,36 +42,64 @@ class Conflux {
     this.#context = context
   }
 
-  /** @param {string} name @param {any[]} rest */
+  /**
+   * @param {string} name
+   * @param {any[]} rest
+   */
   perform(name, ...rest) {
     const callback = typeof rest.at(-1) === 'function' ? rest.pop() : undefined
     // What a method performs counts where the method is judged, and not where it runs in advance.
     if (this.optimistic) return callback ? undefined : new Promise(() => {})
     let [args, how] = rest
     if (typeof args === 'number') [args, how] = [undefined, args]
-    const { timeout, optimistic, latest, combine, sendAs, onPredict, ...unknown } = how !== null && typeof how === 'object' ? how : { timeout: how }
+    const { timeout, optimistic, latest, combine, sendAs, onPredict, ...unknown } =
+      how !== null && typeof how === 'object' ? how : { timeout: how }
     const [ticket, promise] = this.#context.tickets.add(callback)
     if (this.#context.listeners.rejected.size > 0) {
-      promise?.catch((error) => emitRejected(this.#context, { name, args: args ?? [], version: this.#context.options.version ?? 1, error }))
+      promise?.catch((error) =>
+        emitRejected(this.#context, {
+          name,
+          args: args ?? [],
+          version: this.#context.options.version ?? 1,
+          error,
+        }),
+      )
     }
     try {
       if (typeof name !== 'string') throw badArgument('perform', "a method's name", name)
-      if (!isMissing(args) && !Array.isArray(args)) throw badArgument('perform', 'a list of arguments', args)
-      if (!isMissing(timeout) && typeof timeout !== 'number') throw badArgument('perform', 'a timeout in ms', timeout)
+      if (!isMissing(args) && !Array.isArray(args))
+        throw badArgument('perform', 'a list of arguments', args)
+      if (!isMissing(timeout) && typeof timeout !== 'number')
+        throw badArgument('perform', 'a timeout in ms', timeout)
       const [odd] = Object.keys(unknown)
-      if (odd) throw fail('INVALID_ARGUMENT', `perform() has the options timeout, optimistic, latest, combine, sendAs and onPredict, and got \`${odd}\``)
-      if (optimistic !== undefined && typeof optimistic !== 'boolean') throw badArgument('perform', '`optimistic` to be true or false', optimistic)
-      if (!['undefined', 'string', 'number'].includes(typeof latest)) throw badArgument('perform', '`latest` to be a string or number', latest)
+      if (odd)
+        throw fail(
+          'INVALID_ARGUMENT',
+          `perform() has the options timeout, optimistic, latest, combine, sendAs and onPredict, and got \`${odd}\``,
+        )
+      if (optimistic !== undefined && typeof optimistic !== 'boolean')
+        throw badArgument('perform', '`optimistic` to be true or false', optimistic)
+      if (!['undefined', 'string', 'number'].includes(typeof latest))
+        throw badArgument('perform', '`latest` to be a string or number', latest)
       if (combine !== undefined && (typeof combine !== 'function' || latest === undefined)) {
         throw badArgument('perform', '`combine` to be a function, used with `latest`', combine)
       }
-      if (sendAs && latest !== undefined) throw badArgument('perform', 'no `latest` with `sendAs`', latest)
+      if (sendAs && latest !== undefined)
+        throw badArgument('perform', 'no `latest` with `sendAs`', latest)
       // The original package uses -1 for "no timeout".
       const limit = timeout >= 0 && timeout < Infinity ? timeout : undefined
-      submit(this.#context, ticket, name, args ?? [], { timeout: limit, optimistic, latest, combine, sendAs, onPredict })
+      submit(this.#context, ticket, name, args ?? [], {
+        timeout: limit,
+        optimistic,
+        latest,
+        combine,
+        sendAs,
+        onPredict,
+      })
     } catch (/** @type {any} */ error) {
       // If the core has crashed, the stack may have been too full to say so.
-      const why = error.code || !this.#context.instance.cause ? error : crashed(this.#context.instance.cause)
+      const why =
+        error.code || !this.#context.instance.cause ? error : crashed(this.#context.instance.cause)
       queueMicrotask(() => this.#context.tickets.settle(ticket, why))
     }
     return promise
@@ -95,11 +128,13 @@ class Conflux {
   }
 
   getState() {
-    return this.#context.machine.view(this.#context.state = this.#context.core.state())
+    return this.#context.machine.view((this.#context.state = this.#context.core.state()))
   }
 
   getProvisionalState() {
-    return this.#context.machine.view(this.#context.provisional = this.#context.core.provisional())
+    return this.#context.machine.view(
+      (this.#context.provisional = this.#context.core.provisional()),
+    )
   }
 
   /** Vue must not wrap a node when it is put into a `ref`. */
@@ -142,7 +177,9 @@ class Conflux {
   }
 
   get ready() {
-    return this.#ready ??= this.#catchUp().then(() => (this.status().hasState ? undefined : this.#awaitFirstState()))
+    return (this.#ready ??= this.#catchUp().then(() =>
+      this.status().hasState ? undefined : this.#awaitFirstState(),
+    ))
   }
 
   /** A read that does not count as pending. */
@@ -153,30 +190,44 @@ class Conflux {
     return /** @type {Promise<unknown>} */ (promise)
   }
 
-  /** A new cluster or room answers reads before its first state is committed. A room without a judge may never get one. */
+  /**
+   * A new cluster or room answers reads before its first state is committed. A room without a judge
+   * may never get one.
+   */
   async #awaitFirstState() {
     while (!this.status().hasState) {
       // The relay appoints a judge before it answers the next read, if a guest can be one.
       const hadNoJudge = this.status().waitingForJudge
-      if (!hadNoJudge && !this.#context.closing) await new Promise((resolve) => (this.#context.onNotice = resolve))
+      if (!hadNoJudge && !this.#context.closing)
+        await new Promise((resolve) => (this.#context.onNotice = resolve))
       if (!this.status().hasState) await this.#catchUp()
       if (hadNoJudge && this.status().waitingForJudge) return
     }
   }
 
-  /** Returns the same object until something changes, because React and others compare references. */
+  /**
+   * Returns the same object until something changes, because React and others compare references.
+   */
   status() {
     const core = this.#context.core.status()
-    const status = { ...core, access: this.#context.access, reason: core.connected ? null : (this.#context.channel?.reason ?? null) }
+    const status = {
+      ...core,
+      access: this.#context.access,
+      reason: core.connected ? null : (this.#context.channel?.reason ?? null),
+    }
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     // `ready` waits for the cluster, and not for anything that the user has done.
     if (status.pending > 0 && this.#context.tickets.waits(this.#readyTicket)) status.pending -= 1
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
-    if (JSON.stringify(status) !== JSON.stringify(this.#context.status)) this.#context.status = status
+    if (JSON.stringify(status) !== JSON.stringify(this.#context.status))
+      this.#context.status = status
     return this.#context.status
   }
 
-  /** @param {string} event @param {Callback} callback */
+  /**
+   * @param {string} event
+   * @param {Callback} callback
+   */
   on(event, callback) {
     if (!EVENTS.includes(event)) {
       const message = `on() knows the events ${EVENTS.slice(0, -1).join(', ')} and ${EVENTS.at(-1)}`
@@ -187,8 +238,10 @@ class Conflux {
     const listeners = this.#context.listeners[event]
     // The core passes committed actions to the shell only while there are listeners for them.
     const watch = () => event === 'commit' && this.#context.core.watch?.(listeners.size > 0)
-    if (event === 'provisional' && listeners.size === 0) this.#context.emittedProvisional = this.#context.core.provisional()
-    if (event === 'pending' && listeners.size === 0) this.#context.emittedPending = this.status().pending
+    if (event === 'provisional' && listeners.size === 0)
+      this.#context.emittedProvisional = this.#context.core.provisional()
+    if (event === 'pending' && listeners.size === 0)
+      this.#context.emittedPending = this.status().pending
     listeners.add(listener)
     watch()
     if (event === 'presence') void this.presence
@@ -209,7 +262,9 @@ class Conflux {
   /** @param {Callback} [callback] */
   close(callback) {
     const isOpen = !this.#context.closing
-    const closing = this.#context.closing ??= new Promise((resolve) => (this.#context.closed = resolve))
+    const closing = (this.#context.closing ??= new Promise(
+      (resolve) => (this.#context.closed = resolve),
+    ))
     if (isOpen) {
       this.#context.subscribers.clear()
       // It may call the app's code, which may call `close()` again.
@@ -223,15 +278,23 @@ class Conflux {
 
   destroy() {
     const { files, tabs, journals } = this.#context
-    if (!files?.remove && !tabs) throw fail('UNSUPPORTED', 'destroy() deletes what a browser has stored, and this node stores nothing there')
+    if (!files?.remove && !tabs)
+      throw fail(
+        'UNSUPPORTED',
+        'destroy() deletes what a browser has stored, and this node stores nothing there',
+      )
     const removed = journals?.destroy()
-    if (!tabs) return Promise.all([removed, this.close()?.then(() => files.remove())]).then(() => {})
+    if (!tabs)
+      return Promise.all([removed, this.close()?.then(() => files.remove())]).then(() => {})
     this.#context.destroying = true
     const [ticket, destroyed] = this.#context.tickets.add()
-    const settle = (/** @type {Error | null} */ error) => this.#context.tickets.settle(ticket, error)
+    const settle = (/** @type {Error | null} */ error) =>
+      this.#context.tickets.settle(ticket, error)
     this.#context.tabs.destroyed.then(() => settle(null), settle)
     this.#context.core.destroy(ticket)
     // A node that has crashed has ended already.
-    return Promise.all([destroyed, removed]).then(() => {}).finally(() => (this.#context.error ? undefined : this.close()))
+    return Promise.all([destroyed, removed])
+      .then(() => {})
+      .finally(() => (this.#context.error ? undefined : this.close()))
   }
 }

@@ -5,7 +5,9 @@ import { crashed } from './guard.js'
 
 /** @import { Callback, Context } from './context.js' */
 
-/** Disconnects a channel, if this is one, and makes the object's functions do nothing from now on. */
+/**
+ * Disconnects a channel, if this is one, and makes the object's functions do nothing from now on.
+ */
 export const mute = (/** @type {any} */ object) => {
   try {
     object.disconnect?.()
@@ -16,7 +18,8 @@ export const mute = (/** @type {any} */ object) => {
 }
 
 /**
- * Releases a node's resources and replaces its core with a stub that fails with `error`. The last state stays readable.
+ * Releases a node's resources and replaces its core with a stub that fails with `error`. The last
+ * state stays readable.
  * @type {(context: Context, error: Error, status: Callback) => void}
  */
 export const stop = (context, error, status) => {
@@ -28,7 +31,8 @@ export const stop = (context, error, status) => {
     // Resolve only when the folder is released: the caller may then open the same folder again.
     context.closed?.(released)
   }
-  const refuse = (/** @type {number} */ ticket) => queueMicrotask(() => context.tickets.settle(ticket, error))
+  const refuse = (/** @type {number} */ ticket) =>
+    queueMicrotask(() => context.tickets.settle(ticket, error))
   context.core = {
     state: () => context.state,
     provisional: () => context.provisional,
@@ -41,7 +45,8 @@ export const stop = (context, error, status) => {
 }
 
 /**
- * Stops a node whose core has crashed: releases its resources so that others take over, and emits the error.
+ * Stops a node whose core has crashed: releases its resources so that others take over, and emits
+ * the error.
  * @type {(context: Context, hooks: object, channel: object, reason?: Error & { code: string }) => void}
  */
 export const crash = (context, hooks, channel, reason) => {
@@ -49,12 +54,20 @@ export const crash = (context, hooks, channel, reason) => {
   // The stack may be too full for all that follows; later it is not.
   queueMicrotask(() => crash(context, hooks, channel, reason))
   const error = reason ?? crashed(context.instance.cause)
-  // If user code entered the core, then what called that code is still running, and must not do any more harm.
+  // If user code entered the core, then what called that code is still running, and must not do any
+  // more harm.
   mute(hooks)
   mute(channel)
   const status = () => {
     const phase = context.closing ? 'closed' : 'refused'
-    return { ...context.status, phase, role: 'follower', leaderId: null, connected: false, pending: 0 }
+    return {
+      ...context.status,
+      phase,
+      role: 'follower',
+      leaderId: null,
+      connected: false,
+      pending: 0,
+    }
   }
   stop(context, error, status)
   queueMicrotask(() => {
@@ -76,7 +89,8 @@ export const retire = (context) => {
   context.node.getProvisionalState()
   const status = context.node.status()
   context.instance.ends.delete(context.node)
-  for (const [cluster, other] of context.handles) if (other === context) context.handles.delete(cluster)
+  for (const [cluster, other] of context.handles)
+    if (other === context) context.handles.delete(cluster)
   stop(context, fail('CLOSED', 'the node is closed'), () => status)
   // Not at once: the core is calling this function and is still in use.
   queueMicrotask(() => {

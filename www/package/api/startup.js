@@ -19,9 +19,39 @@ const DENIED = 'the browser denies storage to this page: are cookies blocked?'
 
 /** The status during server-side rendering. */
 const NOWHERE = {
-  id: '', phase: 'forming', role: 'follower', term: 0, leaderId: null, commitIndex: 0, lastApplied: 0, lastIndex: 0, snapshotIndex: 0,
-  members: [], learners: [], adopted: [], hidden: [], running: [], clusterSize: 0, present: 0, pending: 0, connected: false, access: null, reason: null, paused: false,
-  hasState: false, waitingForJudge: false, migrationError: null, isolated: false, matchIndex: {}, counters: { framesSent: 0, framesReceived: 0, badFrames: 0, foreignFrames: 0, invalidMessages: 0 },
+  id: '',
+  phase: 'forming',
+  role: 'follower',
+  term: 0,
+  leaderId: null,
+  commitIndex: 0,
+  lastApplied: 0,
+  lastIndex: 0,
+  snapshotIndex: 0,
+  members: [],
+  learners: [],
+  adopted: [],
+  hidden: [],
+  running: [],
+  clusterSize: 0,
+  present: 0,
+  pending: 0,
+  connected: false,
+  access: null,
+  reason: null,
+  paused: false,
+  hasState: false,
+  waitingForJudge: false,
+  migrationError: null,
+  isolated: false,
+  matchIndex: {},
+  counters: {
+    framesSent: 0,
+    framesReceived: 0,
+    badFrames: 0,
+    foreignFrames: 0,
+    invalidMessages: 0,
+  },
 }
 
 /**
@@ -30,10 +60,12 @@ const NOWHERE = {
  */
 export const start = (context, options) => {
   if (options === null || typeof options !== 'object') {
-    throw invalid(`conflux() expects an object of options, which is required, and got ${describe(options)}`)
+    throw invalid(
+      `conflux() expects an object of options, which is required, and got ${describe(options)}`,
+    )
   }
   // First, because it warns of names that do not exist: what is required may have one of those.
-  const checked = context.options = plain(options)
+  const checked = (context.options = plain(options))
   context.channelOptions = options.channel
   context.machine = new Machine(options)
   const { state: initial, json } = context.machine.first
@@ -47,24 +79,29 @@ export const start = (context, options) => {
   }
   const earlier = [...jobs()].flatMap((job) => job.blocks(checked) || [])
   // Bundlers replace `process.env.NODE_ENV`, and only they have a `hot`.
-  if (options.hot && process.env.NODE_ENV !== 'production') earlier.push(...replaceEarlierRun(options.hot, context.node))
+  if (options.hot && process.env.NODE_ENV !== 'production')
+    earlier.push(...replaceEarlierRun(options.hot, context.node))
   // A prerendered page's sockets stay pending, which would look like an outage.
-  const activation = ['websocket', 'socket.io'].includes(checked.channel?.name) && context.platform.activation?.()
+  const activation =
+    ['websocket', 'socket.io'].includes(checked.channel?.name) && context.platform.activation?.()
   if (activation) earlier.push(activation)
   if (earlier.length > 0) context.background = Promise.all(earlier)
   // An elastic node waits for its predecessor instead.
-  const isDeferred = ['file', 'custom'].includes(checked.storage?.name) || (!elastic && earlier.length > 0)
+  const isDeferred =
+    ['file', 'custom'].includes(checked.storage?.name) || (!elastic && earlier.length > 0)
   const transport = createTransport(context, options.channel, isRoom, isDeferred)
   // Without a copy in storage a guest begins with what the relay sends.
-  if (isRoom && (checked.storage ?? null) === null && !context.platform.missing()) checked.storage = 'indexeddb'
+  if (isRoom && (checked.storage ?? null) === null && !context.platform.missing())
+    checked.storage = 'indexeddb'
   const isCopied = isRoom && checked.storage === 'indexeddb'
   const missing = (elastic || isCopied) && context.platform.missing()
-  // A server that renders pages imports the module that makes the node. There it shows the first state, which is also
-  // what a page must show when it takes over what the server has rendered.
+  // A server that renders pages imports the module that makes the node. There it shows the first
+  // state, which is also what a page must show when it takes over what the server has rendered.
   if (elastic) context.rendered = { state: context.machine.view(initial), status: NOWHERE }
   if (elastic && missing && context.platform.isServer?.()) return startOnServer(context)
   if (missing) {
-    if (isCopied) throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: remove \`storage\``)
+    if (isCopied)
+      throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: remove \`storage\``)
     const message = 'without `clusterSize` the nodes of a cluster outlive their tabs, which needs'
     throw fail('UNSUPPORTED', `${message} ${missing}: set a \`clusterSize\``)
   }
@@ -76,15 +113,28 @@ export const start = (context, options) => {
     context.tabs = context.platform.tabs({ ...checked, app }, context.core, reporter(context))
   }
   afterBackground(context, () => {
-    if (openStorage && !context.closing) context.files = new Records(openStorage(), context.core, () => connect(context))
+    if (openStorage && !context.closing)
+      context.files = new Records(openStorage(), context.core, () => connect(context))
     else if (isDeferred) connect(context)
   })
   const isOffline = (checked.offline ?? false) !== false
-  if (isOffline || (checked.storage !== 'memory' && ['broadcast', 'websocket'].includes(options.channel?.name))) {
+  if (
+    isOffline ||
+    (checked.storage !== 'memory' && ['broadcast', 'websocket'].includes(options.channel?.name))
+  ) {
     openJournals(context, { ...options, offline: checked.offline })
   }
-  if (isCopied) context.files = context.platform.copy(checked, context.core, () => context.channel.connected, context.journals)
-  if (options.offline && !checked.offline) queueMicrotask(() => notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`))
+  if (isCopied)
+    context.files = context.platform.copy(
+      checked,
+      context.core,
+      () => context.channel.connected,
+      context.journals,
+    )
+  if (options.offline && !checked.offline)
+    queueMicrotask(() =>
+      notice(context, 'error', 'STORAGE_FAILED', `\`offline\` is ignored, because ${DENIED}`),
+    )
   context.page = context.platform.watchPage?.(context.core, elastic)
   context.machine.hooks.start?.(context.node)
 }
@@ -95,13 +145,17 @@ const afterBackground = (context, step) => context.background?.then(step) ?? ste
 /** @type {(context: Context) => void} */
 const startOnServer = (context) => {
   context.status = NOWHERE
-  const only = fail('UNSUPPORTED', 'this node is on a server, where it only provides the initial state: the cluster runs in the browser')
+  const only = fail(
+    'UNSUPPORTED',
+    'this node is on a server, where it only provides the initial state: the cluster runs in the browser',
+  )
   stop(context, only, () => NOWHERE)
   context.core.read = () => {}
 }
 
 /**
- * Blocked storage is the user's choice and no programming error, so the app gets a stopped node instead of an exception.
+ * Blocked storage is the user's choice and no programming error, so the app gets a stopped node
+ * instead of an exception.
  * @type {(context: Context) => void}
  */
 const startDenied = (context) => {
@@ -118,7 +172,8 @@ const startCore = (context, checked, transport) => {
   const elastic = checked.kind === 'elastic'
   const hidden = context.platform.hidden?.() ?? false
   const CoreNode = context.load()
-  // At the class, because this file may have been loaded twice, and the class is there once for each instance.
+  // At the class, because this file may have been loaded twice, and the class is there once for
+  // each instance.
   context.instance = CoreNode.instance ??= { ends: new Map() }
   const hooks = createHooks(context)
   const predecessor = elastic ? context.handles.get(checked.cluster) : undefined
@@ -126,13 +181,19 @@ const startCore = (context, checked, transport) => {
   let begin
   if (predecessor) context.predecessor = new Promise((resolve) => (begin = resolve))
   let refusal
-  const core = guard(context,
+  const core = guard(
+    context,
     () => {
       try {
         return new CoreNode(checked, transport, hooks, context.state, hidden)
       } catch (/** @type {any} */ error) {
         // Wrong options have a code, and what a channel throws was thrown on purpose, too.
-        if (error instanceof Error && /** @type {any} */ (error).code === undefined && error !== context.connectError) throw error
+        if (
+          error instanceof Error &&
+          /** @type {any} */ (error).code === undefined &&
+          error !== context.connectError
+        )
+          throw error
         refusal = [error]
       }
     },
@@ -144,26 +205,38 @@ const startCore = (context, checked, transport) => {
   if (refusal) throw refusal[0]
   if (predecessor) {
     if (!predecessor.closing && !context.background) {
-      console.info(`conflux: this page has a node of \`${checked.cluster}\` already, and the new one takes its place`)
+      console.info(
+        `conflux: this page has a node of \`${checked.cluster}\` already, and the new one takes its place`,
+      )
     }
-    afterBackground(context, () => predecessor.node.close().then(() => {
-      context.predecessor = undefined
-      begin()
-    }))
+    afterBackground(context, () =>
+      predecessor.node.close().then(() => {
+        context.predecessor = undefined
+        begin()
+      }),
+    )
   }
   if (elastic) context.handles.set(checked.cluster, context)
   context.rawCore = core
   const guarded = Object.create(null)
   context.core = new Proxy(core, {
     // Storage may still have an answer for a node that has closed.
-    get: (_, name) => (guarded[name] ??= guard(context, (...args) => context.rawCore?.[name](...args), (...args) => context.core[name]?.(...args))),
+    get: (_, name) =>
+      (guarded[name] ??= guard(
+        context,
+        (...args) => context.rawCore?.[name](...args),
+        (...args) => context.core[name]?.(...args),
+      )),
   })
   context.status = core.status()
-  context.instance.ends.set(context.node, (/** @type {any} */ error) => crash(context, hooks, transport, error))
+  context.instance.ends.set(context.node, (/** @type {any} */ error) =>
+    crash(context, hooks, transport, error),
+  )
 }
 
 /**
- * Returns a function that opens the node's record storage, if any. `own` is the user's original option.
+ * Returns a function that opens the node's record storage, if any. `own` is the user's original
+ * option.
  * @type {(context: Context, checked: any, own: any) => Callback | undefined}
  */
 const storageOpener = (context, checked, own) => {
@@ -174,7 +247,10 @@ const storageOpener = (context, checked, own) => {
   }
   if (checked.storage?.name !== 'file') return undefined
   if (!context.platform.files) {
-    throw fail('UNSUPPORTED', 'the storage `file` is for Node.js, and this is a browser: remove `storage`')
+    throw fail(
+      'UNSUPPORTED',
+      'the storage `file` is for Node.js, and this is a browser: remove `storage`',
+    )
   }
   return () => context.platform.files(checked, reporter(context))
 }
@@ -186,7 +262,16 @@ const storageOpener = (context, checked, own) => {
 const openJournals = (context, options) => {
   const { node, tickets, channel } = context
   const refuse = (/** @type {any} */ refusal) => emitRefused(context, refusal)
-  const host = { core: () => context.core, node, options, tickets, channel, isRoom: context.options.kind === 'room', report: reporter(context), refuse }
+  const host = {
+    core: () => context.core,
+    node,
+    options,
+    tickets,
+    channel,
+    isRoom: context.options.kind === 'room',
+    report: reporter(context),
+    refuse,
+  }
   context.journals = context.platform.journals?.(host, context.background)
 }
 

@@ -2,26 +2,39 @@
 import { call, withApplied } from '../common/errors.js'
 
 /**
- * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be unique), and `error` the last one's rejection.
+ * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be
+ * unique), and `error` the last one's rejection.
  * @typedef {{ key: number, error?: Error & { code?: string } | null, isNearLimit?: boolean }} Series
  */
 
 export class Tickets {
   /** @type {Map<number, (error: Error | null, value?: unknown) => void>} */
   #waiting = new Map()
-  /** The promises of what waits or was settled in this turn. @type {Map<number, Promise<unknown>>} */
+  /**
+   * The promises of what waits or was settled in this turn.
+   * @type {Map<number, Promise<unknown>>}
+   */
   #promises = new Map()
-  /** What was settled in this turn. @type {number[]} */
+  /**
+   * What was settled in this turn.
+   * @type {number[]}
+   */
   #settled = []
   /** @type {Map<string, Series>} */
   #series = new Map()
-  /** For each pending `latest` perform: its series and the tickets that it has replaced. @type {Map<number, [Series, number[]]>} */
+  /**
+   * For each pending `latest` perform: its series and the tickets that it has replaced.
+   * @type {Map<number, [Series, number[]]>}
+   */
   #joined = new Map()
   /** The ticket that `add` returns next. */
   next = 1
   /** @type {((value?: unknown) => void)[]} */
   #onIdle = []
-  /** The method and arguments of each pending perform. @type {Map<number, object>} */
+  /**
+   * The method and arguments of each pending perform.
+   * @type {Map<number, object>}
+   */
   performs = new Map()
 
   /**
@@ -47,7 +60,10 @@ export class Tickets {
     return [ticket, promise]
   }
 
-  /** @param {string} name @param {string | number} latest */
+  /**
+   * @param {string} name
+   * @param {string | number} latest
+   */
   series(name, latest) {
     const id = JSON.stringify([name, latest])
     const series = this.#series.get(id) ?? { key: this.next - 1 }
@@ -55,14 +71,19 @@ export class Tickets {
     return series
   }
 
-  /** @param {string} name @param {string | number} [latest] */
+  /**
+   * @param {string} name
+   * @param {string | number} [latest]
+   */
   hasSeries(name, latest) {
     return this.#series.has(JSON.stringify([name, latest]))
   }
 
   /**
    * Adds a ticket to a series. The ticket `replaced`, if any, will settle with it.
-   * @param {number} ticket @param {Series} series @param {number} replaced
+   * @param {number} ticket
+   * @param {Series} series
+   * @param {number} replaced
    */
   join(ticket, series, replaced) {
     const earlier = this.#joined.get(replaced)?.[1] ?? []
@@ -92,7 +113,8 @@ export class Tickets {
       const [series, earlier] = joined
       this.#joined.delete(ticket)
       // Equal rejections in a row share one Error, so that the app can show it once.
-      if (error && error.message === series.error?.message && error.code === series.error.code) error = series.error
+      if (error && error.message === series.error?.message && error.code === series.error.code)
+        error = series.error
       series.error = error
       for (const replaced of earlier) this.settle(replaced, error, value)
     }

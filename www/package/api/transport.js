@@ -17,7 +17,9 @@ import { mute } from './shutdown.js'
 const createConnection = (context, hasTokens) => {
   const connection = context.load().connection(hasTokens)
   context.connection = connection
-  return new Proxy(connection, { get: (_, name) => guard(context, (...args) => connection[name](...args)) })
+  return new Proxy(connection, {
+    get: (_, name) => guard(context, (...args) => connection[name](...args)),
+  })
 }
 
 /**
@@ -28,46 +30,62 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   // The core reports a missing or unknown name.
   const channels = { ...CHANNELS, ...context.platform.channels }
   if (options?.name === 'redis' && !channels.redis) {
-    throw fail('UNSUPPORTED', 'the channel `redis` is for Node.js, and this is a browser: use `websocket`')
+    throw fail(
+      'UNSUPPORTED',
+      'the channel `redis` is for Node.js, and this is a browser: use `websocket`',
+    )
   }
   if (typeof options?.name !== 'string' || !Object.hasOwn(channels, options.name)) return undefined
-  /** @type {(options: any, platform: any, report: Report, isRoom: boolean, relation: Relation) => any} */
-  const make = isRoom && options.name === 'memory' ? context.platform.memoryRoom : channels[options.name]
-  if (!make) throw fail('UNSUPPORTED', 'a `memory` room is for Node.js, and this is a browser: use `websocket`')
+  /**
+   * @type {(options: any, platform: any, report: Report, isRoom: boolean, relation: Relation) => any}
+   */
+  const make =
+    isRoom && options.name === 'memory' ? context.platform.memoryRoom : channels[options.name]
+  if (!make)
+    throw fail(
+      'UNSUPPORTED',
+      'a `memory` room is for Node.js, and this is a browser: use `websocket`',
+    )
   if (options.name === 'custom') {
     for (const name of ['connect', 'disconnect', 'send', 'broadcast']) {
       if (isMissing(options[name])) throw invalid(`\`channel.${name}\` is required`)
       checkFunction(`channel.${name}`, options[name])
     }
   }
-  const made = make(options, context.platform, (code, message, ends) => {
-    if (!ends) notice(context, 'error', code, message)
-    // A page often makes its next node without waiting until this one has closed.
-    else if (!context.closing) context.core.broken?.(code, message)
-  }, isRoom, {
-    connection: (hasTokens) => createConnection(context, hasTokens),
-    ask: () => context.node.read(),
-    limit: (max) => context.core.limit?.((context.maxMessage = max)),
-    access(access) {
-      if (access === context.access) return
-      context.access = access
-      emitStatus(context)
+  const made = make(
+    options,
+    context.platform,
+    (code, message, ends) => {
+      if (!ends) notice(context, 'error', code, message)
+      // A page often makes its next node without waiting until this one has closed.
+      else if (!context.closing) context.core.broken?.(code, message)
     },
-    outdated: () => notice(context, 'outdated', 'Infinity'),
-    secret: () => context.journals?.secret,
-    epoch: () => context.journals?.epoch ?? 0,
-    greeted: (greeting) => context.machine.hooks.greeted?.(greeting),
-    async deleted(error, isReplaced) {
-      if (context.closing) return false
-      if (await context.journals?.handleDeletion(error, isReplaced)) return true
-      context.files?.refuse?.(true)
-      return false
+    isRoom,
+    {
+      connection: (hasTokens) => createConnection(context, hasTokens),
+      ask: () => context.node.read(),
+      limit: (max) => context.core.limit?.((context.maxMessage = max)),
+      access(access) {
+        if (access === context.access) return
+        context.access = access
+        emitStatus(context)
+      },
+      outdated: () => notice(context, 'outdated', 'Infinity'),
+      secret: () => context.journals?.secret,
+      epoch: () => context.journals?.epoch ?? 0,
+      greeted: (greeting) => context.machine.hooks.greeted?.(greeting),
+      async deleted(error, isReplaced) {
+        if (context.closing) return false
+        if (await context.journals?.handleDeletion(error, isReplaced)) return true
+        context.files?.refuse?.(true)
+        return false
+      },
+      token: (token) => context.journals?.useToken(token),
+      lost: () => context.journals?.handleOutage(),
+      refused: () => context.closing || context.files?.refuse?.(),
     },
-    token: (token) => context.journals?.useToken(token),
-    lost: () => context.journals?.handleOutage(),
-    refused: () => context.closing || context.files?.refuse?.(),
-  })
-  const channel = context.channel = isDeferred ? deferred(made) : made
+  )
+  const channel = (context.channel = isDeferred ? deferred(made) : made)
   for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
   for (const name of ['send', 'broadcast']) {
     const pass = channel[name].bind(channel)
@@ -81,11 +99,18 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   }
   channel.connect = (/** @type {string} */ id, /** @type {string} */ room) => {
     try {
-      // While it connects there is no core yet, and once the node has ended what arrives is ignored.
-      connect(id, (/** @type {Uint8Array} */ frame) => context.delay.pass(() => context.core?.receive?.(frame)), () => {
-        context.delay.drop()
-        context.core?.changed?.()
-      }, room)
+      // While it connects there is no core yet, and once the node has ended what arrives is
+      // ignored.
+      connect(
+        id,
+        (/** @type {Uint8Array} */ frame) =>
+          context.delay.pass(() => context.core?.receive?.(frame)),
+        () => {
+          context.delay.drop()
+          context.core?.changed?.()
+        },
+        room,
+      )
     } catch (/** @type {any} */ error) {
       context.connectError = error
       throw error
@@ -95,13 +120,17 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
 }
 
 /**
- * Connects once storage is open. Connecting earlier could displace the process that still owns the storage.
+ * Connects once storage is open. Connecting earlier could displace the process that still owns the
+ * storage.
  * @type {(context: Context) => void}
  */
 export const connect = (context) => {
   try {
     context.channel.open()
   } catch (/** @type {any} */ error) {
-    context.core.broken?.('CHANNEL_FAILED', `the channel cannot connect: ${error?.message ?? error}`)
+    context.core.broken?.(
+      'CHANNEL_FAILED',
+      `the channel cannot connect: ${error?.message ?? error}`,
+    )
   }
 }

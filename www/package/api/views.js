@@ -1,24 +1,37 @@
 // Gives the app frozen copies of states, so that it cannot change the node's own objects.
 //
-// Freezing the originals would break reducers that mutate, silently so in non-strict code. Proxies would break `structuredClone`.
+// Freezing the originals would break reducers that mutate, silently so in non-strict code. Proxies
+// would break `structuredClone`.
 import { isDevelopment as detectDevelopment } from '../common/development.js'
 import { classOf } from '../common/json.js'
 
 /** Copying more properties and array items than this is too slow for production. */
 const MAX_VALUES = 10_000
-/** So is visiting more than this in a burst of reads, which ends with a pause of `BURST_PAUSE` ms. */
+/**
+ * So is visiting more than this in a burst of reads, which ends with a pause of `BURST_PAUSE` ms.
+ */
 const MAX_BURST_VALUES = 500_000
 const BURST_PAUSE = 10
 
-const shallowCopy = (/** @type {object} */ value) => (Array.isArray(value) ? [...value] : { ...value })
+const shallowCopy = (/** @type {object} */ value) =>
+  Array.isArray(value) ? [...value] : { ...value }
 
 /** @param {() => void} onMutation Called when an original has changed since it was copied. */
 export const createViews = (onMutation) => {
-  /** Each object's copy, so that unchanged parts keep their identity. @type {WeakMap<object, any>} */
+  /**
+   * Each object's copy, so that unchanged parts keep their identity.
+   * @type {WeakMap<object, any>}
+   */
   const copies = new WeakMap()
-  /** Objects that are deeply frozen, and so cannot have changed. @type {WeakSet<object>} */
+  /**
+   * Objects that are deeply frozen, and so cannot have changed.
+   * @type {WeakSet<object>}
+   */
   const constant = new WeakSet()
-  /** The states that were compared with their copies since the reducer last ran. @type {WeakSet<object> | undefined} */
+  /**
+   * The states that were compared with their copies since the reducer last ran.
+   * @type {WeakSet<object> | undefined}
+   */
   let verified
   const isDevelopment = detectDevelopment()
   let isTooLarge = false
@@ -27,8 +40,8 @@ export const createViews = (onMutation) => {
   let burstEnd = 0
 
   /**
-   * Also visits the parts that have a copy, because a reducer may mutate any of them on any action. Deeply frozen parts are visited
-   * once, and are their own copy.
+   * Also visits the parts that have a copy, because a reducer may mutate any of them on any action.
+   * Deeply frozen parts are visited once, and are their own copy.
    * @type {(value: any) => any}
    */
   const copy = (value) => {
@@ -59,15 +72,27 @@ export const createViews = (onMutation) => {
         result[key] = part
       }
     }
-    if (!known) copies.set(value, (result = Object.freeze(result === value && !isConstant ? shallowCopy(value) : result)))
+    if (!known)
+      copies.set(
+        value,
+        (result = Object.freeze(result === value && !isConstant ? shallowCopy(value) : result)),
+      )
     if (isConstant) constant.add(value)
     return result
   }
 
   return {
-    /** The copy of a state, or the state itself if it is too large. @param {any} state */
+    /**
+     * The copy of a state, or the state itself if it is too large.
+     * @param {any} state
+     */
     get(state) {
-      if (typeof state === 'object' && state && !verified?.has(state) && (!isTooLarge || copies.has(state))) {
+      if (
+        typeof state === 'object' &&
+        state &&
+        !verified?.has(state) &&
+        (!isTooLarge || copies.has(state))
+      ) {
         if (performance.now() > burstEnd) burstCount = 0
         try {
           count = 0

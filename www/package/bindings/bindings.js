@@ -1,4 +1,5 @@
-// What the bindings for all frameworks share: what of a node they show, and how a selection stays the same value.
+// What the bindings for all frameworks share: what of a node they show, and how a selection stays
+// the same value.
 import { contextOf } from '../common/finishing.js'
 
 export { acquire } from '../common/release.js'
@@ -8,11 +9,13 @@ export { acquire } from '../common/release.js'
 /** @typedef {(state: any) => unknown} Selector */
 /** @typedef {(a: any, b: any) => boolean} Equality */
 /**
- * Something that a node has and a component shows: how to hear of changes, how to read it, and what a page shows first. If a
- * server has rendered the page, that must be the same, or the framework would find two different pages: on servers, nodes of
- * elastic clusters have only a first state, and nobody is there.
+ * Something that a node has and a component shows: how to hear of changes, how to read it, and what
+ * a page shows first. If a server has rendered the page, that must be the same, or the framework
+ * would find two different pages: on servers, nodes of elastic clusters have only a first state,
+ * and nobody is there.
  *
- * `watch` passes `true` if the state is unchanged but bound fields must be rewritten, because their input was rejected.
+ * `watch` passes `true` if the state is unchanged but bound fields must be rewritten, because their
+ * input was rejected.
  * @typedef {{
  *   watch: (node: AnyNode, callback: (isRepeat?: unknown) => void) => () => void,
  *   read: (node: AnyNode) => any,
@@ -30,19 +33,27 @@ const rendered = (what, watch, read) => ({
   },
 })
 
-const committed = rendered('state', (node, callback) => node.subscribe(callback), (node) => node.getState())
-const provisional = rendered('state', (node, callback) => {
-  let last = node.getProvisionalState()
-  return node.on('provisional', (state) => {
-    const isRepeat = state === last
-    last = state
-    callback(isRepeat)
-  })
-}, (node) => node.getProvisionalState())
+const committed = rendered(
+  'state',
+  (node, callback) => node.subscribe(callback),
+  (node) => node.getState(),
+)
+const provisional = rendered(
+  'state',
+  (node, callback) => {
+    let last = node.getProvisionalState()
+    return node.on('provisional', (state) => {
+      const isRepeat = state === last
+      last = state
+      callback(isRepeat)
+    })
+  },
+  (node) => node.getProvisionalState(),
+)
 
 /**
- * Each node's status as of its last `status` event. Counters change without an event, and React abandons a transition for a
- * blocking render when it sees that.
+ * Each node's status as of its last `status` event. Counters change without an event, and React
+ * abandons a transition for a blocking render when it sees that.
  * @type {WeakMap<AnyNode, Status>}
  */
 const statuses = new WeakMap()
@@ -53,27 +64,42 @@ const lastStatus = (/** @type {AnyNode} */ node) => {
   }
   return /** @type {Status} */ (statuses.get(node))
 }
-const status = rendered('status', (node, callback) => {
-  lastStatus(node)
-  // During an outage, apps show how many performs are pending.
-  const count = () => {
-    if (lastStatus(node).connected) return
-    statuses.set(node, node.status())
-    callback()
-  }
-  const stops = [node.on('status', callback), node.on('provisional', count)]
-  return () => stops.forEach((stop) => stop())
-}, lastStatus)
+const status = rendered(
+  'status',
+  (node, callback) => {
+    lastStatus(node)
+    // During an outage, apps show how many performs are pending.
+    const count = () => {
+      if (lastStatus(node).connected) return
+      statuses.set(node, node.status())
+      callback()
+    }
+    const stops = [node.on('status', callback), node.on('provisional', count)]
+    return () => stops.forEach((stop) => stop())
+  },
+  lastStatus,
+)
 
 /** @type {readonly any[]} */
 const nobody = []
 /** @type {Source} */
-const presence = { watch: (node, callback) => node.on('presence', callback), read: (node) => node.presence.all(), first: () => nobody }
+const presence = {
+  watch: (node, callback) => node.on('presence', callback),
+  read: (node) => node.presence.all(),
+  first: () => nobody,
+}
 
 /** @type {Source} */
-const pending = { watch: (node, callback) => node.on('pending', callback), read: (node) => node.status().pending, first: () => 0 }
+const pending = {
+  watch: (node, callback) => node.on('pending', callback),
+  read: (node) => node.status().pending,
+  first: () => 0,
+}
 
-/** Whether there is something to undo or to redo. @type {Source} */
+/**
+ * Whether there is something to undo or to redo.
+ * @type {Source}
+ */
 const undoing = {
   watch: (undo, callback) => /** @type {any} */ (undo).subscribe(callback),
   read: (undo) => undo.status(),
@@ -81,8 +107,8 @@ const undoing = {
 }
 
 /**
- * Makes a function that returns the value that it gets, or the one before if that is equal: so a component does not render for
- * nothing.
+ * Makes a function that returns the value that it gets, or the one before if that is equal: so a
+ * component does not render for nothing.
  * @param {Equality} [isEqual]
  * @param {[unknown]} [last] The value to compare with first.
  */
@@ -94,7 +120,8 @@ export const steady = (isEqual = Object.is, last = undefined) => {
 }
 
 /**
- * A framework's reactive view of a source, or of what `selector` selects from it. It shows `without` while there is no node.
+ * A framework's reactive view of a source, or of what `selector` selects from it. It shows
+ * `without` while there is no node.
  * @template N
  * @typedef {(node: N, source: Source, selector?: Selector, isEqual?: Equality, without?: unknown) => unknown} UseSource
  */
@@ -105,7 +132,8 @@ export const steady = (isEqual = Object.is, last = undefined) => {
  */
 export const hooksFor = (useSource) => ({
   useStatus: (node) => useSource(node, status),
-  usePresence: (node, selector, isEqual) => useSource(node, presence, selector, isEqual, selector ? undefined : nobody),
+  usePresence: (node, selector, isEqual) =>
+    useSource(node, presence, selector, isEqual, selector ? undefined : nobody),
   usePending: (node) => useSource(node, pending, undefined, undefined, 0),
   useUndo: (undo) => useSource(undo, undoing),
   useConflux: (node, selector, isEqual) => useSource(node, committed, selector, isEqual),

@@ -16,11 +16,13 @@ const useSource = (node, source, selector, isEqual, without) => {
   const current = createMemo(() => now(node))
   const state = createMemo(on([current, trackChanges], ([one]) => one && read(one)))
   // Effects do not run on a server.
-  createEffect(on(current, (one) => {
-    read = source.read
-    if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
-    change()
-  }))
+  createEffect(
+    on(current, (one) => {
+      read = source.read
+      if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
+      change()
+    }),
+  )
   const keep = steady(isEqual)
   const selected = createMemo(() => {
     if (!current()) return without
@@ -40,16 +42,21 @@ const useSource = (node, source, selector, isEqual, without) => {
  */
 export const useNode = (make, keys = () => undefined, options = {}) => {
   const key = createMemo(on(keys, (value) => value))
-  const [held, setHeld] = createSignal(/** @type {{ key: unknown, node: AnyNode } | undefined} */ (undefined))
-  createEffect(on(key, (key) => {
-    const [node, release] = acquire(make, options)
-    setHeld({ key, node })
-    onCleanup(() => {
-      setHeld(undefined)
-      release()
-    })
-  }))
+  const [held, setHeld] = createSignal(
+    /** @type {{ key: unknown, node: AnyNode } | undefined} */ (undefined),
+  )
+  createEffect(
+    on(key, (key) => {
+      const [node, release] = acquire(make, options)
+      setHeld({ key, node })
+      onCleanup(() => {
+        setHeld(undefined)
+        release()
+      })
+    }),
+  )
   return createMemo(() => (Object.is(held()?.key, key()) ? held()?.node : undefined))
 }
 
-export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
+  hooksFor(useSource)

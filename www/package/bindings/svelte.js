@@ -1,4 +1,5 @@
-// Svelte bindings for nodes: objects whose `current` is reactive. They take a node, or a function that returns one.
+// Svelte bindings for nodes: objects whose `current` is reactive. They take a node, or a function
+// that returns one.
 import { onMount, untrack } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
@@ -35,9 +36,10 @@ const useSource = (node, source, selector, isEqual, without) => {
  * Compares arrays and plain objects by content, because `keys` may return a new one on every call.
  * @type {(a: any, b: any) => boolean}
  */
-const isSameKey = (a, b) => Object.is(a, b) || (
-  [a, b].every((key) => [Array, Object].includes(key?.constructor)) && Object.keys({ ...a, ...b }).every((name) => isSameKey(a[name], b[name]))
-)
+const isSameKey = (a, b) =>
+  Object.is(a, b) ||
+  ([a, b].every((key) => [Array, Object].includes(key?.constructor)) &&
+    Object.keys({ ...a, ...b }).every((name) => isSameKey(a[name], b[name])))
 
 /**
  * Creates a node on mount, and releases it on unmount or when the result of `keys` changes.
@@ -57,13 +59,15 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
     held = undefined
   }
   onMount(() => {
-    const unsubscribe = toStore(keys).subscribe((key) => untrack(() => {
-      if (held && isSameKey(held.key, key)) return
-      drop()
-      const [node, release] = acquire(make, options)
-      held = { key, node, release }
-      notify()
-    }))
+    const unsubscribe = toStore(keys).subscribe((key) =>
+      untrack(() => {
+        if (held && isSameKey(held.key, key)) return
+        drop()
+        const [node, release] = acquire(make, options)
+        held = { key, node, release }
+        notify()
+      }),
+    )
     return () => {
       unsubscribe()
       drop()
@@ -77,4 +81,5 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
   }
 }
 
-export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
+  hooksFor(useSource)

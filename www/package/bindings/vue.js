@@ -1,14 +1,26 @@
 // Vue composables for nodes. They take a node, or a ref or a function that has one.
-import { computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, triggerRef, watch } from 'vue'
+import {
+  computed,
+  getCurrentInstance,
+  getCurrentScope,
+  onMounted,
+  shallowRef,
+  toValue,
+  triggerRef,
+  watch,
+} from 'vue'
 import { acquire, hooksFor, steady } from './bindings.js'
 
 /** @import { Ref, ShallowRef } from 'vue' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
-/** @typedef {AnyNode | null | undefined | Ref<AnyNode | null | undefined> | (() => AnyNode | null | undefined)} MaybeNode */
+/**
+ * @typedef {AnyNode | null | undefined | Ref<AnyNode | null | undefined> | (() => AnyNode | null | undefined)} MaybeNode
+ */
 
 /**
- * Watches something once the component is in a page, which on a server is never; outside of components, at once. What is used
- * in a store goes on when the component that has used it first is gone.
+ * Watches something once the component is in a page, which on a server is never; outside of
+ * components, at once. What is used in a store goes on when the component that has used it first is
+ * gone.
  * @param {() => void} start
  */
 const whenThere = (start) => {
@@ -19,7 +31,8 @@ const whenThere = (start) => {
 
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
-  // A component has an element during setup only if it is hydrating, and must then match the server's HTML.
+  // A component has an element during setup only if it is hydrating, and must then match the
+  // server's HTML.
   let read = getCurrentInstance()?.vnode.el ? source.first : source.read
   const changes = shallowRef()
   const current = computed(() => toValue(node))
@@ -34,10 +47,17 @@ const useSource = (node, source, selector, isEqual, without) => {
   })
   whenThere(() => {
     read = source.read
-    watch(current, (now, _, onCleanup) => {
-      if (now) onCleanup(source.watch(now, (isRepeat) => triggerRef(isRepeat === true ? selected : changes)))
-      triggerRef(changes)
-    }, { immediate: true, flush: 'sync' })
+    watch(
+      current,
+      (now, _, onCleanup) => {
+        if (now)
+          onCleanup(
+            source.watch(now, (isRepeat) => triggerRef(isRepeat === true ? selected : changes)),
+          )
+        triggerRef(changes)
+      },
+      { immediate: true, flush: 'sync' },
+    )
   })
   return selected
 }
@@ -53,16 +73,21 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
   /** @type {ShallowRef<{ key: unknown, node: AnyNode } | undefined>} */
   const held = shallowRef()
   whenThere(() => {
-    watch(key, (key, _, onCleanup) => {
-      const [node, release] = acquire(make, options)
-      held.value = { key, node }
-      onCleanup(() => {
-        held.value = undefined
-        release()
-      })
-    }, { immediate: true })
+    watch(
+      key,
+      (key, _, onCleanup) => {
+        const [node, release] = acquire(make, options)
+        held.value = { key, node }
+        onCleanup(() => {
+          held.value = undefined
+          release()
+        })
+      },
+      { immediate: true },
+    )
   })
   return computed(() => (Object.is(held.value?.key, key.value) ? held.value?.node : undefined))
 }
 
-export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } = hooksFor(useSource)
+export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
+  hooksFor(useSource)

@@ -9,11 +9,20 @@ const MAX_DELAY = 1_500
 export class Locks {
   #cluster
   #answer
-  /** How to give back the locks that this page has, by node. @type {Map<string, () => void>} */
+  /**
+   * How to give back the locks that this page has, by node.
+   * @type {Map<string, () => void>}
+   */
   #held = new Map()
-  /** The requests that wait, by node. @type {Map<string, AbortController>} */
+  /**
+   * The requests that wait, by node.
+   * @type {Map<string, AbortController>}
+   */
   #waiting = new Map()
-  /** Grows each time that the page lets go of everything: what is granted for an earlier one is given back. */
+  /**
+   * Grows each time that the page lets go of everything: what is granted for an earlier one is
+   * given back.
+   */
   #generation = 0
 
   /**
@@ -34,23 +43,32 @@ export class Locks {
   ask(how, generation, node) {
     this.#generation = generation
     if (how !== 'steal') return this.#request(how, generation, node)
-    // A frozen page still gets its worker's timers, and sees all other pages as silent. It must not steal from the live ones,
-    // so first wait for an answer from the lock manager, which a frozen page does not get.
+    // A frozen page still gets its worker's timers, and sees all other pages as silent. It must not
+    // steal from the live ones, so first wait for an answer from the lock manager, which a frozen
+    // page does not get.
     const [asked, waiting] = [performance.now(), this.#waiting.get(node)]
     const steal = () => {
-      const isWanted = generation === this.#generation && waiting === this.#waiting.get(node) && !this.#held.has(node)
+      const isWanted =
+        generation === this.#generation &&
+        waiting === this.#waiting.get(node) &&
+        !this.#held.has(node)
       if (isWanted && performance.now() < asked + MAX_DELAY) this.#request(how, generation, node)
     }
     navigator.locks.query().then(steal, steal)
   }
 
-  /** @param {'try' | 'await' | 'steal'} how @param {number} generation @param {string} node */
+  /**
+   * @param {'try' | 'await' | 'steal'} how
+   * @param {number} generation
+   * @param {string} node
+   */
   #request(how, generation, node) {
     this.#waiting.get(node)?.abort()
     const controller = new AbortController()
     /** @type {LockOptions} */
     const options = {}
-    // Only a request that waits can be aborted. Stealing a lock, or trying it once, is decided at once.
+    // Only a request that waits can be aborted. Stealing a lock, or trying it once, is decided at
+    // once.
     if (how === 'try') options.ifAvailable = true
     else if (how === 'steal') options.steal = true
     else {
@@ -75,7 +93,12 @@ export class Locks {
         this.#held.delete(node)
         this.#answer('lost', generation, node)
       } else if (error?.name !== 'AbortError' && generation === this.#generation) {
-        this.#answer('failed', generation, node, `${error?.name}: the browser denies Web Locks to this page`)
+        this.#answer(
+          'failed',
+          generation,
+          node,
+          `${error?.name}: the browser denies Web Locks to this page`,
+        )
       }
     })
   }

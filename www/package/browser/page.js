@@ -1,5 +1,5 @@
-// A page's events, timers that go on while it is hidden, and ports to other pages. This file lies where its workers do,
-// because bundlers find them by their place.
+// A page's events, timers that go on while it is hidden, and ports to other pages. This file lies
+// where its workers do, because bundlers find them by their place.
 import { wrapWorker } from './workers.js'
 
 /** @import { Core } from '../types/asks.js' */
@@ -11,8 +11,8 @@ let nextPage = 0
 const timers = new Map()
 
 /**
- * Sets a timer in a worker, because browsers delay the timers of a hidden page. If there is no worker, the core still
- * has the page's own timer, which may be late.
+ * Sets a timer in a worker, because browsers delay the timers of a hidden page. If there is no
+ * worker, the core still has the page's own timer, which may be late.
  * @param {number} id
  * @param {number} ms
  */
@@ -35,12 +35,13 @@ const wake = (id, ms) => {
 /** Adds event listeners, and returns a function that removes them. */
 const listen = (/** @type {Listeners} */ listeners) => {
   for (const [target, name, listener] of listeners) target.addEventListener(name, listener)
-  return () => listeners.forEach(([target, name, listener]) => target.removeEventListener(name, listener))
+  return () =>
+    listeners.forEach(([target, name, listener]) => target.removeEventListener(name, listener))
 }
 
 /**
- * Reports the page's events (hidden, frozen, left, resumed) to a core, and sets timers for it. With `suspends`, the
- * core releases its locks and storage before the page may be frozen.
+ * Reports the page's events (hidden, frozen, left, resumed) to a core, and sets timers for it. With
+ * `suspends`, the core releases its locks and storage before the page may be frozen.
  * @param {Core} core
  * @param {boolean} suspends
  */
@@ -57,9 +58,10 @@ export const watchPage = (core, suspends) => {
   }
   if (suspends) {
     const suspend = () => core.suspend()
-    // After `pagehide` a visible page is told that it is hidden, and applications save their work in both events. Only then
-    // everything is released.
-    const leave = () => (document.hidden ? suspend() : addEventListener('visibilitychange', suspend, { once: true }))
+    // After `pagehide` a visible page is told that it is hidden, and applications save their work
+    // in both events. Only then everything is released.
+    const leave = () =>
+      document.hidden ? suspend() : addEventListener('visibilitychange', suspend, { once: true })
     const comeBack = (/** @type {PageTransitionEvent} */ event) => {
       removeEventListener('visibilitychange', suspend)
       if (event.persisted) core.resume()
@@ -72,7 +74,8 @@ export const watchPage = (core, suspends) => {
     )
   } else {
     const flush = () => {
-      // Firefox closes WebSockets inside `location.assign()`, before the microtask that would send the same click's perform.
+      // Firefox closes WebSockets inside `location.assign()`, before the microtask that would send
+      // the same click's perform.
       core.turn(false)
       // WebKit drops writes that start later.
       writeCopy()
@@ -92,13 +95,18 @@ export const watchPage = (core, suspends) => {
 }
 
 /**
- * Calls back when somebody returns to the page, or the network comes or goes. Returns a function that ends this.
+ * Calls back when somebody returns to the page, or the network comes or goes. Returns a function
+ * that ends this.
  * @param {() => void} callback
  */
 export const onReturn = (callback) => {
   if (typeof document === 'undefined') return () => {}
   const show = () => document.hidden || callback()
-  return listen([[document, 'visibilitychange', show], [globalThis, 'online', callback], [globalThis, 'offline', callback]])
+  return listen([
+    [document, 'visibilitychange', show],
+    [globalThis, 'online', callback],
+    [globalThis, 'offline', callback],
+  ])
 }
 
 /** What shows that somebody uses the page. */
@@ -110,7 +118,8 @@ const PROMPTED = 'conflux:prompted'
 const askToKeep = async () => {
   for (const event of USE) removeEventListener(event, askToKeep)
   try {
-    // Firefox prompts at every request until the user agrees. Other browsers decide silently, and may agree on a later visit.
+    // Firefox prompts at every request until the user agrees. Other browsers decide silently, and
+    // may agree on a later visit.
     if (/Firefox/.test(navigator.userAgent)) {
       if (localStorage[PROMPTED]) return
       localStorage[PROMPTED] = 1
@@ -122,18 +131,19 @@ const askToKeep = async () => {
 }
 
 /**
- * Asks the browser to keep what is stored when it is short of space. It is asked when somebody uses the page: Chrome keeps the
- * data of sites that are used, and Firefox asks the user, who should know by then what the page is for. However many nodes the
- * page makes until then, it has one listener.
+ * Asks the browser to keep what is stored when it is short of space. It is asked when somebody uses
+ * the page: Chrome keeps the data of sites that are used, and Firefox asks the user, who should
+ * know by then what the page is for. However many nodes the page makes until then, it has one
+ * listener.
  */
 export const keepData = () => {
   for (const event of USE) addEventListener(event, askToKeep)
 }
 
 /**
- * Asks for a MessagePort to each other page that does the same for this room, those that come later included. `meet` is
- * called with each port. Returns a function that ends this, as the end of the page does. Without a SharedWorker nothing
- * happens.
+ * Asks for a MessagePort to each other page that does the same for this room, those that come later
+ * included. `meet` is called with each port. Returns a function that ends this, as the end of the
+ * page does. Without a SharedWorker nothing happens.
  * @param {string} room
  * @param {(port: MessagePort) => void} meet
  */
@@ -141,7 +151,10 @@ export const introduce = (room, meet) => {
   try {
     /** @type {typeof globalThis.SharedWorker} */
     const SharedWorker = wrapWorker(globalThis.SharedWorker)
-    const { port } = new SharedWorker(new URL('./ports.js', import.meta.url), { type: 'module', name: 'conflux' })
+    const { port } = new SharedWorker(new URL('./ports.js', import.meta.url), {
+      type: 'module',
+      name: 'conflux',
+    })
     port.onmessage = ({ ports }) => meet(ports[0])
     port.postMessage(room)
     const leave = () => {
@@ -150,7 +163,8 @@ export const introduce = (room, meet) => {
       port.postMessage(0)
       port.close()
     }
-    // The worker is not told when a page has gone. In the back/forward cache, a message from it would end the page.
+    // The worker is not told when a page has gone. In the back/forward cache, a message from it
+    // would end the page.
     addEventListener('pagehide', leave)
     return leave
   } catch {

@@ -6,7 +6,10 @@ import { Tabs } from './tabs.js'
 
 /** @import { Core, Report } from '../types/asks.js' */
 
-/** Returns what an elastic cluster needs and this environment lacks; `undefined` if nothing is missing. */
+/**
+ * Returns what an elastic cluster needs and this environment lacks; `undefined` if nothing is
+ * missing.
+ */
 const missing = () => {
   try {
     if (typeof indexedDB === 'undefined') return 'IndexedDB, which is not available'
@@ -23,7 +26,10 @@ const missing = () => {
   return undefined
 }
 
-/** Whether the browser's settings deny storage to this page. Only localStorage tells synchronously and unambiguously. */
+/**
+ * Whether the browser's settings deny storage to this page. Only localStorage tells synchronously
+ * and unambiguously.
+ */
 const isDenied = () => {
   try {
     localStorage.key(0)
@@ -43,7 +49,8 @@ const hasJournals = () => {
 
 /** In a prerendered page, returns a promise that resolves when the user opens it. */
 const activation = () =>
-  /** @type {any} */ (globalThis.document)?.prerendering && new Promise((resolve) => document.addEventListener('prerenderingchange', resolve))
+  /** @type {any} */ (globalThis.document)?.prerendering &&
+  new Promise((resolve) => document.addEventListener('prerenderingchange', resolve))
 
 export const browser = {
   missing,
@@ -55,10 +62,18 @@ export const browser = {
   watchPage,
   onReturn,
   hidden: () => typeof document !== 'undefined' && document.hidden,
-  tabs: (/** @type {ConstructorParameters<typeof Tabs>[0]} */ options, /** @type {Core} */ core, /** @type {Report} */ report) =>
-    new Tabs(options, core, report),
+  tabs: (
+    /** @type {ConstructorParameters<typeof Tabs>[0]} */ options,
+    /** @type {Core} */ core,
+    /** @type {Report} */ report,
+  ) => new Tabs(options, core, report),
   /** Returns `undefined` in workers and insecure pages, and where cookies are blocked. */
-  journals: (/** @type {Omit<import('../storage/journals.js').Host, 'load'>} */ host, /** @type {Promise<unknown> | undefined} */ predecessors) =>
-    hasJournals() ? new Journals({ ...host, load: () => import('../storage/offline.js') }, predecessors) : undefined,
+  journals: (
+    /** @type {Omit<import('../storage/journals.js').Host, 'load'>} */ host,
+    /** @type {Promise<unknown> | undefined} */ predecessors,
+  ) =>
+    hasJournals()
+      ? new Journals({ ...host, load: () => import('../storage/offline.js') }, predecessors)
+      : undefined,
   copy: (/** @type {ConstructorParameters<typeof RoomCopy>} */ ...how) => new RoomCopy(...how),
 }

@@ -1,7 +1,8 @@
-// What the nodes of an elastic cluster need of a browser: storage and locks. The core decides what to do; this file does
-// it, in order, and reports the result to the core.
+// What the nodes of an elastic cluster need of a browser: storage and locks. The core decides what
+// to do; this file does it, in order, and reports the result to the core.
 //
-// The generation grows each time that the page releases everything: results of an earlier generation are ignored.
+// The generation grows each time that the page releases everything: results of an earlier
+// generation are ignored.
 import { fail } from '../common/errors.js'
 import { OVER, databaseNames, deleteDatabase, describe, historyName } from '../storage/database.js'
 import { Locks } from './locks.js'
@@ -13,17 +14,25 @@ import { Registry } from '../storage/registry.js'
 /** @import { Answers, Asks, Core, Report } from '../types/asks.js' */
 /** @import { App } from '../storage/owner.js' */
 
-/** The clusters of which this page has had a node: they are its own, also after a hot reload with another state. */
+/**
+ * The clusters of which this page has had a node: they are its own, also after a hot reload with
+ * another state.
+ */
 const known = new Set()
 
-/** What a user can do about storage that fails, by the name of its error. @type {Record<string, string>} */
+/**
+ * What a user can do about storage that fails, by the name of its error.
+ * @type {Record<string, string>}
+ */
 const ADVICE = {
   QuotaExceededError: 'free up storage for this site',
   SecurityError: 'let this site store data, in the settings of the browser',
   TimeoutError: 'close other tabs of this site, one of which may be frozen, or restart the browser',
 }
 
-/** How long a page that has its node waits before it looks for what earlier ones have left, in ms. */
+/**
+ * How long a page that has its node waits before it looks for what earlier ones have left, in ms.
+ */
 const TIDY_AFTER = 5_000
 
 export class Tabs {
@@ -40,7 +49,10 @@ export class Tabs {
   #generation = 0
   #closed = false
   #isBlocked = false
-  /** Tells other tabs that the state has another shape here. @type {BroadcastChannel | undefined} */
+  /**
+   * Tells other tabs that the state has another shape here.
+   * @type {BroadcastChannel | undefined}
+   */
   #others
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #tidying
@@ -50,7 +62,10 @@ export class Tabs {
   /** @type {(error: Error) => void} */
   #notDestroyed = () => {}
 
-  /** Which cluster of this name the page has joined. @type {string | undefined} */
+  /**
+   * Which cluster of this name the page has joined.
+   * @type {string | undefined}
+   */
   incarnation
 
   /** Resolves when everything that the cluster had stored is deleted. */
@@ -81,10 +96,16 @@ export class Tabs {
   #blocked = () => {
     if (this.#isBlocked || this.#closed) return
     this.#isBlocked = true
-    this.#report('STORAGE_BLOCKED', 'storage has not answered for three seconds: resume or close frozen tabs')
+    this.#report(
+      'STORAGE_BLOCKED',
+      'storage has not answered for three seconds: resume or close frozen tabs',
+    )
   }
 
-  /** Called when the page's node has ended: releases everything, and reports nothing to the core any more. */
+  /**
+   * Called when the page's node has ended: releases everything, and reports nothing to the core any
+   * more.
+   */
   close() {
     this.#closed = true
     this.#release(this.#generation)
@@ -118,7 +139,9 @@ export class Tabs {
     this.#nodes.delete(node)
   }
 
-  /** Lets go of everything, because the page may be frozen or closed next, or storage does not work. */
+  /**
+   * Lets go of everything, because the page may be frozen or closed next, or storage does not work.
+   */
   #release(/** @type {number} */ generation) {
     clearTimeout(this.#tidying)
     this.#others?.close()
@@ -144,7 +167,8 @@ export class Tabs {
       case 'steal':
         return this.#locks.ask(what, generation, node)
       case 'unlock':
-        // A write that has failed must not be followed by others. Whoever has the lock next reads anew.
+        // A write that has failed must not be followed by others. Whoever has the lock next reads
+        // anew.
         this.#forget(node)
         return this.#locks.release(node)
       case 'unlockAll':
@@ -152,7 +176,8 @@ export class Tabs {
       default:
         return void this.#store(what, node, value).then(
           ([answer, result]) => {
-            if (answer === 'registry' && result) this.incarnation = /** @type {{ incarnation: string }} */ (result).incarnation
+            if (answer === 'registry' && result)
+              this.incarnation = /** @type {{ incarnation: string }} */ (result).incarnation
             this.#answer(answer, generation, node, result)
           },
           (error) => this.#fail(generation, node, error),
@@ -160,12 +185,21 @@ export class Tabs {
     }
   }
 
-  /** @param {number} generation @param {string} node @param {any} error */
+  /**
+   * @param {number} generation
+   * @param {string} node
+   * @param {any} error
+   */
   #fail(generation, node, error) {
     if (error === OVER) return
     const advice = ADVICE[error?.name]
     // With a VersionError the database has a higher number: another release has written it.
-    this.#answer(error?.name === 'VersionError' ? 'unreadable' : 'failed', generation, node, describe(error) + (advice ? `; ${advice}` : ''))
+    this.#answer(
+      error?.name === 'VersionError' ? 'unreadable' : 'failed',
+      generation,
+      node,
+      describe(error) + (advice ? `; ${advice}` : ''),
+    )
   }
 
   /**
@@ -190,8 +224,8 @@ export class Tabs {
       }
       case 'register': {
         if ((await this.#registry.add(value, node)) === value) return ['registered', undefined]
-        // The cluster for which the node was made is over, and perhaps another one was founded. Nobody will look for the
-        // node's database.
+        // The cluster for which the node was made is over, and perhaps another one was founded.
+        // Nobody will look for the node's database.
         const why = this.#whyGone(this.#node(node))
         this.#forget(node)
         return [(await why) ?? 'lost', undefined]
@@ -215,7 +249,12 @@ export class Tabs {
       case 'deleteAll':
         await this.#deleteAll(value).then(this.#destroyed, (error) => {
           // The core has stopped and does not report this any more.
-          this.#notDestroyed(fail('STORAGE_FAILED', `the cluster cannot be deleted from storage (${describe(error)}). The rest is deleted when a page next opens the cluster`))
+          this.#notDestroyed(
+            fail(
+              'STORAGE_FAILED',
+              `the cluster cannot be deleted from storage (${describe(error)}). The rest is deleted when a page next opens the cluster`,
+            ),
+          )
           throw error
         })
         return ['deleted', undefined]
@@ -230,15 +269,19 @@ export class Tabs {
    */
   async #join() {
     const cluster = await this.#registry.read()
-    if (!cluster && this.#others) return [(await this.#registry.whyGone()) ?? 'destroyed', undefined]
+    if (!cluster && this.#others)
+      return [(await this.#registry.whyGone()) ?? 'destroyed', undefined]
     // It has joined already, and looks whether the cluster is still there.
     if (!this.#app || !cluster || this.#others) return ['registry', cluster]
     const isOver = this.#isOver()
     const { relation, theirs } = await this.#registry.claim(this.#app, known.has(this.#name))
-    if (relation === 'foreign' && theirs) return ['foreign', explain(this.#cluster, this.#app, theirs)]
+    if (relation === 'foreign' && theirs)
+      return ['foreign', explain(this.#cluster, this.#app, theirs)]
     const others = this.#joined(isOver)
     if (relation === 'doubtful') {
-      console.warn(`conflux: the cluster \`${this.#cluster}\` was opened by an application without any of this one's methods: is it the same?`)
+      console.warn(
+        `conflux: the cluster \`${this.#cluster}\` was opened by an application without any of this one's methods: is it the same?`,
+      )
     }
     if (relation === 'changed') {
       others?.postMessage(0)
@@ -247,7 +290,10 @@ export class Tabs {
     return ['registry', cluster]
   }
 
-  /** Makes a function that says whether the page has let go of everything since, and must not open anything. */
+  /**
+   * Makes a function that says whether the page has let go of everything since, and must not open
+   * anything.
+   */
   #isOver() {
     const generation = this.#generation
     return () => this.#closed || generation !== this.#generation
@@ -266,38 +312,53 @@ export class Tabs {
     return this.#others
   }
 
-  /** Whether this page's cluster still exists. A page that was frozen learns of `destroy()` later. */
+  /**
+   * Whether this page's cluster still exists. A page that was frozen learns of `destroy()` later.
+   */
   isCurrent() {
     return this.#registry.has(this.incarnation)
   }
 
   #tellOfChange() {
     const message = 'the initial state has changed its shape, but `version` has not'
-    this.#report('VERSION_FORGOTTEN', `${message}: raise \`version\` and add \`migrate\`; then reload all tabs`)
+    this.#report(
+      'VERSION_FORGOTTEN',
+      `${message}: raise \`version\` and add \`migrate\`; then reload all tabs`,
+    )
   }
 
-  /** Ends the cluster and deletes what it has stored. What a page that stands still holds is empty by then. */
+  /**
+   * Ends the cluster and deletes what it has stored. What a page that stands still holds is empty
+   * by then.
+   */
   async #deleteAll(/** @type {string | undefined} */ incarnation) {
     const nodes = await this.#registry.end(incarnation)
     nodes.forEach((node) => this.#forget(node))
     // With connections of their own, because the core lets go of all others at once.
-    const deleted = await Promise.allSettled(nodes.map(async (node) => {
-      const store = new NodeStore(`${this.#name}:${node}`, this.#durability, this.#blocked)
-      await store.erase()
-      store.database.remove()
-      return node
-    }))
-    // The registry's database stays. To delete it would be a later task of this page: if the page stood still
-    // in between, it would delete the registry of the next cluster, and a second one could be founded beside it.
-    if (nodes.length > 0) await this.#registry.left(deleted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])))
+    const deleted = await Promise.allSettled(
+      nodes.map(async (node) => {
+        const store = new NodeStore(`${this.#name}:${node}`, this.#durability, this.#blocked)
+        await store.erase()
+        store.database.remove()
+        return node
+      }),
+    )
+    // The registry's database stays. To delete it would be a later task of this page: if the page
+    // stood still in between, it would delete the registry of the next cluster, and a second one
+    // could be founded beside it.
+    if (nodes.length > 0)
+      await this.#registry.left(
+        deleted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])),
+      )
     this.#registry.close()
     if (nodes.length > 0) await deleteDatabase(historyName(this.#cluster))
     for (const one of deleted) if (one.status === 'rejected') throw one.reason
   }
 
   /**
-   * Deletes what pages have left that died while they made or deleted a node, or ended a cluster. Only under the node's
-   * lock, and only if the database is that of a node: the cluster `a:5` has its registry where node 5 of `a` would be.
+   * Deletes what pages have left that died while they made or deleted a node, or ended a cluster.
+   * Only under the node's lock, and only if the database is that of a node: the cluster `a:5` has
+   * its registry where node 5 of `a` would be.
    * @param {() => boolean} isOver
    */
   async #tidy(isOver) {
@@ -335,7 +396,10 @@ export class Tabs {
     if (!store.busy) this.#drain(node, store)
   }
 
-  /** @param {string} node @param {NodeStore} store */
+  /**
+   * @param {string} node
+   * @param {NodeStore} store
+   */
   async #drain(node, store) {
     store.busy = true
     while (store.queue.length > 0) {
@@ -348,10 +412,15 @@ export class Tabs {
         } else {
           // What waits is of the same owner or an earlier one.
           store.queue.length = 0
-          this.#answer((outcome === 'missing' && (await this.#whyGone(store))) || 'lost', generation, node)
+          this.#answer(
+            (outcome === 'missing' && (await this.#whyGone(store))) || 'lost',
+            generation,
+            node,
+          )
         }
       } catch (error) {
-        // Batches that wait build on this one: without it the log would have a gap. So nothing more is written.
+        // Batches that wait build on this one: without it the log would have a gap. So nothing more
+        // is written.
         this.#fail(generation, node, error)
         return
       }
@@ -360,21 +429,25 @@ export class Tabs {
   }
 
   /**
-   * Looks whether a node's storage is still there. Without this, a node that has no majority would never find out that
-   * it was deleted: it has nothing to write.
+   * Looks whether a node's storage is still there. Without this, a node that has no majority would
+   * never find out that it was deleted: it has nothing to write.
    * @param {string} node
    * @param {NodeStore} store
    */
   async #check(node, store) {
     const generation = this.#generation
     try {
-      if ((await store.record()) === undefined) this.#answer((await this.#whyGone(store)) ?? 'lost', generation, node)
+      if ((await store.record()) === undefined)
+        this.#answer((await this.#whyGone(store)) ?? 'lost', generation, node)
     } catch {
       // Storage does not answer now. The next write reports that, if it lasts.
     }
   }
 
-  /** Called when a node's record is missing. Resolves with the reason if the whole cluster is gone, not only this node. */
+  /**
+   * Called when a node's record is missing. Resolves with the reason if the whole cluster is gone,
+   * not only this node.
+   */
   #whyGone(/** @type {NodeStore} */ store) {
     // Looking for the record has created an empty database.
     store.database.remove()

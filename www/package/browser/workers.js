@@ -1,41 +1,61 @@
-// Starts the package's optional workers, also under Trusted Types, and warns once if the page refuses them.
+// Starts the package's optional workers, also under Trusted Types, and warns once if the page
+// refuses them.
 
 /** @type {{ createScriptURL(url: URL | string): any } | false | undefined} */
 let policy
 let hasWarned = false
 
-/** The policy is private to this file and sees only the package's own URLs, so it checks nothing. */
+/**
+ * The policy is private to this file and sees only the package's own URLs, so it checks nothing.
+ */
 const trust = (/** @type {URL | string} */ url) => {
   try {
-    policy ??= /** @type {any} */ (globalThis).trustedTypes.createPolicy('conflux', { createScriptURL: String })
+    policy ??= /** @type {any} */ (globalThis).trustedTypes.createPolicy('conflux', {
+      createScriptURL: String,
+    })
   } catch {
-    // There are no Trusted Types, or the page forbids this policy. Its default policy may still accept the URL.
+    // There are no Trusted Types, or the page forbids this policy. Its default policy may still
+    // accept the URL.
     policy = false
   }
   return policy ? policy.createScriptURL(url) : url
 }
 
 /**
- * Wraps a worker class. Callers must give the result the native name: Vite finds workers by the text
- * `new Worker(new URL(…))`, and turns other small files into `data:` URLs, which a strict policy refuses.
+ * Wraps a worker class. Callers must give the result the native name: Vite finds workers by the
+ * text `new Worker(new URL(…))`, and turns other small files into `data:` URLs, which a strict
+ * policy refuses.
  * @param {any} Native
  * @param {() => void} [onError]
  * @returns {any}
  */
 export const wrapWorker = (Native, onError) =>
   class extends Native {
-    /** @param {URL} url @param {WorkerOptions} options */
+    /**
+     * @param {URL} url
+     * @param {WorkerOptions} options
+     */
     constructor(url, options) {
       const failed = () => {
-        if (!hasWarned) console.warn(`conflux: the worker ${url} cannot start, so tabs are slower: check the file, Content-Security-Policy and COEP`)
+        if (!hasWarned)
+          console.warn(
+            `conflux: the worker ${url} cannot start, so tabs are slower: check the file, Content-Security-Policy and COEP`,
+          )
         hasWarned = true
         onError?.()
       }
       try {
-        // A worker's script must have the page's origin, but may import one from a CDN. Unlike a `blob:` URL, a `data:` URL is the
-        // same in every tab, as a SharedWorker needs.
+        // A worker's script must have the page's origin, but may import one from a CDN. Unlike a
+        // `blob:` URL, a `data:` URL is the same in every tab, as a SharedWorker needs.
         const isForeign = url.protocol.startsWith('http') && url.origin !== globalThis.origin
-        super(trust(isForeign ? `data:text/javascript,import${encodeURIComponent(JSON.stringify(url))}` : url), options)
+        super(
+          trust(
+            isForeign
+              ? `data:text/javascript,import${encodeURIComponent(JSON.stringify(url))}`
+              : url,
+          ),
+          options,
+        )
         this.onerror = failed
       } catch (error) {
         failed()

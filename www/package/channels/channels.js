@@ -1,5 +1,5 @@
-// The transports that carry frames between nodes, by channel name. What they are is in channel.js. Here are those within one
-// browser or process, and the user's own.
+// The transports that carry frames between nodes, by channel name. What they are is in channel.js.
+// Here are those within one browser or process, and the user's own.
 import { bytes } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
@@ -8,11 +8,19 @@ import { websocket } from './websocket.js'
 
 /** @import { Channel, Platform, Relation, Receive, Report } from '../common/channel.js' */
 
-/** @typedef {{ id?: string, receive?: Receive, leave?: () => void }} Member A node of this process. */
+/**
+ * @typedef {{ id?: string, receive?: Receive, leave?: () => void }} Member A node of this process.
+ */
 
-/** The nodes of this process, by room. @type {Map<string, Set<Member>>} */
+/**
+ * The nodes of this process, by room.
+ * @type {Map<string, Set<Member>>}
+ */
 const rooms = new Map()
-/** The frames to deliver in the next turn of the event loop. @type {[Member, Uint8Array][]} */
+/**
+ * The frames to deliver in the next turn of the event loop.
+ * @type {[Member, Uint8Array][]}
+ */
 let inFlight = []
 
 const deliver = () => {
@@ -22,7 +30,8 @@ const deliver = () => {
 }
 
 /**
- * Connects the nodes of one JavaScript process: in Node.js, in tests, and in pages with several nodes.
+ * Connects the nodes of one JavaScript process: in Node.js, in tests, and in pages with several
+ * nodes.
  * @returns {Channel}
  */
 const memory = () => {
@@ -30,7 +39,10 @@ const memory = () => {
   const node = {}
   /** @type {Set<Member>} */
   let room
-  const carry = (/** @type {Uint8Array} */ frame, /** @type {(other: Member) => boolean} */ isFor) => {
+  const carry = (
+    /** @type {Uint8Array} */ frame,
+    /** @type {(other: Member) => boolean} */ isFor,
+  ) => {
     for (const other of room) {
       if (other === node || !isFor(other)) continue
       if (inFlight.push([other, frame]) === 1) afterOthers(deliver)
@@ -54,7 +66,10 @@ const memory = () => {
   }
 }
 
-/** How many other nodes a tab keeps a BroadcastChannel open for. Nodes come and go, and their ids never come back. */
+/**
+ * How many other nodes a tab keeps a BroadcastChannel open for. Nodes come and go, and their ids
+ * never come back.
+ */
 const MAX_PEERS = 64
 /** After this time without a message from a page its port is not relied on any more, in ms. */
 const MAX_SILENCE = 200
@@ -62,24 +77,29 @@ const MAX_SILENCE = 200
 const ASK = 1
 
 /**
- * Connects the tabs of one browser: a BroadcastChannel for everyone, and one for each node, so that a tab does not
- * receive the frames that are addressed to other tabs.
+ * Connects the tabs of one browser: a BroadcastChannel for everyone, and one for each node, so that
+ * a tab does not receive the frames that are addressed to other tabs.
  *
- * Where the platform can introduce pages to each other, frames for one node go by a MessagePort, which takes half the
- * time. Each page tells the others by their ports for which nodes it listens. A page that begins to listen for a node also
- * says so by BroadcastChannel, because it may have no ports: then the others forget where the node was before, such as
- * in a tab that is dead or frozen. If a node has two pages that listen for it, both must get its frames, so that the core
- * finds out which of them has it. Then both no longer name the node to others, and its frames go by BroadcastChannel.
+ * Where the platform can introduce pages to each other, frames for one node go by a MessagePort,
+ * which takes half the time. Each page tells the others by their ports for which nodes it listens.
+ * A page that begins to listen for a node also says so by BroadcastChannel, because it may have no
+ * ports: then the others forget where the node was before, such as in a tab that is dead or frozen.
+ * If a node has two pages that listen for it, both must get its frames, so that the core finds out
+ * which of them has it. Then both no longer name the node to others, and its frames go by
+ * BroadcastChannel.
  *
- * A port does not tell that its other end is dead or frozen, and what is sent there may gather for hours. So a page that is
- * silent is asked whether it is there, and gets its frames by BroadcastChannel until it says so.
+ * A port does not tell that its other end is dead or frozen, and what is sent there may gather for
+ * hours. So a page that is silent is asked whether it is there, and gets its frames by
+ * BroadcastChannel until it says so.
  *
  * @param {unknown} _options
  * @param {Platform} platform
  * @returns {Required<Omit<Channel, 'check' | 'now' | 'connected' | 'reason' | 'reconnect'>>}
  */
 const broadcast = (_options, platform) => {
-  /** @typedef {{ port: MessagePort, ids: Set<unknown>, silentSince?: number, isAsked?: boolean }} Page */
+  /**
+   * @typedef {{ port: MessagePort, ids: Set<unknown>, silentSince?: number, isAsked?: boolean }} Page
+   */
   /** @type {string} */
   let name
   /** @type {BroadcastChannel | undefined} */
@@ -94,7 +114,11 @@ const broadcast = (_options, platform) => {
   const shared = new Set()
   /** @type {Map<string, BroadcastChannel>} */
   const peers = new Map()
-  /** The pages to which there is a port. `ids` has their nodes and, to tell pages apart, their random number. @type {Set<Page>} */
+  /**
+   * The pages to which there is a port. `ids` has their nodes and, to tell pages apart, their
+   * random number.
+   * @type {Set<Page>}
+   */
   const pages = new Set()
   const me = Math.random()
   const make = (/** @type {string} */ name) => {
@@ -102,7 +126,10 @@ const broadcast = (_options, platform) => {
     platform?.opened?.(channel)
     return channel
   }
-  const open = (/** @type {string} */ name, hear = (/** @type {unknown} */ data) => receive(bytes(data))) => {
+  const open = (
+    /** @type {string} */ name,
+    hear = (/** @type {unknown} */ data) => receive(bytes(data)),
+  ) => {
     const channel = make(name)
     channel.onmessage = ({ data }) => hear(data)
     return channel
@@ -111,7 +138,8 @@ const broadcast = (_options, platform) => {
     channel.onmessage = null
     channel.close()
   }
-  const tell = (/** @type {Page} */ { port }) => port.postMessage([me, ...own.keys()].filter((id) => !shared.has(id)))
+  const tell = (/** @type {Page} */ { port }) =>
+    port.postMessage([me, ...own.keys()].filter((id) => !shared.has(id)))
   const claim = (/** @type {string} */ id) => {
     everyone?.postMessage([me, id])
     pages.forEach(tell)
@@ -139,7 +167,10 @@ const broadcast = (_options, platform) => {
     }
     tell(page)
   }
-  /** Sends a frame by the ports of all pages that listen for the node. Returns whether one of them answers. */
+  /**
+   * Sends a frame by the ports of all pages that listen for the node. Returns whether one of them
+   * answers.
+   */
   const post = (/** @type {string} */ to, /** @type {Uint8Array} */ frame) => {
     let answers = false
     for (const page of pages) {
@@ -161,7 +192,10 @@ const broadcast = (_options, platform) => {
       try {
         channel.resume()
       } catch (error) {
-        throw fail('UNSUPPORTED', `the channel \`broadcast\` needs BroadcastChannel (${error}): are cookies blocked?`)
+        throw fail(
+          'UNSUPPORTED',
+          `the channel \`broadcast\` needs BroadcastChannel (${error}): are cookies blocked?`,
+        )
       }
       if (id) channel.listen(id)
     },
@@ -186,7 +220,8 @@ const broadcast = (_options, platform) => {
     broadcast: (frame) => everyone?.postMessage(frame),
     listen(id) {
       own.set(id, open(`${name}:${id}`))
-      // A BroadcastChannel that was opened for sending to this node would receive the node's frames as well.
+      // A BroadcastChannel that was opened for sending to this node would receive the node's frames
+      // as well.
       peers.get(id)?.close()
       peers.delete(id)
       claim(id)
@@ -228,22 +263,33 @@ const broadcast = (_options, platform) => {
  * @returns {Channel}
  */
 const custom = (own, _platform, report) => {
-  const failed = (/** @type {string} */ name, /** @type {string} */ how, /** @type {any} */ error) =>
-    report('CHANNEL_FAILED', `the channel's \`${name}\` ${how}, which counts as a lost frame: ${error?.message ?? error}`)
+  const failed = (
+    /** @type {string} */ name,
+    /** @type {string} */ how,
+    /** @type {any} */ error,
+  ) =>
+    report(
+      'CHANNEL_FAILED',
+      `the channel's \`${name}\` ${how}, which counts as a lost frame: ${error?.message ?? error}`,
+    )
   const call = (/** @type {string} */ name, /** @type {unknown[]} */ ...args) => {
     const result = own[name](...args)
-    if (typeof result?.then === 'function') result.then(undefined, (/** @type {unknown} */ error) => failed(name, 'failed', error))
+    if (typeof result?.then === 'function')
+      result.then(undefined, (/** @type {unknown} */ error) => failed(name, 'failed', error))
   }
-  const guard = (/** @type {string} */ name) => (/** @type {unknown[]} */ ...args) => {
-    try {
-      call(name, ...args)
-    } catch (error) {
-      // Reported later, because the core is still running here and must not be called back.
-      queueMicrotask(() => failed(name, 'threw', error))
+  const guard =
+    (/** @type {string} */ name) =>
+    (/** @type {unknown[]} */ ...args) => {
+      try {
+        call(name, ...args)
+      } catch (error) {
+        // Reported later, because the core is still running here and must not be called back.
+        queueMicrotask(() => failed(name, 'threw', error))
+      }
     }
-  }
   return {
-    connect: (id, receive, changed) => call('connect', id, (/** @type {unknown} */ frame) => receive(bytes(frame)), changed),
+    connect: (id, receive, changed) =>
+      call('connect', id, (/** @type {unknown} */ frame) => receive(bytes(frame)), changed),
     disconnect: guard('disconnect'),
     send: guard('send'),
     broadcast: guard('broadcast'),
@@ -254,8 +300,9 @@ const custom = (own, _platform, report) => {
 }
 
 /**
- * By channel name, the function that makes a channel from its options, the platform, and `report`. In a room (`isRoom`),
- * `ask()` makes the relay answer. `platform.channels` has those that only Node.js can have.
+ * By channel name, the function that makes a channel from its options, the platform, and `report`.
+ * In a room (`isRoom`), `ask()` makes the relay answer. `platform.channels` has those that only
+ * Node.js can have.
  * @type {Record<string, (options: any, platform: Platform, report: Report, isRoom: boolean, core: Relation) => Channel>}
  */
 export const CHANNELS = { memory, broadcast, websocket, 'socket.io': socketIo, custom }

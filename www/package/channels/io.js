@@ -10,12 +10,21 @@ import { bytes, outage, place, requirePeer } from '../common/channel.js'
  * @returns {Channel}
  */
 export const socketIo = ({ host, io }, platform, report) => {
-  const connect = io ?? /** @type {any} */ (globalThis).io ?? requirePeer(platform, 'socket.io', 'socket.io-client', platform.require ? '' : ', and pass its `io` as `channel.io`').io
+  const connect =
+    io ??
+    /** @type {any} */ (globalThis).io ??
+    requirePeer(
+      platform,
+      'socket.io',
+      'socket.io-client',
+      platform.require ? '' : ', and pass its `io` as `channel.io`',
+    ).io
   const down = outage(report, 'SOCKET_IO', `the socket.io server at ${place(host)}`)
   /** @type {any} */
   let socket
   const emit = (/** @type {string | null} */ to, /** @type {Uint8Array} */ frame) => {
-    // socket.io would queue the frame until it is connected, and frames that cannot be sent now would be useless later.
+    // socket.io would queue the frame until it is connected, and frames that cannot be sent now
+    // would be useless later.
     if (socket?.connected) socket.emit('conflux:frame', to, frame)
   }
   return {
@@ -23,9 +32,15 @@ export const socketIo = ({ host, io }, platform, report) => {
       return socket?.connected ?? false
     },
     connect(id, receive, changed, room) {
-      // The mark separates nodes from the clients of the application's own socket.io server: see sharedserver.cjs.
+      // The mark separates nodes from the clients of the application's own socket.io server: see
+      // sharedserver.cjs.
       const address = `${host}${host.includes('?') ? '&' : '?'}conflux=1`
-      socket = connect(address, { forceNew: true, reconnectionDelay: 50, reconnectionDelayMax: 1000, transports: ['websocket'] })
+      socket = connect(address, {
+        forceNew: true,
+        reconnectionDelay: 50,
+        reconnectionDelayMax: 1000,
+        transports: ['websocket'],
+      })
       socket.on('connect', () => {
         socket.emit('conflux:join', room, id)
         down.ends()

@@ -1,8 +1,11 @@
-// Rooms inside one Node.js process, for tests. They run the same service as the relay (src/js/memory_room.rs).
+// Rooms inside one Node.js process, for tests. They run the same service as the relay
+// (src/js/memory_room.rs).
 import { describe, invalid } from '../common/options.js'
 
 /** @import { Channel, Receive, Relation } from '../common/channel.js' */
-/** @typedef {{ id: number, role: string, name: string, claims: string, receive: Receive, changed: () => void, admitted: () => void, socket?: number }} Guest */
+/**
+ * @typedef {{ id: number, role: string, name: string, claims: string, receive: Receive, changed: () => void, admitted: () => void, socket?: number }} Guest
+ */
 
 /** @type {Map<string, Room>} */
 const rooms = new Map()
@@ -12,7 +15,10 @@ let lastId = 1
 class Room {
   /** @type {Set<Guest>} */
   guests = new Set()
-  /** Once a guest with the `judge` role has joined, writers no longer judge, as with `--judges role`. */
+  /**
+   * Once a guest with the `judge` role has joined, writers no longer judge, as with
+   * `--judges role`.
+   */
   #hasJudge = false
   /** @type {NodeJS.Timeout | undefined} */
   #timer
@@ -23,7 +29,10 @@ class Room {
     this.core = core
   }
 
-  /** Runs the service in a later task, because nodes call their channel while their core is borrowed. */
+  /**
+   * Runs the service in a later task, because nodes call their channel while their core is
+   * borrowed.
+   */
   schedule() {
     if (!this.#isScheduled) setImmediate(() => this.#run())
     this.#isScheduled = true
@@ -35,7 +44,8 @@ class Room {
     const hadJudge = this.#hasJudge
     this.#hasJudge ||= [...this.guests].some(({ role }) => role === 'judge')
     for (const guest of this.guests) {
-      if (!guest.socket || (guest.role === 'write' && this.#hasJudge !== hadJudge)) this.#connect(guest)
+      if (!guest.socket || (guest.role === 'write' && this.#hasJudge !== hadJudge))
+        this.#connect(guest)
     }
     const sockets = new Map([...this.guests].map((guest) => [guest.socket, guest]))
     for (const [socket, frame] of this.core.run(performance.now())) {
@@ -45,10 +55,14 @@ class Room {
       else this.#connect(guest)
     }
     const deadline = this.core.deadline()
-    if (deadline !== undefined) this.#timer = setTimeout(() => this.schedule(), Math.max(0, deadline - performance.now()))
+    if (deadline !== undefined)
+      this.#timer = setTimeout(() => this.schedule(), Math.max(0, deadline - performance.now()))
   }
 
-  /** Gives a guest a new socket. @param {Guest} guest */
+  /**
+   * Gives a guest a new socket.
+   * @param {Guest} guest
+   */
   #connect(guest) {
     if (guest.socket) this.core.disconnect(guest.socket)
     guest.socket = undefined
@@ -63,14 +77,21 @@ class Room {
   }
 }
 
-/** The name and the claims, as the relay reads them from a token. @param {any} claims */
+/**
+ * The name and the claims, as the relay reads them from a token.
+ * @param {any} claims
+ */
 const identify = (claims) => {
   if (claims === undefined) return { name: '', claims: '' }
-  if (describe(claims) !== 'an object') throw invalid(`\`channel.claims\` must be an object, and is ${describe(claims)}`)
+  if (describe(claims) !== 'an object')
+    throw invalid(`\`channel.claims\` must be an object, and is ${describe(claims)}`)
   if ('role' in claims) throw invalid('`channel.claims` has a `role`: pass it as `channel.role`')
   const sub = Number.isInteger(claims.sub) ? String(claims.sub) : claims.sub
   try {
-    return { name: typeof claims.name === 'string' ? claims.name : '', claims: JSON.stringify({ ...claims, sub, name: undefined, room: undefined, exp: undefined }) }
+    return {
+      name: typeof claims.name === 'string' ? claims.name : '',
+      claims: JSON.stringify({ ...claims, sub, name: undefined, room: undefined, exp: undefined }),
+    }
   } catch (error) {
     throw invalid(`\`channel.claims\` must be JSON: ${error}`)
   }
@@ -81,10 +102,19 @@ const identify = (claims) => {
  * @type {(options: { room: unknown, role?: string, claims?: unknown }, CoreRoom: any, core: Relation) => Channel}
  */
 export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, core) => {
-  if (typeof name !== 'string' || name === '') throw invalid(`\`channel.room\` must be a non-empty string, and is ${describe(name)}`)
-  if (!['read', 'write', 'judge'].includes(role)) throw invalid(`\`channel.role\` must be "read", "write" or "judge", and is ${describe(role)}`)
+  if (typeof name !== 'string' || name === '')
+    throw invalid(`\`channel.room\` must be a non-empty string, and is ${describe(name)}`)
+  if (!['read', 'write', 'judge'].includes(role))
+    throw invalid(`\`channel.role\` must be "read", "write" or "judge", and is ${describe(role)}`)
   /** @type {Guest} */
-  const guest = { id: ++lastId, role, ...identify(claims), receive() {}, changed() {}, admitted: () => core.access(role) }
+  const guest = {
+    id: ++lastId,
+    role,
+    ...identify(claims),
+    receive() {},
+    changed() {},
+    admitted: () => core.access(role),
+  }
   let key = ''
   /** @type {Room} */
   let room

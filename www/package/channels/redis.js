@@ -7,7 +7,10 @@ import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
 
 /** The longest pause before the server is asked again, in ms. */
 const LONGEST_PAUSE = 60_000
-/** How often the server is asked for a sign of life, and how long it has for it, in ms. A dead line looks open for many minutes. */
+/**
+ * How often the server is asked for a sign of life, and how long it has for it, in ms. A dead line
+ * looks open for many minutes.
+ */
 const HEARTBEAT = 5_000
 
 const refused = (/** @type {string} */ where, /** @type {unknown} */ why) =>
@@ -33,20 +36,32 @@ export const redis = ({ connectionString: url }, platform, report) => {
       made = createClient({
         url,
         disableOfflineQueue: true,
-        socket: { reconnectStrategy: (/** @type {number} */ tries) => Math.min(20 * 2 ** tries, 1000) },
+        socket: {
+          reconnectStrategy: (/** @type {number} */ tries) => Math.min(20 * 2 ** tries, 1000),
+        },
       })
     } catch {
       // The error of the package names the address with its password.
-      throw fail('INVALID_OPTIONS', '`channel.connectionString` must be the address of a Redis server, such as redis://localhost:6379')
+      throw fail(
+        'INVALID_OPTIONS',
+        '`channel.connectionString` must be the address of a Redis server, such as redis://localhost:6379',
+      )
     }
     if (typeof made.connect === 'function') return made
-    // Versions before 4 connect by themselves. The npm package conflux 1.1.8 brings version 2 along.
+    // Versions before 4 connect by themselves. The npm package conflux 1.1.8 brings version 2
+    // along.
     made.on('error', () => {})
     made.end(false)
-    throw fail('MISSING_PEER', 'the channel `redis` needs the npm package redis 5 or newer, and an older one is installed: npm install redis@latest')
+    throw fail(
+      'MISSING_PEER',
+      'the channel `redis` needs the npm package redis 5 or newer, and an older one is installed: npm install redis@latest',
+    )
   }
   const [publisher, subscriber] = [client(), client()]
-  /** The server has confirmed that frames for this node arrive. After a lost connection the client subscribes again. */
+  /**
+   * The server has confirmed that frames for this node arrive. After a lost connection the client
+   * subscribes again.
+   */
   let isSubscribed = false
   let closed = false
   let attempt = 0
@@ -55,7 +70,10 @@ export const redis = ({ connectionString: url }, platform, report) => {
   /** @type {ReturnType<typeof setInterval> | undefined} */
   let heart
   const database = publisher.options?.database ?? 0
-  /** The prefixes under which this node publishes. @type {Set<string>} */
+  /**
+   * The prefixes under which this node publishes.
+   * @type {Set<string>}
+   */
   const prefixes = new Set()
   // The publisher is the client that asks for legacy nodes.
   const canSubscribe = () => subscriber.isReady && (database === 0 || publisher.isReady)
@@ -70,13 +88,21 @@ export const redis = ({ connectionString: url }, platform, report) => {
    */
   const publish = (to, frame) => {
     // A connection that is lost meanwhile is reported by its own event.
-    if (publisher.isReady) publisher.publish(to, Buffer.from(frame)).catch((/** @type {unknown} */ error) => publisher.isReady && refuses(error))
+    if (publisher.isReady)
+      publisher
+        .publish(to, Buffer.from(frame))
+        .catch((/** @type {unknown} */ error) => publisher.isReady && refuses(error))
   }
   /** @param {string} room */
   const needsLegacyNames = (room) =>
     hasLegacyNodes(publisher, room, database).catch((error) => {
       // Any other error may be temporary, and must not join the clusters of two databases.
-      if (!/^NOPERM|^ERR .*(unknown|unsupported|not (allowed|available|supported))/i.test(error.message)) throw error
+      if (
+        !/^NOPERM|^ERR .*(unknown|unsupported|not (allowed|available|supported))/i.test(
+          error.message,
+        )
+      )
+        throw error
       undecided.begins(error, notSeparated)
       return true
     })
@@ -118,7 +144,10 @@ export const redis = ({ connectionString: url }, platform, report) => {
           retry = setTimeout(subscribe, Math.min(1000 * 2 ** attempt++, LONGEST_PAUSE))
         }
       }
-      /** Drops a connection that has fallen silent, and opens another one. @param {any} one */
+      /**
+       * Drops a connection that has fallen silent, and opens another one.
+       * @param {any} one
+       */
       const renew = (one) => {
         down.begins('the connection was silent')
         if (one === subscriber) isSubscribed = false
@@ -133,7 +162,10 @@ export const redis = ({ connectionString: url }, platform, report) => {
           if (!one.isReady) continue
           const late = setTimeout(() => closed || renew(one), HEARTBEAT)
           // If it fails, the connection is lost, which its own event reports.
-          one.ping().catch(() => {}).finally(() => clearTimeout(late))
+          one
+            .ping()
+            .catch(() => {})
+            .finally(() => clearTimeout(late))
         }
       }, HEARTBEAT)
       for (const one of [publisher, subscriber]) {
@@ -154,7 +186,9 @@ export const redis = ({ connectionString: url }, platform, report) => {
       clearInterval(heart)
       for (const one of [publisher, subscriber]) {
         // A client that was never connected throws. Version 4 has another name for it.
-        Promise.resolve().then(() => (one.destroy ? one.destroy() : one.disconnect())).catch(() => {})
+        Promise.resolve()
+          .then(() => (one.destroy ? one.destroy() : one.disconnect()))
+          .catch(() => {})
       }
     },
     send: (to, frame) => prefixes.forEach((prefix) => publish(`${prefix}:${to}`, frame)),

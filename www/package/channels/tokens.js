@@ -1,5 +1,6 @@
-// The tokens with which a guest enters its room. The user gives one, or a function that asks a server for it. Such a function
-// is never given up: a login server that is down for a while must not cost anybody their work.
+// The tokens with which a guest enters its room. The user gives one, or a function that asks a
+// server for it. Such a function is never given up: a login server that is down for a while must
+// not cost anybody their work.
 import { describe } from '../common/options.js'
 
 /** After so long without an answer the function is asked again, in ms. */
@@ -7,7 +8,10 @@ const LONGEST_ANSWER = 60_000
 
 export class Tokens {
   #own
-  /** Ends the wait for an answer. @type {ReturnType<typeof setTimeout> | undefined} */
+  /**
+   * Ends the wait for an answer.
+   * @type {ReturnType<typeof setTimeout> | undefined}
+   */
   #late
 
   /** @param {string | (() => unknown) | undefined} own */
@@ -26,14 +30,18 @@ export class Tokens {
    */
   async next() {
     const late = new Promise((_, reject) => {
-      this.#late = setTimeout(() => reject(new Error('it timed out after a minute')), LONGEST_ANSWER)
+      this.#late = setTimeout(
+        () => reject(new Error('it timed out after a minute')),
+        LONGEST_ANSWER,
+      )
     })
     try {
       const answer = await Promise.race([/** @type {() => unknown} */ (this.#own)(), late])
       // A relay that checks no tokens needs none.
       const token = answer === '' || answer === null ? undefined : answer
       // A page of the login server, say, or a line break at the end.
-      if (token !== undefined && (typeof token !== 'string' || !/^[!-~]+$/.test(token))) throw new Error(`it gave ${describe(token)}`)
+      if (token !== undefined && (typeof token !== 'string' || !/^[!-~]+$/.test(token)))
+        throw new Error(`it gave ${describe(token)}`)
       return token
     } finally {
       this.end()

@@ -1,5 +1,6 @@
-// Connects nodes through a relay. The core decides when to connect and when a line counts as lost; this file has the socket,
-// the timer and the words for the user. What the relay says in text is described in relay/src/socket.rs.
+// Connects nodes through a relay. The core decides when to connect and when a line counts as lost;
+// this file has the socket, the timer and the words for the user. What the relay says in text is
+// described in relay/src/socket.rs.
 import { bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { RelayClock } from './clock.js'
@@ -9,19 +10,31 @@ import { Tokens } from './tokens.js'
 
 /** The relay's close code for a connection that gave way to another client with the same id. */
 const REPLACED = 4409
-/** The relay's close codes for a guest of a room that it does not let in, or not any more. @type {Record<number, string>} */
+/**
+ * The relay's close codes for a guest of a room that it does not let in, or not any more.
+ * @type {Record<number, string>}
+ */
 const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
-/** The close codes for a room that is deleted, and for one that has been created again since this node has seen it. */
+/**
+ * The close codes for a room that is deleted, and for one that has been created again since this
+ * node has seen it.
+ */
 const [DELETED, RECREATED] = [4404, 4405]
 /** The close code for a token that has expired. */
 const EXPIRED = 4419
 /** The close code for a message that the relay cannot read. */
 const UNREADABLE = 4400
-/** An outage is over once a connection has worked for this long, in ms. The relay also greets nodes that it then turns away. */
+/**
+ * An outage is over once a connection has worked for this long, in ms. The relay also greets nodes
+ * that it then turns away.
+ */
 const STABLE = 5_000
 /** Close codes that say nothing: whoever closed went away or gave no reason, or the line broke. */
 const SILENT = [1000, 1001, 1005, 1006]
-/** With more than this many unsent bytes a socket is too slow: further frames are dropped instead of queued. */
+/**
+ * With more than this many unsent bytes a socket is too slow: further frames are dropped instead of
+ * queued.
+ */
 const MAX_BUFFERED = 8 << 20
 /** A larger message goes in pieces of this size, in bytes: a proxy may take no larger ones. */
 const PIECE = 64 << 10
@@ -29,8 +42,8 @@ const PIECE = 64 << 10
 const LONGEST_ANSWER = 5_000
 
 /**
- * Puts a frame into the relay's envelope: one byte for the length of the receiver's id (0 for everyone), the id, and
- * the frame.
+ * Puts a frame into the relay's envelope: one byte for the length of the receiver's id (0 for
+ * everyone), the id, and the frame.
  * @param {string} to
  * @param {Uint8Array} frame
  */
@@ -40,31 +53,45 @@ const seal = (to, frame) => {
 }
 
 /**
- * Asks a server why it opens no WebSocket, which pages cannot see. A relay answers a plain request with the reason.
+ * Asks a server why it opens no WebSocket, which pages cannot see. A relay answers a plain request
+ * with the reason.
  * @param {string} address
  */
 const askWhy = async (address) => {
   const url = address.replace(/^ws/, 'http')
   const ask = (/** @type {RequestMode} */ mode) =>
-    fetch(url, { mode, credentials: 'omit', cache: 'no-store', signal: AbortSignal.timeout(LONGEST_ANSWER) })
+    fetch(url, {
+      mode,
+      credentials: 'omit',
+      cache: 'no-store',
+      signal: AbortSignal.timeout(LONGEST_ANSWER),
+    })
   try {
     const answer = await ask('cors')
     const text = await answer.text()
     const [, why] = /^conflux-relay: (.*)/.exec(text) ?? []
-    if (why) return answer.ok ? `the relay responds, but WebSocket connections fail: does its proxy forward WebSocket upgrades?` : why
+    if (why)
+      return answer.ok
+        ? `the relay responds, but WebSocket connections fail: does its proxy forward WebSocket upgrades?`
+        : why
     return `something answers there with status ${answer.status}: is it the relay, or a proxy or a login page in front of it?`
   } catch {
     // Other servers do not let a page read their answer.
-    const isThere = await ask('no-cors').then(() => true, () => false)
-    return isThere ? 'something answers there, but says nothing to this page: is it the relay? is the path right?' : 'nothing answers there, or the page may not ask (Content-Security-Policy)'
+    const isThere = await ask('no-cors').then(
+      () => true,
+      () => false,
+    )
+    return isThere
+      ? 'something answers there, but says nothing to this page: is it the relay? is the path right?'
+      : 'nothing answers there, or the page may not ask (Content-Security-Policy)'
   }
 }
 
 /**
  * Connects nodes through a relay, across browsers and machines. Reconnects by itself.
  *
- * In a room (`isRoom`) the relay itself is the other end. It says who a guest is, so the guest begins with its secret and
- * its token. Frames must not be lost there while the connection lasts.
+ * In a room (`isRoom`) the relay itself is the other end. It says who a guest is, so the guest
+ * begins with its secret and its token. Frames must not be lost there while the connection lasts.
  *
  * @param {{ url: string, token?: string | (() => string | Promise<string>), WebSocket?: any }} options
  * @param {Platform} platform
@@ -75,7 +102,8 @@ const askWhy = async (address) => {
  */
 export const websocket = ({ url, token, WebSocket: own }, platform, report, isRoom, core) => {
   const WebSocket = own ?? globalThis.WebSocket
-  // By this number the relay tells a new connection of this client from another client with the same id.
+  // By this number the relay tells a new connection of this client from another client with the
+  // same id.
   const client = Math.floor(Math.random() * 1e15)
   const secret = isRoom && drawSecret()
   const tokens = new Tokens(token)
@@ -96,16 +124,26 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   /** A message that arrives in pieces, and how many are still to come. */
   let [pieces, left] = [/** @type {Uint8Array[]} */ ([]), 0]
   let isClosed = false
-  /** Why there is no connection. @type {string | undefined} */
+  /**
+   * Why there is no connection.
+   * @type {string | undefined}
+   */
   let reason = 'it has not been connected yet'
-  /** What has been reported during this outage. @type {Set<string>} */
+  /**
+   * What has been reported during this outage.
+   * @type {Set<string>}
+   */
   const reported = new Set()
   /** Since when the current connection has worked. */
   let worksSince = Infinity
   /** @type {Receive} */
   let receive = () => {}
   let changed = () => {}
-  let [timer, due, buffered] = [/** @type {ReturnType<typeof setTimeout> | undefined} */ (undefined), Infinity, 0]
+  let [timer, due, buffered] = [
+    /** @type {ReturnType<typeof setTimeout> | undefined} */ (undefined),
+    Infinity,
+    0,
+  ]
   let stopWatching = () => {}
 
   const isOpen = () => socket?.readyState === 1
@@ -123,16 +161,24 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     if (deadline === undefined || deadline >= due) return
     clearTimeout(timer)
     due = deadline
-    timer = setTimeout(() => {
-      due = Infinity
-      // What is still being sent shows that the line works: the relay's answer may wait behind it.
-      if (socket?.bufferedAmount < buffered) tell('heard', false)
-      buffered = socket?.bufferedAmount ?? 0
-      tell('tick')
-    }, Math.max(0, deadline - performance.now()))
+    timer = setTimeout(
+      () => {
+        due = Infinity
+        // What is still being sent shows that the line works: the relay's answer may wait behind
+        // it.
+        if (socket?.bufferedAmount < buffered) tell('heard', false)
+        buffered = socket?.bufferedAmount ?? 0
+        tell('tick')
+      },
+      Math.max(0, deadline - performance.now()),
+    )
   }
 
-  /** @param {string} code @param {string} message @param {string} problem what makes two reports the same */
+  /**
+   * @param {string} code
+   * @param {string} message
+   * @param {string} problem what makes two reports the same
+   */
   const reportOnce = (code, message, problem = message) => {
     reason = message
     if (reported.has(problem)) return
@@ -143,27 +189,34 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   /** @type {Record<string, () => void>} */
   const act = {
     getToken() {
-      tokens.next().then((next) => {
-        if (!isClosed) core.token?.(next)
-        return next
-      }).then(
-        (next) => {
-          pass = next
-          tell('got_token', true)
-        },
-        (error) => {
-          if (isClosed) return
-          core.token?.(undefined)
-          withoutToken('UNAUTHORIZED', `\`channel.token\` has no token for this node: ${error?.message ?? error}`)
-          tell('got_token', false)
-        },
-      )
+      tokens
+        .next()
+        .then((next) => {
+          if (!isClosed) core.token?.(next)
+          return next
+        })
+        .then(
+          (next) => {
+            pass = next
+            tell('got_token', true)
+          },
+          (error) => {
+            if (isClosed) return
+            core.token?.(undefined)
+            withoutToken(
+              'UNAUTHORIZED',
+              `\`channel.token\` has no token for this node: ${error?.message ?? error}`,
+            )
+            tell('got_token', false)
+          },
+        )
     },
     connect() {
       try {
         open()
       } catch (error) {
-        // On the first attempt the address is invalid, so throw. Later the failure counts as a relay that is down.
+        // On the first attempt the address is invalid, so throw. Later the failure counts as a
+        // relay that is down.
         if (!socket && !tokens.canChange) {
           isClosed = true
           throw error
@@ -180,17 +233,22 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     ask() {
       clock.asked()
       if (understands) socket.send('{}')
-      // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes it for granted.
+      // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes
+      // it for granted.
       else if (!isRoom) socket.send(seal(node, new Uint8Array(1)))
       else core.ask().catch(() => tell('heard', false))
     },
     async explain() {
       const why = 'fetch' in globalThis ? await askWhy(address) : 'is it running?'
-      if (reason !== undefined && !isClosed) reportOnce('RELAY', unreachable(`the relay at ${place(url)}`, `${reason}; ${why}`))
+      if (reason !== undefined && !isClosed)
+        reportOnce('RELAY', unreachable(`the relay at ${place(url)}`, `${reason}; ${why}`))
     },
   }
 
-  /** @param {string} code @param {string} message */
+  /**
+   * @param {string} code
+   * @param {string} message
+   */
   const withoutToken = (code, message) => {
     const until = '; `channel.token` is retried, and performs wait until it succeeds'
     reportOnce(code, message + until, 'token')
@@ -221,7 +279,14 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     mine.onopen = () => {
       if (isRoom) {
         clock.asked(true)
-        mine.send(JSON.stringify({ secret: core.secret?.() ?? secret, ...(pass && { token: pass }), notices: true, epoch: core.epoch?.() }))
+        mine.send(
+          JSON.stringify({
+            secret: core.secret?.() ?? secret,
+            ...(pass && { token: pass }),
+            notices: true,
+            epoch: core.epoch?.(),
+          }),
+        )
       } else back = '&back=1'
       tell('opened')
       changed()
@@ -247,7 +312,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     /** What went wrong. Node.js says it, browsers do not. */
     let error = ''
     mine.onclose = (/** @type {CloseEvent} */ { code, reason: why }) => closed(code, why || error)
-    // A `close` event follows, except where Node.js 20 cannot connect: its own WebSocket then says no more.
+    // A `close` event follows, except where Node.js 20 cannot connect: its own WebSocket then says
+    // no more.
     mine.onerror = (/** @type {any} */ event) => {
       error = event?.message ?? ''
       if (mine.readyState !== 0) return
@@ -256,13 +322,20 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     }
   }
 
-  /** Sends a new token on an open connection. @param {WebSocket} asker */
+  /**
+   * Sends a new token on an open connection.
+   * @param {WebSocket} asker
+   */
   const renewToken = async (asker) => {
     const next = await /** @type {() => unknown} */ (token)()
-    if (asker.readyState === 1 && typeof next === 'string') asker.send(JSON.stringify({ token: next }))
+    if (asker.readyState === 1 && typeof next === 'string')
+      asker.send(JSON.stringify({ token: next }))
   }
 
-  /** The relay says something in text. @param {{ max?: number, pieces?: number, now?: number, renew?: boolean, access?: string }} notice */
+  /**
+   * The relay says something in text.
+   * @param {{ max?: number, pieces?: number, now?: number, renew?: boolean, access?: string }} notice
+   */
   const heed = (notice) => {
     const { max, pieces: count, now, renew, access } = notice
     if (now) clock.answered(now)
@@ -277,10 +350,17 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     core.greeted?.(notice)
   }
 
-  /** The relay, or somebody before it, has closed the connection. @param {number} code @param {string} why */
+  /**
+   * The relay, or somebody before it, has closed the connection.
+   * @param {number} code
+   * @param {string} why
+   */
   const closed = (code, why) => {
     if (isClosed) return
-    const how = code === 1006 ? 'the connection failed or was lost' : `the connection was closed with code ${code}`
+    const how =
+      code === 1006
+        ? 'the connection failed or was lost'
+        : `the connection was closed with code ${code}`
     lose(why ? `${how}: ${why}` : how)
     core.lost?.()
     if (code === REPLACED) {
@@ -289,7 +369,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       const message = `another node with the id \`${node}\` has connected to the relay, so this one has stopped: give every node an id of its own; to continue here instead, reload the page or restart the process`
       return report('DUPLICATE_ID', message, true)
     }
-    if (isRoom && (code === DELETED || code === RECREATED)) return void handleDeletion(code === RECREATED)
+    if (isRoom && (code === DELETED || code === RECREATED))
+      return void handleDeletion(code === RECREATED)
     const refusal = REFUSALS[code]
     if (refusal) {
       const message = `the relay does not let this node into the room: ${why}`
@@ -306,19 +387,24 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       if (!isRoutine) withoutToken(code === EXPIRED ? 'UNAUTHORIZED' : refusal, message)
       return tell('ended', code === EXPIRED ? 'expired' : 'refused')
     }
-    // Relays of earlier releases name their limit only now. What was refused must not be sent again.
+    // Relays of earlier releases name their limit only now. What was refused must not be sent
+    // again.
     const max = code === 1009 && isRoom && Number(/^a message may have (\d+) bytes/.exec(why)?.[1])
     if (max) core.limit(max)
     const message = `the relay closed the connection: ${why || 'it gave no reason'} (${code})`
-    // The node still reconnects: the relay may be rolled back, and then the pending performs go through.
-    if (code === UNREADABLE && why.includes('version of Conflux') && !reported.has(message)) core.outdated()
+    // The node still reconnects: the relay may be rolled back, and then the pending performs go
+    // through.
+    if (code === UNREADABLE && why.includes('version of Conflux') && !reported.has(message))
+      core.outdated()
     if (!SILENT.includes(code)) reportOnce('RELAY', message)
     tell('ended', 'lost')
   }
 
   /** @param {boolean} isReplaced */
   const handleDeletion = async (isReplaced) => {
-    const message = isReplaced ? 'the room was deleted, and a new one has its name: reload the page to open it' : 'the room was deleted'
+    const message = isReplaced
+      ? 'the room was deleted, and a new one has its name: reload the page to open it'
+      : 'the room was deleted'
     const goesOn = await core.deleted?.(fail('ROOM_DELETED', message), isReplaced)
     tell('ended', goesOn ? 'lost' : 'final')
     if (!goesOn && !isClosed) report('ROOM_DELETED', message, true)
@@ -328,12 +414,16 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   const post = (message) => {
     if (understands && message.length > PIECE) {
       socket.send(JSON.stringify({ pieces: Math.ceil(message.length / PIECE) }))
-      for (let at = 0; at < message.length; at += PIECE) socket.send(message.subarray(at, at + PIECE))
+      for (let at = 0; at < message.length; at += PIECE)
+        socket.send(message.subarray(at, at + PIECE))
     } else socket.send(message)
     tell('said')
   }
 
-  /** @param {string} to @param {Uint8Array} frame */
+  /**
+   * @param {string} to
+   * @param {Uint8Array} frame
+   */
   const send = (to, frame) => {
     if (!isOpen()) return
     if (isRoom) post(frame)
@@ -344,7 +434,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   const check = () => {
     // Node.js 20 has no global WebSocket, so the user may pass a class.
     if (typeof WebSocket === 'function') return
-    const message = 'the channel `websocket` needs WebSocket, which is not available: pass one, such as that of the npm package ws, as `channel.WebSocket`'
+    const message =
+      'the channel `websocket` needs WebSocket, which is not available: pass one, such as that of the npm package ws, as `channel.WebSocket`'
     throw fail('UNSUPPORTED', message)
   }
 
@@ -385,7 +476,10 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   }
 }
 
-/** What a text says; `undefined` if it is no JSON. @param {string} text */
+/**
+ * What a text says; `undefined` if it is no JSON.
+ * @param {string} text
+ */
 const parse = (text) => {
   try {
     return JSON.parse(text)

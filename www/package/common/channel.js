@@ -2,24 +2,29 @@
 import { fail } from './errors.js'
 
 /** @typedef {(frame: Uint8Array) => void} Receive */
-/** @typedef {(code: string, message: string, ends?: boolean) => void} Report With `ends`, the node stops with this error. */
+/**
+ * @typedef {(code: string, message: string, ends?: boolean) => void} Report With `ends`, the node
+ *   stops with this error.
+ */
 
 /**
  * Carries frames between nodes. It may lose, repeat, delay and reorder them.
  *
  * @typedef {object} Channel
- * @property {(id: string, receive: Receive, changed: () => void, room: string) => void} connect Starts. From then on the
- *   channel calls `receive` with each frame that is addressed to the node `id` or to everyone in `room`, and `changed`
- *   when `connected` may have changed.
+ * @property {(id: string, receive: Receive, changed: () => void, room: string) => void} connect
+ *   Starts. From then on the channel calls `receive` with each frame that is addressed to the node
+ *   `id` or to everyone in `room`, and `changed` when `connected` may have changed.
  * @property {(id: string, frame: Uint8Array) => void} send
  * @property {(frame: Uint8Array) => void} broadcast
  * @property {() => void} disconnect The last call. The shell sees to it that none follows.
- * @property {() => void} [check] Throws what `connect` would throw because the platform lacks something.
+ * @property {() => void} [check] Throws what `connect` would throw because the platform lacks
+ *   something.
  * @property {() => number} [now] The relay's clock.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
  * @property {() => void} [reconnect] Replaces the connection, because the guest has another secret.
- * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run several.
+ * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run
+ *   several.
  * @property {(id: string) => void} [unlisten] No longer receive them.
  * @property {() => void} [pause] Called before a page may be frozen.
  * @property {() => void} [resume] Called afterwards.
@@ -29,18 +34,24 @@ import { fail } from './errors.js'
  * What a channel needs of its node.
  *
  * @typedef {object} Relation
- * @property {(hasTokens: boolean) => any} connection Makes what decides about a connection: see src/connection.rs.
+ * @property {(hasTokens: boolean) => any} connection Makes what decides about a connection: see
+ *   src/connection.rs.
  * @property {() => Promise<unknown>} ask Makes the relay of a room answer.
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
- * @property {(role: string | null) => void} access The room has granted this role, or refused the token.
+ * @property {(role: string | null) => void} access The room has granted this role, or refused the
+ *   token.
  * @property {() => void} outdated The relay does not speak this node's version of Conflux.
- * @property {() => string | undefined} secret The secret for the next connection, if the node has journals.
- * @property {(token: string | undefined) => void} token The next connection will use this token, or none. Throws if it must not.
+ * @property {() => string | undefined} secret The secret for the next connection, if the node has
+ *   journals.
+ * @property {(token: string | undefined) => void} token The next connection will use this token, or
+ *   none. Throws if it must not.
  * @property {() => void} lost A connection has broken, or an attempt has failed.
  * @property {() => void} refused The relay has refused this user.
- * @property {() => number} epoch An epoch of the room that the next connection's pending work was meant for, or 0.
+ * @property {() => number} epoch An epoch of the room that the next connection's pending work was
+ *   meant for, or 0.
  * @property {(greeting: object) => void} greeted The relay of a room has sent its first notice.
- * @property {(error: Error, isReplaced: boolean) => Promise<boolean>} deleted The room was deleted. Resolves with whether the node can go on.
+ * @property {(error: Error, isReplaced: boolean) => Promise<boolean>} deleted The room was deleted.
+ *   Resolves with whether the node can go on.
  */
 
 /**
@@ -48,9 +59,12 @@ import { fail } from './errors.js'
  *
  * @typedef {object} Platform
  * @property {(name: string) => any} [require] Loads an npm package.
- * @property {Record<string, Function>} [channels] Channels that only this platform has, as `CHANNELS` has the others.
- * @property {(room: string, meet: (port: MessagePort) => void) => () => void} [introduce] See page.js.
- * @property {(callback: () => void) => () => void} [onReturn] Calls back when somebody returns to the page, or the network does.
+ * @property {Record<string, Function>} [channels] Channels that only this platform has, as
+ *   `CHANNELS` has the others.
+ * @property {(room: string, meet: (port: MessagePort) => void) => () => void} [introduce] See
+ *   page.js.
+ * @property {(callback: () => void) => () => void} [onReturn] Calls back when somebody returns to
+ *   the page, or the network does.
  * @property {(channel: BroadcastChannel) => void} [opened] Called with each new BroadcastChannel.
  */
 
@@ -66,12 +80,16 @@ export const requirePeer = (platform, channel, name, hint = '') => {
     // Where nothing can be loaded, it is missing, too.
     return /** @type {NonNullable<Platform['require']>} */ (platform.require)(name)
   } catch {
-    throw fail('MISSING_PEER', `the channel \`${channel}\` needs the npm package ${name}: npm install ${name}${hint}`)
+    throw fail(
+      'MISSING_PEER',
+      `the channel \`${channel}\` needs the npm package ${name}: npm install ${name}${hint}`,
+    )
   }
 }
 
 /**
- * Wraps a channel so that it connects only when `open` is called. Until then it is disconnected and drops frames.
+ * Wraps a channel so that it connects only when `open` is called. Until then it is disconnected and
+ * drops frames.
  * @param {Channel} channel
  * @returns {Channel & { open: () => void }}
  */
@@ -85,7 +103,9 @@ export const deferred = (channel) => {
       return isOpen && channel.connected
     },
     get reason() {
-      return isOpen ? channel.reason : 'the node is waiting for its storage, its page or an earlier node'
+      return isOpen
+        ? channel.reason
+        : 'the node is waiting for its storage, its page or an earlier node'
     },
     connect(...given) {
       channel.check?.()
@@ -108,7 +128,10 @@ export const deferred = (channel) => {
  * An address for messages: without user, password and query, which may be secrets.
  * @param {string} url
  */
-export const place = (url) => String(url).replace(/\/\/[^/?#]*@/, '//').replace(/[?#].*/, '')
+export const place = (url) =>
+  String(url)
+    .replace(/\/\/[^/?#]*@/, '//')
+    .replace(/[?#].*/, '')
 
 /**
  * @param {string} where
@@ -142,8 +165,9 @@ export const outage = (report, code, where) => {
 }
 
 /**
- * Converts what arrived to bytes. Anything else becomes an empty frame, which the core rejects and counts. In test runners
- * and other windows the bytes may be of another realm, whose classes are others.
+ * Converts what arrived to bytes. Anything else becomes an empty frame, which the core rejects and
+ * counts. In test runners and other windows the bytes may be of another realm, whose classes are
+ * others.
  * @param {any} data
  */
 export const bytes = (data) => {
@@ -165,4 +189,5 @@ export const joined = (parts) => {
 }
 
 /** 128 random bits, by which the relay knows a guest again: who has them is taken for it. */
-export const drawSecret = () => Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-')
+export const drawSecret = () =>
+  Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-')

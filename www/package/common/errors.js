@@ -1,7 +1,22 @@
-// How all modules of the package make errors, and what becomes of those that the user's code throws.
+// How all modules of the package make errors, and what becomes of those that the user's code
+// throws.
 
-/** After these errors a perform may have taken effect, or may still do so. So it may after any error that stops its node. */
-const UNCERTAIN = ['TIMEOUT', 'OUTCOME_UNKNOWN', 'CLOSED', 'CRASHED', 'OUTDATED', 'CANNOT_LOAD', 'CANNOT_SAVE', 'DIVERGED', 'MIGRATION_FAILED', 'ROOM_DELETED']
+/**
+ * After these errors a perform may have taken effect, or may still do so. So it may after any error
+ * that stops its node.
+ */
+const UNCERTAIN = [
+  'TIMEOUT',
+  'OUTCOME_UNKNOWN',
+  'CLOSED',
+  'CRASHED',
+  'OUTDATED',
+  'CANNOT_LOAD',
+  'CANNOT_SAVE',
+  'DIVERGED',
+  'MIGRATION_FAILED',
+  'ROOM_DELETED',
+]
 
 /**
  * Says on an error whether its perform was applied. Like `message`, the property is not enumerable.
@@ -11,7 +26,8 @@ const UNCERTAIN = ['TIMEOUT', 'OUTCOME_UNKNOWN', 'CLOSED', 'CRASHED', 'OUTDATED'
  */
 export const withApplied = (error, hasStopped = false) => {
   if (!(error instanceof Error) || 'applied' in error) return error
-  const value = hasStopped || UNCERTAIN.includes(String(Reflect.get(error, 'code'))) ? 'unknown' : 'no'
+  const value =
+    hasStopped || UNCERTAIN.includes(String(Reflect.get(error, 'code'))) ? 'unknown' : 'no'
   Reflect.defineProperty(error, 'applied', { value, writable: true, configurable: true })
   return error
 }
@@ -42,8 +58,15 @@ export const call = (callback, ...args) => {
   }
 }
 
-/** The error for a WebAssembly module that failed to load. Safari's Lockdown Mode removes WebAssembly altogether. */
+/**
+ * The error for a WebAssembly module that failed to load. Safari's Lockdown Mode removes
+ * WebAssembly altogether.
+ */
 export const cannotLoad = (/** @type {any} */ cause, hint = '') => {
-  const why = globalThis.WebAssembly ? cause.message + hint : 'WebAssembly is disabled in this browser'
-  return Object.assign(fail('CANNOT_LOAD', `the WebAssembly module cannot be loaded: ${why}`), { cause })
+  const why = globalThis.WebAssembly
+    ? cause.message + hint
+    : 'WebAssembly is disabled in this browser'
+  return Object.assign(fail('CANNOT_LOAD', `the WebAssembly module cannot be loaded: ${why}`), {
+    cause,
+  })
 }

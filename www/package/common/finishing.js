@@ -5,27 +5,32 @@
  * @property {any} node
  * @property {() => void} end Closes the node without waiting any longer.
  * @property {Promise<void>} closed
- * @property {(options: any) => Promise<void> | false} blocks Called for each new node, which waits for the returned promise.
+ * @property {(options: any) => Promise<void> | false} blocks Called for each new node, which waits
+ *   for the returned promise.
  */
 
 /**
- * The page's jobs, how often it has logged out, and what to call with the next login's id. Global, because each entry bundles its own copy of this file.
+ * The page's jobs, how often it has logged out, and what to call with the next login's id. Global,
+ * because each entry bundles its own copy of this file.
  * @returns {Set<Job> & { logouts?: number, onLogout?: Set<(login: string) => void> }}
  */
-export const jobs = () => (/** @type {any} */ (globalThis)[Symbol.for('conflux.jobs')] ??= new Set())
+export const jobs = () => /** @type {any} */ (globalThis[Symbol.for('conflux.jobs')] ??= new Set())
 
 /** A node's internal state (api/context.js); `undefined` for a mock or a wrapper. */
 export const contextOf = (/** @type {any} */ node) => node?.[Symbol.for('conflux.context')]
 
-/** How long a connected background node may keep a journal that a new node is waiting for, in ms. */
+/**
+ * How long a connected background node may keep a journal that a new node is waiting for, in ms.
+ */
 const HANDOVER = 1000
 
 /** Identifies a room, an elastic cluster or one member of a fixed cluster. */
-const address = (/** @type {any} */ options) => JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
+const address = (/** @type {any} */ options) =>
+  JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
 
 /**
- * Closes a node once `done` resolves, or after `timeout` ms. A new node of the same room or cluster waits for that, which
- * keeps the performs in order.
+ * Closes a node once `done` resolves, or after `timeout` ms. A new node of the same room or cluster
+ * waits for that, which keeps the performs in order.
  * @param {any} node
  * @param {Promise<unknown>} done
  * @param {number} timeout
@@ -38,16 +43,22 @@ export const finish = (node, done, timeout, onLoss) => {
   let end = () => {}
   const closed = new Promise((resolve) => (end = resolve)).then(async () => {
     clearTimeout(timer)
-    if (!(journals?.database && await journals.stored())) onLoss?.()
+    if (!(journals?.database && (await journals.stored()))) onLoss?.()
     await node.close()
     jobs().delete(job)
   })
   const timer = setTimeout(end, timeout)
-  /** With `offline`, the node ends early if a new node belongs to another user, or can take over its journal. */
+  /**
+   * With `offline`, the node ends early if a new node belongs to another user, or can take over its
+   * journal.
+   */
   const yieldTo = (/** @type {any} */ next) => {
     const handOver = async () => (await journals.stored()) && end()
     if (next.offline && next.offline !== options.offline) end()
-    else if (next.channel?.url === options.channel.url && next.channel.room === options.channel.room) {
+    else if (
+      next.channel?.url === options.channel.url &&
+      next.channel.room === options.channel.room
+    ) {
       setTimeout(handOver, node.status().connected ? HANDOVER : 0)
     }
   }

@@ -1,8 +1,9 @@
-// What keeps Node.js running while a node is open: a server must not end. In a test of Jest or Vitest, nothing does: those wait
-// for their tests by themselves, and a test that forgets to close its nodes must not keep them waiting.
+// What keeps Node.js running while a node is open: a server must not end. In a test of Jest or
+// Vitest, nothing does: those wait for their tests by themselves, and a test that forgets to close
+// its nodes must not keep them waiting.
 //
-// The package's files for Node.js get their timers and clocks here. A test may replace the global ones by others that stand
-// still, and a node must go on nevertheless.
+// The package's files for Node.js get their timers and clocks here. A test may replace the global
+// ones by others that stand still, and a node must go on nevertheless.
 'use strict'
 const { clearTimeout, setImmediate, setTimeout: begin } = require('node:timers')
 const { queueMicrotask } = globalThis
@@ -10,7 +11,8 @@ const performance = { now: globalThis.performance.now.bind(globalThis.performanc
 
 const { JEST_WORKER_ID, VITEST } = process.env
 /** Programs that a test starts inherit its environment, but have no `expect`. */
-const isTest = () => (JEST_WORKER_ID ?? VITEST) !== undefined && Symbol.for('$$jest-matchers-object') in globalThis
+const isTest = () =>
+  (JEST_WORKER_ID ?? VITEST) !== undefined && Symbol.for('$$jest-matchers-object') in globalThis
 
 /**
  * A node has opened something that keeps the process running.
@@ -22,7 +24,10 @@ const opened = (handle) => {
   return handle
 }
 
-/** @param {() => void} callback @param {number} ms */
+/**
+ * @param {() => void} callback
+ * @param {number} ms
+ */
 const setTimeout = (callback, ms) => opened(begin(callback, ms))
 
 module.exports = { opened, setTimeout, clearTimeout, setImmediate, queueMicrotask, performance }

@@ -4,8 +4,8 @@ import { checkFunction, invalid, isMissing } from './options.js'
 import { stringify } from './stringify.js'
 
 /**
- * How many levels deeper one action may make a state. Whoever reduces it must have the stack for that, and no node can know
- * how much the others have.
+ * How many levels deeper one action may make a state. Whoever reduces it must have the stack for
+ * that, and no node can know how much the others have.
  */
 const DEEPEST = 1000
 const SERIALIZED = 'what `serialize` returned'
@@ -22,21 +22,29 @@ export const classOf = (/** @type {object} */ value) => {
 }
 
 /**
- * Checks whether JSON can carry a value. Throws `NOT_JSON`, with the path of the part, for everything that JSON would
- * silently drop or change.
+ * Checks whether JSON can carry a value. Throws `NOT_JSON`, with the path of the part, for
+ * everything that JSON would silently drop or change.
  * @param {unknown} value
  * @param {string} root a name for the whole value, with which the path begins
- * @param {WeakSet<object>} [seen] Given for a state: objects in it were checked before and are not walked again, and
- * new ones are added. In a state, `undefined` properties and -0 are refused, too: the state that others load would
- * not have them.
- * @param {(path: string, key: string) => void} [dropped] Called for each `undefined` property that JSON will leave out.
+ * @param {WeakSet<object>} [seen] Given for a state: objects in it were checked before and are not
+ *   walked again, and new ones are added. In a state, `undefined` properties and -0 are refused,
+ *   too: the state that others load would not have them.
+ * @param {(path: string, key: string) => void} [dropped] Called for each `undefined` property that
+ *   JSON will leave out.
  */
 const checkJson = (value, root, seen, dropped) => {
-  /** The lists and objects around the part that is checked. @type {unknown[]} */
+  /**
+   * The lists and objects around the part that is checked.
+   * @type {unknown[]}
+   */
   const above = []
-  /** The way to the part that is checked: indexes of lists and names of properties. @type {(string | number)[]} */
+  /**
+   * The way to the part that is checked: indexes of lists and names of properties.
+   * @type {(string | number)[]}
+   */
   const keys = []
-  const path = () => root + keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
+  const path = () =>
+    root + keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
   const refuse = (/** @type {string} */ what) => {
     throw fail('NOT_JSON', `${path()} is ${what}, which JSON cannot carry`)
   }
@@ -119,24 +127,28 @@ const know = (state, seen) => {
   const parts = new Set([state])
   for (const part of parts) {
     seen.add(part)
-    for (const inner of Object.values(part)) if (typeof inner === 'object' && inner) parts.add(inner)
+    for (const inner of Object.values(part))
+      if (typeof inner === 'object' && inner) parts.add(inner)
   }
 }
 
 /**
- * Whether JSON gives a list back as it is: not one of a class of its own, nor what `match` returns, which has properties. Other
- * lists with properties cannot be told without a look at all their keys.
+ * Whether JSON gives a list back as it is: not one of a class of its own, nor what `match` returns,
+ * which has properties. Other lists with properties cannot be told without a look at all their
+ * keys.
  * @param {unknown[]} list
  */
 const isPlainList = (list) => Array.isArray(Object.getPrototypeOf(list)) && !('index' in list)
 
 /**
- * Returns a state as JSON would give it back, so that who computes it and who loads it have the same: without properties
- * that are `undefined`, with 0 for -0, and with plain lists. A part that is so already stays the same object. What JSON
- * cannot carry stays, too, and is refused by `checkJson`.
+ * Returns a state as JSON would give it back, so that who computes it and who loads it have the
+ * same: without properties that are `undefined`, with 0 for -0, and with plain lists. A part that
+ * is so already stays the same object. What JSON cannot carry stays, too, and is refused by
+ * `checkJson`.
  * @param {any} state
  * @param {WeakSet<object>} seen parts that are known to be what JSON gives back
- * @param {any} [before] The previous state, if it is in `seen`. Its parts need not be checked again, even if they are not in `seen`.
+ * @param {any} [before] The previous state, if it is in `seen`. Its parts need not be checked
+ *   again, even if they are not in `seen`.
  */
 const asJson = (state, seen, before) => {
   /** @type {unknown[]} */
@@ -157,7 +169,12 @@ const asJson = (state, seen, before) => {
     if (unmarked && above.length === DEEPEST) unmarked = know(unmarked, seen)
     if (value === null || seen.has(value)) return value
     const isList = Array.isArray(value)
-    if (above.length === DEEPEST || above.includes(value) || isThenable(value) || (!isList && classOf(value))) {
+    if (
+      above.length === DEEPEST ||
+      above.includes(value) ||
+      isThenable(value) ||
+      (!isList && classOf(value))
+    ) {
       isGood = false
       return value
     }
@@ -165,7 +182,11 @@ const asJson = (state, seen, before) => {
     isGood = true
     above.push(value)
     let result = isList && !isPlainList(value) ? [...value] : value
-    const settlePart = (/** @type {string | number} */ key, /** @type {any} */ given, /** @type {any} */ was) => {
+    const settlePart = (
+      /** @type {string | number} */ key,
+      /** @type {any} */ given,
+      /** @type {any} */ was,
+    ) => {
       const part = settle(given, was)
       const isLeftOut = part === undefined && !isList
       if (!isLeftOut && Object.is(part, given)) return
@@ -203,14 +224,18 @@ const asJson = (state, seen, before) => {
 }
 
 /**
- * How the state becomes JSON: `pieces` and `load` convert it, and `check` says whether they can. `settle` normalizes a reducer's
- * result to what others would load, unless it `isExact`ly that already; `isChanged` says whether it had to.
+ * How the state becomes JSON: `pieces` and `load` convert it, and `check` says whether they can.
+ * `settle` normalizes a reducer's result to what others would load, unless it `isExact`ly that
+ * already; `isChanged` says whether it had to.
  * @param {{ serialize?: any, deserialize?: any }} options
  */
 export const serializer = ({ serialize, deserialize }) => {
   /** @type {WeakSet<object>} */
   const seen = new WeakSet()
-  /** States that `settle` has changed. @type {WeakSet<object>} */
+  /**
+   * States that `settle` has changed.
+   * @type {WeakSet<object>}
+   */
   const changed = new WeakSet()
   const isChanged = (/** @type {any} */ state) => changed.has(state)
   if (isMissing(serialize) && isMissing(deserialize)) {
@@ -218,7 +243,10 @@ export const serializer = ({ serialize, deserialize }) => {
       try {
         checkJson(state, 'the state', seen)
       } catch (/** @type {any} */ error) {
-        throw fail(error.code, `${error.message}: add \`serialize\` and \`deserialize\`, or keep it out of the state`)
+        throw fail(
+          error.code,
+          `${error.message}: add \`serialize\` and \`deserialize\`, or keep it out of the state`,
+        )
       }
     }
     /** @type {(state: any, before?: any, isExact?: boolean) => any} */
@@ -237,7 +265,11 @@ export const serializer = ({ serialize, deserialize }) => {
     checkFunction(name, value)
   }
   let compared = false
-  /** The last result of `settle` that it has found to be JSON, which `check` need not serialize again. @type {unknown} */
+  /**
+   * The last result of `settle` that it has found to be JSON, which `check` need not serialize
+   * again.
+   * @type {unknown}
+   */
   let valid
   return {
     /** @type {(state: any, before?: any, isExact?: boolean) => any} */
@@ -248,21 +280,26 @@ export const serializer = ({ serialize, deserialize }) => {
       valid = settled === saved && seen.has(saved) ? state : undefined
       if (settled === saved) return state
       checkJson(settled, SERIALIZED, seen)
-      // A property that is `undefined` would keep its place among the keys here, but not on a node that loads the state.
+      // A property that is `undefined` would keep its place among the keys here, but not on a node
+      // that loads the state.
       const loaded = deserialize(JSON.parse(JSON.stringify(settled)))
       if (Object(loaded) === loaded) changed.add(loaded)
       return loaded
     },
     isChanged,
-    check: (/** @type {unknown} */ state) => state === valid || checkJson(asJson(serialize(state), seen), SERIALIZED, seen),
+    check: (/** @type {unknown} */ state) =>
+      state === valid || checkJson(asJson(serialize(state), seen), SERIALIZED, seen),
     pieces: (/** @type {unknown} */ state) => stringify(serialize(state)),
     load: (/** @type {string} */ json, /** @type {boolean} */ old) => {
       const state = deserialize(JSON.parse(json))
-      // The first state is loaded by every node, so one that does not come back the same is found at once. A state of an
-      // older version may come back in a newer form.
+      // The first state is loaded by every node, so one that does not come back the same is found
+      // at once. A state of an older version may come back in a newer form.
       if (!compared && !old && JSON.stringify(serialize(state)) !== json) {
         const message = 'a state changes when it is deserialized and serialized again'
-        throw fail('CANNOT_LOAD', `${message}: nodes that load the state would differ from those that computed it`)
+        throw fail(
+          'CANNOT_LOAD',
+          `${message}: nodes that load the state would differ from those that computed it`,
+        )
       }
       compared ||= !old
       return state

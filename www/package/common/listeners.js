@@ -1,4 +1,5 @@
-// Lets a binding listen to `provisional` without the cost of the frozen copy that the event otherwise carries (api/views.js).
+// Lets a binding listen to `provisional` without the cost of the frozen copy that the event
+// otherwise carries (api/views.js).
 
 const WITHOUT_STATE = Symbol.for('conflux.withoutState')
 

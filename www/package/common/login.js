@@ -1,9 +1,13 @@
-// The browser's current login, shared by all tabs through localStorage. It lasts from one `logout()` to the next.
+// The browser's current login, shared by all tabs through localStorage. It lasts from one
+// `logout()` to the next.
 
 /** Only `logout()` writes this key, so a page with a stale view of localStorage cannot undo it. */
 export const LOGIN_KEY = 'conflux:login'
 const USERS_KEY = 'conflux:users'
-/** So many earlier logins are remembered: what a page has stored before a login's first token is that token's. */
+/**
+ * So many earlier logins are remembered: what a page has stored before a login's first token is
+ * that token's.
+ */
 const REMEMBERED = 20
 /** Stands for any login that is over. */
 export const ENDED = 'ended'
@@ -22,7 +26,10 @@ const read = (/** @type {string} */ key) => {
   }
 }
 
-/** The current login, and the `earlier` ones, newest first. @returns {Login & { earlier: Login[] }} */
+/**
+ * The current login, and the `earlier` ones, newest first.
+ * @returns {Login & { earlier: Login[] }}
+ */
 export const readLogin = () => {
   const [{ id = '', earlier = [] }, seen] = [read(LOGIN_KEY), read(USERS_KEY)]
   return { id, users: (seen.id === id && seen.users) || {}, earlier }
@@ -38,13 +45,19 @@ export const writeUsers = (/** @type {Login} */ login) => {
 export const beginLogin = (/** @type {string} */ id) => {
   const { earlier, ...ended } = readLogin()
   localStorage.removeItem(USERS_KEY)
-  localStorage.setItem(LOGIN_KEY, JSON.stringify({ id, earlier: [ended, ...earlier].slice(0, REMEMBERED) }))
+  localStorage.setItem(
+    LOGIN_KEY,
+    JSON.stringify({ id, earlier: [ended, ...earlier].slice(0, REMEMBERED) }),
+  )
 }
 
 /** A token's `sub`, which only the relay verifies. Empty if it has none. */
 export const subjectOf = (/** @type {string} */ token) => {
   try {
-    const bytes = Uint8Array.from(atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/')), (byte) => byte.charCodeAt(0))
+    const bytes = Uint8Array.from(
+      atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/')),
+      (byte) => byte.charCodeAt(0),
+    )
     return String(JSON.parse(new TextDecoder().decode(bytes)).sub ?? '')
   } catch {
     return ''

@@ -1,4 +1,5 @@
-// The options of a node: copied for the core, which checks them, and refused here if they are nothing that can be copied.
+// The options of a node: copied for the core, which checks them, and refused here if they are
+// nothing that can be copied.
 import { fail } from './errors.js'
 
 /** @type {(value: unknown) => boolean} */
@@ -12,21 +13,31 @@ export const describe = (value) => {
   if (isMissing(value)) return 'nothing'
   if (typeof value === 'string') return JSON.stringify(value.slice(0, 40))
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'an object'
-  return typeof value === 'function' || typeof value === 'symbol' ? `a ${typeof value}` : String(value)
+  return typeof value === 'function' || typeof value === 'symbol'
+    ? `a ${typeof value}`
+    : String(value)
 }
 
 /** @type {(method: string, expected: string, value: unknown) => Error} */
-export const badArgument = (method, expected, value) => fail('INVALID_ARGUMENT', `${method}() expects ${expected}, and got ${describe(value)}`)
+export const badArgument = (method, expected, value) =>
+  fail('INVALID_ARGUMENT', `${method}() expects ${expected}, and got ${describe(value)}`)
 
 /** @param {string} message */
 export const invalid = (message) => fail('INVALID_OPTIONS', `Invalid options: ${message}`)
 
-/** @param {string} name @param {unknown} value */
+/**
+ * @param {string} name
+ * @param {unknown} value
+ */
 export const checkFunction = (name, value) => {
-  if (typeof value !== 'function') throw invalid(`\`${name}\` must be a function, and is ${describe(value)}`)
+  if (typeof value !== 'function')
+    throw invalid(`\`${name}\` must be a function, and is ${describe(value)}`)
 }
 
-/** Whether UTF-8 can carry a text: it cannot when half of a character is missing, such as of an emoji that was cut. */
+/**
+ * Whether UTF-8 can carry a text: it cannot when half of a character is missing, such as of an
+ * emoji that was cut.
+ */
 const isWhole = (/** @type {string} */ text) => {
   try {
     return encodeURIComponent(text) !== undefined
@@ -35,7 +46,10 @@ const isWhole = (/** @type {string} */ text) => {
   }
 }
 
-/** The options that the core checks; for those that are objects, their keys. @type {Record<string, string[]>} */
+/**
+ * The options that the core checks; for those that are objects, their keys.
+ * @type {Record<string, string[]>}
+ */
 const OPTIONS = {
   id: [],
   clusterSize: [],
@@ -57,21 +71,34 @@ const OPTIONS = {
 }
 
 /**
- * Which kind of cluster the options mean: with a size it is `fixed`, and without one its channel decides.
+ * Which kind of cluster the options mean: with a size it is `fixed`, and without one its channel
+ * decides.
  * @param {Record<string, any>} options
  * @returns {'fixed' | 'elastic' | 'room'}
  */
 const kindOf = ({ clusterSize, members, channel }) => {
   if ((clusterSize ?? members ?? null) !== null) return 'fixed'
   if (channel?.name === 'broadcast') return 'elastic'
-  return channel?.name === 'websocket' || (channel?.name === 'memory' && 'room' in channel) ? 'room' : 'fixed'
+  return channel?.name === 'websocket' || (channel?.name === 'memory' && 'room' in channel)
+    ? 'room'
+    : 'fixed'
 }
 
 /** The options that the core never sees, because they are or hold functions. */
-const FUNCTIONS = ['methods', 'reduce', 'serialize', 'deserialize', 'migrate', 'migrateAction', 'migratePerform', 'hot']
+const FUNCTIONS = [
+  'methods',
+  'reduce',
+  'serialize',
+  'deserialize',
+  'migrate',
+  'migrateAction',
+  'migratePerform',
+  'hot',
+]
 
 /**
- * Copies the options for the core, plain values only, with the kind of the cluster. Warns of unknown options.
+ * Copies the options for the core, plain values only, with the kind of the cluster. Warns of
+ * unknown options.
  * @param {Record<string, any>} options
  */
 export const plain = (options) => {
@@ -81,7 +108,8 @@ export const plain = (options) => {
     }
     for (const text of Array.isArray(value) ? value : [value]) {
       // Two names that differ only there would be one.
-      if (typeof text === 'string' && !isWhole(text)) throw invalid(`\`${name}\` has half of a character in ${describe(text)}: was an emoji cut?`)
+      if (typeof text === 'string' && !isWhole(text))
+        throw invalid(`\`${name}\` has half of a character in ${describe(text)}: was an emoji cut?`)
     }
     return value
   }
@@ -96,7 +124,9 @@ export const plain = (options) => {
   }
   // The core never reads this one.
   if (typeof (options.persistentStorage ?? true) !== 'boolean') {
-    throw invalid(`\`persistentStorage\` must be true or false, and is ${describe(options.persistentStorage)}`)
+    throw invalid(
+      `\`persistentStorage\` must be true or false, and is ${describe(options.persistentStorage)}`,
+    )
   }
   for (const name of Object.keys(options)) {
     if (!(name in OPTIONS) && !FUNCTIONS.includes(name)) {

@@ -1,4 +1,5 @@
-// Moves a node to the background when its component or document is gone, and reports what it cannot finish there.
+// Moves a node to the background when its component or document is gone, and reports what it cannot
+// finish there.
 import { call, fail, withApplied } from './errors.js'
 import { contextOf, finish, jobs } from './finishing.js'
 
@@ -7,16 +8,29 @@ import { contextOf, finish, jobs } from './finishing.js'
 /** The longest delay that `setTimeout` supports. */
 const MAX_TIMEOUT = 2 ** 31 - 1
 
-/** Emits `refused` for each pending perform that is not in storage. `rejected` follows when the node closes. */
+/**
+ * Emits `refused` for each pending perform that is not in storage. `rejected` follows when the node
+ * closes.
+ */
 const reportPending = (/** @type {any} */ { options, tickets, listeners }) => {
   for (const { name, args } of [...tickets.performs.values()].filter(({ isStored }) => !isStored)) {
-    const error = withApplied(fail('OUTCOME_UNKNOWN', `\`${name}\` was still pending when its background node closed, and may be lost`))
-    if (listeners.refused.size + listeners.rejected.size === 0) console.warn(`conflux: ${error.message}`, args)
-    for (const { callback } of [...listeners.refused]) call(callback, { name, args, version: options.version ?? 1, error })
+    const error = withApplied(
+      fail(
+        'OUTCOME_UNKNOWN',
+        `\`${name}\` was still pending when its background node closed, and may be lost`,
+      ),
+    )
+    if (listeners.refused.size + listeners.rejected.size === 0)
+      console.warn(`conflux: ${error.message}`, args)
+    for (const { callback } of [...listeners.refused])
+      call(callback, { name, args, version: options.version ?? 1, error })
   }
 }
 
-/** Waits for pending performs, including those from unmount handlers and those that follow an awaited perform. */
+/**
+ * Waits for pending performs, including those from unmount handlers and those that follow an
+ * awaited perform.
+ */
 const drain = async (/** @type {any} */ node) => {
   const { tickets } = contextOf(node)
   await undefined
@@ -29,14 +43,16 @@ const drain = async (/** @type {any} */ node) => {
 }
 
 /**
- * Creates a node, and a function that closes it in the background. After a logout, that function closes it at once.
+ * Creates a node, and a function that closes it in the background. After a logout, that function
+ * closes it at once.
  * @template {{ close(): unknown }} N
  * @param {() => N} make
  * @param {ReleaseOptions} [options]
  * @returns {[N, () => unknown]}
  */
 export const acquire = (make, { timeout = 30_000 } = {}) => {
-  if (typeof timeout !== 'number' || !(timeout >= 0)) throw fail('INVALID_ARGUMENT', `\`timeout\` must be 0 or more ms, and is ${timeout}`)
+  if (typeof timeout !== 'number' || !(timeout >= 0))
+    throw fail('INVALID_ARGUMENT', `\`timeout\` must be 0 or more ms, and is ${timeout}`)
   const { logouts } = jobs()
   const node = make()
   const context = contextOf(node)

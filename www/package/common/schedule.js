@@ -5,7 +5,10 @@ const waiting = []
 /** How many postponed turns, of about 10 ms each, a closing page still runs. */
 const LAST_TURNS = 50
 
-/** Calls a function once whatever else waits in the event loop had its turn. A timer would be slow in a hidden page. */
+/**
+ * Calls a function once whatever else waits in the event loop had its turn. A timer would be slow
+ * in a hidden page.
+ */
 export const afterOthers = (/** @type {() => void} */ callback) => {
   if (typeof setImmediate === 'function') return setImmediate(callback)
   if (!channel) {

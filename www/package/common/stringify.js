@@ -6,18 +6,27 @@ const PIECE_LENGTH = 1 << 16
 const MAX_PARTS = 1000
 
 /**
- * Yields the text of `JSON.stringify(state)` in pieces. It also handles a state that is too deep for that function, as when each
- * state keeps the previous one.
+ * Yields the text of `JSON.stringify(state)` in pieces. It also handles a state that is too deep
+ * for that function, as when each state keeps the previous one.
  * @param {unknown} state
  */
 export function* stringify(state) {
-  /** The lists and objects that are being written. @type {{ value: any, keys?: string[], next: number, comma: string, parts: number }[]} */
+  /**
+   * The lists and objects that are being written.
+   * @type {{ value: any, keys?: string[], next: number, comma: string, parts: number }[]}
+   */
   const open = []
   let json = ''
-  /** Returns the text of a value, or opens it and returns its bracket. @type {(value: any, parts: number) => string | undefined} */
+  /**
+   * Returns the text of a value, or opens it and returns its bracket.
+   * @type {(value: any, parts: number) => string | undefined}
+   */
   const begin = (value, parts) => {
     const isList = Array.isArray(value)
-    const isPlain = typeof value === 'object' && value && !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value)
+    const isPlain =
+      typeof value === 'object' &&
+      value &&
+      !Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value)
     const canSplit = (isList || isPlain) && typeof value.toJSON !== 'function'
     if (!canSplit || parts >= MAX_PARTS) {
       try {
@@ -28,7 +37,13 @@ export function* stringify(state) {
       }
     }
     const keys = isList ? undefined : Object.keys(value)
-    open.push({ value, keys, next: 0, comma: '', parts: parts * Math.max(2, (keys ?? value).length) })
+    open.push({
+      value,
+      keys,
+      next: 0,
+      comma: '',
+      parts: parts * Math.max(2, (keys ?? value).length),
+    })
     return isList ? '[' : '{'
   }
   json += begin(state, 1)

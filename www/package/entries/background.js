@@ -5,7 +5,13 @@ import { contextOf, jobs } from '../common/finishing.js'
 import { beginLogin, readLogin } from '../common/login.js'
 import { describe } from '../common/options.js'
 import { acquire } from '../common/release.js'
-import { clearCopies, endJournals, isInUse, queueDatabases, readJournals } from '../storage/unsent.js'
+import {
+  clearCopies,
+  endJournals,
+  isInUse,
+  queueDatabases,
+  readJournals,
+} from '../storage/unsent.js'
 
 /** @import * as api from '../types/background.js' */
 
@@ -13,11 +19,14 @@ import { clearCopies, endJournals, isInUse, queueDatabases, readJournals } from 
 const stopAll = async (login = '') => {
   jobs().logouts = (jobs().logouts ?? 0) + 1
   for (const job of jobs()) job.end()
-  for (const handleLogin of [...jobs().onLogout ?? []]) handleLogin(login)
+  for (const handleLogin of [...(jobs().onLogout ?? [])]) handleLogin(login)
   await Promise.all([...jobs()].map((job) => job.closed))
 }
 
-/** Begins a new login, and hides what is stored from its user. Returns its id, and when the hiding is done. */
+/**
+ * Begins a new login, and hides what is stored from its user. Returns its id, and when the hiding
+ * is done.
+ */
 const endLogin = () => {
   const ended = readLogin()
   // Ids grow even if the clock is set back.
@@ -25,16 +34,22 @@ const endLogin = () => {
   try {
     beginLogin(id)
   } catch (error) {
-    console.warn(`conflux: localStorage cannot store the logout (${error}): only tabs that have loaded \`conflux-wasm/background\` learn of it`)
+    console.warn(
+      `conflux: localStorage cannot store the logout (${error}): only tabs that have loaded \`conflux-wasm/background\` learn of it`,
+    )
   }
   const hidden = Promise.all([endJournals(ended), clearCopies()]).catch((error) => {
-    throw fail('STORAGE_FAILED', `the user's data in IndexedDB cannot be hidden from the next user (${error}): call logout() again`)
+    throw fail(
+      'STORAGE_FAILED',
+      `the user's data in IndexedDB cannot be hidden from the next user (${error}): call logout() again`,
+    )
   })
   return { id, hidden }
 }
 
 /** A tab of an earlier release only announces its logout. */
-const handleMessage = (/** @type {MessageEvent} */ { data }) => (data ? stopAll(data) : logOutHere().catch(report))
+const handleMessage = (/** @type {MessageEvent} */ { data }) =>
+  data ? stopAll(data) : logOutHere().catch(report)
 
 /** @param {(id: string) => void} [announce] */
 const logOutHere = async (announce) => {
@@ -52,7 +67,10 @@ const hasStorage = () => {
   }
 }
 
-/** Tabs share their cookies, so a logout concerns all of them. @type {BroadcastChannel | undefined} */
+/**
+ * Tabs share their cookies, so a logout concerns all of them.
+ * @type {BroadcastChannel | undefined}
+ */
 let tabs
 try {
   if (globalThis.document) {
@@ -74,22 +92,37 @@ export const closeInBackground = async (node, options) => {
 }
 
 /** @type {typeof api.pendingInBackground} */
-export const pendingInBackground = () => [...jobs()].reduce((sum, { node }) => sum + contextOf(node).tickets.performs.size, 0)
+export const pendingInBackground = () =>
+  [...jobs()].reduce((sum, { node }) => sum + contextOf(node).tickets.performs.size, 0)
 
 /** @type {(name: string, expected: string, value: unknown) => Error} */
-const badArgument = (name, expected, value) => fail('INVALID_ARGUMENT', `\`${name}\` must be ${expected}, and is ${describe(value)}`)
+const badArgument = (name, expected, value) =>
+  fail('INVALID_ARGUMENT', `\`${name}\` must be ${expected}, and is ${describe(value)}`)
 
-/** @param {Function} conflux @param {Partial<api.Owner>} [owner] */
+/**
+ * @param {Function} conflux
+ * @param {Partial<api.Owner>} [owner]
+ */
 const findUnsent = async (conflux, { url, user } = {}) => {
-  if (typeof conflux !== 'function') throw badArgument('conflux', 'the default export of conflux-wasm', conflux)
+  if (typeof conflux !== 'function')
+    throw badArgument('conflux', 'the default export of conflux-wasm', conflux)
   if (typeof url !== 'string') throw badArgument('url', "the relay's URL", url)
   // `offline: true` stores its queues under the name "true".
-  if (typeof user !== 'string' || ['', 'true'].includes(user)) throw badArgument('user', 'the user name passed as `offline`', user)
-  if (!globalThis.indexedDB?.databases) throw fail('UNSUPPORTED', 'listing unsent work needs a browser with indexedDB.databases()')
+  if (typeof user !== 'string' || ['', 'true'].includes(user))
+    throw badArgument('user', 'the user name passed as `offline`', user)
+  if (!globalThis.indexedDB?.databases)
+    throw fail('UNSUPPORTED', 'listing unsent work needs a browser with indexedDB.databases()')
   // Only the core can decode a queue.
-  const decoder = conflux({ id: 'decoder', clusterSize: 1, channel: { name: 'memory', channel: `${Math.random()}` }, methods: {}, reduce: () => null })
+  const decoder = conflux({
+    id: 'decoder',
+    clusterSize: 1,
+    channel: { name: 'memory', channel: `${Math.random()}` },
+    methods: {},
+    reduce: () => null,
+  })
   // `left` returns three values per perform.
-  const count = (/** @type {Uint8Array[]} */ [log, tail]) => contextOf(decoder).core.left(log, tail).length / 3
+  const count = (/** @type {Uint8Array[]} */ [log, tail]) =>
+    contextOf(decoder).core.left(log, tail).length / 3
   try {
     const found = []
     for (const { name, room } of await queueDatabases(url, user)) {
@@ -105,12 +138,14 @@ const findUnsent = async (conflux, { url, user } = {}) => {
 }
 
 /** @type {typeof api.listUnsent} */
-export const listUnsent = async (conflux, owner) => (await findUnsent(conflux, owner)).map(({ room, pending }) => ({ room, pending }))
+export const listUnsent = async (conflux, owner) =>
+  (await findUnsent(conflux, owner)).map(({ room, pending }) => ({ room, pending }))
 
 /** @type {typeof api.sendUnsent} */
 export const sendUnsent = async (conflux, settings) => {
   const { logouts } = jobs()
-  if (typeof settings?.open !== 'function') throw badArgument('open', "a function that creates a room's node", settings?.open)
+  if (typeof settings?.open !== 'function')
+    throw badArgument('open', "a function that creates a room's node", settings?.open)
   for (const { name, room } of await findUnsent(conflux, settings)) {
     // A live node of the room sends its other queues too.
     if (await isInUse(name)) continue
@@ -119,7 +154,10 @@ export const sendUnsent = async (conflux, settings) => {
     const { offline, channel } = contextOf(node)?.options ?? {}
     if (offline !== settings.user || channel.url !== settings.url || channel.room !== room) {
       await node?.close?.()
-      throw fail('INVALID_ARGUMENT', `\`open\` must return a node of the room ${describe(room)} at \`url\`, with \`offline: ${describe(settings.user)}\``)
+      throw fail(
+        'INVALID_ARGUMENT',
+        `\`open\` must return a node of the room ${describe(room)} at \`url\`, with \`offline: ${describe(settings.user)}\``,
+      )
     }
     await release()
   }

@@ -15,17 +15,26 @@ const MAX_BYTES = 50_000_000
 /** @type {readonly never[]} */
 const NOBODY = Object.freeze([])
 
-/** Each node's recorder. @type {WeakMap<object, Recorder>} */
+/**
+ * Each node's recorder.
+ * @type {WeakMap<object, Recorder>}
+ */
 const recorders = new WeakMap()
 
-/** @param {string} method @param {unknown} node */
+/**
+ * @param {string} method
+ * @param {unknown} node
+ */
 const contextFor = (method, node) => {
   const context = contextOf(node)
   if (!context) throw badArgument(method, 'a node', node)
   return context
 }
 
-/** @param {any} node @param {{ maxBytes?: number }} [options] */
+/**
+ * @param {any} node
+ * @param {{ maxBytes?: number }} [options]
+ */
 export const recordHistory = (node, { maxBytes = MAX_BYTES } = {}) => {
   const context = contextFor('recordHistory', node)
   if (!(maxBytes > 0)) throw badArgument('recordHistory', '`maxBytes` to be above 0', maxBytes)
@@ -36,9 +45,12 @@ export const recordHistory = (node, { maxBytes = MAX_BYTES } = {}) => {
 export const openHistory = async (node) => {
   const context = contextFor('openHistory', node)
   const hasRelay = context.options.kind === 'room' && context.channelOptions.name === 'websocket'
-  if (!hasRelay && !context.tabs) throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
+  if (!hasRelay && !context.tabs)
+    throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
   await node.ready
-  const source = hasRelay ? new RoomHistory(context.channelOptions) : new TabHistory(context, () => recorders.get(node)?.flush())
+  const source = hasRelay
+    ? new RoomHistory(context.channelOptions)
+    : new TabHistory(context, () => recorders.get(node)?.flush())
   const history = new History(context, source)
   await history.goTo(Infinity)
   return history
@@ -48,13 +60,19 @@ class History {
   #context
   #source
   #replay
-  /** What is shown. Without a moment it is the node's state when the history was opened. @type {Place | { state: unknown }} */
+  /**
+   * What is shown. Without a moment it is the node's state when the history was opened.
+   * @type {Place | { state: unknown }}
+   */
   #place
   /** @type {{ index: number, time: number, isMigrated: boolean } | null} */
   moment = null
   /** @type {Set<{ callback: (state?: unknown) => void }>} */
   #listeners = new Set()
-  /** Identifies the newest `goTo`. @type {object | undefined} */
+  /**
+   * Identifies the newest `goTo`.
+   * @type {object | undefined}
+   */
   #jump
   #status
   ready = Promise.resolve()
@@ -62,7 +80,10 @@ class History {
   /** Vue must not wrap it. */
   __v_skip = true
 
-  /** @param {any} context @param {Source} source */
+  /**
+   * @param {any} context
+   * @param {Source} source
+   */
   constructor(context, source) {
     this.#context = context
     this.#source = source
@@ -71,30 +92,45 @@ class History {
     this.#status = { ...context.node.status(), pending: 0, access: 'read' }
   }
 
-  /** The last index up to a moment. @param {string} method @param {unknown} moment */
+  /**
+   * The last index up to a moment.
+   * @param {string} method
+   * @param {unknown} moment
+   */
   async #indexOf(method, moment) {
     if (typeof moment === 'number' && !Number.isNaN(moment)) return Math.floor(moment)
-    if (!(moment instanceof Date) || Number.isNaN(+moment)) throw badArgument(method, 'an index or a valid Date', moment)
+    if (!(moment instanceof Date) || Number.isNaN(+moment))
+      throw badArgument(method, 'an index or a valid Date', moment)
     return (await this.#source.outline(Math.max(0, +moment))).last?.index ?? 0
   }
 
   /** @param {number | Date} moment */
   async goTo(moment) {
-    const jump = this.#jump = {}
-    const place = await this.#replay.to(await this.#indexOf('goTo', moment), () => jump === this.#jump)
+    const jump = (this.#jump = {})
+    const place = await this.#replay.to(
+      await this.#indexOf('goTo', moment),
+      () => jump === this.#jump,
+    )
     if (!place || jump !== this.#jump || place.index === this.moment?.index) return
     this.#place = place
     this.moment = { index: place.index, time: place.time, isMigrated: place.isMigrated }
-    for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) call(listener.callback)
+    for (const listener of [...this.#listeners])
+      if (this.#listeners.has(listener)) call(listener.callback)
   }
 
   async entries({ before = Infinity, limit = 100 } = {}) {
-    if (typeof before !== 'number' || !(limit >= 0)) throw badArgument('entries', '`before` and `limit` to be numbers', { before, limit })
+    if (typeof before !== 'number' || !(limit >= 0))
+      throw badArgument('entries', '`before` and `limit` to be numbers', { before, limit })
     const entries = []
     while (entries.length < limit) {
-      const page = await this.#source.actions({ before: entries[0]?.index ?? before, limit: Math.min(limit - entries.length, 1000) })
+      const page = await this.#source.actions({
+        before: entries[0]?.index ?? before,
+        limit: Math.min(limit - entries.length, 1000),
+      })
       if (page.length === 0) break
-      entries.unshift(...page.map(({ index, time, performer, action }) => ({ index, time, performer, action })))
+      entries.unshift(
+        ...page.map(({ index, time, performer, action }) => ({ index, time, performer, action })),
+      )
     }
     return entries
   }
@@ -102,14 +138,23 @@ class History {
   async range() {
     const { states, last } = await this.#replay.refresh()
     if (states.length === 0) return null
-    const gaps = states.slice(1).filter(({ gapAfter }) => gapAfter > 0).map(({ gapAfter, index }) => ({ after: gapAfter, before: index }))
+    const gaps = states
+      .slice(1)
+      .filter(({ gapAfter }) => gapAfter > 0)
+      .map(({ gapAfter, index }) => ({ after: gapAfter, before: index }))
     return { first: { index: states[0].index, time: states[0].time }, last, gaps }
   }
 
   /** @param {number | Date} before */
   async forget(before) {
-    const last = before instanceof Date ? await this.#indexOf('forget', new Date(+before - 1)) : (await this.#indexOf('forget', before)) - 1
-    const [next] = await this.#source.actions({ after: Math.min(Math.max(0, last), Number.MAX_SAFE_INTEGER), limit: 1 })
+    const last =
+      before instanceof Date
+        ? await this.#indexOf('forget', new Date(+before - 1))
+        : (await this.#indexOf('forget', before)) - 1
+    const [next] = await this.#source.actions({
+      after: Math.min(Math.max(0, last), Number.MAX_SAFE_INTEGER),
+      limit: 1,
+    })
     await this.#source.forget(last + 1, () => this.#replay.to(next?.index ?? Infinity))
     this.#replay = new Replay(this.#context, this.#source)
     await this.goTo(this.moment?.index ?? Infinity)
@@ -131,7 +176,11 @@ class History {
     return () => void this.#listeners.delete(listener)
   }
 
-  /** Only the state ever changes. @param {string} event @param {(state: unknown) => void} callback */
+  /**
+   * Only the state ever changes.
+   * @param {string} event
+   * @param {(state: unknown) => void} callback
+   */
   on(event, callback) {
     return event === 'provisional' ? this.subscribe(() => callback(this.getState())) : () => {}
   }
@@ -140,11 +189,21 @@ class History {
     return this.#status
   }
 
-  /** @param {string} name @param {unknown[]} rest */
+  /**
+   * @param {string} name
+   * @param {unknown[]} rest
+   */
   perform(name, ...rest) {
-    const error = withApplied(fail('FORBIDDEN', `\`${name}\` was performed on a history, which is read-only: perform it on the node`))
+    const error = withApplied(
+      fail(
+        'FORBIDDEN',
+        `\`${name}\` was performed on a history, which is read-only: perform it on the node`,
+      ),
+    )
     const callback = rest.at(-1)
-    return typeof callback === 'function' ? queueMicrotask(() => callback(error)) : Promise.reject(error)
+    return typeof callback === 'function'
+      ? queueMicrotask(() => callback(error))
+      : Promise.reject(error)
   }
 
   read() {

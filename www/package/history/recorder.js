@@ -6,22 +6,36 @@ import { TabHistory } from './tabhistory.js'
 /** @import { Stamp } from './replay.js' */
 /** @import { About, Written } from './tabhistory.js' */
 /** @typedef {Stamp & { state: unknown }} Seen */
-/** Actions that this tab has seen in a row, and the states before and after them. @typedef {{ from: Seen, rows: Written[], to: Seen }} Run */
+/**
+ * Actions that this tab has seen in a row, and the states before and after them.
+ * @typedef {{ from: Seen, rows: Written[], to: Seen }} Run
+ */
 
-/** How long actions are collected, in ms. A tab that dies meanwhile leaves them to the others, or to the next one's replay. */
+/**
+ * How long actions are collected, in ms. A tab that dies meanwhile leaves them to the others, or to
+ * the next one's replay.
+ */
 const DELAY = 100
-/** How long other tabs get to write what this one has missed, in ms. That only saves the space of a state: a later write fills the gap. */
+/**
+ * How long other tabs get to write what this one has missed, in ms. That only saves the space of a
+ * state: a later write fills the gap.
+ */
 const GRACE = 1_500
 /** The longest pause after a failed write, in ms. */
 const MAX_PAUSE = 60_000
-/** States may take this many times the space of the actions, and are at least so many actions apart. */
+/**
+ * States may take this many times the space of the actions, and are at least so many actions apart.
+ */
 const [STATE_SHARE, MIN_DISTANCE] = [3, 500]
 
 export class Recorder {
   #context
   #history
   #maxBytes
-  /** The node's committed state. Its index is -1 until it is known. @type {Seen} */
+  /**
+   * The node's committed state. Its index is -1 until it is known.
+   * @type {Seen}
+   */
   #seen
   /** @type {Run[]} */
   #unwritten = []
@@ -32,14 +46,22 @@ export class Recorder {
   #writing = Promise.resolve()
   #isDestroyed = false
 
-  /** @param {any} context @param {number} maxBytes */
+  /**
+   * @param {any} context
+   * @param {number} maxBytes
+   */
   constructor(context, maxBytes) {
     const { node, options } = context
     const { hasState, lastApplied } = node.status()
     this.#context = context
     this.#history = new TabHistory(context)
     this.#maxBytes = maxBytes
-    this.#seen = { index: hasState ? lastApplied : -1, time: Date.now(), version: options.version ?? 1, state: context.core.state() }
+    this.#seen = {
+      index: hasState ? lastApplied : -1,
+      time: Date.now(),
+      version: options.version ?? 1,
+      state: context.core.state(),
+    }
     node.on('commit', (/** @type {any} */ commit) => this.#note(commit))
     const flush = () => this.flush()
     addEventListener('pagehide', flush)
@@ -61,7 +83,12 @@ export class Recorder {
     const { version } = this.#seen
     if (index <= this.#seen.index) return
     const from = this.#seen.index < 0 ? { ...this.#seen, index: index - 1 } : this.#seen
-    const to = this.#seen = { index, time: Date.now(), version, state: this.#context.core.state() }
+    const to = (this.#seen = {
+      index,
+      time: Date.now(),
+      version,
+      state: this.#context.core.state(),
+    })
     // Without an action, the node has loaded a state.
     if (action === undefined) this.#unwritten.push({ from: to, rows: [], to })
     else {
@@ -78,37 +105,47 @@ export class Recorder {
     clearTimeout(this.#timer)
     this.#timer = undefined
     const runs = this.#unwritten.splice(0)
-    return (this.#writing = this.#writing.then(async () => {
-      for (const run of runs) await this.#write(run)
-      if (runs.length > 0) this.#delay = DELAY
-    }).catch((error) => {
-      if (this.#delay === DELAY) console.warn(`conflux: ${error.message}. The history will have a gap`)
-      this.#delay = Math.min(2 * this.#delay, MAX_PAUSE)
-    }))
+    return (this.#writing = this.#writing
+      .then(async () => {
+        for (const run of runs) await this.#write(run)
+        if (runs.length > 0) this.#delay = DELAY
+      })
+      .catch((error) => {
+        if (this.#delay === DELAY)
+          console.warn(`conflux: ${error.message}. The history will have a gap`)
+        this.#delay = Math.min(2 * this.#delay, MAX_PAUSE)
+      }))
   }
 
   /** @param {Run} run */
   async #write({ from, rows, to }) {
     const [history, stamp] = [this.#history, stampOf(from)]
-    const append = async (/** @type {number | undefined} */ equal = undefined) => (this.#isDestroyed ? undefined : history.append(stamp, rows, equal))
+    const append = async (/** @type {number | undefined} */ equal = undefined) =>
+      this.#isDestroyed ? undefined : history.append(stamp, rows, equal)
     let result = await append()
     if (!result && !this.#isDestroyed) {
       const json = this.#context.machine.save(from.state)
       const last = (await history.about())?.last
       if (last?.version === from.version) {
-        // Usually nothing has happened between the last action and the snapshot that this tab has begun with.
+        // Usually nothing has happened between the last action and the snapshot that this tab has
+        // begun with.
         const place = await new Replay(this.#context, history).to(last.index)
-        if (place?.index === last.index && this.#context.machine.save(place.state) === json) result = await append(last.index)
+        if (place?.index === last.index && this.#context.machine.save(place.state) === json)
+          result = await append(last.index)
         result ??= await new Promise((resolve) => setTimeout(resolve, GRACE)).then(() => append())
       }
       // Beginning a history replaces that of any other cluster.
-      if (!result && await this.#context.tabs.isCurrent()) await history.save(stamp, { json, size: json.length })
+      if (!result && (await this.#context.tabs.isCurrent()))
+        await history.save(stamp, { json, size: json.length })
       result ??= await append()
     }
     if (result?.hasWritten) await this.#saveIfDue(result.about, to)
   }
 
-  /** @param {About} about @param {Seen} seen */
+  /**
+   * @param {About} about
+   * @param {Seen} seen
+   */
   async #saveIfDue({ total, saved }, seen) {
     const bytes = total - saved.total
     // The oldest part goes as a whole, so no part may be most of the history.
@@ -116,14 +153,26 @@ export class Recorder {
     if (!isFar || (STATE_SHARE * bytes < saved.size && bytes < this.#maxBytes / 2)) return
     const json = this.#context.machine.save(seen.state)
     const isEarned = json.length <= STATE_SHARE * bytes || bytes >= this.#maxBytes / 2
-    await this.#history.save(stampOf(seen), { json: isEarned ? json : undefined, size: json.length })
+    await this.#history.save(stampOf(seen), {
+      json: isEarned ? json : undefined,
+      size: json.length,
+    })
     if (total + json.length > this.#maxBytes) await this.#history.trim(this.#maxBytes)
   }
 
-  /** A write that was under way may have created the database again. A tab that was frozen must not delete the next cluster's. */
+  /**
+   * A write that was under way may have created the database again. A tab that was frozen must not
+   * delete the next cluster's.
+   */
   #destroy() {
     this.#isDestroyed = true
-    this.flush().then(async () => (await this.#history.isForeign()) || deleteDatabase(historyName(this.#context.options.cluster))).catch(() => {})
+    this.flush()
+      .then(
+        async () =>
+          (await this.#history.isForeign()) ||
+          deleteDatabase(historyName(this.#context.options.cluster)),
+      )
+      .catch(() => {})
   }
 }
 

@@ -1,20 +1,29 @@
 // Computes past states from what a room's relay or the browser has kept.
 //
-// The rule: a result is exactly the state that the nodes had at its index. A replay stops before an action whose predecessor is missing, or
-// that another app version has made.
+// The rule: a result is exactly the state that the nodes had at its index. A replay stops before an
+// action whose predecessor is missing, or that another app version has made.
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 
 /** @typedef {{ index: number, time: number, version: number }} Stamp */
-/** @typedef {Stamp & { previous: number, performer: object | null, action: unknown, isExact?: boolean }} Row An action. It applies to the state at `previous`. */
-/** @typedef {{ states: (Stamp & { gapAfter: number })[], last: { index: number, time: number } | null }} Outline */
+/**
+ * @typedef {Stamp & { previous: number, performer: object | null, action: unknown, isExact?: boolean }} Row
+ *   An action. It applies to the state at `previous`.
+ */
+/**
+ * @typedef {{ states: (Stamp & { gapAfter: number })[], last: { index: number, time: number } | null }} Outline
+ */
 /** @typedef {{ index: number, time: number, state: unknown, isMigrated: boolean }} Place */
 /**
  * @typedef {object} Source
- * @property {(time?: number) => Promise<Outline>} outline The saved states, and the last moment up to a time.
- * @property {(window: { after?: number, before?: number, limit: number }) => Promise<Row[]>} actions Oldest first: the first ones `after`, or the last ones.
- * @property {(index: number) => Promise<string | undefined>} state The JSON of a saved state, unless it has been deleted.
- * @property {(before: number, first: () => Promise<Place | undefined>) => Promise<unknown>} forget `first` computes the oldest moment that stays.
+ * @property {(time?: number) => Promise<Outline>} outline The saved states, and the last moment up
+ *   to a time.
+ * @property {(window: { after?: number, before?: number, limit: number }) => Promise<Row[]>} actions
+ *   Oldest first: the first ones `after`, or the last ones.
+ * @property {(index: number) => Promise<string | undefined>} state The JSON of a saved state,
+ *   unless it has been deleted.
+ * @property {(before: number, first: () => Promise<Place | undefined>) => Promise<unknown>} forget
+ *   `first` computes the oldest moment that stays.
  */
 
 /** How many actions are fetched at once. */
@@ -26,7 +35,10 @@ const STRIDE = 250
 /** How many such states, and how many pages of actions, stay in memory. */
 const [MAX_PLACES, MAX_PAGES] = [100, 20]
 
-/** Makes an item the newest of a list with a limit. @type {<T>(list: Set<T>, item: T, max: number) => T} */
+/**
+ * Makes an item the newest of a list with a limit.
+ * @type {<T>(list: Set<T>, item: T, max: number) => T}
+ */
 const touch = (list, item, max) => {
   list.delete(item)
   if (list.add(item).size > max) list.delete([...list][0])
@@ -41,12 +53,18 @@ export class Replay {
   #outline = { states: [], last: null }
   /** @type {Set<Place>} */
   #places = new Set()
-  /** The last result, from which playing continues. @type {Place | undefined} */
+  /**
+   * The last result, from which playing continues.
+   * @type {Place | undefined}
+   */
   #latest
   /** @type {Set<{ after: number, rows: Row[] }>} */
   #pages = new Set()
 
-  /** @param {any} context @param {Source} source */
+  /**
+   * @param {any} context
+   * @param {Source} source
+   */
   constructor({ machine, options }, source) {
     this.#machine = machine
     this.#version = options.version ?? 1
@@ -58,22 +76,33 @@ export class Replay {
   }
 
   /**
-   * The last moment up to an index, or else the first one. `undefined` if there is none, or once it is not wanted any more.
+   * The last moment up to an index, or else the first one. `undefined` if there is none, or once it
+   * is not wanted any more.
    * @param {number} index
    * @returns {Promise<Place | undefined>}
    */
   async to(index, isWanted = () => true) {
-    const { states, last } = index <= (this.#outline.last?.index ?? -1) ? this.#outline : await this.refresh()
+    const { states, last } =
+      index <= (this.#outline.last?.index ?? -1) ? this.#outline : await this.refresh()
     const saved = states.findLast((state) => state.index <= index) ?? states[0]
     if (!saved || !last) return undefined
     const target = Math.max(saved.index, Math.min(index, last.index))
-    let place = this.#nearest(saved.index, target) ?? await this.#load(saved)
-    if (!place) return (await this.refresh()).states.some((state) => state.index === saved.index) ? undefined : this.to(index, isWanted)
+    let place = this.#nearest(saved.index, target) ?? (await this.#load(saved))
+    if (!place)
+      return (await this.refresh()).states.some((state) => state.index === saved.index)
+        ? undefined
+        : this.to(index, isWanted)
     let [count, pauseAt] = [0, performance.now() + SLICE]
     for await (const rows of this.#rowsAfter(place.index, place.isMigrated ? 0 : target)) {
       for (const row of rows) {
-        if (row.index > target || row.previous > place.index || row.version !== this.#version) return (this.#latest = place)
-        place = { index: row.index, time: row.time, state: this.#reduce(place.state, row), isMigrated: false }
+        if (row.index > target || row.previous > place.index || row.version !== this.#version)
+          return (this.#latest = place)
+        place = {
+          index: row.index,
+          time: row.time,
+          state: this.#reduce(place.state, row),
+          isMigrated: false,
+        }
         if (++count % STRIDE === 0) touch(this.#places, place, MAX_PLACES)
         if (performance.now() < pauseAt) continue
         await new Promise((resolve) => afterOthers(() => resolve(undefined)))
@@ -84,25 +113,46 @@ export class Replay {
     return (this.#latest = place)
   }
 
-  /** The newest known state between two indexes. A reducer that mutates has changed them all. @param {number} from @param {number} to */
+  /**
+   * The newest known state between two indexes. A reducer that mutates has changed them all.
+   * @param {number} from
+   * @param {number} to
+   */
   #nearest(from, to) {
     if (this.#machine.mutates) this.#pages.clear()
     const known = this.#machine.mutates ? [] : [...this.#places, this.#latest]
-    const best = known.reduce((best, place) => (place && place.index <= to && place.index >= (best?.index ?? from) ? place : best), undefined)
+    const best = known.reduce(
+      (best, place) =>
+        place && place.index <= to && place.index >= (best?.index ?? from) ? place : best,
+      undefined,
+    )
     return best && this.#places.has(best) ? touch(this.#places, best, MAX_PLACES) : best
   }
 
-  /** @param {Stamp} saved @returns {Promise<Place | undefined>} */
+  /**
+   * @param {Stamp} saved
+   * @returns {Promise<Place | undefined>}
+   */
   async #load({ index, time, version }) {
-    if (version > this.#version) throw fail('OUTDATED', `this moment needs version ${version} of the app, and this is version ${this.#version}: reload`)
+    if (version > this.#version)
+      throw fail(
+        'OUTDATED',
+        `this moment needs version ${version} of the app, and this is version ${this.#version}: reload`,
+      )
     const [machine, isMigrated] = [this.#machine, version < this.#version]
     const json = await this.#source.state(index)
     if (json === undefined) return undefined
-    const state = machine.load(isMigrated ? machine.migrate(machine.load(json, true), version) : json, false)
+    const state = machine.load(
+      isMigrated ? machine.migrate(machine.load(json, true), version) : json,
+      false,
+    )
     return touch(this.#places, { index, time, state, isMigrated }, MAX_PLACES)
   }
 
-  /** @param {unknown} state @param {Row} row */
+  /**
+   * @param {unknown} state
+   * @param {Row} row
+   */
   #reduce(state, { action, isExact }) {
     try {
       return this.#machine.reduce(state, action, isExact)
@@ -112,7 +162,12 @@ export class Replay {
     }
   }
 
-  /** Yields the actions after an index in pages, until one reaches `target`. The next is fetched meanwhile. @param {number} after @param {number} target */
+  /**
+   * Yields the actions after an index in pages, until one reaches `target`. The next is fetched
+   * meanwhile.
+   * @param {number} after
+   * @param {number} target
+   */
   async *#rowsAfter(after, target) {
     for (let next = after < target && this.#page(after, target); next;) {
       const rows = await next
@@ -124,10 +179,25 @@ export class Replay {
     }
   }
 
-  /** Some of the actions after an index. @param {number} after @param {number} target */
+  /**
+   * Some of the actions after an index.
+   * @param {number} after
+   * @param {number} target
+   */
   async #page(after, target) {
-    const known = [...this.#pages].find((page) => page.after <= after && after < page.rows[page.rows.length - 1].index)
-    const page = known ?? { after, rows: await this.#source.actions({ after, before: (this.#outline.last?.index ?? target) + 1, limit: PAGE }) }
-    return page.rows.length === 0 ? [] : touch(this.#pages, page, MAX_PAGES).rows.filter((row) => row.index > after)
+    const known = [...this.#pages].find(
+      (page) => page.after <= after && after < page.rows[page.rows.length - 1].index,
+    )
+    const page = known ?? {
+      after,
+      rows: await this.#source.actions({
+        after,
+        before: (this.#outline.last?.index ?? target) + 1,
+        limit: PAGE,
+      }),
+    }
+    return page.rows.length === 0
+      ? []
+      : touch(this.#pages, page, MAX_PAGES).rows.filter((row) => row.index > after)
   }
 }

@@ -14,26 +14,55 @@ export class RoomHistory {
     this.#channel = channel
   }
 
-  /** Resolves with the body, or with `undefined` for a state that is gone. @type {(path: string, query: Record<string, unknown>, method?: string) => Promise<string | undefined>} */
+  /**
+   * Resolves with the body, or with `undefined` for a state that is gone.
+   * @type {(path: string, query: Record<string, unknown>, method?: string) => Promise<string | undefined>}
+   */
   async #request(path, query, method = 'get') {
     const { url, room, token } = this.#channel
-    const address = new URL(`api/rooms/-/history${path}`, new URL(url, globalThis.location?.href).href.replace(/^ws/, 'http'))
-    const numbers = Object.entries(query).filter(([, value]) => Number.isFinite(value)).map(([name, value]) => [name, String(Math.max(0, Number(value)))])
+    const address = new URL(
+      `api/rooms/-/history${path}`,
+      new URL(url, globalThis.location?.href).href.replace(/^ws/, 'http'),
+    )
+    const numbers = Object.entries(query)
+      .filter(([, value]) => Number.isFinite(value))
+      .map(([name, value]) => [name, String(Math.max(0, Number(value)))])
     address.search = String(new URLSearchParams([['name', room], ...numbers]))
     const send = async () => {
-      const bearer = await (this.#token ??= Promise.resolve(typeof token === 'function' ? token() : token))
-      const response = await fetch(address, { method, headers: bearer ? { authorization: `Bearer ${bearer}` } : {}, signal: AbortSignal.timeout(TIMEOUT) })
+      const bearer = await (this.#token ??= Promise.resolve(
+        typeof token === 'function' ? token() : token,
+      ))
+      const response = await fetch(address, {
+        method,
+        headers: bearer ? { authorization: `Bearer ${bearer}` } : {},
+        signal: AbortSignal.timeout(TIMEOUT),
+      })
       if (response.status === 401) this.#token = undefined
       return { status: response.status, text: await response.text() }
     }
-    const { status, text } = await send().then((answer) => (answer.status === 401 ? send() : answer)).catch((cause) => {
-      this.#token = undefined
-      throw Object.assign(fail('RELAY', `the history cannot be fetched from ${address.origin}: ${cause?.message}. Does its proxy forward /api?`), { cause })
-    })
+    const { status, text } = await send()
+      .then((answer) => (answer.status === 401 ? send() : answer))
+      .catch((cause) => {
+        this.#token = undefined
+        throw Object.assign(
+          fail(
+            'RELAY',
+            `the history cannot be fetched from ${address.origin}: ${cause?.message}. Does its proxy forward /api?`,
+          ),
+          { cause },
+        )
+      })
     if (status === 200) return text
-    const { code, message } = text.startsWith('{"error"') ? JSON.parse(text).error : { code: 'RELAY', message: `${address.origin} responded with ${status}` }
+    const { code, message } = text.startsWith('{"error"')
+      ? JSON.parse(text).error
+      : { code: 'RELAY', message: `${address.origin} responded with ${status}` }
     if (status === 404 && path === '/state') return undefined
-    throw status === 404 ? fail('UNSUPPORTED', 'this relay keeps no history: upgrade it, and start it with --history DAYS') : fail(code, message)
+    throw status === 404
+      ? fail(
+          'UNSUPPORTED',
+          'this relay keeps no history: upgrade it, and start it with --history DAYS',
+        )
+      : fail(code, message)
   }
 
   /** @param {number} [time] */

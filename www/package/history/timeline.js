@@ -1,7 +1,10 @@
 // An element that moves through a history. It uses only the public API.
 
 /** @import { Entry, History, Range, TimelineOptions } from '../types/history.js' */
-/** @typedef {{ name: string, color: string, first: Entry, last: Entry, count: number, runs: number[][] }} Group `runs` are the ranges of indexes in which nobody else has changed anything. */
+/**
+ * @typedef {{ name: string, color: string, first: Entry, last: Entry, count: number, runs: number[][] }} Group
+ *   `runs` are the ranges of indexes in which nobody else has changed anything.
+ */
 
 /** A person's changes are one group until they pause for this long, in ms. */
 const PAUSE = 120_000
@@ -39,7 +42,9 @@ const STYLE = `
   li p { padding: 4px 8px; font-style: italic; }
 `
 
-/** @type {<T extends keyof HTMLElementTagNameMap>(tag: T, properties?: Record<string, unknown>, ...children: (string | Node)[]) => HTMLElementTagNameMap[T]} */
+/**
+ * @type {<T extends keyof HTMLElementTagNameMap>(tag: T, properties?: Record<string, unknown>, ...children: (string | Node)[]) => HTMLElementTagNameMap[T]}
+ */
 const make = (tag, properties = {}, ...children) => {
   const element = Object.assign(document.createElement(tag), properties)
   element.append(...children)
@@ -49,12 +54,19 @@ const make = (tag, properties = {}, ...children) => {
 /** @type {(time: number, timeStyle: 'short' | 'medium') => string} */
 const format = (time, timeStyle) => {
   const isToday = new Date(time).toDateString() === new Date().toDateString()
-  return new Date(time).toLocaleString(undefined, { timeStyle, dateStyle: isToday ? undefined : 'medium' })
+  return new Date(time).toLocaleString(undefined, {
+    timeStyle,
+    dateStyle: isToday ? undefined : 'medium',
+  })
 }
 
-const colorFor = (/** @type {string} */ name) => `oklch(0.65 0.15 ${[...name].reduce((hue, letter) => (31 * hue + letter.charCodeAt(0)) % 360, 0)})`
+const colorFor = (/** @type {string} */ name) =>
+  `oklch(0.65 0.15 ${[...name].reduce((hue, letter) => (31 * hue + letter.charCodeAt(0)) % 360, 0)})`
 
-/** People who work at the same time each keep one group. @type {(entries: Entry[], options: TimelineOptions) => Group[]} */
+/**
+ * People who work at the same time each keep one group.
+ * @type {(entries: Entry[], options: TimelineOptions) => Group[]}
+ */
 const groupsOf = (entries, { nameOf, colorOf }) => {
   /** @type {[Group[], Map<unknown, Group>]} */
   const [groups, open] = [[], new Map()]
@@ -63,11 +75,23 @@ const groupsOf = (entries, { nameOf, colorOf }) => {
     const person = name ?? entry.performer?.id
     let group = open.get(person)
     if (!group || entry.time - group.last.time > PAUSE) {
-      groups.push(group = { name: name ?? 'Someone', color: colorOf?.(entry) ?? colorFor(person ?? ''), first: entry, last: entry, count: 0, runs: [] })
+      groups.push(
+        (group = {
+          name: name ?? 'Someone',
+          color: colorOf?.(entry) ?? colorFor(person ?? ''),
+          first: entry,
+          last: entry,
+          count: 0,
+          runs: [],
+        }),
+      )
       open.set(person, group)
     }
     const previous = entries[i - 1]
-    group.runs.push([(group.last === previous ? group.runs.pop()?.[0] : previous?.index) ?? entry.index - 1, entry.index])
+    group.runs.push([
+      (group.last === previous ? group.runs.pop()?.[0] : previous?.index) ?? entry.index - 1,
+      entry.index,
+    ])
     Object.assign(group, { last: entry, count: group.count + 1 })
   }
   return groups.sort((a, b) => b.last.index - a.last.index)
@@ -79,12 +103,21 @@ export const timeline = (history, options = {}) => {
   const play = make('button', { className: 'play', ariaLabel: 'Play' })
   const slider = make('input', { type: 'range', ariaLabel: 'Moment' })
   const bands = make('div', { className: 'bands', ariaHidden: 'true' })
-  const [now, problem, list] = [make('span'), make('p', { role: 'alert' }), make('ol', { ariaLabel: 'Changes' })]
+  const [now, problem, list] = [
+    make('span'),
+    make('p', { role: 'alert' }),
+    make('ol', { ariaLabel: 'Changes' }),
+  ]
   const restore = make('button', { hidden: !options.onRestore }, 'Restore this version')
   const more = make('button', { hidden: true }, 'Show earlier changes')
-  const controls = make('div', { hidden: true },
+  const controls = make(
+    'div',
+    { hidden: true },
     make('div', { className: 'row' }, play, make('div', { className: 'track' }, slider, bands)),
-    make('div', { className: 'row now' }, now, restore), list, more)
+    make('div', { className: 'row now' }, now, restore),
+    list,
+    more,
+  )
   element.attachShadow({ mode: 'open' }).append(make('style', {}, STYLE), controls, problem)
 
   /** @type {Range | null} */
@@ -93,7 +126,10 @@ export const timeline = (history, options = {}) => {
   let entries = []
   /** @type {{ group: Group, button: HTMLElement }[]} */
   let rows = []
-  /** Identifies the playback that is running. @type {object | undefined} */
+  /**
+   * Identifies the playback that is running.
+   * @type {object | undefined}
+   */
   let playing
 
   /** @param {() => unknown} work */
@@ -120,16 +156,28 @@ export const timeline = (history, options = {}) => {
   const showMoment = () => {
     const { moment } = history
     if (!moment) return
-    now.textContent = slider.ariaValueText = format(moment.time, 'medium') + (moment.isMigrated ? ', saved by an older version of the app' : '')
-    const current = rows.findLast(({ group }) => group.first.index <= moment.index && moment.index <= group.last.index)
+    now.textContent = slider.ariaValueText =
+      format(moment.time, 'medium') +
+      (moment.isMigrated ? ', saved by an older version of the app' : '')
+    const current = rows.findLast(
+      ({ group }) => group.first.index <= moment.index && moment.index <= group.last.index,
+    )
     for (const row of rows) row.button.ariaCurrent = String(row === current)
   }
 
   const showGroups = (/** @type {Range} */ { first, last, gaps }) => {
-    const band = (/** @type {number} */ from, /** @type {number} */ to, /** @type {object} */ properties) => {
-      const share = (/** @type {number} */ count) => `${(100 * count) / (last.index - first.index || 1)}%`
+    const band = (
+      /** @type {number} */ from,
+      /** @type {number} */ to,
+      /** @type {object} */ properties,
+    ) => {
+      const share = (/** @type {number} */ count) =>
+        `${(100 * count) / (last.index - first.index || 1)}%`
       const mark = make('i', { ...properties })
-      Object.assign(mark.style, { left: share(Math.max(0, from - first.index)), width: share(to - Math.max(from, first.index)) })
+      Object.assign(mark.style, {
+        left: share(Math.max(0, from - first.index)),
+        width: share(to - Math.max(from, first.index)),
+      })
       return mark
     }
     /** @type {<T extends HTMLElement>(part: T, group: Group) => T} */
@@ -138,19 +186,47 @@ export const timeline = (history, options = {}) => {
       return part
     }
     rows = groupsOf(entries, options).map((group) => {
-      const parts = [make('b', {}, group.name), make('small', {}, group.count === 1 ? '1 change' : `${group.count} changes`), make('small', {}, format(group.last.time, 'short'))]
-      return { group, button: make('button', { onclick: () => jump(group.last.index) }, tint(make('i'), group), ...parts) }
+      const parts = [
+        make('b', {}, group.name),
+        make('small', {}, group.count === 1 ? '1 change' : `${group.count} changes`),
+        make('small', {}, format(group.last.time, 'short')),
+      ]
+      return {
+        group,
+        button: make(
+          'button',
+          { onclick: () => jump(group.last.index) },
+          tint(make('i'), group),
+          ...parts,
+        ),
+      }
     })
-    const items = [...rows.map(({ group, button }) => ({ at: group.last.index, child: button })), ...gaps.map(({ before }) => ({ at: before, child: make('p', {}, 'Some changes were not recorded') }))]
-    list.replaceChildren(...items.sort((a, b) => b.at - a.at).map(({ child }) => make('li', {}, child)))
-    const runs = rows.flatMap(({ group }) => group.runs.map(([from, to]) => tint(band(from, to, {}), group)))
-    bands.replaceChildren(...runs, ...gaps.map(({ after, before }) => band(after, before, { className: 'gap' })))
+    const items = [
+      ...rows.map(({ group, button }) => ({ at: group.last.index, child: button })),
+      ...gaps.map(({ before }) => ({
+        at: before,
+        child: make('p', {}, 'Some changes were not recorded'),
+      })),
+    ]
+    list.replaceChildren(
+      ...items.sort((a, b) => b.at - a.at).map(({ child }) => make('li', {}, child)),
+    )
+    const runs = rows.flatMap(({ group }) =>
+      group.runs.map(([from, to]) => tint(band(from, to, {}), group)),
+    )
+    bands.replaceChildren(
+      ...runs,
+      ...gaps.map(({ after, before }) => band(after, before, { className: 'gap' })),
+    )
     showMoment()
   }
 
   const loadEarlier = async () => {
     if (!range) return
-    const earlier = await history.entries({ before: entries[0]?.index ?? range.last.index + 1, limit: PAGE })
+    const earlier = await history.entries({
+      before: entries[0]?.index ?? range.last.index + 1,
+      limit: PAGE,
+    })
     entries = [...earlier, ...entries]
     more.hidden = earlier.length < PAGE
     showGroups(range)
@@ -160,7 +236,10 @@ export const timeline = (history, options = {}) => {
     const own = {}
     setPlaying(own)
     const rate = Math.max(MIN_RATE / 1000, (last.index - first.index) / LONGEST_PLAY)
-    let [position, time] = [slider.valueAsNumber < last.index ? slider.valueAsNumber : first.index, performance.now()]
+    let [position, time] = [
+      slider.valueAsNumber < last.index ? slider.valueAsNumber : first.index,
+      performance.now(),
+    ]
     while (playing === own && element.isConnected) {
       slider.valueAsNumber = position
       await history.goTo(position)
@@ -172,7 +251,8 @@ export const timeline = (history, options = {}) => {
     if (playing === own) setPlaying(undefined)
   }
 
-  play.onclick = () => (playing || !range ? setPlaying(undefined) : attempt(() => range && run(range)))
+  play.onclick = () =>
+    playing || !range ? setPlaying(undefined) : attempt(() => range && run(range))
   slider.oninput = () => jump(slider.valueAsNumber)
   more.onclick = () => attempt(loadEarlier)
   restore.onclick = () => {
@@ -183,7 +263,11 @@ export const timeline = (history, options = {}) => {
   attempt(async () => {
     range = await history.range()
     if (!range) throw new Error('There is no history yet.')
-    Object.assign(slider, { min: range.first.index, max: range.last.index, value: history.moment?.index ?? range.last.index })
+    Object.assign(slider, {
+      min: range.first.index,
+      max: range.last.index,
+      value: history.moment?.index ?? range.last.index,
+    })
     controls.hidden = false
     await loadEarlier()
   })

@@ -1,23 +1,32 @@
-// A service's connection to `/ws/judges`, on which the relay announces rooms. ARCHITECTURE.md has the protocol.
+// A service's connection to `/ws/judges`, on which the relay announces rooms. ARCHITECTURE.md has
+// the protocol.
 import { place } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 
 /** @import { Settings } from './settings.js' */
-/** @typedef {{ join?: { room: string, isNew: boolean }, leave?: { room: string }, wake?: { room: string }, deleted?: { room: string, index: number } }} Announcement */
+/**
+ * @typedef {{ join?: { room: string, isNew: boolean }, leave?: { room: string }, wake?: { room: string }, deleted?: { room: string, index: number } }} Announcement
+ */
 
 /** Times are in ms. */
 const HEARTBEAT = 2_000
 const MAX_UNANSWERED = 5
 const FIRST_PAUSE = 100
 const LONGEST_PAUSE = 5_000
-/** Close codes with which the relay refuses a service. @type {Record<number, string>} */
+/**
+ * Close codes with which the relay refuses a service.
+ * @type {Record<number, string>}
+ */
 const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
 
 export class Announcements {
   #settings
   #listener
   /** @type {any} */ #socket
-  /** The heartbeat while there is a socket, and otherwise the next attempt. @type {ReturnType<typeof setTimeout> | undefined} */
+  /**
+   * The heartbeat while there is a socket, and otherwise the next attempt.
+   * @type {ReturnType<typeof setTimeout> | undefined}
+   */
   #timer
   #pause = FIRST_PAUSE
 
@@ -31,7 +40,10 @@ export class Announcements {
     this.#connect()
   }
 
-  /** Does nothing without a connection. @param {object} message */
+  /**
+   * Does nothing without a connection.
+   * @param {object} message
+   */
   send(message) {
     if (this.#socket?.readyState === 1) this.#socket.send(JSON.stringify(message))
   }
@@ -40,7 +52,12 @@ export class Announcements {
     clearTimeout(this.#timer)
     if (!this.#socket) return
     // An unhandled `error` event would end the process.
-    Object.assign(this.#socket, { onopen: null, onmessage: null, onclose: null, onerror: () => {} }).close()
+    Object.assign(this.#socket, {
+      onopen: null,
+      onmessage: null,
+      onclose: null,
+      onerror: () => {},
+    }).close()
     this.#socket = undefined
   }
 
@@ -48,12 +65,20 @@ export class Announcements {
     const { url, WebSocket, hello } = this.#settings
     const address = new URL(url)
     address.pathname += '/judges'
-    const socket = this.#socket = new WebSocket(address.href)
+    const socket = (this.#socket = new WebSocket(address.href))
     let unanswered = 0
-    this.#timer = setInterval(() => (++unanswered > MAX_UNANSWERED ? this.#lose('it is not responding') : this.#authenticate({})), HEARTBEAT)
+    this.#timer = setInterval(
+      () =>
+        ++unanswered > MAX_UNANSWERED ? this.#lose('it is not responding') : this.#authenticate({}),
+      HEARTBEAT,
+    )
     socket.onopen = () => this.#authenticate(hello)
-    socket.onerror = (/** @type {any} */ { message }) => this.#lose(`${message || 'cannot connect'}. Is it running and up to date, and does its proxy forward ${address.pathname}?`)
-    socket.onclose = (/** @type {CloseEvent} */ { code, reason }) => this.#lose(reason || `the connection closed with code ${code}`, REFUSALS[code])
+    socket.onerror = (/** @type {any} */ { message }) =>
+      this.#lose(
+        `${message || 'cannot connect'}. Is it running and up to date, and does its proxy forward ${address.pathname}?`,
+      )
+    socket.onclose = (/** @type {CloseEvent} */ { code, reason }) =>
+      this.#lose(reason || `the connection closed with code ${code}`, REFUSALS[code])
     socket.onmessage = (/** @type {MessageEvent} */ { data }) => {
       // The connection has lasted for a heartbeat.
       if (unanswered > 0) this.#pause = FIRST_PAUSE
@@ -80,6 +105,11 @@ export class Announcements {
     this.close()
     this.#timer = setTimeout(() => this.#connect(), this.#pause)
     this.#pause = Math.min(2 * this.#pause, LONGEST_PAUSE)
-    this.#listener.lost(fail(code, `serveRooms() gets no rooms from the relay at ${place(this.#settings.url)}: ${why}`))
+    this.#listener.lost(
+      fail(
+        code,
+        `serveRooms() gets no rooms from the relay at ${place(this.#settings.url)}: ${why}`,
+      ),
+    )
   }
 }

@@ -1,11 +1,15 @@
-// Passes a room's committed state to the `mirror` hook: debounced, one call at a time, and again after a failure.
+// Passes a room's committed state to the `mirror` hook: debounced, one call at a time, and again
+// after a failure.
 import { backoff, runHook } from './runhook.js'
 
 export class Mirror {
   #settings
   #room
   #node
-  /** When the oldest change happened that no call has received. Whether the last judge has mirrored its own is unknown. */
+  /**
+   * When the oldest change happened that no call has received. Whether the last judge has mirrored
+   * its own is unknown.
+   */
   #changedAt = /** @type {number | undefined} */ (performance.now())
   /** @type {Promise<void> | undefined} */ #call
   /** @type {ReturnType<typeof setTimeout> | undefined} */ #timer
@@ -16,7 +20,11 @@ export class Mirror {
   #isStopped = false
   /** What the last call has received. @type {unknown} */ #state
 
-  /** @param {import('./settings.js').Settings} settings @param {string} room @param {any} node */
+  /**
+   * @param {import('./settings.js').Settings} settings
+   * @param {string} room
+   * @param {any} node
+   */
   constructor(settings, room, node) {
     this.#settings = settings
     this.#room = room
@@ -28,7 +36,10 @@ export class Mirror {
     node.on('status', () => this.#schedule())
   }
 
-  /** The relay has greeted the node. Earlier releases say nothing about the room. @param {{ offset: number, mirrored?: number }} [room] */
+  /**
+   * The relay has greeted the node. Earlier releases say nothing about the room.
+   * @param {{ offset: number, mirrored?: number }} [room]
+   */
   resume({ offset = 0, mirrored } = { offset: 0 }) {
     if (offset !== this.#offset) this.#changedAt ??= performance.now()
     if (offset !== this.#offset || this.#state === undefined) this.#mirrored = mirrored ?? undefined
@@ -41,7 +52,10 @@ export class Mirror {
     this.#isStopped = true
   }
 
-  /** Whether the hook has stored the node's current state. Subscribers may learn of a change only in the next task. */
+  /**
+   * Whether the hook has stored the node's current state. Subscribers may learn of a change only in
+   * the next task.
+   */
   get isCurrent() {
     return this.#changedAt === undefined && !this.#call && this.#state === this.#node.getState()
   }
@@ -49,7 +63,13 @@ export class Mirror {
   /** Whether this node is the one to call the hook, and has something new for it. */
   get isDue() {
     const { role, phase, hasState } = this.#node.status()
-    return this.#changedAt !== undefined && !this.#isStopped && role === 'judge' && phase === 'member' && hasState
+    return (
+      this.#changedAt !== undefined &&
+      !this.#isStopped &&
+      role === 'judge' &&
+      phase === 'member' &&
+      hasState
+    )
   }
 
   /** Calls the hook now if that is due. Never rejects. */
@@ -62,10 +82,18 @@ export class Mirror {
   async #store() {
     this.#changedAt = undefined
     try {
-      const [state, applied] = [this.#state = this.#node.getState(), this.#node.status().lastApplied]
+      const [state, applied] = [
+        (this.#state = this.#node.getState()),
+        this.#node.status().lastApplied,
+      ]
       // One more entry has made this node the judge.
       const isMirrored = applied - 1 === this.#mirrored
-      const context = { room: this.#room, state, index: this.#offset + applied, version: this.#settings.hello.version }
+      const context = {
+        room: this.#room,
+        state,
+        index: this.#offset + applied,
+        version: this.#settings.hello.version,
+      }
       await (isMirrored || runHook(this.#settings, 'mirror', context))
       this.#failures = 0
     } catch (/** @type {any} */ error) {
@@ -81,7 +109,10 @@ export class Mirror {
     clearTimeout(this.#timer)
     if (this.#changedAt === undefined || this.#call) return
     const { debounce, maxDebounce } = this.#settings
-    const delay = this.#failures > 0 ? backoff(this.#failures) : Math.min(debounce, this.#changedAt + maxDebounce - performance.now())
+    const delay =
+      this.#failures > 0
+        ? backoff(this.#failures)
+        : Math.min(debounce, this.#changedAt + maxDebounce - performance.now())
     // Not reset once it is due, or constant changes could postpone it for ever.
     if (delay <= 0) setImmediate(() => this.#call || this.flush())
     else this.#timer = setTimeout(() => this.flush(), delay).unref()

@@ -13,12 +13,22 @@ export const backoff = (/** @type {number} */ failures) => Math.min(250 * 2 ** f
 export const runHook = async (settings, name, context) => {
   const controller = new AbortController()
   const { signal } = controller
-  const aborted = new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
-  const timer = setTimeout(() => controller.abort(fail('TIMEOUT', `it took over ${settings.hookTimeout} ms: see \`hookTimeout\``)), settings.hookTimeout)
+  const aborted = new Promise((_, reject) =>
+    signal.addEventListener('abort', () => reject(signal.reason)),
+  )
+  const timer = setTimeout(
+    () =>
+      controller.abort(
+        fail('TIMEOUT', `it took over ${settings.hookTimeout} ms: see \`hookTimeout\``),
+      ),
+    settings.hookTimeout,
+  )
   try {
     return await Promise.race([settings[name]?.call(undefined, { ...context, signal }), aborted])
   } catch (/** @type {any} */ cause) {
-    throw Object.assign(fail('HOOK_FAILED', `\`${name}\` failed: ${cause?.message ?? cause}`), { cause })
+    throw Object.assign(fail('HOOK_FAILED', `\`${name}\` failed: ${cause?.message ?? cause}`), {
+      cause,
+    })
   } finally {
     clearTimeout(timer)
   }

@@ -1,4 +1,5 @@
-// One room of a service: seeds it, runs its node, and retries after a failure for as long as somebody waits.
+// One room of a service: seeds it, runs its node, and retries after a failure for as long as
+// somebody waits.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff, runHook } from './runhook.js'
 import { NO_JUDGE, Visit } from './visit.js'
@@ -6,11 +7,15 @@ import { NO_JUDGE, Visit } from './visit.js'
 /** @import { Outcome } from './visit.js' */
 /**
  * @typedef {object} Host
- * @property {() => Promise<void>} beforeSeed Rejects while the room's deletion has not been handled.
+ * @property {() => Promise<void>} beforeSeed Rejects while the room's deletion has not been
+ *   handled.
  * @property {(code: string, message: string) => void} tellGuests
  */
 
-/** The relay repeats announcements at least every 8 s. After this long without one, in ms, nobody is waiting. */
+/**
+ * The relay repeats announcements at least every 8 s. After this long without one, in ms, nobody is
+ * waiting.
+ */
 const ABANDONED = 20_000
 
 export class ServedRoom {
@@ -27,13 +32,21 @@ export class ServedRoom {
   /** The relay has asked while the room was closing, so it must be opened again. */
   isWanted = false
 
-  /** @param {import('./settings.js').Settings} settings @param {string} name @param {boolean} isNew @param {Host} host */
+  /**
+   * @param {import('./settings.js').Settings} settings
+   * @param {string} name
+   * @param {boolean} isNew
+   * @param {Host} host
+   */
   constructor(settings, name, isNew, host) {
     this.#settings = settings
     this.#name = name
     this.#needsSeed = isNew
     this.#host = host
-    /** Resolves when the room is closed: with what its judge has done, or with whether the service has failed. */
+    /**
+     * Resolves when the room is closed: with what its judge has done, or with whether the service
+     * has failed.
+     */
     this.closed = this.#run()
   }
 
@@ -44,7 +57,10 @@ export class ServedRoom {
     this.#tellGuests()
   }
 
-  /** Leaves an idle room, whether or not its hooks succeed. The relay opens it again for what is left. */
+  /**
+   * Leaves an idle room, whether or not its hooks succeed. The relay opens it again for what is
+   * left.
+   */
   async release() {
     if (this.#isReleasing) return
     const { announcedAt } = this
@@ -65,7 +81,10 @@ export class ServedRoom {
   #tellGuests() {
     if (!this.#failure) return
     const { code } = this.#failure
-    this.#host.tellGuests(code === 'MIGRATION_FAILED' ? code : 'NO_JUDGE', `${NO_JUDGE} (${code}), and performs wait until it can: see the server's log`)
+    this.#host.tellGuests(
+      code === 'MIGRATION_FAILED' ? code : 'NO_JUDGE',
+      `${NO_JUDGE} (${code}), and performs wait until it can: see the server's log`,
+    )
   }
 
   /** @returns {Promise<Outcome | { hasFailed: boolean } | undefined>} */
@@ -89,21 +108,26 @@ export class ServedRoom {
     return { hasFailed: true }
   }
 
-  /** Runs a node until the room is released or the node stops. @returns {Promise<Outcome | undefined>} */
+  /**
+   * Runs a node until the room is released or the node stops.
+   * @returns {Promise<Outcome | undefined>}
+   */
   async #serve() {
     const settings = this.#settings
     const { signal } = this.#stop
     if (this.#needsSeed && settings.seed) await this.#host.beforeSeed()
-    let seeded = this.#needsSeed ? { state: await runHook(settings, 'seed', { room: this.#name }) } : undefined
+    let seeded = this.#needsSeed
+      ? { state: await runHook(settings, 'seed', { room: this.#name }) }
+      : undefined
     if (signal.aborted) return undefined
     this.#needsSeed = false
-    // The log can also turn out to be empty later, such as after a reset. Founding it without a fresh seed would
-    // make `mirror` overwrite the app's data.
-    const visit = this.#visit = new Visit(settings, this.#name, () => {
+    // The log can also turn out to be empty later, such as after a reset. Founding it without a
+    // fresh seed would make `mirror` overwrite the app's data.
+    const visit = (this.#visit = new Visit(settings, this.#name, () => {
       this.#needsSeed = !seeded && Boolean(settings.seed)
       if (this.#needsSeed) throw new Error('the room needs its seed')
       return seeded?.state
-    })
+    }))
     const { node } = visit
     node.subscribe(() => (seeded &&= node.status().hasState ? undefined : seeded))
     try {

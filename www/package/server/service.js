@@ -5,7 +5,10 @@ import { runHook } from './runhook.js'
 import { ServedRoom } from './servedroom.js'
 import { readSettings } from './settings.js'
 
-/** So many rooms without users are worked on at once, so that failing or slow hooks leave connections and memory to users. */
+/**
+ * So many rooms without users are worked on at once, so that failing or slow hooks leave
+ * connections and memory to users.
+ */
 const MAX_JOBS = 100
 /** The first and the longest time until a room whose work has failed is opened again, in ms. */
 const RETRIES = [1_000, 300_000]
@@ -15,26 +18,44 @@ export class Service {
   #announcements
   /** @type {Map<string, ServedRoom>} */
   #rooms = new Map()
-  /** The rooms that are due, and wait for one of the jobs. @type {Set<string>} */
+  /**
+   * The rooms that are due, and wait for one of the jobs.
+   * @type {Set<string>}
+   */
   #due = new Set()
   /** @type {Set<Promise<void>>} */
   #jobs = new Set()
-  /** The deletions for which `onDelete` has not succeeded yet. @type {Map<string, { index: number, call?: Promise<void> }>} */
+  /**
+   * The deletions for which `onDelete` has not succeeded yet.
+   * @type {Map<string, { index: number, call?: Promise<void> }>}
+   */
   #deletions = new Map()
-  /** How often in a row each room's work has failed. @type {Map<string, number>} */
+  /**
+   * How often in a row each room's work has failed.
+   * @type {Map<string, number>}
+   */
   #failures = new Map()
-  /** Settles `ready`; unset afterwards. @type {{ resolve(): void, reject(error: Error): void } | undefined} */
+  /**
+   * Settles `ready`; unset afterwards.
+   * @type {{ resolve(): void, reject(error: Error): void } | undefined}
+   */
   #starting
   /** @type {Promise<void> | undefined} */ #closing
   /** The last connection error, which is not reported again during an outage. */
   #outage = ''
 
-  /** @param {(options: any) => any} conflux @param {unknown} options */
+  /**
+   * @param {(options: any) => any} conflux
+   * @param {unknown} options
+   */
   constructor(conflux, options) {
     this.#settings = readSettings(conflux, options)
     /** @type {Promise<void>} */
     this.ready = new Promise((resolve, reject) => (this.#starting = { resolve, reject }))
-    this.#announcements = new Announcements(this.#settings, { message: (it) => this.#receive(it), lost: (error) => this.#lose(error) })
+    this.#announcements = new Announcements(this.#settings, {
+      message: (it) => this.#receive(it),
+      lost: (error) => this.#lose(error),
+    })
   }
 
   get rooms() {
@@ -50,7 +71,10 @@ export class Service {
     this.#starting?.reject(fail('CLOSED', 'the service is closed'))
     this.#announcements.send({ draining: true })
     this.#due.clear()
-    await Promise.allSettled([...[...this.#rooms.values()].map((room) => room.close()), ...this.#jobs])
+    await Promise.allSettled([
+      ...[...this.#rooms.values()].map((room) => room.close()),
+      ...this.#jobs,
+    ])
     this.#announcements.close()
   }
 
@@ -60,10 +84,12 @@ export class Service {
     this.#outage = ''
     if (this.#closing) return
     if (leave) this.#rooms.get(leave.room)?.release()
-    // Rejects only after a crash of the core. That is left unhandled, because the process must restart.
+    // Rejects only after a crash of the core. That is left unhandled, because the process must
+    // restart.
     if (join && !this.#rooms.has(join.room)) this.#serve(join.room, join.isNew)
     if (join) this.#rooms.get(join.room)?.announce()
-    if (deleted && this.#deletions.get(deleted.room)?.index !== deleted.index) this.#deletions.set(deleted.room, { index: deleted.index })
+    if (deleted && this.#deletions.get(deleted.room)?.index !== deleted.index)
+      this.#deletions.set(deleted.room, { index: deleted.index })
     const due = wake ?? deleted
     if (due) this.#due.add(due.room)
     this.#startJobs()
@@ -97,17 +123,26 @@ export class Service {
     return room.announcedAt === -Infinity ? served : undefined
   }
 
-  /** Runs `onDelete` if that is pending, one call at a time. @param {string} room */
+  /**
+   * Runs `onDelete` if that is pending, one call at a time.
+   * @param {string} room
+   */
   async #handleDeletion(room) {
     const deletion = this.#deletions.get(room)
     if (!deletion) return
-    await (deletion.call ??= runHook(this.#settings, 'onDelete', { room, index: deletion.index }).finally(() => (deletion.call = undefined)))
+    await (deletion.call ??= runHook(this.#settings, 'onDelete', {
+      room,
+      index: deletion.index,
+    }).finally(() => (deletion.call = undefined)))
     if (this.#deletions.get(room) === deletion) this.#deletions.delete(room)
     this.#failures.delete(room)
     this.#report(room, { deleted: deletion.index })
   }
 
-  /** @param {string} name @param {boolean} isNew */
+  /**
+   * @param {string} name
+   * @param {boolean} isNew
+   */
   async #serve(name, isNew) {
     const room = new ServedRoom(this.#settings, name, isNew, {
       beforeSeed: () => this.#handleDeletion(name),
@@ -120,12 +155,18 @@ export class Service {
     if (outcome && 'index' in outcome) {
       const wake = retry === undefined ? outcome.wake : Math.min(retry, outcome.wake ?? Infinity)
       // Relays of earlier releases read only `mirrored`.
-      this.#announcements.send({ report: [name, { left: { ...outcome, wake } }], ...(outcome.isMirrored && { mirrored: [name, outcome.index] }) })
+      this.#announcements.send({
+        report: [name, { left: { ...outcome, wake } }],
+        ...(outcome.isMirrored && { mirrored: [name, outcome.index] }),
+      })
     } else if (retry) this.#report(name, { retry })
     if (room.isWanted) this.#receive({ join: { room: name, isNew: false } })
   }
 
-  /** @param {string} name @param {object} news */
+  /**
+   * @param {string} name
+   * @param {object} news
+   */
   #report(name, news) {
     this.#announcements.send({ report: [name, news] })
   }

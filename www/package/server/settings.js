@@ -9,11 +9,38 @@ import { Watchdog } from './watchdog.js'
 /** @typedef {ReturnType<typeof readSettings>} Settings */
 
 /** The options that each room's node gets. */
-const NODE_OPTIONS = ['methods', 'reduce', 'version', 'migrate', 'migrateAction', 'migratePerform', 'serialize', 'deserialize', 'maxActionBytes']
+const NODE_OPTIONS = [
+  'methods',
+  'reduce',
+  'version',
+  'migrate',
+  'migrateAction',
+  'migratePerform',
+  'serialize',
+  'deserialize',
+  'maxActionBytes',
+]
 const HOOKS = ['seed', 'mirror', 'onOpen', 'onDelete', 'onError']
 /** Defaults, in ms. */
-const TIMES = { idleTimeout: 10_000, debounce: 2_000, maxDebounce: 10_000, hookTimeout: 30_000, methodTimeout: 10_000 }
-const KNOWN = ['url', 'rooms', 'key', 'kid', 'audience', 'issuer', 'WebSocket', ...NODE_OPTIONS, ...HOOKS, ...Object.keys(TIMES)]
+const TIMES = {
+  idleTimeout: 10_000,
+  debounce: 2_000,
+  maxDebounce: 10_000,
+  hookTimeout: 30_000,
+  methodTimeout: 10_000,
+}
+const KNOWN = [
+  'url',
+  'rooms',
+  'key',
+  'kid',
+  'audience',
+  'issuer',
+  'WebSocket',
+  ...NODE_OPTIONS,
+  ...HOOKS,
+  ...Object.keys(TIMES),
+]
 
 /** @param {any} options */
 const check = (options) => {
@@ -21,57 +48,116 @@ const check = (options) => {
     if (isMissing(options?.[name])) throw invalid(`\`${name}\` is required`)
   }
   for (const [name, value] of Object.entries(options).filter(([, value]) => value !== undefined)) {
-    if (!KNOWN.includes(name)) throw invalid(`serveRooms() has no option \`${name}\`; it has ${KNOWN.join(', ')}`)
+    if (!KNOWN.includes(name))
+      throw invalid(`serveRooms() has no option \`${name}\`; it has ${KNOWN.join(', ')}`)
     if (HOOKS.includes(name)) checkFunction(name, value)
     if (name in TIMES && !(Number.isInteger(value) && value >= 0 && value < 2 ** 31)) {
       throw invalid(`\`${name}\` must be a whole number of milliseconds, and is ${describe(value)}`)
     }
   }
   const { url, rooms } = options
-  if (!/^wss?:[^#]+$/.test(url) || !URL.canParse(url)) throw invalid(`\`url\` must look like wss://example.org/ws, and is ${describe(url)}`)
+  if (!/^wss?:[^#]+$/.test(url) || !URL.canParse(url))
+    throw invalid(`\`url\` must look like wss://example.org/ws, and is ${describe(url)}`)
   if (typeof rooms !== 'string' || rooms === '' || rooms.slice(0, -1).includes('*')) {
-    throw invalid(`\`rooms\` must be a room's name or a prefix followed by *, such as "doc-*", and is ${describe(rooms)}`)
+    throw invalid(
+      `\`rooms\` must be a room's name or a prefix followed by *, such as "doc-*", and is ${describe(rooms)}`,
+    )
   }
 }
 
 /** @type {(error: Error, room?: string) => void} */
-const log = (error, room) => console.error('%s', `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`, error.cause ?? '')
+const log = (error, room) =>
+  console.error(
+    '%s',
+    `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`,
+    error.cause ?? '',
+  )
 
-/** @param {(options: any) => any} conflux @param {any} options */
+/**
+ * @param {(options: any) => any} conflux
+ * @param {any} options
+ */
 export const readSettings = (conflux, options) => {
   check(options)
-  const { rooms, key, kid, audience, issuer, seed, mirror, onOpen, onDelete, onError = log, WebSocket = globalThis.WebSocket } = options
+  const {
+    rooms,
+    key,
+    kid,
+    audience,
+    issuer,
+    seed,
+    mirror,
+    onOpen,
+    onDelete,
+    onError = log,
+    WebSocket = globalThis.WebSocket,
+  } = options
   if (typeof WebSocket !== 'function') {
-    throw fail('UNSUPPORTED', 'this version of Node.js has no WebSocket: install the package ws, and pass its class as the option `WebSocket`')
+    throw fail(
+      'UNSUPPORTED',
+      'this version of Node.js has no WebSocket: install the package ws, and pass its class as the option `WebSocket`',
+    )
   }
-  const times = /** @type {typeof TIMES} */ (Object.fromEntries(Object.entries(TIMES).map(([name, ms]) => [name, options[name] ?? ms])))
+  const times = /** @type {typeof TIMES} */ (
+    Object.fromEntries(Object.entries(TIMES).map(([name, ms]) => [name, options[name] ?? ms]))
+  )
   const prefix = rooms.endsWith('*') ? rooms.slice(0, -1) : undefined
   const scope = prefix === undefined ? { room: rooms } : { roomPrefix: prefix }
-  const token = () => signToken({ key: typeof key === 'function' ? key() : key, kid, audience, issuer, sub: 'conflux-service', role: 'judge', ...scope })
+  const token = () =>
+    signToken({
+      key: typeof key === 'function' ? key() : key,
+      kid,
+      audience,
+      issuer,
+      sub: 'conflux-service',
+      role: 'judge',
+      ...scope,
+    })
   const app = Object.fromEntries(NODE_OPTIONS.map((name) => [name, options[name]]))
   // A bad key or reducer fails here instead of in the first room.
   token()
   conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
   /** @type {typeof log} */
-  const report = (error, room) => void (async () => onError(error, room))().catch((cause) => log(new Error(`onError failed on: ${error.message}`, { cause }), room))
+  const report = (error, room) =>
+    void (async () => onError(error, room))().catch((cause) =>
+      log(new Error(`onError failed on: ${error.message}`, { cause }), room),
+    )
   const [watchdog, reportBug] = [new Watchdog(times.methodTimeout), throttle(report)]
   const url = new URL(options.url)
   url.pathname = url.pathname.replace(/\/+$/, '')
   const address = url.href
   url.searchParams.set('service', '1')
   return {
-    ...times, seed, mirror, onOpen, onDelete, token, WebSocket, report,
+    ...times,
+    seed,
+    mirror,
+    onOpen,
+    onDelete,
+    token,
+    WebSocket,
+    report,
     url: address,
-    hello: { version: app.version ?? 1, idleTimeout: times.idleTimeout, seeds: Boolean(seed), mirrors: Boolean(mirror), opens: Boolean(onOpen), wakes: true },
+    hello: {
+      version: app.version ?? 1,
+      idleTimeout: times.idleTimeout,
+      seeds: Boolean(seed),
+      mirrors: Boolean(mirror),
+      opens: Boolean(onOpen),
+      wakes: true,
+    },
     /**
      * Creates a room's node. `found` supplies the first state of a room that has none.
      * @type {(room: string, hooks: { found(): unknown, greeted(greeting: object): void, taint(error?: Error): void }) => any}
      */
-    join: (room, { taint, ...hooks }) => conflux({
-      ...app,
-      ...watchdog.wrap(/** @type {any} */ (app), { taint, report: (error) => queueMicrotask(() => reportBug(error, room)) }),
-      channel: { name: 'websocket', url: url.href, room, token, WebSocket },
-      [Symbol.for('conflux.hooks')]: hooks,
-    }),
+    join: (room, { taint, ...hooks }) =>
+      conflux({
+        ...app,
+        ...watchdog.wrap(/** @type {any} */ (app), {
+          taint,
+          report: (error) => queueMicrotask(() => reportBug(error, room)),
+        }),
+        channel: { name: 'websocket', url: url.href, room, token, WebSocket },
+        [Symbol.for('conflux.hooks')]: hooks,
+      }),
   }
 }

@@ -7,11 +7,18 @@ import { readSigningKey } from './signingkey.js'
 
 const isString = (/** @type {unknown} */ value) => typeof value === 'string'
 const isName = (/** @type {unknown} */ value) => isString(value) && value !== ''
-const isObject = (/** @type {unknown} */ value) => typeof value === 'object' && value !== null && !Array.isArray(value)
+const isObject = (/** @type {unknown} */ value) =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** What each option other than `key` must be. @type {Record<string, [string, (value: any) => boolean]>} */
+/**
+ * What each option other than `key` must be.
+ * @type {Record<string, [string, (value: any) => boolean]>}
+ */
 const OPTIONS = {
-  sub: ['a non-empty string or an integer', (value) => isName(value) || Number.isSafeInteger(value)],
+  sub: [
+    'a non-empty string or an integer',
+    (value) => isName(value) || Number.isSafeInteger(value),
+  ],
   role: ['"read", "write" or "judge"', (value) => ['read', 'write', 'judge'].includes(value)],
   room: ['a non-empty string', isName],
   roomPrefix: ['a string', isString],
@@ -28,19 +35,31 @@ const RESERVED = ['sub', 'role', 'room', 'roomPrefix', 'name', 'iat', 'exp', 'au
 /** @param {api.TokenOptions} options */
 const check = (options) => {
   // Only the type is named, because a misplaced argument is probably the key.
-  if (!isObject(options) || ArrayBuffer.isView(options)) throw badArgument('signToken', 'one object with `key`, `sub`, `role` and `room`', typeof options)
+  if (!isObject(options) || ArrayBuffer.isView(options))
+    throw badArgument(
+      'signToken',
+      'one object with `key`, `sub`, `role` and `room`',
+      typeof options,
+    )
   for (const [name, value] of Object.entries(options)) {
     if (name === 'key' || value === undefined) continue
-    if (!Object.hasOwn(OPTIONS, name)) throw invalid(`\`${name}\` is not an option of signToken(): put your own claims in \`claims\``)
+    if (!Object.hasOwn(OPTIONS, name))
+      throw invalid(
+        `\`${name}\` is not an option of signToken(): put your own claims in \`claims\``,
+      )
     const [expected, isValid] = OPTIONS[name]
     if (!isValid(value)) throw invalid(`\`${name}\` must be ${expected}, and is ${describe(value)}`)
   }
   const { sub, role, room, roomPrefix, claims = {} } = options
   if (sub === undefined) throw invalid('`sub` is required')
   if (role === undefined) throw invalid('`role` is required')
-  if ((room === undefined) === (roomPrefix === undefined)) throw invalid('exactly one of `room` and `roomPrefix` is required')
+  if ((room === undefined) === (roomPrefix === undefined))
+    throw invalid('exactly one of `room` and `roomPrefix` is required')
   const reserved = RESERVED.find((name) => Object.hasOwn(claims, name))
-  if (reserved) throw invalid(`\`claims\` must not contain \`${reserved}\`, which signToken() sets from its options`)
+  if (reserved)
+    throw invalid(
+      `\`claims\` must not contain \`${reserved}\`, which signToken() sets from its options`,
+    )
   try {
     JSON.stringify(claims)
   } catch (error) {
@@ -48,19 +67,45 @@ const check = (options) => {
   }
 }
 
-const encode = (/** @type {object} */ part) => Buffer.from(JSON.stringify(part)).toString('base64url')
+const encode = (/** @type {object} */ part) =>
+  Buffer.from(JSON.stringify(part)).toString('base64url')
 
 /** @type {typeof api.signToken} */
 export const signToken = (options) => {
   check(options)
-  const { sub, role, room, roomPrefix, name, expiresIn = 600, audience: aud, issuer: iss, claims } = options
+  const {
+    sub,
+    role,
+    room,
+    roomPrefix,
+    name,
+    expiresIn = 600,
+    audience: aud,
+    issuer: iss,
+    claims,
+  } = options
   const { key, alg, kid } = readSigningKey(options.key, options.kid)
   // Not rounded, so that a token signed just after a revocation is later than it.
   const iat = Date.now() / 1000
-  const payload = { ...claims, sub: String(sub), role, room, roomPrefix, name, aud, iss, iat, exp: iat + expiresIn }
+  const payload = {
+    ...claims,
+    sub: String(sub),
+    role,
+    room,
+    roomPrefix,
+    name,
+    aud,
+    iss,
+    iat,
+    exp: iat + expiresIn,
+  }
   const message = `${encode({ alg, typ: 'JWT', kid })}.${encode(payload)}`
-  const signature = alg === 'HS256'
-    ? createHmac('sha256', key).update(message).digest()
-    : sign(alg === 'EdDSA' ? null : 'sha256', Buffer.from(message), { key, dsaEncoding: 'ieee-p1363' })
+  const signature =
+    alg === 'HS256'
+      ? createHmac('sha256', key).update(message).digest()
+      : sign(alg === 'EdDSA' ? null : 'sha256', Buffer.from(message), {
+          key,
+          dsaEncoding: 'ieee-p1363',
+        })
   return `${message}.${signature.toString('base64url')}`
 }

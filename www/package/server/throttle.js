@@ -5,7 +5,8 @@ const WINDOW = 10_000
 const MAX_REPORTS = 20
 
 /**
- * Passes each error of a room on once in ten seconds, and twenty at most. The next one says how many were left out.
+ * Passes each error of a room on once in ten seconds, and twenty at most. The next one says how
+ * many were left out.
  * @param {(error: Error, room: string) => void} report
  * @returns {typeof report}
  */

@@ -16,18 +16,36 @@ const CATCH_UP = 5_000
 /** Errors from which a node recovers by itself. After any other, it is replaced. */
 const TRANSIENT = ['RELAY', 'UNAUTHORIZED', 'FORBIDDEN', 'EXPIRED', 'ROOM_ROLLED_BACK']
 
-/** Resolves with whether the promise has settled in time. @param {Promise<unknown>} promise @param {number} ms */
+/**
+ * Resolves with whether the promise has settled in time.
+ * @param {Promise<unknown>} promise
+ * @param {number} ms
+ */
 const within = async (promise, ms) => {
   const timer = new AbortController()
-  const late = sleep(Math.max(0, ms), false, { signal: timer.signal, ref: false }).catch(() => false)
-  return Promise.race([promise.then(() => true, () => true), late]).finally(() => timer.abort())
+  const late = sleep(Math.max(0, ms), false, { signal: timer.signal, ref: false }).catch(
+    () => false,
+  )
+  return Promise.race([
+    promise.then(
+      () => true,
+      () => true,
+    ),
+    late,
+  ]).finally(() => timer.abort())
 }
 
-/** In a new room, a judge is ready before it has committed the first state. @param {any} node */
+/**
+ * In a new room, a judge is ready before it has committed the first state.
+ * @param {any} node
+ */
 const whenLoaded = async (node) => {
   await node.ready
   const isLoaded = (/** @type {any} */ { hasState, leaderId }) => hasState && leaderId !== null
-  if (!isLoaded(node.status())) await new Promise((resolve) => node.on('status', (/** @type {any} */ status) => isLoaded(status) && resolve(undefined)))
+  if (!isLoaded(node.status()))
+    await new Promise((resolve) =>
+      node.on('status', (/** @type {any} */ status) => isLoaded(status) && resolve(undefined)),
+    )
 }
 
 export class Visit {
@@ -37,28 +55,42 @@ export class Visit {
   /** Resolves when `onOpen` has ended. */
   #opened
   #hasOpened = false
-  /** Rejects when the node cannot judge any more, and resolves when it must be replaced. @type {Promise<void>} */
+  /**
+   * Rejects when the node cannot judge any more, and resolves when it must be replaced.
+   * @type {Promise<void>}
+   */
   ended
 
-  /** @param {import('./settings.js').Settings} settings @param {string} room @param {() => unknown} found Supplies the state of an empty room. */
+  /**
+   * @param {import('./settings.js').Settings} settings
+   * @param {string} room
+   * @param {() => unknown} found Supplies the state of an empty room.
+   */
   constructor(settings, room, found) {
     const report = (/** @type {Error} */ error) => settings.report(error, room)
     /** @type {(error?: Error) => void} */
     let end = () => {}
-    // The node must send nothing more, not even the checksum of its state. The next one rejects the perform.
+    // The node must send nothing more, not even the checksum of its state. The next one rejects the
+    // perform.
     const taint = (/** @type {Error | undefined} */ error) => {
       this.#mirror?.stop()
       this.node.simulate({ isolated: true })
       end(error)
     }
-    const node = this.node = settings.join(room, { found, taint, greeted: (/** @type {any} */ greeting) => this.#mirror?.resume(greeting.room) })
+    const node = (this.node = settings.join(room, {
+      found,
+      taint,
+      greeted: (/** @type {any} */ greeting) => this.#mirror?.resume(greeting.room),
+    }))
     this.#settings = settings
     this.#room = room
     /** @type {Mirror | undefined} */
     this.#mirror = settings.mirror && new Mirror(settings, room, node)
     this.ended = new Promise((resolve, reject) => {
       end = (error) => (error ? reject(error) : resolve())
-      node.on('outdated', (/** @type {number} */ version) => reject(fail('OUTDATED', `the room has app version ${version}: update this service`)))
+      node.on('outdated', (/** @type {number} */ version) =>
+        reject(fail('OUTDATED', `the room has app version ${version}: update this service`)),
+      )
       node.on('error', (/** @type {any} */ error) => {
         // Another service has failed, and tells the guests.
         if (node.status().phase === 'member' && error.message.startsWith(NO_JUDGE)) return
@@ -67,38 +99,70 @@ export class Visit {
       })
     })
     node.on('divergence', (/** @type {any} */ { code, message }) => report(fail(code, message)))
-    const open = () => runHook(settings, 'onOpen', { room, node }).then(() => (this.#hasOpened = true), report)
+    const open = () =>
+      runHook(settings, 'onOpen', { room, node }).then(() => (this.#hasOpened = true), report)
     this.#opened = whenLoaded(node).then(open, () => {})
   }
 
-  /** Those of `runEffects`. @returns {Runner[]} */
+  /**
+   * Those of `runEffects`.
+   * @returns {Runner[]}
+   */
   get #runners() {
     return [...contextOf(this.node).effects]
   }
 
-  /** Finishes what can be finished now. Never rejects. @param {boolean} waits Whether effects that are running get time to end. */
+  /**
+   * Finishes what can be finished now. Never rejects.
+   * @param {boolean} waits Whether effects that are running get time to end.
+   */
   async finish(waits) {
     const { hookTimeout } = this.#settings
     if (waits) await within(this.#opened, hookTimeout)
     // A user may already have the acknowledgement of an action that is not applied here yet.
     await within(this.node.read(), CATCH_UP)
     const deadline = performance.now() + hookTimeout
-    for (let attempts; waits && (attempts = this.#runners.flatMap((runner) => runner.attempts())).length > 0;) {
+    for (
+      let attempts;
+      waits && (attempts = this.#runners.flatMap((runner) => runner.attempts())).length > 0;
+    ) {
       if (await within(Promise.all(attempts), deadline - performance.now())) continue
-      this.#settings.report(fail('HOOK_FAILED', `an effect took over ${hookTimeout} ms in an idle room, and is run again later: see \`hookTimeout\``), this.#room)
+      this.#settings.report(
+        fail(
+          'HOOK_FAILED',
+          `an effect took over ${hookTimeout} ms in an idle room, and is run again later: see \`hookTimeout\``,
+        ),
+        this.#room,
+      )
       break
     }
     await this.#mirror?.flush()
   }
 
-  /** Only the judge knows what has been done. @returns {Outcome | undefined} */
+  /**
+   * Only the judge knows what has been done.
+   * @returns {Outcome | undefined}
+   */
   outcome() {
     const { role, hasState, lastApplied: index, term: epoch } = this.node.status()
     if (role !== 'judge' || !hasState) return undefined
     const times = this.#runners.flatMap((runner) => runner.next() ?? [])
-    const [isMirrored, wake] = [Boolean(this.#mirror?.isCurrent), times.length > 0 ? Math.ceil(Math.min(...times)) : undefined]
-    const hasFailed = !this.#hasOpened || (Boolean(this.#mirror) && !isMirrored) || this.#runners.some((runner) => runner.isBehind())
-    return { index, epoch, isMirrored, hasRunEffects: Boolean(this.#settings.onOpen) && this.#hasOpened, wake, hasFailed }
+    const [isMirrored, wake] = [
+      Boolean(this.#mirror?.isCurrent),
+      times.length > 0 ? Math.ceil(Math.min(...times)) : undefined,
+    ]
+    const hasFailed =
+      !this.#hasOpened ||
+      (Boolean(this.#mirror) && !isMirrored) ||
+      this.#runners.some((runner) => runner.isBehind())
+    return {
+      index,
+      epoch,
+      isMirrored,
+      hasRunEffects: Boolean(this.#settings.onOpen) && this.#hasOpened,
+      wake,
+      hasFailed,
+    }
   }
 }
 

@@ -1,7 +1,9 @@
-// Runs the app's methods and reducer for `serveRooms`. All rooms share one thread, so code that does not return is interrupted.
+// Runs the app's methods and reducer for `serveRooms`. All rooms share one thread, so code that
+// does not return is interrupted.
 //
-// An interruption skips every frame inside the guard, and would leave the core borrowed for good. So nothing in the guard may enter
-// WebAssembly: a method gets its values up front. That also keeps a stack overflow in JavaScript, where it only fails its perform.
+// An interruption skips every frame inside the guard, and would leave the core borrowed for good.
+// So nothing in the guard may enter WebAssembly: a method gets its values up front. That also keeps
+// a stack overflow in JavaScript, where it only fails its perform.
 import vm from 'node:vm'
 import { fail } from '../common/errors.js'
 
@@ -18,13 +20,18 @@ const script = new vm.Script('run()')
 /**
  * @typedef {object} Listener
  * @property {(error: Error) => void} report
- * @property {(error?: Error) => void} taint The reducer was interrupted, and may have left its state half changed. Gets the error if
- *   the action is committed, so that reloading the room does not help.
+ * @property {(error?: Error) => void} taint The reducer was interrupted, and may have left its
+ *   state half changed. Gets the error if the action is committed, so that reloading the room does
+ *   not help.
  */
 
 export class Watchdog {
   #timeout
-  /** A perform is sent again if its judge was replaced meanwhile, and must not block this process twice. @type {Map<string, Error>} */
+  /**
+   * A perform is sent again if its judge was replaced meanwhile, and must not block this process
+   * twice.
+   * @type {Map<string, Error>}
+   */
   #interrupted = new Map()
 
   /** @param {number} timeout In ms; 0 for none. */
@@ -32,11 +39,20 @@ export class Watchdog {
     this.#timeout = timeout
   }
 
-  /** The `methods` and `reduce` of one room's node. @param {{ methods: Record<string, Function>, reduce: Function }} app @param {Listener} listener */
+  /**
+   * The `methods` and `reduce` of one room's node.
+   * @param {{ methods: Record<string, Function>, reduce: Function }} app
+   * @param {Listener} listener
+   */
   wrap({ methods, reduce }, { report, taint }) {
-    /** The perform that was judged last, until its action is reduced. @type {string | undefined} */
+    /**
+     * The perform that was judged last, until its action is reduced.
+     * @type {string | undefined}
+     */
     let judged
-    /** @type {(what: string, code: string, id: string | undefined, run: () => unknown) => unknown} */
+    /**
+     * @type {(what: string, code: string, id: string | undefined, run: () => unknown) => unknown}
+     */
     const guarded = (what, code, id, run) => {
       if (id && this.#interrupted.has(id)) throw this.#interrupted.get(id)
       try {
@@ -45,11 +61,22 @@ export class Watchdog {
         return script.runInContext(sandbox, { timeout: this.#timeout, displayErrors: false })
       } catch (/** @type {any} */ error) {
         if (error?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') {
-          const isBug = !(error instanceof Error) || BUGS.some((kind) => error instanceof kind) || (code === 'REDUCER_FAILED' && !('code' in error))
-          if (isBug) report(Object.assign(fail(code, `${what} threw: ${error?.message ?? error}`), { cause: error }))
+          const isBug =
+            !(error instanceof Error) ||
+            BUGS.some((kind) => error instanceof kind) ||
+            (code === 'REDUCER_FAILED' && !('code' in error))
+          if (isBug)
+            report(
+              Object.assign(fail(code, `${what} threw: ${error?.message ?? error}`), {
+                cause: error,
+              }),
+            )
           throw error
         }
-        const timedOut = fail(code, `${what} did not return within ${this.#timeout} ms: see \`methodTimeout\``)
+        const timedOut = fail(
+          code,
+          `${what} did not return within ${this.#timeout} ms: see \`methodTimeout\``,
+        )
         if (id) {
           this.#remember(id, timedOut)
           report(timedOut)
@@ -61,13 +88,19 @@ export class Watchdog {
       }
     }
     /** @param {[string, Function]} entry */
-    const wrapMethod = ([name, method]) => [name, /** @this {any} @param {unknown[]} args */ function (...args) {
-      const self = isolate(this)
-      judged = undefined
-      const action = guarded(`the method \`${name}\``, 'METHOD_FAILED', self.performId, () => method.apply(self, args))
-      if (action !== undefined && action !== null && !(action instanceof Error)) judged = self.performId
-      return action
-    }]
+    const wrapMethod = ([name, method]) => [
+      name,
+      /** @this {any} @param {unknown[]} args */ function (...args) {
+        const self = isolate(this)
+        judged = undefined
+        const action = guarded(`the method \`${name}\``, 'METHOD_FAILED', self.performId, () =>
+          method.apply(self, args),
+        )
+        if (action !== undefined && action !== null && !(action instanceof Error))
+          judged = self.performId
+        return action
+      },
+    ]
     return {
       methods: Object.fromEntries(Object.entries(methods).map(wrapMethod)),
       reduce: (/** @type {unknown} */ state, /** @type {unknown} */ action) => {
@@ -78,21 +111,40 @@ export class Watchdog {
     }
   }
 
-  /** @param {string} id @param {Error} error */
+  /**
+   * @param {string} id
+   * @param {Error} error
+   */
   #remember(id, error) {
     this.#interrupted.set(id, error)
-    if (this.#interrupted.size > MAX_REMEMBERED) this.#interrupted.delete([...this.#interrupted.keys()][0])
+    if (this.#interrupted.size > MAX_REMEMBERED)
+      this.#interrupted.delete([...this.#interrupted.keys()][0])
   }
 }
 
-/** A method's `this`. Calls that need the core run once the method has returned. @param {any} node */
+/**
+ * A method's `this`. Calls that need the core run once the method has returned.
+ * @param {any} node
+ */
 const isolate = (node) => {
   const { performer, performId, now } = node
   const [state, provisional, status] = [node.getState(), node.getProvisionalState(), node.status()]
-  const values = { performer, performId, now, optimistic: false, getState: () => state, getProvisionalState: () => provisional, status: () => status }
+  const values = {
+    performer,
+    performId,
+    now,
+    optimistic: false,
+    getState: () => state,
+    getProvisionalState: () => provisional,
+    status: () => status,
+  }
   const ofNode = (/** @type {any} */ name) => {
     if (typeof node[name] !== 'function') return node[name]
-    return SAFE.includes(name) ? node[name].bind(node) : (/** @type {unknown[]} */ ...args) => Promise.resolve().then(() => node[name](...args))
+    return SAFE.includes(name)
+      ? node[name].bind(node)
+      : (/** @type {unknown[]} */ ...args) => Promise.resolve().then(() => node[name](...args))
   }
-  return new Proxy(values, { get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)) })
+  return new Proxy(values, {
+    get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)),
+  })
 }

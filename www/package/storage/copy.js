@@ -1,5 +1,5 @@
-// A copy of a room's log in the browser, with which a page shows the last state before it is connected.
-// It is labelled with its owner, and shown only to that user and until the next logout.
+// A copy of a room's log in the browser, with which a page shows the last state before it is
+// connected. It is labelled with its owner, and shown only to that user and until the next logout.
 import { ENDED, readLogin } from '../common/login.js'
 import { requestLock } from '../common/weblock.js'
 import { IndexedDbRecords } from './indexeddb.js'
@@ -9,19 +9,28 @@ import { IndexedDbRecords } from './indexeddb.js'
 
 export const COPY_PREFIX = 'conflux:room:'
 
-/** How long a guest that is connected waits for the copy of its room, in ms. The relay has everything, too. */
+/**
+ * How long a guest that is connected waits for the copy of its room, in ms. The relay has
+ * everything, too.
+ */
 const LONGEST_READ = 1_000
 
 /** Of all pages of the room one writes: the one that has the lock. */
 export class RoomCopy {
   #storage
   #core
-  /** Gives the lock back, once this page has it. @type {(() => void) | undefined} */
+  /**
+   * Gives the lock back, once this page has it.
+   * @type {(() => void) | undefined}
+   */
   #release
   #end = new AbortController()
   #written = Promise.resolve()
   #journals
-  /** The label under which this page has begun the stored copy. @type {string | undefined} */
+  /**
+   * The label under which this page has begun the stored copy.
+   * @type {string | undefined}
+   */
   #label
 
   /**
@@ -43,9 +52,13 @@ export class RoomCopy {
     this.#begin(name, isConnected)
   }
 
-  /** @param {string} name @param {() => boolean} isConnected */
+  /**
+   * @param {string} name
+   * @param {() => boolean} isConnected
+   */
   async #begin(name, isConnected) {
-    // Without the queued performs, a field would show older text, and the next keystroke would overwrite theirs.
+    // Without the queued performs, a field would show older text, and the next keystroke would
+    // overwrite theirs.
     if (this.#journals?.database) await this.#journals.opened
     const { signal } = this.#end
     /** @type {ReturnType<typeof setInterval> | undefined} */
@@ -54,7 +67,10 @@ export class RoomCopy {
       look = setInterval(() => (signal.aborted || isConnected()) && resolve(), LONGEST_READ)
     })
     // What cannot be read is of no use, and the relay has it.
-    const file = await Promise.race([this.#storage.read((label) => this.#mayShow(label)).catch(() => undefined), late])
+    const file = await Promise.race([
+      this.#storage.read((label) => this.#mayShow(label)).catch(() => undefined),
+      late,
+    ])
     clearInterval(look)
     this.#core.restored(file)
     const hold = () =>
@@ -86,7 +102,12 @@ export class RoomCopy {
     if (begins) this.#label = stamp && JSON.stringify(stamp)
     const label = this.#label
     // After a logout nothing is added to the copy until the next user's replaces it.
-    if (!this.#release || stamp?.login === ENDED || (label && JSON.parse(label).login !== stamp?.login)) return
+    if (
+      !this.#release ||
+      stamp?.login === ENDED ||
+      (label && JSON.parse(label).login !== stamp?.login)
+    )
+      return
     // After a write that failed there would be a gap, so the next one that counts begins anew.
     this.#written = begins
       ? this.#written.catch(() => {}).then(() => this.#storage.replace(bytes, label))
@@ -94,10 +115,15 @@ export class RoomCopy {
     this.#written.catch(() => {})
   }
 
-  /** The relay has refused this user, who must not see the room any more. @param {boolean} [isDeleted] Nobody must. */
+  /**
+   * The relay has refused this user, who must not see the room any more.
+   * @param {boolean} [isDeleted] Nobody must.
+   */
   refuse(isDeleted) {
     this.#core.forget()
-    const clear = async () => (isDeleted || await this.#storage.read((label) => this.#mayShow(label))) && this.#storage.clear()
+    const clear = async () =>
+      (isDeleted || (await this.#storage.read((label) => this.#mayShow(label)))) &&
+      this.#storage.clear()
     this.#written = this.#written.catch(() => {}).then(clear)
     this.#written.catch(() => {})
   }
@@ -114,7 +140,10 @@ export class RoomCopy {
     this.#storage.close()
   }
 
-  /** Deletes the copy. Other pages of the room end, because the next user of this browser must not see it. */
+  /**
+   * Deletes the copy. Other pages of the room end, because the next user of this browser must not
+   * see it.
+   */
   async remove() {
     await this.#storage.remove()
   }

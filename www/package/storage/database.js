@@ -1,6 +1,10 @@
-// A database of the browser (IndexedDB) that may fail, or not answer. Everything that is asked of one goes through here.
+// A database of the browser (IndexedDB) that may fail, or not answer. Everything that is asked of
+// one goes through here.
 
-/** After so many seconds without an answer the user is told, and after so many the request has failed. */
+/**
+ * After so many seconds without an answer the user is told, and after so many the request has
+ * failed.
+ */
 const BLOCKED_AFTER = 3
 const LONGEST = 10
 
@@ -24,11 +28,12 @@ export const done = (request) =>
   })
 
 /**
- * Waits for an answer of storage, but not for ever: some browsers forget a request. The seconds are counted by a timer,
- * because those in which the page stands still do not count.
+ * Waits for an answer of storage, but not for ever: some browsers forget a request. The seconds are
+ * counted by a timer, because those in which the page stands still do not count.
  * @template T
  * @param {Promise<T>} answer
- * @param {() => void} [blocked] Called when it takes long: perhaps a page that stands still is in the way.
+ * @param {() => void} [blocked] Called when it takes long: perhaps a page that stands still is in
+ *   the way.
  * @returns {Promise<T>}
  */
 export const within = (answer, blocked) =>
@@ -41,7 +46,8 @@ export const within = (answer, blocked) =>
       seconds += 1
       if (seconds === BLOCKED_AFTER) blocked?.()
       if (seconds < LONGEST) timer = setTimeout(tick, 1000)
-      else reject(new DOMException(`storage has not responded for ${LONGEST} seconds`, 'TimeoutError'))
+      else
+        reject(new DOMException(`storage has not responded for ${LONGEST} seconds`, 'TimeoutError'))
     }
     timer = setTimeout(tick, 1000)
   })
@@ -51,17 +57,24 @@ export const OVER = new Error('storage is closed')
 
 /** The names of the databases that start with `prefix`, without that prefix. */
 export const databaseNames = async (/** @type {string} */ prefix) =>
-  ((await indexedDB.databases?.()) ?? []).flatMap(({ name }) => (name?.startsWith(prefix) ? [name.slice(prefix.length)] : []))
+  ((await indexedDB.databases?.()) ?? []).flatMap(({ name }) =>
+    name?.startsWith(prefix) ? [name.slice(prefix.length)] : [],
+  )
 
 /** The database with the history of a cluster of tabs. */
 export const historyName = (/** @type {string} */ cluster) => `conflux-history:${cluster}`
 
-export const deleteDatabase = (/** @type {string} */ name) => within(done(indexedDB.deleteDatabase(name)))
+export const deleteDatabase = (/** @type {string} */ name) =>
+  within(done(indexedDB.deleteDatabase(name)))
 
 /** The keys that begin with a group's name, or with several parts. */
-const range = (/** @type {string | IDBValidKey[]} */ group) => IDBKeyRange.bound([group].flat(), [...[group].flat(), []])
+const range = (/** @type {string | IDBValidKey[]} */ group) =>
+  IDBKeyRange.bound([group].flat(), [...[group].flat(), []])
 
-/** One database, opened on first use and after a lost connection. Only `run` reaches stores other than the first. */
+/**
+ * One database, opened on first use and after a lost connection. Only `run` reaches stores other
+ * than the first.
+ */
 export class Database {
   #name
   #stores
@@ -76,7 +89,10 @@ export class Database {
   /** Called with each new connection, before anything else is done on it. */
   onConnect = () => {}
 
-  /** Called when a connection was closed, and not by this page. `deletes`: the database is being deleted. */
+  /**
+   * Called when a connection was closed, and not by this page. `deletes`: the database is being
+   * deleted.
+   */
   onLost = (/** @type {boolean} */ _deletes) => {}
 
   /**
@@ -92,15 +108,17 @@ export class Database {
   }
 
   #open() {
-    // What was under way when everything was released must not hold the database in a page that may be frozen.
+    // What was under way when everything was released must not hold the database in a page that may
+    // be frozen.
     if (this.isOver) throw OVER
     if (this.#db) return this.#db
     const request = indexedDB.open(this.#name, 1)
-    request.onupgradeneeded = () => this.#stores.forEach((store) => request.result.createObjectStore(store))
+    request.onupgradeneeded = () =>
+      this.#stores.forEach((store) => request.result.createObjectStore(store))
     const opened = done(request)
     const connection = within(opened, this.#blocked).then((db) => {
-      // The database is being deleted, or the browser has lost the connection. The next transaction opens a new
-      // connection and finds out what is left.
+      // The database is being deleted, or the browser has lost the connection. The next transaction
+      // opens a new connection and finds out what is left.
       const forget = (/** @type {boolean} */ deletes) => {
         if (this.#db === connection) this.#db = undefined
         this.onLost(deletes)
@@ -117,16 +135,21 @@ export class Database {
     connection.catch(() => {
       if (this.#db === connection) this.#db = undefined
       // One that comes late would be in the way of whoever deletes the database.
-      opened.then((db) => db.close(), () => {})
+      opened.then(
+        (db) => db.close(),
+        () => {},
+      )
     })
     return connection
   }
 
   /**
-   * Runs one transaction, and retries it after a temporary error. Resolves with the results of the requests that `body` returns.
+   * Runs one transaction, and retries it after a temporary error. Resolves with the results of the
+   * requests that `body` returns.
    *
-   * An uncommitted transaction waits for its page, so a frozen page would block all others, even by reading. It is therefore
-   * committed as soon as `body` returns. Only `update` delays that: it gets the results, may write, and returns the final result.
+   * An uncommitted transaction waits for its page, so a frozen page would block all others, even by
+   * reading. It is therefore committed as soon as `body` returns. Only `update` delays that: it
+   * gets the results, may write, and returns the final result.
    * @param {IDBTransactionMode} mode
    * @param {(stores: IDBObjectStore[]) => IDBRequest | IDBRequest[] | void} body
    * @param {{ update?: (results: any[], stores: IDBObjectStore[]) => unknown, tries?: number }} options
@@ -144,20 +167,33 @@ export class Database {
           transaction.oncomplete = () => resolve(result)
           transaction.commit?.()
         }
-        if (update) requests[requests.length - 1].onsuccess = () => commit(update(requests.map(({ result }) => result), stores))
+        if (update)
+          requests[requests.length - 1].onsuccess = () =>
+            commit(
+              update(
+                requests.map(({ result }) => result),
+                stores,
+              ),
+            )
         else commit(Promise.all(requests.map(done)).catch(reject))
       })
       return within(ended, this.#blocked)
     }, tries)
   }
 
-  /** Lists each part of one group or all, in key order. @type {(parts: ('keys' | 'values')[], group?: string) => Promise<any[][]>} */
+  /**
+   * Lists each part of one group or all, in key order.
+   * @type {(parts: ('keys' | 'values')[], group?: string) => Promise<any[][]>}
+   */
   read(parts, group) {
-    return this.run('readonly', ([store]) => parts.map((part) => store[part === 'keys' ? 'getAllKeys' : 'getAll'](group && range(group))))
+    return this.run('readonly', ([store]) =>
+      parts.map((part) => store[part === 'keys' ? 'getAllKeys' : 'getAll'](group && range(group))),
+    )
   }
 
   /**
-   * Makes changes atomically. Each deletes the group `clear` (everything if `true`) and stores a record. Both are optional.
+   * Makes changes atomically. Each deletes the group `clear` (everything if `true`) and stores a
+   * record. Both are optional.
    * @param {{ clear?: string | IDBValidKey[] | boolean, key?: IDBValidKey, value?: Uint8Array }[]} changes
    */
   write(...changes) {
@@ -171,8 +207,9 @@ export class Database {
   }
 
   /**
-   * Lets `edit` replace the values of `keys`, and returns its result. Most calls change nothing and only read, which cannot
-   * block other pages. Otherwise `edit` runs again in a write transaction, because the values may have changed in between.
+   * Lets `edit` replace the values of `keys`, and returns its result. Most calls change nothing and
+   * only read, which cannot block other pages. Otherwise `edit` runs again in a write transaction,
+   * because the values may have changed in between.
    * @type {<T>(keys: readonly string[], edit: (stored: any) => T) => Promise<T>}
    */
   async edit(keys, edit) {
@@ -181,7 +218,9 @@ export class Database {
     const update = (/** @type {any[]} */ values, /** @type {IDBObjectStore[]} */ [store]) => {
       const stored = Object.fromEntries(keys.map((key, at) => [key, values[at]]))
       const result = edit(stored)
-      for (const key of keys.filter((key, at) => JSON.stringify(stored[key]) !== JSON.stringify(values[at]))) {
+      for (const key of keys.filter(
+        (key, at) => JSON.stringify(stored[key]) !== JSON.stringify(values[at]),
+      )) {
         isChanged = true
         if (stored[key] === undefined) store?.delete(key)
         else store?.put(stored[key], key)
@@ -193,7 +232,8 @@ export class Database {
   }
 
   /**
-   * Repeats `work` on a new connection after a temporary error. It pauses 40 ms after the first attempt, then 160 and so on.
+   * Repeats `work` on a new connection after a temporary error. It pauses 40 ms after the first
+   * attempt, then 160 and so on.
    * @template T
    * @param {(isRetry: boolean) => Promise<T>} work
    */

@@ -1,5 +1,6 @@
-// Locks a node's folder. Node.js has no file locks, so the lock is a listening socket, which the operating system closes
-// when the process exits. The lock only makes a second process wait: the claims in files.cjs rule out two writers.
+// Locks a node's folder. Node.js has no file locks, so the lock is a listening socket, which the
+// operating system closes when the process exits. The lock only makes a second process wait: the
+// claims in files.cjs rule out two writers.
 'use strict'
 const { createHash } = require('node:crypto')
 const fs = require('node:fs/promises')
@@ -8,7 +9,10 @@ const os = require('node:os')
 const path = require('node:path')
 const { clearTimeout, setTimeout } = require('../common/idle.cjs')
 
-/** How file systems without sockets (exFAT, SMB, folders shared with a virtual machine) refuse to create one. */
+/**
+ * How file systems without sockets (exFAT, SMB, folders shared with a virtual machine) refuse to
+ * create one.
+ */
 const NO_SOCKETS = ['EPERM', 'EACCES', 'ENOTSUP', 'ENOSYS', 'EINVAL', 'EIO']
 /** The longest socket path that works on all systems, in bytes. */
 const MAX_PATH = 99
@@ -24,8 +28,11 @@ const [FIRST_PAUSE, LONGEST_PAUSE] = [10, 500]
 const listen = (address) =>
   new Promise((resolve, reject) => {
     const server = net.createServer((socket) => socket.destroy())
-    server.once('error', (/** @type {NodeJS.ErrnoException} */ error) => (error.code === 'EADDRINUSE' ? resolve(undefined) : reject(error)))
-    // Without `exclusive`, the workers of `node:cluster` would share the socket. It must not keep the process running.
+    server.once('error', (/** @type {NodeJS.ErrnoException} */ error) =>
+      error.code === 'EADDRINUSE' ? resolve(undefined) : reject(error),
+    )
+    // Without `exclusive`, the workers of `node:cluster` would share the socket. It must not keep
+    // the process running.
     server.listen({ path: address, exclusive: true }, () => resolve(server.unref()))
   })
 
@@ -40,8 +47,11 @@ const isStale = (address) =>
       socket.destroy()
       resolve(false)
     })
-    // EAGAIN: the owner is too busy to accept. ENOENT: it has just left, and the next file may be its successor's.
-    socket.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) => resolve(code !== 'EAGAIN' && code !== 'ENOENT'))
+    // EAGAIN: the owner is too busy to accept. ENOENT: it has just left, and the next file may be
+    // its successor's.
+    socket.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) =>
+      resolve(code !== 'EAGAIN' && code !== 'ENOENT'),
+    )
   })
 
 /** @param {string} address */

@@ -1,4 +1,5 @@
-// Records in a database of the browser: a storage with the functions of `CustomStorage` (index.d.ts).
+// Records in a database of the browser: a storage with the functions of `CustomStorage`
+// (index.d.ts).
 import { joined } from '../common/channel.js'
 import { Database, done } from './database.js'
 
@@ -24,7 +25,10 @@ export class IndexedDbRecords {
     }
   }
 
-  /** @param {(label: string | undefined) => boolean} [accepts] Decides by the label of the last `replace`. */
+  /**
+   * @param {(label: string | undefined) => boolean} [accepts] Decides by the label of the last
+   *   `replace`.
+   */
   async read(accepts) {
     const [keys, records] = await this.#database.read(['keys', 'values'])
     const label = keys.find((key) => typeof key === 'string')
@@ -36,7 +40,10 @@ export class IndexedDbRecords {
     return this.#database.write({ key: ++this.#last, value: bytes })
   }
 
-  /** @param {Uint8Array} bytes @param {string} [label] It is stored as a key without bytes, which earlier releases ignore. */
+  /**
+   * @param {Uint8Array} bytes
+   * @param {string} [label] It is stored as a key without bytes, which earlier releases ignore.
+   */
   replace(bytes, label) {
     const labels = label ? [{ key: label, value: new Uint8Array() }] : []
     return this.#database.write({ clear: true, key: ++this.#last, value: bytes }, ...labels)
@@ -57,11 +64,14 @@ export class IndexedDbRecords {
 }
 
 /**
- * Claims a record of release 65ffa68's outbox (legacy.js). Resolves with `true` for only the first page that does.
+ * Claims a record of release 65ffa68's outbox (legacy.js). Resolves with `true` for only the first
+ * page that does.
  * @type {(prefix: string, key: string) => Promise<boolean>}
  */
 export const claim = async (prefix, key) => {
   const database = new Database(prefix.replace(':', '-'), 'relaxed')
-  const [count] = await database.run('readwrite', ([store]) => [store.count(key), store.put(true, key)]).finally(() => database.close())
+  const [count] = await database
+    .run('readwrite', ([store]) => [store.count(key), store.put(true, key)])
+    .finally(() => database.close())
   return count === 0
 }

@@ -1,8 +1,10 @@
-// The journal of a node's own session. With `offline` it is written to IndexedDB before anything is sent (queue.js). Whatever
-// is pending and not stored when the page leaves goes to localStorage (tails.js).
+// The journal of a node's own session. With `offline` it is written to IndexedDB before anything is
+// sent (queue.js). Whatever is pending and not stored when the page leaves goes to localStorage
+// (tails.js).
 //
-// A journal that has been stored is written and sent only under its Web Lock. A page gives the lock up before it may be frozen,
-// and `acquire` finds out whether the journal is still its own afterwards.
+// A journal that has been stored is written and sent only under its Web Lock. A page gives the lock
+// up before it may be frozen, and `acquire` finds out whether the journal is still its own
+// afterwards.
 import { drawSecret } from '../common/channel.js'
 import { tryLock } from '../common/weblock.js'
 import { TAIL_PREFIX, removeTail, toText, writeTail } from './tails.js'
@@ -11,12 +13,20 @@ import { TAIL_PREFIX, removeTail, toText, writeTail } from './tails.js'
 /** @import { Tail } from './tails.js' */
 /** @import { User } from './user.js' */
 
-/** The name of a journal's lock. Earlier releases use the same for `offline`. @param {string | undefined} database @param {string} secret */
-export const lockName = (database, secret) => (database ? `${database}:${secret}` : TAIL_PREFIX + secret)
+/**
+ * The name of a journal's lock. Earlier releases use the same for `offline`.
+ * @param {string | undefined} database
+ * @param {string} secret
+ */
+export const lockName = (database, secret) =>
+  database ? `${database}:${secret}` : TAIL_PREFIX + secret
 
 export class Journal {
   secret = drawSecret()
-  /** An epoch of the room that its page has seen, or 0. From that the relay can tell if the room has been deleted since. */
+  /**
+   * An epoch of the room that its page has seen, or 0. From that the relay can tell if the room has
+   * been deleted since.
+   */
   epoch = 0
   #created = Date.now()
   #revision = 0
@@ -24,9 +34,15 @@ export class Journal {
   #user
   /** @type {Tail | undefined} */
   #tail
-  /** Set while this page holds the lock. @type {(() => void) | undefined} */
+  /**
+   * Set while this page holds the lock.
+   * @type {(() => void) | undefined}
+   */
   #unlock
-  /** A second request would find the lock busy. @type {Promise<boolean> | undefined} */
+  /**
+   * A second request would find the lock busy.
+   * @type {Promise<boolean> | undefined}
+   */
   #acquiring
   /** @type {Log | undefined} */
   #log
@@ -34,9 +50,15 @@ export class Journal {
   #hasLog = false
   /** See `dropTail`. */
   #isBack = false
-  /** The writes that wait for the lock. @type {((log: Log) => void)[]} */
+  /**
+   * The writes that wait for the lock.
+   * @type {((log: Log) => void)[]}
+   */
   #waiting = []
-  /** The writes that IndexedDB has not finished. @type {Set<Promise<unknown>>} */
+  /**
+   * The writes that IndexedDB has not finished.
+   * @type {Set<Promise<unknown>>}
+   */
   #writing = new Set()
 
   /**
@@ -68,25 +90,42 @@ export class Journal {
    * @param {() => boolean} isWanted Whether the page still wants the lock once it is granted.
    */
   acquire(queues, isWanted) {
-    return this.#acquiring ??= this.#acquire(queues, isWanted).finally(() => (this.#acquiring = undefined))
+    return (this.#acquiring ??= this.#acquire(queues, isWanted).finally(
+      () => (this.#acquiring = undefined),
+    ))
   }
 
-  /** @param {Queues | undefined} queues @param {() => boolean} isWanted */
+  /**
+   * @param {Queues | undefined} queues
+   * @param {() => boolean} isWanted
+   */
   async #acquire(queues, isWanted) {
     const unlock = await tryLock(lockName(this.database, this.secret))
     let isMine = false
     try {
-      isMine = unlock !== undefined && !this.isTaken && (!this.#hasLog || Boolean(await this.#log?.isUntouched()))
+      isMine =
+        unlock !== undefined &&
+        !this.isTaken &&
+        (!this.#hasLog || Boolean(await this.#log?.isUntouched()))
     } finally {
       if (isMine && isWanted()) this.#unlock = unlock
       else unlock?.()
     }
-    const log = this.#log ??= this.database ? queues?.open(this.secret, () => ({ ...this.#user.stamp, created: this.#created, epoch: this.epoch })) : undefined
+    const log = (this.#log ??= this.database
+      ? queues?.open(this.secret, () => ({
+          ...this.#user.stamp,
+          created: this.#created,
+          epoch: this.epoch,
+        }))
+      : undefined)
     if (log && this.#unlock) for (const write of this.#waiting.splice(0)) write(log)
     return isMine
   }
 
-  /** Lets other pages take the journal, unless a write is unfinished that could overwrite theirs. `isFinal`: no write will follow. */
+  /**
+   * Lets other pages take the journal, unless a write is unfinished that could overwrite theirs.
+   * `isFinal`: no write will follow.
+   */
   release(isFinal = false) {
     if (isFinal) this.#log?.close()
     else if (this.#writing.size > 0) return
@@ -94,7 +133,11 @@ export class Journal {
     this.#unlock = undefined
   }
 
-  /** Writes to the log once this page holds the lock. @param {(log: Log) => Promise<unknown>} write @returns {Promise<unknown>} */
+  /**
+   * Writes to the log once this page holds the lock.
+   * @param {(log: Log) => Promise<unknown>} write
+   * @returns {Promise<unknown>}
+   */
   async write(write) {
     const log = this.#unlock && this.#log
     if (!log) return new Promise((resolve) => this.#waiting.push(() => resolve(this.write(write))))
@@ -116,13 +159,25 @@ export class Journal {
     return Promise.allSettled(this.#writing)
   }
 
-  /** Replaces the tail, or without `bytes` deletes it. Throws if localStorage is full. @param {Uint8Array} [bytes] */
+  /**
+   * Replaces the tail, or without `bytes` deletes it. Throws if localStorage is full.
+   * @param {Uint8Array} [bytes]
+   */
   saveTail(bytes) {
     const text = bytes && toText(bytes)
     this.#isBack = false
     if (text === undefined) this.#tail = void removeTail(this.#tail)
     else if (text !== this.#tail?.text || this.#user.stamp.user !== this.#tail.user) {
-      const fields = { ...this.#user.stamp, secret: this.secret, created: this.#created, revision: ++this.#revision, epoch: this.epoch, database: this.database, hasLog: this.#hasLog, text }
+      const fields = {
+        ...this.#user.stamp,
+        secret: this.secret,
+        created: this.#created,
+        revision: ++this.#revision,
+        epoch: this.epoch,
+        database: this.database,
+        hasLog: this.#hasLog,
+        text,
+      }
       this.#tail = writeTail(this.#prefix, fields, this.#tail)
     }
   }

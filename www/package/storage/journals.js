@@ -1,8 +1,9 @@
-// Keeps a node's pending performs beyond its page. The rule: a perform is stored with its identity, and the next page of the
-// same user resends it under that identity. The log removes duplicates, so no timer or lock decides whether it has run.
+// Keeps a node's pending performs beyond its page. The rule: a perform is stored with its identity,
+// and the next page of the same user resends it under that identity. The log removes duplicates, so
+// no timer or lock decides whether it has run.
 //
-// This file follows the page's life cycle and its user. journal.js has the node's own journal, recovery.js takes over those of
-// other pages, and src/client/recovery.rs sends them.
+// This file follows the page's life cycle and its user. journal.js has the node's own journal,
+// recovery.js takes over those of other pages, and src/client/recovery.rs sends them.
 import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
 import { LOGIN_KEY } from '../common/login.js'
@@ -25,14 +26,18 @@ import { User } from './user.js'
  * @property {boolean} isRoom
  * @property {Report} report
  * @property {(refusal: Call & { error: Error }) => void} refuse Emits `refused`.
- * @property {() => Promise<typeof import('./offline.js')>} load Loads the code that most pages never need.
+ * @property {() => Promise<typeof import('./offline.js')>} load Loads the code that most pages
+ *   never need.
  */
 
 const nextTask = () => new Promise((resolve) => setTimeout(resolve))
 
 export class Journals {
   #host
-  /** The node's own journal. @type {Journal} */
+  /**
+   * The node's own journal.
+   * @type {Journal}
+   */
   #own
   /** @type {Promise<Recovery> | undefined} */
   #loading
@@ -41,11 +46,20 @@ export class Journals {
   /** The journal whose secret the connection has. */
   #guest = 0
   #lastId = 0
-  /** The secrets of this node's earlier journals. The core still has their performs. @type {Set<string>} */
+  /**
+   * The secrets of this node's earlier journals. The core still has their performs.
+   * @type {Set<string>}
+   */
   givenUp = new Set()
-  /** `starting` until the node's predecessors have closed. `away` from `pagehide` or `freeze` until the page is back. */
+  /**
+   * `starting` until the node's predecessors have closed. `away` from `pagehide` or `freeze` until
+   * the page is back.
+   */
   #phase = 'starting'
-  /** Identifies the latest `#open()`. Leaving, closing or changing the user cancels it. @type {object | undefined} */
+  /**
+   * Identifies the latest `#open()`. Leaving, closing or changing the user cancels it.
+   * @type {object | undefined}
+   */
   #attempt
   /** The user for whom it has looked, as JSON. */
   #openedAs = ''
@@ -59,22 +73,40 @@ export class Journals {
   /** @type {(value?: undefined) => void} */
   #onStop = () => {}
   #stopped = new Promise((resolve) => (this.#onStop = resolve))
-  /** Resolves when the node has the journals that it found when it started or came back. @type {Promise<void>} */
+  /**
+   * Resolves when the node has the journals that it found when it started or came back.
+   * @type {Promise<void>}
+   */
   opened
-  /** Set while there are journals to read. Resolves when they are read, or the node closes. @type {Promise<unknown> | undefined} */
+  /**
+   * Set while there are journals to read. Resolves when they are read, or the node closes.
+   * @type {Promise<unknown> | undefined}
+   */
   get reading() {
     return this.#isReading && this.#attempt ? Promise.race([this.opened, this.#stopped]) : undefined
   }
 
-  /** @param {Host} host @param {Promise<unknown>} [predecessors] Resolves when this page's earlier nodes of the cluster have closed. */
+  /**
+   * @param {Host} host
+   * @param {Promise<unknown>} [predecessors] Resolves when this page's earlier nodes of the cluster
+   *   have closed.
+   */
   constructor(host, predecessors) {
-    const { options, options: { offline, channel } } = host
+    const {
+      options,
+      options: { offline, channel },
+    } = host
     this.#host = host
-    this.user = new User(options, (code, message) => queueMicrotask(() => host.report(code, message)))
+    this.user = new User(options, (code, message) =>
+      queueMicrotask(() => host.report(code, message)),
+    )
     this.prefix = tailPrefix(options)
     /** The prefix of what release 65ffa68 has stored (legacy.js). */
     this.outbox = this.prefix.replace(':journal:', ':outbox:')
-    const database = offline || offline === '' ? `conflux:queue:${channel.url}:${channel.room}:${offline}` : undefined
+    const database =
+      offline || offline === ''
+        ? `conflux:queue:${channel.url}:${channel.room}:${offline}`
+        : undefined
     this.database = database
     this.#own = new Journal(0, this.prefix, database, this.user)
     host.core().useJournals(database !== undefined)
@@ -92,18 +124,23 @@ export class Journals {
       [globalThis, 'pageshow', () => this.#return()],
       [globalThis.document, 'freeze', () => this.#leave(true)],
       [globalThis.document, 'resume', () => this.#return()],
-      [globalThis, 'storage', ({ key, newValue }) => {
-        // The app may have cleared localStorage since.
-        if (key === LOGIN_KEY) handleLogin(JSON.parse(newValue ?? '{}').id)
-        else if (newValue && (key.startsWith(this.prefix) || key.startsWith(this.outbox))) this.#look()
-      }],
+      [
+        globalThis,
+        'storage',
+        ({ key, newValue }) => {
+          // The app may have cleared localStorage since.
+          if (key === LOGIN_KEY) handleLogin(JSON.parse(newValue ?? '{}').id)
+          else if (newValue && (key.startsWith(this.prefix) || key.startsWith(this.outbox)))
+            this.#look()
+        },
+      ],
     ]
     const handleLogin = (id = '') => {
       this.user.refresh(id)
       this.#hasUser = true
       if (!this.#host.channel.connected) this.handleOutage()
     }
-    const logouts = jobs().onLogout ??= new Set()
+    const logouts = (jobs().onLogout ??= new Set())
     logouts.add(handleLogin)
     for (const [target, type, listener] of listeners) target?.addEventListener(type, listener)
     return () => {
@@ -132,20 +169,30 @@ export class Journals {
   }
 
   #hasLeftovers() {
-    return this.database !== undefined || keysWith(this.prefix).length > 0 || keysWith(this.outbox).length > 0
+    return (
+      this.database !== undefined ||
+      keysWith(this.prefix).length > 0 ||
+      keysWith(this.outbox).length > 0
+    )
   }
 
   #load() {
-    return this.#loading ??= this.#host.load().then(({ Recovery }) => (this.#recovery = new Recovery(this.#host, this)), (error) => {
-      this.#loading = undefined
-      throw fail('CANNOT_LOAD', `a part of the package cannot be loaded: ${error.message}`)
-    })
+    return (this.#loading ??= this.#host.load().then(
+      ({ Recovery }) => (this.#recovery = new Recovery(this.#host, this)),
+      (error) => {
+        this.#loading = undefined
+        throw fail('CANNOT_LOAD', `a part of the package cannot be loaded: ${error.message}`)
+      },
+    ))
   }
 
-  /** Takes this node's journal and those of closed pages. Nothing is sent until then, so that older performs go first. */
+  /**
+   * Takes this node's journal and those of closed pages. Nothing is sent until then, so that older
+   * performs go first.
+   */
   async #open() {
     const { core } = this.#host
-    const attempt = this.#attempt = {}
+    const attempt = (this.#attempt = {})
     const isCurrent = () => this.#attempt === attempt
     this.#phase = 'open'
     this.#openedAs = JSON.stringify(this.user.stamp)
@@ -167,7 +214,11 @@ export class Journals {
     } catch (/** @type {any} */ error) {
       if (!isCurrent()) return
       if (this.#own.database) await this.#failWrite(this.#own, error)
-      else this.#host.report(error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED', `saved performs cannot be read (${error?.message ?? error})`)
+      else
+        this.#host.report(
+          error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED',
+          `saved performs cannot be read (${error?.message ?? error})`,
+        )
     }
     if (!isCurrent()) return
     this.#isReading = false
@@ -194,14 +245,18 @@ export class Journals {
     this.#switchGuest()
   }
 
-  /** @param {boolean} mayReturn The page is frozen or cached, and must not keep its journals from other pages meanwhile. */
+  /**
+   * @param {boolean} mayReturn The page is frozen or cached, and must not keep its journals from
+   *   other pages meanwhile.
+   */
   #leave(mayReturn) {
     this.#phase = 'away'
     this.#attempt = undefined
     if (mayReturn) this.#giveBack()
     this.#save()
     // An idle page with `offline` stays the same guest.
-    if (mayReturn && (this.#host.tickets.performs.size > 0 || !this.#own.database)) this.#own.release()
+    if (mayReturn && (this.#host.tickets.performs.size > 0 || !this.#own.database))
+      this.#own.release()
   }
 
   /** Leaves the older journals to other pages. This node's performs must not overtake them. */
@@ -224,7 +279,11 @@ export class Journals {
     } catch (error) {
       const wasSaved = this.#isSaved
       this.#isSaved = false
-      if (wasSaved) this.#host.report('STORAGE_FAILED', `pending performs cannot be saved in localStorage (${error}): those that are not sent yet are lost`)
+      if (wasSaved)
+        this.#host.report(
+          'STORAGE_FAILED',
+          `pending performs cannot be saved in localStorage (${error}): those that are not sent yet are lost`,
+        )
     }
   }
 
@@ -244,14 +303,16 @@ export class Journals {
   #noteEpoch() {
     const own = this.#own
     own.epoch = this.#host.core().status().term
-    if (own.epoch > 0 && own.database && this.#host.tickets.performs.size > 0) own.write((log) => log.restamp()).catch(() => {})
+    if (own.epoch > 0 && own.database && this.#host.tickets.performs.size > 0)
+      own.write((log) => log.restamp()).catch(() => {})
   }
 
   /**
-   * The relay refuses the connection, because its work was meant for a room that has been deleted. Resolves with whether the node
-   * can go on: it can if that was only an earlier page's work.
+   * The relay refuses the connection, because its work was meant for a room that has been deleted.
+   * Resolves with whether the node can go on: it can if that was only an earlier page's work.
    * @param {Error} error
-   * @param {boolean} isReplaced The room has been created again, so journals with a later epoch may be for the new one.
+   * @param {boolean} isReplaced The room has been created again, so journals with a later epoch may
+   *   be for the new one.
    */
   async handleDeletion(error, isReplaced) {
     const [guest, own] = [this.#guest, this.#own]
@@ -283,10 +344,20 @@ export class Journals {
 
   /** Looks for journals that other pages have left since this node has started. */
   #look() {
-    if (this.#phase === 'open' && this.#hasLeftovers()) this.#load().then((recovery) => this.#phase === 'open' && recovery.look(), () => {})
+    if (this.#phase === 'open' && this.#hasLeftovers())
+      this.#load().then(
+        (recovery) => this.#phase === 'open' && recovery.look(),
+        () => {},
+      )
   }
 
-  /** Writes a record of the core. @param {number} id @param {number} number @param {boolean} begins @param {Uint8Array} bytes */
+  /**
+   * Writes a record of the core.
+   * @param {number} id
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
   async write(id, number, begins, bytes) {
     const own = this.#own
     if (id !== own.id) return this.#recovery?.write(id, number, begins, bytes)
@@ -298,7 +369,10 @@ export class Journals {
     }
   }
 
-  /** @param {Journal} own @param {any} error */
+  /**
+   * @param {Journal} own
+   * @param {any} error
+   */
   async #failWrite(own, error) {
     if (!own.database || own !== this.#own || this.#phase === 'closed') return
     own.dropLog()
@@ -310,7 +384,10 @@ export class Journals {
     if (own === this.#own) this.#host.core().stopKeeping?.()
   }
 
-  /** Called with each token before a connection uses it. Throws if the node must not use it. @param {string | undefined} token */
+  /**
+   * Called with each token before a connection uses it. Throws if the node must not use it.
+   * @param {string | undefined} token
+   */
   useToken(token) {
     if (!token) {
       this.user.missToken()
@@ -337,7 +414,10 @@ export class Journals {
     if (this.#phase === 'open') this.opened = this.#open()
   }
 
-  /** Leaves the pending performs in storage for their owner's next login, and shows nothing of that user any more. */
+  /**
+   * Leaves the pending performs in storage for their owner's next login, and shows nothing of that
+   * user any more.
+   */
   #withhold() {
     const { core, tickets } = this.#host
     this.#hide()
@@ -346,7 +426,11 @@ export class Journals {
     this.#giveUp()
     for (let id = 0; id < this.#own.id; id++) core().discard?.(id)
     const fate = this.#isSaved ? "it is saved for its user's next login" : 'it could not be saved'
-    for (const ticket of pending) tickets.settle(ticket, fail('OUTCOME_UNKNOWN', `the user changed while this perform was pending, and ${fate}`))
+    for (const ticket of pending)
+      tickets.settle(
+        ticket,
+        fail('OUTCOME_UNKNOWN', `the user changed while this perform was pending, and ${fate}`),
+      )
   }
 
   #hide() {
@@ -365,7 +449,9 @@ export class Journals {
     return this.#own.database !== undefined
   }
 
-  /** The node begins to close. Without `offline` that rejects its performs, so they are not stored. */
+  /**
+   * The node begins to close. Without `offline` that rejects its performs, so they are not stored.
+   */
   closing() {
     if (this.#phase === 'closed') return
     if (this.#own.database) this.#save()
@@ -386,13 +472,17 @@ export class Journals {
   close() {
     this.#stop()
     this.#own.release(true)
-    this.#loading?.then((recovery) => recovery.close(), () => {})
+    this.#loading?.then(
+      (recovery) => recovery.close(),
+      () => {},
+    )
   }
 
   /** Deletes all of this user's journals of the cluster or room. The node stores nothing more. */
   async destroy() {
     this.#own.saveTail()
     this.close()
-    if (this.#hasLeftovers()) await new (await this.#host.load()).Recovery(this.#host, this).destroy()
+    if (this.#hasLeftovers())
+      await new (await this.#host.load()).Recovery(this.#host, this).destroy()
   }
 }

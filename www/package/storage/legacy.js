@@ -1,4 +1,5 @@
-// Reads what release 65ffa68 has left in localStorage: its outbox, and the backups of its offline queues.
+// Reads what release 65ffa68 has left in localStorage: its outbox, and the backups of its offline
+// queues.
 import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { tryLock } from '../common/weblock.js'
@@ -16,39 +17,74 @@ import { readAll, removeTail, toBytes } from './tails.js'
  * @property {{ name: string, json: string, time: number, expires: number, latest?: string | number }[]} performs
  */
 
-/** A page of that release sends its record without asking if it gets the lock within 250 ms. Other pages wait this long, in ms. */
+/**
+ * A page of that release sends its record without asking if it gets the lock within 250 ms. Other
+ * pages wait this long, in ms.
+ */
 const GRACE = 500
 
-const backupKey = (/** @type {string} */ database, /** @type {string} */ secret) => `conflux:backup:${JSON.stringify(database)}${secret}`
+const backupKey = (/** @type {string} */ database, /** @type {string} */ secret) =>
+  `conflux:backup:${JSON.stringify(database)}${secret}`
 
-export const removeBackup = (/** @type {string} */ database, /** @type {string} */ secret) => localStorage.removeItem(backupKey(database, secret))
+export const removeBackup = (/** @type {string} */ database, /** @type {string} */ secret) =>
+  localStorage.removeItem(backupKey(database, secret))
 
 /**
- * Continues a log with the records that its page could not write any more. Each names the FNV-1a hash of the log up to it.
+ * Continues a log with the records that its page could not write any more. Each names the FNV-1a
+ * hash of the log up to it.
  * @type {(database: string, secret: string, log: Uint8Array) => Uint8Array}
  */
 export const withBackup = (database, secret, log) => {
   /** @type {{ hash: number, begins?: boolean, text: string }[]} */
   const records = JSON.parse(localStorage.getItem(backupKey(database, secret)) ?? '[]')
-  const hash = records.length > 0 && log.reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193), 0x811c9dc5)
+  const hash =
+    records.length > 0 && log.reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193), 0x811c9dc5)
   const last = records.findIndex((record) => record.hash === hash)
   const later = last < 0 ? [] : records.slice(last + 1)
-  return later.reduce((log, { begins, text }) => (begins ? toBytes(text) : joined([log, toBytes(text)])), log)
+  return later.reduce(
+    (log, { begins, text }) => (begins ? toBytes(text) : joined([log, toBytes(text)])),
+    log,
+  )
 }
 
-/** Deletes a user's records. @param {string} prefix @param {import('./user.js').User} user */
-export const removeOutbox = (prefix, user) => readAll(prefix).filter((record) => record.user === user.stamp.user).forEach(removeTail)
+/**
+ * Deletes a user's records.
+ * @param {string} prefix
+ * @param {import('./user.js').User} user
+ */
+export const removeOutbox = (prefix, user) =>
+  readAll(prefix)
+    .filter((record) => record.user === user.stamp.user)
+    .forEach(removeTail)
 
-/** @param {Host} host @param {OutboxRecord} record @param {boolean} isClaimed Whether no other page can have sent it. */
-const complete = ({ node, options, tickets, refuse }, { user, version, performs, isSent }, isClaimed) =>
+/**
+ * @param {Host} host
+ * @param {OutboxRecord} record
+ * @param {boolean} isClaimed Whether no other page can have sent it.
+ */
+const complete = (
+  { node, options, tickets, refuse },
+  { user, version, performs, isSent },
+  isClaimed,
+) =>
   performs.forEach(async ({ name, json, expires, latest }) => {
     // The arguments of an unknown user may be private.
     const args = user === null ? [] : JSON.parse(json)
     const timeout = expires - Date.now()
     try {
-      if (isSent || !isClaimed) throw fail('OUTCOME_UNKNOWN', `the page closed while it was sending \`${name}\`: it may have taken effect`)
-      const why = user === null ? 'its user is unknown' : timeout <= 0 ? 'it has expired' : tickets.hasSeries(name, latest) && 'this page has a newer value'
-      if (why) throw fail('NOT_SENT', `the page closed before it could send \`${name}\`, and ${why}`)
+      if (isSent || !isClaimed)
+        throw fail(
+          'OUTCOME_UNKNOWN',
+          `the page closed while it was sending \`${name}\`: it may have taken effect`,
+        )
+      const why =
+        user === null
+          ? 'its user is unknown'
+          : timeout <= 0
+            ? 'it has expired'
+            : tickets.hasSeries(name, latest) && 'this page has a newer value'
+      if (why)
+        throw fail('NOT_SENT', `the page closed before it could send \`${name}\`, and ${why}`)
       const call = migratePerform(options, { name, args, version })
       if (call) await node.perform(...call, { timeout })
     } catch (/** @type {any} */ error) {
@@ -57,22 +93,30 @@ const complete = ({ node, options, tickets, refuse }, { user, version, performs,
   })
 
 /**
- * Performs the outbox's records again, because they have no identity. Open tabs of that release may do the same, so this follows
- * their protocol. Resolves with whether a record has to be tried later.
+ * Performs the outbox's records again, because they have no identity. Open tabs of that release may
+ * do the same, so this follows their protocol. Resolves with whether a record has to be tried
+ * later.
  * @type {(host: Host, journals: Journals, isCurrent: () => boolean) => Promise<boolean>}
  */
 export const recoverOutbox = async (host, { outbox, user }, isCurrent) => {
-  const isMine = (/** @type {OutboxRecord} */ record) => record.version <= (host.options.version ?? 1) && [null, user.stamp.user].includes(record.user)
+  const isMine = (/** @type {OutboxRecord} */ record) =>
+    record.version <= (host.options.version ?? 1) && [null, user.stamp.user].includes(record.user)
   const canSend = () => isCurrent() && host.node.status().phase === 'member'
   /** @type {OutboxRecord[]} */
-  const records = readAll(outbox).filter((record) => record.performs?.length > 0).sort((a, b) => a.performs[0].time - b.performs[0].time)
+  const records = readAll(outbox)
+    .filter((record) => record.performs?.length > 0)
+    .sort((a, b) => a.performs[0].time - b.performs[0].time)
   let isPending = records.length > 0 && !canSend()
   for (const record of records.filter(isMine)) {
     const written = Number(record.key.slice(outbox.length, outbox.length + 13))
-    const unlock = canSend() && Math.abs(Date.now() - written) > GRACE && await tryLock(record.key)
-    const isClaimed = Boolean(unlock) && await claim(outbox, record.key).catch(() => false)
+    const unlock =
+      canSend() && Math.abs(Date.now() - written) > GRACE && (await tryLock(record.key))
+    const isClaimed = Boolean(unlock) && (await claim(outbox, record.key).catch(() => false))
     // A page that has claimed a record deletes it at once, unless it dies.
-    const isDue = unlock && canSend() && (isClaimed || record.performs.every(({ expires }) => expires <= Date.now()))
+    const isDue =
+      unlock &&
+      canSend() &&
+      (isClaimed || record.performs.every(({ expires }) => expires <= Date.now()))
     const current = isDue && readAll(record.key)[0]
     if (current) {
       removeTail(current)

@@ -14,9 +14,16 @@ export const migratePerform = ({ version = 1, migratePerform }, { name, args, ve
   try {
     const call = migratePerform(name, structuredClone(args), from)
     if (call === null) return null
-    if (typeof call?.[0] !== 'string' || !Array.isArray(call[1])) throw new Error(`it must return [name, args] or null, and returned ${call}`)
+    if (typeof call?.[0] !== 'string' || !Array.isArray(call[1]))
+      throw new Error(`it must return [name, args] or null, and returned ${call}`)
     return [call[0], JSON.parse(JSON.stringify(call[1]))]
   } catch (/** @type {any} */ cause) {
-    throw Object.assign(fail('MIGRATION_FAILED', `\`migratePerform\` failed on \`${name}\` of version ${from}: ${cause?.message ?? cause}`), { cause })
+    throw Object.assign(
+      fail(
+        'MIGRATION_FAILED',
+        `\`migratePerform\` failed on \`${name}\` of version ${from}: ${cause?.message ?? cause}`,
+      ),
+      { cause },
+    )
   }
 }

@@ -4,14 +4,20 @@
 import { Database, done, within } from './database.js'
 
 /** @import { StoredNode } from '../types/asks.js' */
-/** @typedef {{ generation: number, epoch: number, seq: number, hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch */
+/**
+ * @typedef {{ generation: number, epoch: number, seq: number, hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch
+ */
 
-/** The key by which owners with an earlier release are fenced off: those add and delete it with each write. */
+/**
+ * The key by which owners with an earlier release are fenced off: those add and delete it with each
+ * write.
+ */
 const fence = (/** @type {number} */ epoch) => `fence:${epoch}`
 
 /**
- * Changes the first byte of a node's term and vote, which is the number of the format. Earlier releases kept the log in
- * another way, and must not run this node: they refuse a number that they do not know.
+ * Changes the first byte of a node's term and vote, which is the number of the format. Earlier
+ * releases kept the log in another way, and must not run this node: they refuse a number that they
+ * do not know.
  * @param {Uint8Array} hard
  */
 const mark = (hard) => {
@@ -20,8 +26,13 @@ const mark = (hard) => {
 }
 
 /** What a page reads to take a node over or to erase it. */
-const readAll = (/** @type {IDBObjectStore[]} */ [meta, log]) =>
-  [meta.get('record'), log.getAllKeys(), log.getAll(), meta.get('hard'), meta.get('snapshot')]
+const readAll = (/** @type {IDBObjectStore[]} */ [meta, log]) => [
+  meta.get('record'),
+  log.getAllKeys(),
+  log.getAll(),
+  meta.get('hard'),
+  meta.get('snapshot'),
+]
 
 const nextKey = (/** @type {number[]} */ keys) => (keys.at(-1) ?? 0) + 1
 
@@ -36,16 +47,28 @@ export const isNode = async (/** @type {string} */ name) => {
 }
 
 export class NodeStore {
-  /** The batches that wait for the transaction that runs. @type {Batch[]} */
+  /**
+   * The batches that wait for the transaction that runs.
+   * @type {Batch[]}
+   */
   queue = []
   busy = false
   /** The key in the log for the next write. */
   #next = 1
-  /** The keys in the log by which the next owners have fenced off the earlier ones (see `write`). @type {number[]} */
+  /**
+   * The keys in the log by which the next owners have fenced off the earlier ones (see `write`).
+   * @type {number[]}
+   */
   #fences = []
-  /** The epoch that this page has given the node. @type {number | undefined} */
+  /**
+   * The epoch that this page has given the node.
+   * @type {number | undefined}
+   */
   #epoch
-  /** Whether the record was seen on the current connection. While that is open, the database cannot be deleted. */
+  /**
+   * Whether the record was seen on the current connection. While that is open, the database cannot
+   * be deleted.
+   */
   #seen = false
 
   /**
@@ -94,8 +117,9 @@ export class NodeStore {
   }
 
   /**
-   * Clears the database and fences off all its owners, so that a tab that still writes to it notices. With `ifOwn`, only
-   * if no other page has taken the node over since this one has: this one may have stood still. Returns whether it has.
+   * Clears the database and fences off all its owners, so that a tab that still writes to it
+   * notices. With `ifOwn`, only if no other page has taken the node over since this one has: this
+   * one may have stood still. Returns whether it has.
    */
   erase(ifOwn = false) {
     return this.database.run('readwrite', readAll, {
@@ -116,36 +140,45 @@ export class NodeStore {
    * @returns {Promise<{ incarnation: string, epoch: number } | undefined>}
    */
   async record() {
-    const [record, keys] = await this.database.run('readonly', ([meta, log]) => [meta.get('record'), log.getAllKeys()])
+    const [record, keys] = await this.database.run('readonly', ([meta, log]) => [
+      meta.get('record'),
+      log.getAllKeys(),
+    ])
     // A write whose connection was lost may have been complete.
     this.#next = nextKey(keys)
     return record
   }
 
   /**
-   * Writes batches in one transaction, all of whose requests are made at once. The transaction then completes even if
-   * the page is frozen in the middle of it, and does not block the tab that takes the node over.
+   * Writes batches in one transaction, all of whose requests are made at once. The transaction then
+   * completes even if the page is frozen in the middle of it, and does not block the tab that takes
+   * the node over.
    *
-   * For the same reason the epoch is not read and compared. Each write adds the next key to the log, and the tab that
-   * takes a node over has added that key before (`#fenceOff`). Then `add` fails with a ConstraintError, and the whole
-   * transaction with it. One request is enough for a usual write, because each takes a quarter of a millisecond.
+   * For the same reason the epoch is not read and compared. Each write adds the next key to the
+   * log, and the tab that takes a node over has added that key before (`#fenceOff`). Then `add`
+   * fails with a ConstraintError, and the whole transaction with it. One request is enough for a
+   * usual write, because each takes a quarter of a millisecond.
    *
-   * A write that storage does not answer is not repeated: it may still land. To load the node anew fences it off.
+   * A write that storage does not answer is not repeated: it may still land. To load the node anew
+   * fences it off.
    * @param {number} epoch
    * @param {Batch[]} batches
    * @returns {Promise<'written' | 'taken' | 'missing'>}
    */
   write(epoch, batches) {
-    return this.database.retry((isRetry) => this.#writeOnce(epoch, batches, isRetry)).catch((error) => {
-      if (error?.name === 'ConstraintError') return 'taken'
-      throw error
-    })
+    return this.database
+      .retry((isRetry) => this.#writeOnce(epoch, batches, isRetry))
+      .catch((error) => {
+        if (error?.name === 'ConstraintError') return 'taken'
+        throw error
+      })
   }
 
   /**
    * @param {number} epoch
    * @param {Batch[]} batches
-   * @param {boolean} isRetry On a new connection the database may be another one, so the record is checked again.
+   * @param {boolean} isRetry On a new connection the database may be another one, so the record is
+   *   checked again.
    */
   async #writeOnce(epoch, batches, isRetry) {
     if (isRetry || !this.#seen) {
@@ -169,7 +202,8 @@ export class NodeStore {
           else meta.delete('snapshot')
           this.#clear(log)
         }
-        // The last key stays also behind a snapshot without entries, so that the next owner finds the next one.
+        // The last key stays also behind a snapshot without entries, so that the next owner finds
+        // the next one.
         if (entries || snapshot) log.add(entries ?? 0, next++)
       }
     }

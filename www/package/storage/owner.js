@@ -1,16 +1,26 @@
-// Whose a cluster is. Two applications of one site may use the same name for their clusters, such as one from the docs on
-// a port of localhost. Each would destroy the other's state, so the registry has a mark of the application.
+// Whose a cluster is. Two applications of one site may use the same name for their clusters, such
+// as one from the docs on a port of localhost. Each would destroy the other's state, so the
+// registry has a mark of the application.
 
 /**
- * What is known of an application: the names of its methods, the version of its state, and what its first state looks
- * like: the kind of the state, and of each of its parts. Older releases neither write nor read `fields`.
+ * What is known of an application: the names of its methods, the version of its state, and what its
+ * first state looks like: the kind of the state, and of each of its parts. Older releases neither
+ * write nor read `fields`.
  * @typedef {{ methods: string[], version: number, kind: string, parts: Record<string, string>, fields?: Fields }} App
  */
 
 /** @param {unknown} value */
-const kindOf = (value) => (Array.isArray(value) ? 'a list' : value === null ? 'nothing' : `a${typeof value === 'object' ? 'n' : ''} ${typeof value}`)
+const kindOf = (value) =>
+  Array.isArray(value)
+    ? 'a list'
+    : value === null
+      ? 'nothing'
+      : `a${typeof value === 'object' ? 'n' : ''} ${typeof value}`
 
-/** @typedef {{ [name: string]: Fields } | null} Fields An object's field names at all depths; `null` for other values. */
+/**
+ * @typedef {{ [name: string]: Fields } | null} Fields An object's field names at all depths; `null`
+ *   for other values.
+ */
 
 /**
  * Skips keys with digits: those are usually ids or dates, which may differ on every visit.
@@ -18,15 +28,28 @@ const kindOf = (value) => (Array.isArray(value) ? 'a list' : value === null ? 'n
  */
 const fieldsOf = (value) =>
   kindOf(value) === 'an object'
-    ? Object.fromEntries(Object.keys(value).filter((name) => !/\d/.test(name)).map((name) => [name, fieldsOf(value[name])]))
+    ? Object.fromEntries(
+        Object.keys(value)
+          .filter((name) => !/\d/.test(name))
+          .map((name) => [name, fieldsOf(value[name])]),
+      )
     : null
 
 /** @type {(mine?: Fields, theirs?: Fields) => unknown} */
-const addsField = (mine, theirs) => mine && theirs && Object.keys(mine).some((name) => !(name in theirs) || addsField(mine[name], theirs[name]))
+const addsField = (mine, theirs) =>
+  mine &&
+  theirs &&
+  Object.keys(mine).some((name) => !(name in theirs) || addsField(mine[name], theirs[name]))
 
-/** Whether a loaded state lacks a field of the initial state. @type {(first: any, state: any) => boolean} */
+/**
+ * Whether a loaded state lacks a field of the initial state.
+ * @type {(first: any, state: any) => boolean}
+ */
 export const lacksField = (first, state) =>
-  kindOf(state) === 'an object' && Object.keys(fieldsOf(first) ?? {}).some((name) => !(name in state) || lacksField(first[name], state[name]))
+  kindOf(state) === 'an object' &&
+  Object.keys(fieldsOf(first) ?? {}).some(
+    (name) => !(name in state) || lacksField(first[name], state[name]),
+  )
 
 /**
  * @param {string[]} methods
@@ -37,14 +60,25 @@ export const lacksField = (first, state) =>
 export const appOf = (methods, version, first) => {
   const kind = kindOf(first)
   const parts = kind === 'an object' ? Object.entries(/** @type {object} */ (first)) : []
-  return { methods, version, kind, parts: Object.fromEntries(parts.map(([name, value]) => [name, kindOf(value)])), fields: fieldsOf(first) }
+  return {
+    methods,
+    version,
+    kind,
+    parts: Object.fromEntries(parts.map(([name, value]) => [name, kindOf(value)])),
+    fields: fieldsOf(first),
+  }
 }
 
-/** @param {string[]} some @param {string[]} others */
-const share = (some, others) => some.length === 0 || others.length === 0 || some.some((one) => others.includes(one))
+/**
+ * @param {string[]} some
+ * @param {string[]} others
+ */
+const share = (some, others) =>
+  some.length === 0 || others.length === 0 || some.some((one) => others.includes(one))
 
 /** @param {App} app */
-const begins = ({ kind, parts }) => (kind === 'an object' ? `an object with ${Object.keys(parts).join(', ')}` : kind)
+const begins = ({ kind, parts }) =>
+  kind === 'an object' ? `an object with ${Object.keys(parts).join(', ')}` : kind
 
 /**
  * Compares this application with the one whose mark is stored.
@@ -64,11 +98,16 @@ export const compare = (mine, theirs) => {
   if (!share(mine.methods, theirs.methods)) return 'doubtful'
   if (addsField(mine.fields, theirs.fields)) return 'changed'
   const differs = (/** @type {string} */ name) =>
-    mine.parts[name] !== theirs.parts[name] && ![mine.parts[name], theirs.parts[name]].includes('nothing')
+    mine.parts[name] !== theirs.parts[name] &&
+    ![mine.parts[name], theirs.parts[name]].includes('nothing')
   return mine.kind === theirs.kind && [...names, ...others].some(differs) ? 'changed' : 'same'
 }
 
-/** @param {string} cluster @param {App} mine @param {App} theirs */
+/**
+ * @param {string} cluster
+ * @param {App} mine
+ * @param {App} theirs
+ */
 export const explain = (cluster, mine, theirs) =>
   `the cluster \`${cluster}\` in this browser is that of another application: its state began as ${begins(theirs)}, and here it begins as ${begins(mine)}. ` +
   'Its data is unchanged. Give this application a `cluster` of its own; or, if it is the same one with a new kind of state, raise `version` and add `migrate`'

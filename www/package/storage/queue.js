@@ -1,21 +1,33 @@
-// The part of a journal that is in IndexedDB, with `offline`: a log of the core's records, under the keys `[secret, number]`.
+// The part of a journal that is in IndexedDB, with `offline`: a log of the core's records, under
+// the keys `[secret, number]`.
 //
-// Its header is in the key `[secret, 0, json]`, with no bytes as the value. Listing the keys therefore yields all headers, and
-// earlier releases, which only join the values, can still send the journal.
+// Its header is in the key `[secret, 0, json]`, with no bytes as the value. Listing the keys
+// therefore yields all headers, and earlier releases, which only join the values, can still send
+// the journal.
 import { drawSecret, joined } from '../common/channel.js'
 import { Database, OVER } from './database.js'
 
-/** @typedef {Partial<import('./user.js').Stamp> & { created?: number, epoch?: number, holder?: string, isLeft?: boolean }} Header Empty in an earlier release's log. `isLeft`: another page has taken it from its creator. */
+/**
+ * @typedef {Partial<import('./user.js').Stamp> & { created?: number, epoch?: number, holder?: string, isLeft?: boolean }} Header
+ *   Empty in an earlier release's log. `isLeft`: another page has taken it from its creator.
+ */
 
 export const QUEUE_PREFIX = 'conflux:queue:'
 
-const headerChange = (/** @type {string} */ secret, /** @type {Header} */ header) =>
-  ({ clear: [secret, 0], key: [secret, 0, JSON.stringify(header)], value: new Uint8Array() })
+const headerChange = (/** @type {string} */ secret, /** @type {Header} */ header) => ({
+  clear: [secret, 0],
+  key: [secret, 0, JSON.stringify(header)],
+  value: new Uint8Array(),
+})
 
-/** @param {[string, number, string?][]} keys @returns {Map<string, Header>} */
+/**
+ * @param {[string, number, string?][]} keys
+ * @returns {Map<string, Header>}
+ */
 const headersOf = (keys) => {
   const headers = new Map()
-  for (const [secret, , json] of keys) if (json || !headers.has(secret)) headers.set(secret, JSON.parse(json ?? '{}'))
+  for (const [secret, , json] of keys)
+    if (json || !headers.has(secret)) headers.set(secret, JSON.parse(json ?? '{}'))
   return headers
 }
 
@@ -24,7 +36,8 @@ export class Queues {
   #database
 
   constructor(/** @type {string} */ name) {
-    // A record must be on the disk before what it says is sent, or a power failure would make a perform run twice.
+    // A record must be on the disk before what it says is sent, or a power failure would make a
+    // perform run twice.
     this.#database = new Database(name, 'strict')
   }
 
@@ -37,27 +50,45 @@ export class Queues {
   /** A log's header and its joined records; `undefined` if there is no such log. */
   async read(/** @type {string} */ secret) {
     const [keys, records] = await this.#database.read(['keys', 'values'], secret)
-    return keys.length > 0 ? { header: headersOf(keys).get(secret), bytes: joined(records) } : undefined
+    return keys.length > 0
+      ? { header: headersOf(keys).get(secret), bytes: joined(records) }
+      : undefined
   }
 
-  /** @param {string} secret @param {Header} header */
+  /**
+   * @param {string} secret
+   * @param {Header} header
+   */
   writeHeader(secret, header) {
     return this.#database.write(headerChange(secret, header))
   }
 
-  /** Returns a writer for a log whose lock this page holds. @param {string} secret @param {() => Header} header */
+  /**
+   * Returns a writer for a log whose lock this page holds.
+   * @param {string} secret
+   * @param {() => Header} header
+   */
   open(secret, header) {
     const holder = drawSecret()
     const stamp = () => headerChange(secret, { ...header(), holder })
     let [last, isOpen] = [Promise.resolve(), true]
     /**
-     * One write follows the other, and none follows a failure: a gap in the log would change the performs' numbers.
+     * One write follows the other, and none follows a failure: a gap in the log would change the
+     * performs' numbers.
      * @type {Database['write']}
      */
-    const write = (...changes) => (last = last.then(() => (isOpen ? this.#database.write(...changes) : Promise.reject(OVER))))
+    const write = (...changes) =>
+      (last = last.then(() => (isOpen ? this.#database.write(...changes) : Promise.reject(OVER))))
     return {
-      /** Appends a record, or with `begins` replaces all others. @type {(number: number, begins: boolean, bytes: Uint8Array) => Promise<void>} */
-      write: (number, begins, bytes) => write({ clear: begins && secret, key: [secret, number], value: bytes }, ...(begins ? [stamp()] : [])),
+      /**
+       * Appends a record, or with `begins` replaces all others.
+       * @type {(number: number, begins: boolean, bytes: Uint8Array) => Promise<void>}
+       */
+      write: (number, begins, bytes) =>
+        write(
+          { clear: begins && secret, key: [secret, number], value: bytes },
+          ...(begins ? [stamp()] : []),
+        ),
       /** Stores a change of the owner. */
       restamp: () => write(stamp()),
       /** Drops the writes that have not begun. */

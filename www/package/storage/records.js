@@ -1,10 +1,14 @@
-// A node's records on a storage: in which order they are written, and what is told to the core. The storage itself is an
-// object with the functions of `CustomStorage` (index.d.ts): a folder (files.cjs), or one of the user's own.
+// A node's records on a storage: in which order they are written, and what is told to the core. The
+// storage itself is an object with the functions of `CustomStorage` (index.d.ts): a folder
+// (files.cjs), or one of the user's own.
 import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 
 /** @import { CustomStorage } from '../types/index.js' */
-/** @typedef {CustomStorage & { place?: string, stopWaiting?: () => void }} Storage `place`: where it is, for messages */
+/**
+ * @typedef {CustomStorage & { place?: string, stopWaiting?: () => void }} Storage `place`: where it
+ *   is, for messages
+ */
 
 export class Records {
   #storage
@@ -29,7 +33,10 @@ export class Records {
       const all = (await storage.read()) ?? undefined
       if (all && !core.isWhole(all)) {
         const place = storage.place ?? 'the data that your storage returned'
-        throw fail('STORAGE_CORRUPT', `${place} is damaged: delete it, and the node rejoins with an empty log`)
+        throw fail(
+          'STORAGE_CORRUPT',
+          `${place} is damaged: delete it, and the node rejoins with an empty log`,
+        )
       }
       if (this.#closed) return
       core.restored(all)
@@ -38,7 +45,8 @@ export class Records {
   }
 
   /**
-   * Runs steps one after the other. When one fails, that is reported to the core, and later ones are skipped.
+   * Runs steps one after the other. When one fails, that is reported to the core, and later ones
+   * are skipped.
    * @param {() => Promise<void>} body
    */
   #work(body) {
@@ -52,7 +60,9 @@ export class Records {
         const own = String(error?.code).startsWith('STORAGE_')
         const what = [error?.code, error?.message ?? error].filter(Boolean).join(': ')
         const { place } = this.#storage
-        const advice = ['ENOSPC', 'EDQUOT'].includes(error?.code) ? 'free up space there' : 'fix that'
+        const advice = ['ENOSPC', 'EDQUOT'].includes(error?.code)
+          ? 'free up space there'
+          : 'fix that'
         const message = own
           ? error.message
           : `${place ? `storage in ${place}` : 'your storage'} cannot be written (${what}): ${advice} and start the node again`
@@ -62,8 +72,9 @@ export class Records {
   }
 
   /**
-   * Writes a record, together with all others that arrived while the previous write ran. A record with `begins` set
-   * replaces all that was written before. `core.recorded(seq)` is called once the record is durable.
+   * Writes a record, together with all others that arrived while the previous write ran. A record
+   * with `begins` set replaces all that was written before. `core.recorded(seq)` is called once the
+   * record is durable.
    * @param {number} seq
    * @param {boolean} begins
    * @param {Uint8Array} bytes
@@ -75,7 +86,9 @@ export class Records {
 
   async #drain() {
     while (this.#queue.length > 0) {
-      const next = this.#queue.findIndex(({ begins }, nth) => begins || this.#queue[nth + 1]?.begins)
+      const next = this.#queue.findIndex(
+        ({ begins }, nth) => begins || this.#queue[nth + 1]?.begins,
+      )
       const records = this.#queue.slice(0, next < 0 ? this.#queue.length : next + 1)
       const bytes = joined(records.map((record) => record.bytes))
       if (records[0].begins) await this.#storage.replace(bytes)

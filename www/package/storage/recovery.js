@@ -1,9 +1,12 @@
-// Takes over the journals that this user's other pages have left, and hands them to the core, which resends their performs.
+// Takes over the journals that this user's other pages have left, and hands them to the core, which
+// resends their performs.
 //
-// A journal is taken under its Web Lock, which is never stolen. The timer here only decides when to look again.
+// A journal is taken under its Web Lock, which is never stolen. The timer here only decides when to
+// look again.
 //
-// A page must show a closed page's performs, and send newer ones after them, also if another tab has got the lock first. So it
-// *follows* such a journal: it hands it to the core like any other, but does not send it, write it or report its rejections.
+// A page must show a closed page's performs, and send newer ones after them, also if another tab
+// has got the lock first. So it *follows* such a journal: it hands it to the core like any other,
+// but does not send it, write it or report its rejections.
 import { fail } from '../common/errors.js'
 import { tryLock } from '../common/weblock.js'
 import { within } from './database.js'
@@ -16,12 +19,21 @@ import { keysWith, readTails, removeTail, toBytes, toText, writeTail } from './t
 /** @import { Call, Host, Journals } from './journals.js' */
 /** @import { Header, Log } from './queue.js' */
 /** @import { Tail } from './tails.js' */
-/** @typedef {{ secret: string, header: Header, tail?: Tail, database?: string }} Found A stored journal. `database` has its log. */
-/** @typedef {Found & { unlock?: () => Promise<unknown>, tickets: number[], hasMerged: boolean, log?: Log, writing?: Promise<unknown> }} Taken Without `unlock` it is followed. */
+/**
+ * @typedef {{ secret: string, header: Header, tail?: Tail, database?: string }} Found A stored
+ *   journal. `database` has its log.
+ */
+/**
+ * @typedef {Found & { unlock?: () => Promise<unknown>, tickets: number[], hasMerged: boolean, log?: Log, writing?: Promise<unknown> }} Taken
+ *   Without `unlock` it is followed.
+ */
 
 /** The first and the longest pause before the next look, in ms. */
 const PAUSES = [250, 30_000]
-/** A reloaded page may start before its predecessor's locks are free, so it looks this long even while it is offline, in ms. */
+/**
+ * A reloaded page may start before its predecessor's locks are free, so it looks this long even
+ * while it is offline, in ms.
+ */
 const STARTUP = 2_000
 /** A tab that has not sent a journal in this time is stuck, and is no longer followed, in ms. */
 const PATIENCE = 8_000
@@ -32,14 +44,24 @@ const MAX_AGE = 30 * 86_400_000
 /** Errors after which a journal stays in storage for the next page. */
 const WAITS_ON = ['CLOSED', 'CRASHED', 'OUTDATED']
 
-/** The order in which every page sends journals. @type {(a: Found, b: Found) => number} */
-const byAge = (a, b) => (a.header.created ?? 0) - (b.header.created ?? 0) || (a.secret < b.secret ? -1 : 1)
+/**
+ * The order in which every page sends journals.
+ * @type {(a: Found, b: Found) => number}
+ */
+const byAge = (a, b) =>
+  (a.header.created ?? 0) - (b.header.created ?? 0) || (a.secret < b.secret ? -1 : 1)
 
-/** `tryLock` with a time limit. A lock that is granted after that is released, or no page could take its journal. */
+/**
+ * `tryLock` with a time limit. A lock that is granted after that is released, or no page could take
+ * its journal.
+ */
 const tryLockInTime = (/** @type {string} */ name) => {
   const locking = tryLock(name)
   return within(locking).catch((error) => {
-    locking.then((unlock) => unlock?.(), () => {})
+    locking.then(
+      (unlock) => unlock?.(),
+      () => {},
+    )
     throw error
   })
 }
@@ -47,31 +69,57 @@ const tryLockInTime = (/** @type {string} */ name) => {
 export class Recovery {
   #host
   #journals
-  /** By the core's number for them. @type {Map<number, Taken>} */
+  /**
+   * By the core's number for them.
+   * @type {Map<number, Taken>}
+   */
   #taken = new Map()
-  /** The secrets of the journals that are not for this node. @type {Set<string>} */
+  /**
+   * The secrets of the journals that are not for this node.
+   * @type {Set<string>}
+   */
   #skipped = new Set()
-  /** The secrets of the journals that another tab was sending at the last scan. @type {Set<string>} */
+  /**
+   * The secrets of the journals that another tab was sending at the last scan.
+   * @type {Set<string>}
+   */
   #elsewhere = new Set()
-  /** The secrets of the journals whose tab is stuck. @type {Set<string>} */
+  /**
+   * The secrets of the journals whose tab is stuck.
+   * @type {Set<string>}
+   */
   #stuck = new Set()
-  /** Identifies the time between `start` and `stop`. @type {object | undefined} */
+  /**
+   * Identifies the time between `start` and `stop`.
+   * @type {object | undefined}
+   */
   #run
-  /** A scan waits for this, or it would skip an older journal whose lock this page has not released yet. @type {Promise<unknown>} */
+  /**
+   * A scan waits for this, or it would skip an older journal whose lock this page has not released
+   * yet.
+   * @type {Promise<unknown>}
+   */
   #busy = Promise.resolve()
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer
 
-  /** @param {Host} host @param {Journals} journals */
+  /**
+   * @param {Host} host
+   * @param {Journals} journals
+   */
   constructor(host, journals) {
     const { database } = journals
-    const { offline, channel: { room } } = host.options
+    const {
+      offline,
+      channel: { room },
+    } = host.options
     this.#host = host
     this.#journals = journals
     this.queues = database ? new Queues(database) : undefined
     try {
       // A colon makes the name ambiguous, and unsent.js must know whose queues these are.
-      if (database && offline !== true && `${room}${offline}`.includes(':')) localStorage.setItem(database, JSON.stringify([room, offline]))
+      if (database && offline !== true && `${room}${offline}`.includes(':'))
+        localStorage.setItem(database, JSON.stringify([room, offline]))
     } catch {
       // The queues are still sent when the room is opened.
     }
@@ -80,7 +128,9 @@ export class Recovery {
   /** The secret, the owner and the epoch of a journal that this node has taken. */
   get(/** @type {number} */ id) {
     const taken = this.#taken.get(id)
-    return taken && { secret: taken.secret, user: taken.header.user, epoch: taken.header.epoch ?? 0 }
+    return (
+      taken && { secret: taken.secret, user: taken.header.user, epoch: taken.header.epoch ?? 0 }
+    )
   }
 
   /** Takes the journals that are free now, and goes on looking for others. */
@@ -97,13 +147,17 @@ export class Recovery {
   }
 
   #fail(/** @type {any} */ error) {
-    if (this.#run) this.#host.report('STORAGE_FAILED', `saved performs cannot be read or updated (${error?.message ?? error}): they stay in storage`)
+    if (this.#run)
+      this.#host.report(
+        'STORAGE_FAILED',
+        `saved performs cannot be read or updated (${error?.message ?? error}): they stay in storage`,
+      )
   }
 
   /**
    * @param {number} pause Until the scan after this one, if a journal is locked.
-   * @param {number} eager Scans whose pause is shorter also run without a connection. Others would only take a journal from a
-   *   tab that is reloading and could show it.
+   * @param {number} eager Scans whose pause is shorter also run without a connection. Others would
+   *   only take a journal from a tab that is reloading and could show it.
    */
   #scanNext(pause, eager) {
     const run = this.#run
@@ -111,7 +165,8 @@ export class Recovery {
     const scan = this.#busy.then(async () => {
       let isPending = true
       try {
-        if (run === this.#run && (pause < eager || this.#host.node.status().connected)) isPending = await this.#scan(() => run === this.#run)
+        if (run === this.#run && (pause < eager || this.#host.node.status().connected))
+          isPending = await this.#scan(() => run === this.#run)
       } finally {
         if (run === this.#run) this.#schedule(isPending ? pause : PAUSES[1], eager, isPending)
       }
@@ -120,15 +175,27 @@ export class Recovery {
     return scan
   }
 
-  /** @param {number} pause @param {number} eager @param {boolean} isPending */
+  /**
+   * @param {number} pause
+   * @param {number} eager
+   * @param {boolean} isPending
+   */
   #schedule(pause, eager, isPending) {
     clearTimeout(this.#timer)
-    // No event tells of a page with `offline` that crashes, or that has stored everything when it closes.
+    // No event tells of a page with `offline` that crashes, or that has stored everything when it
+    // closes.
     if (!isPending && !this.queues) return
-    this.#timer = setTimeout(() => this.#scanNext(Math.min(2 * pause, PAUSES[1]), eager).catch((error) => this.#fail(error)), pause)
+    this.#timer = setTimeout(
+      () =>
+        this.#scanNext(Math.min(2 * pause, PAUSES[1]), eager).catch((error) => this.#fail(error)),
+      pause,
+    )
   }
 
-  /** The journals of this node's cluster or room and `offline` value, oldest first. @returns {Promise<Found[]>} */
+  /**
+   * The journals of this node's cluster or room and `offline` value, oldest first.
+   * @returns {Promise<Found[]>}
+   */
   async #list() {
     // First, because a page that takes a journal marks the header and then deletes the tail.
     const tails = readTails(this.#journals.prefix)
@@ -138,20 +205,45 @@ export class Recovery {
       .sort(byAge)
   }
 
-  /** Joins the two parts of a journal. @param {string} secret @param {Header} [header] @param {Tail} [tail] @returns {Found | undefined} */
+  /**
+   * Joins the two parts of a journal.
+   * @param {string} secret
+   * @param {Header} [header]
+   * @param {Tail} [tail]
+   * @returns {Found | undefined}
+   */
   #describe(secret, header, tail) {
     const { database } = this.#journals
-    if (!tail || (tail.database && tail.database !== database)) return header && { secret, header, database }
+    if (!tail || (tail.database && tail.database !== database))
+      return header && { secret, header, database }
     const { user, login, ended, created, epoch } = tail
-    return { secret, tail, header: { login, ended, created, ...header, user: user ?? header?.user ?? null, epoch: epoch || header?.epoch }, database: header ? database : tail.database }
+    return {
+      secret,
+      tail,
+      header: {
+        login,
+        ended,
+        created,
+        ...header,
+        user: user ?? header?.user ?? null,
+        epoch: epoch || header?.epoch,
+      },
+      database: header ? database : tail.database,
+    }
   }
 
   #isMine(/** @type {Found} */ { header, database }) {
     // A named database has only one user's journals.
-    return (database && this.#host.options.offline !== true) || this.#journals.user.owns(header, database !== undefined)
+    return (
+      (database && this.#host.options.offline !== true) ||
+      this.#journals.user.owns(header, database !== undefined)
+    )
   }
 
-  /** Returns whether a journal has to be tried again. @param {() => boolean} isCurrent */
+  /**
+   * Returns whether a journal has to be tried again.
+   * @param {() => boolean} isCurrent
+   */
   async #scan(isCurrent) {
     const { user } = this.#journals.user.stamp
     /** @type {Set<string>} */
@@ -167,13 +259,21 @@ export class Recovery {
       isPending ||= !unlock
       // Any other locked journal is that of an open page.
       if (!unlock && (tail || header.isLeft)) elsewhere.add(secret)
-      const mayFollow = elsewhere.has(secret) && !taken && !this.#stuck.has(secret) && !this.#journals.givenUp.has(secret)
+      const mayFollow =
+        elsewhere.has(secret) &&
+        !taken &&
+        !this.#stuck.has(secret) &&
+        !this.#journals.givenUp.has(secret)
       if (!unlock && !mayFollow) continue
       let isTaken = false
       try {
         // It may have changed before the lock was granted.
         const log = database ? await this.queues?.read(secret) : undefined
-        const found = this.#describe(secret, log?.header, unlock ? readTails(this.#journals.prefix).get(secret) : tail)
+        const found = this.#describe(
+          secret,
+          log?.header,
+          unlock ? readTails(this.#journals.prefix).get(secret) : tail,
+        )
         // After a logout, only a connection shows that the user is still there.
         const isThere = !this.#journals.user.hasLoggedOut || this.#host.node.status().connected
         isPending ||= !isThere
@@ -185,16 +285,23 @@ export class Recovery {
       }
     }
     this.#elsewhere = elsewhere
-    for (const [id, taken] of this.#taken) if (!taken.unlock && !elsewhere.has(taken.secret)) this.#unfollow(id, taken)
+    for (const [id, taken] of this.#taken)
+      if (!taken.unlock && !elsewhere.has(taken.secret)) this.#unfollow(id, taken)
     return (await recoverOutbox(this.#host, this.#journals, isCurrent)) || isPending
   }
 
-  /** @param {string} secret @returns {[number?, Taken?]} */
+  /**
+   * @param {string} secret
+   * @returns {[number?, Taken?]}
+   */
   #find(secret) {
     return [...this.#taken].find(([, taken]) => taken.secret === secret) ?? []
   }
 
-  /** @param {number} id @param {Taken} followed */
+  /**
+   * @param {number} id
+   * @param {Taken} followed
+   */
   #follow(id, followed) {
     const { core, node } = this.#host
     core().follow(id)
@@ -204,16 +311,29 @@ export class Recovery {
       this.#release(id)
     }
     // Before that, the other tab may only be waiting for the network too.
-    node.ready.then(() => setTimeout(giveUp, PATIENCE), () => {})
-  }
-
-  /** The read makes sure that this node's state has what the other tab has committed. @param {number} id @param {Taken} followed */
-  #unfollow(id, followed) {
-    this.#host.node.read(() => this.#taken.get(id) === followed && !this.#elsewhere.has(followed.secret) && this.#release(id))
+    node.ready.then(
+      () => setTimeout(giveUp, PATIENCE),
+      () => {},
+    )
   }
 
   /**
-   * Hands a journal to the core, if it is this node's to send or follow. Returns whether it has done so.
+   * The read makes sure that this node's state has what the other tab has committed.
+   * @param {number} id
+   * @param {Taken} followed
+   */
+  #unfollow(id, followed) {
+    this.#host.node.read(
+      () =>
+        this.#taken.get(id) === followed &&
+        !this.#elsewhere.has(followed.secret) &&
+        this.#release(id),
+    )
+  }
+
+  /**
+   * Hands a journal to the core, if it is this node's to send or follow. Returns whether it has
+   * done so.
    * @param {Found} found
    * @param {Uint8Array | undefined} stored Its log.
    * @param {Taken['unlock']} unlock
@@ -223,13 +343,19 @@ export class Recovery {
     const { secret, header, tail, database } = found
     const log = stored && database ? withBackup(database, secret, stored) : new Uint8Array()
     const parts = core().left(log, toBytes(tail?.text))
-    const calls = Array.from({ length: parts.length / 3 }, (_, i) => ({ name: parts[3 * i], args: JSON.parse(parts[3 * i + 1]), version: parts[3 * i + 2] }))
+    const calls = Array.from({ length: parts.length / 3 }, (_, i) => ({
+      name: parts[3 * i],
+      args: JSON.parse(parts[3 * i + 1]),
+      version: parts[3 * i + 2],
+    }))
     const age = Math.abs(Date.now() - (tail?.time ?? 0))
     if (!unlock && (calls.length === 0 || !this.#isMine(found))) return false
     if (calls.length === 0) await this.#remove(found)
     else if (!this.#isMine(found)) this.#withhold(found, calls, age)
-    // This node would store a newer version's performs as its own, and they would be migrated again.
-    else if (calls.some(({ version }) => version > (options.version ?? 1))) this.#skipped.add(secret)
+    // This node would store a newer version's performs as its own, and they would be migrated
+    // again.
+    else if (calls.some(({ version }) => version > (options.version ?? 1)))
+      this.#skipped.add(secret)
     else {
       const [id = this.#journals.nextId(), followed] = this.#find(secret)
       if (followed) this.#dropTickets(followed)
@@ -246,27 +372,57 @@ export class Recovery {
       }
       this.#taken.set(id, taken)
       // Whoever has deleted the log may have sent more of it than the tail says.
-      core().recover(id, log, toBytes(tail?.text), age, Boolean(tail?.hasLog && !stored), taken.tickets[0])
+      core().recover(
+        id,
+        log,
+        toBytes(tail?.text),
+        age,
+        Boolean(tail?.hasLog && !stored),
+        taken.tickets[0],
+      )
       if (!unlock) this.#follow(id, taken)
       for (const [id] of [...this.#taken].sort(([, a], [, b]) => byAge(a, b))) core().postpone(id)
-      if (options.migratePerform) calls.forEach((call, i) => tickets.waits(taken.tickets[i]) && this.#migrate(taken.tickets[i], call))
+      if (options.migratePerform)
+        calls.forEach(
+          (call, i) => tickets.waits(taken.tickets[i]) && this.#migrate(taken.tickets[i], call),
+        )
       return true
     }
     return false
   }
 
-  /** Handles a journal of another user. @param {Found} found @param {Call[]} calls @param {number} age */
+  /**
+   * Handles a journal of another user.
+   * @param {Found} found
+   * @param {Call[]} calls
+   * @param {number} age
+   */
   #withhold({ secret, header, tail, database }, calls, age) {
     this.#skipped.add(secret)
     if (!database && this.#journals.user.ownerOf(header) === null && age > EXPIRY) {
       removeTail(tail)
       // The arguments may be private.
-      for (const call of calls) this.#host.refuse({ ...call, args: [], error: fail('NOT_SENT', `the page closed before it could send \`${call.name}\`, and its user is unknown`) })
+      for (const call of calls)
+        this.#host.refuse({
+          ...call,
+          args: [],
+          error: fail(
+            'NOT_SENT',
+            `the page closed before it could send \`${call.name}\`, and its user is unknown`,
+          ),
+        })
     } else if (!database && age > MAX_AGE) removeTail(tail)
-    else if (database) console.warn(`conflux: another user of this browser has ${calls.length} unsent performs in this room. They are kept for that user's next login`)
+    else if (database)
+      console.warn(
+        `conflux: another user of this browser has ${calls.length} unsent performs in this room. They are kept for that user's next login`,
+      )
   }
 
-  /** The promise of a stored perform is gone, so a rejection becomes a `refused` event. @param {Call} call @param {boolean} reports */
+  /**
+   * The promise of a stored perform is gone, so a rejection becomes a `refused` event.
+   * @param {Call} call
+   * @param {boolean} reports
+   */
   #addTicket(call, reports) {
     const { tickets, refuse } = this.#host
     const [ticket] = tickets.add((/** @type {any} */ error) => {
@@ -280,11 +436,17 @@ export class Recovery {
   #dropTickets(/** @type {Taken} */ taken) {
     const { tickets } = this.#host
     // After the core's own outcomes of this turn.
-    queueMicrotask(() => taken.tickets.forEach((ticket) => tickets.waits(ticket) && tickets.settle(ticket, null)))
+    queueMicrotask(() =>
+      taken.tickets.forEach((ticket) => tickets.waits(ticket) && tickets.settle(ticket, null)),
+    )
     for (const ticket of taken.tickets) tickets.performs.delete(ticket)
   }
 
-  /** Must run before the core's next write, which stores every perform as one of this version. @param {number} ticket @param {Call} call */
+  /**
+   * Must run before the core's next write, which stores every perform as one of this version.
+   * @param {number} ticket
+   * @param {Call} call
+   */
   #migrate(ticket, call) {
     const { core, options, tickets } = this.#host
     let error = null
@@ -298,7 +460,13 @@ export class Recovery {
     tickets.settle(ticket, error)
   }
 
-  /** Writes a record of the core. One without bytes ends the journal. @param {number} id @param {number} number @param {boolean} begins @param {Uint8Array} bytes */
+  /**
+   * Writes a record of the core. One without bytes ends the journal.
+   * @param {number} id
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
   async write(id, number, begins, bytes) {
     // The app learns this turn's outcomes before storage does.
     await undefined
@@ -306,17 +474,26 @@ export class Recovery {
     if (!taken?.unlock) return
     try {
       const remove = () => this.#remove(taken)
-      await (taken.writing = bytes.length > 0 ? this.#store(taken, number, begins, bytes) : Promise.resolve(taken.writing).then(remove))
+      await (taken.writing =
+        bytes.length > 0
+          ? this.#store(taken, number, begins, bytes)
+          : Promise.resolve(taken.writing).then(remove))
       if (bytes.length > 0) return this.#host.core().kept?.(id, number)
     } catch (error) {
       this.#fail(error)
     }
     this.#release(id)
     // A failed write is tried again, and a journal may have had a second tail.
-    if (this.#run && (bytes.length > 0 || keysWith(this.#journals.prefix).length > 0)) this.#schedule(bytes.length > 0 ? PAUSES[1] : PAUSES[0], 0, true)
+    if (this.#run && (bytes.length > 0 || keysWith(this.#journals.prefix).length > 0))
+      this.#schedule(bytes.length > 0 ? PAUSES[1] : PAUSES[0], 0, true)
   }
 
-  /** @param {Taken} taken @param {number} number @param {boolean} begins @param {Uint8Array} bytes */
+  /**
+   * @param {Taken} taken
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
   async #store(taken, number, begins, bytes) {
     const { log, tail, secret, database } = taken
     if (log) {
@@ -358,7 +535,9 @@ export class Recovery {
    */
   async reject(error, isMeant) {
     const { core, tickets } = this.#host
-    for (const [id, taken] of [...this.#taken].filter(([id, { header }]) => isMeant(id, header.epoch ?? 0))) {
+    for (const [id, taken] of [...this.#taken].filter(([id, { header }]) =>
+      isMeant(id, header.epoch ?? 0),
+    )) {
       core().discard?.(id)
       for (const ticket of taken.tickets) if (tickets.waits(ticket)) tickets.settle(ticket, error)
       await this.write(id, 0, true, new Uint8Array())
@@ -390,7 +569,8 @@ export class Recovery {
     const { outbox, user } = this.#journals
     try {
       removeOutbox(outbox, user)
-      for (const found of await this.#list()) if (this.#isMine(found) || user.hasServed(found.header)) await this.#remove(found)
+      for (const found of await this.#list())
+        if (this.#isMine(found) || user.hasServed(found.header)) await this.#remove(found)
     } finally {
       this.close()
     }

@@ -1,16 +1,21 @@
-// The registry of a cluster in this browser: which cluster it is, which nodes it has, whose it is, and what is still to be
-// deleted of earlier ones.
+// The registry of a cluster in this browser: which cluster it is, which nodes it has, whose it is,
+// and what is still to be deleted of earlier ones.
 import { Database } from './database.js'
 import { compare } from './owner.js'
 
 /** @import { App } from './owner.js' */
 /** @typedef {{ incarnation: string, nodes: string[] }} Cluster */
-/** @typedef {{ cluster?: Cluster, empty?: number, app?: App, left?: string[], destroyed?: true }} Stored */
+/**
+ * @typedef {{ cluster?: Cluster, empty?: number, app?: App, left?: string[], destroyed?: true }} Stored
+ */
 
 const KEYS = /** @type {const} */ (['cluster', 'empty', 'app', 'left', 'destroyed'])
 
 export class Registry {
-  /** The mark of the empty registry that this page has read: a random number. @type {number | undefined} */
+  /**
+   * The mark of the empty registry that this page has read: a random number.
+   * @type {number | undefined}
+   */
   #empty
   #database
   /** The page has let go of the registry. What it still does there leaves no connection behind. */
@@ -24,7 +29,10 @@ export class Registry {
     this.#database = new Database(name, 'strict', ['registry'], blocked)
   }
 
-  /** See `Database.edit`. @type {<T>(edit: (stored: Stored) => T) => Promise<T>} */
+  /**
+   * See `Database.edit`.
+   * @type {<T>(edit: (stored: Stored) => T) => Promise<T>}
+   */
   #run(edit) {
     return this.#database.edit(KEYS, edit).finally(() => this.#isClosed && this.#database.close())
   }
@@ -48,14 +56,18 @@ export class Registry {
     return this.#run(({ cluster }) => cluster?.nodes)
   }
 
-  /** Whether the cluster that is there has this incarnation. @param {string | undefined} incarnation */
+  /**
+   * Whether the cluster that is there has this incarnation.
+   * @param {string | undefined} incarnation
+   */
   has(incarnation) {
     return this.#run(({ cluster }) => Boolean(cluster && cluster.incarnation === incarnation))
   }
 
   /**
-   * Compares this application with that of the cluster. From then on the mark is this one's, unless the cluster is
-   * another application's, and this page has not had a node of it before (`isKnown`).
+   * Compares this application with that of the cluster. From then on the mark is this one's, unless
+   * the cluster is another application's, and this page has not had a node of it before
+   * (`isKnown`).
    * @param {App} app
    * @param {boolean} isKnown
    */
@@ -63,14 +75,15 @@ export class Registry {
     return this.#run((stored) => {
       const theirs = stored.cluster && stored.app
       const relation = isKnown ? 'same' : compare(app, theirs)
-      if (['same', 'changed'].includes(relation) && !(theirs && theirs.version > app.version)) stored.app = app
+      if (['same', 'changed'].includes(relation) && !(theirs && theirs.version > app.version))
+        stored.app = app
       return { relation, theirs }
     })
   }
 
   /**
-   * Founds a cluster, if there is none. Returns the one that is there then; none if storage was deleted since this page
-   * read the registry, because the node's record may be gone with it.
+   * Founds a cluster, if there is none. Returns the one that is there then; none if storage was
+   * deleted since this page read the registry, because the node's record may be gone with it.
    * @param {string} incarnation
    * @param {string} node
    * @returns {Promise<Cluster | undefined>}
@@ -94,7 +107,8 @@ export class Registry {
   add(incarnation, node) {
     return this.#run((stored) => {
       const { cluster } = stored
-      if (cluster?.incarnation === incarnation) stored.cluster = { ...cluster, nodes: [...new Set([...cluster.nodes, node])] }
+      if (cluster?.incarnation === incarnation)
+        stored.cluster = { ...cluster, nodes: [...new Set([...cluster.nodes, node])] }
       return cluster?.incarnation
     })
   }
@@ -102,19 +116,23 @@ export class Registry {
   /** Takes a node off. */
   remove(/** @type {string} */ node) {
     return this.#run((stored) => {
-      stored.cluster &&= { ...stored.cluster, nodes: stored.cluster.nodes.filter((other) => other !== node) }
+      stored.cluster &&= {
+        ...stored.cluster,
+        nodes: stored.cluster.nodes.filter((other) => other !== node),
+      }
     })
   }
 
   /**
-   * Ends the cluster, if it has this incarnation or none is given. Returns the nodes that are to be deleted, which the
-   * registry remembers until that is done.
+   * Ends the cluster, if it has this incarnation or none is given. Returns the nodes that are to be
+   * deleted, which the registry remembers until that is done.
    * @param {string | undefined} incarnation
    * @returns {Promise<string[]>}
    */
   end(incarnation) {
     return this.#run((stored) => {
-      // This page may have stood still since its cluster ended, and another one may be there by now.
+      // This page may have stood still since its cluster ended, and another one may be there by
+      // now.
       if (incarnation && stored.cluster && stored.cluster.incarnation !== incarnation) return []
       const left = [...new Set([...(stored.left ?? []), ...(stored.cluster?.nodes ?? [])])]
       for (const key of KEYS) stored[key] = undefined
@@ -125,12 +143,15 @@ export class Registry {
   }
 
   /**
-   * Why there is no cluster, or `undefined` if there is one. A paused tab can find its storage gone before it hears of
-   * `destroy()`, and must still hide its state. Clearing the site's data also deletes the `destroyed` flag.
+   * Why there is no cluster, or `undefined` if there is one. A paused tab can find its storage gone
+   * before it hears of `destroy()`, and must still hide its state. Clearing the site's data also
+   * deletes the `destroyed` flag.
    * @returns {Promise<'destroyed' | 'storageLost' | undefined>}
    */
   whyGone() {
-    return this.#run(({ cluster, destroyed }) => (cluster ? undefined : destroyed ? 'destroyed' : 'storageLost'))
+    return this.#run(({ cluster, destroyed }) =>
+      cluster ? undefined : destroyed ? 'destroyed' : 'storageLost',
+    )
   }
 
   /**

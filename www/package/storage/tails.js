@@ -1,42 +1,64 @@
-// The part of a journal that is in localStorage: what a leaving page has not stored otherwise. Only localStorage is synchronous.
+// The part of a journal that is in localStorage: what a leaving page has not stored otherwise. Only
+// localStorage is synchronous.
 //
-// Each page reads its own, possibly stale, view of localStorage. So a tail is never changed: a new version gets a new key, and
-// a page deletes only the version that it has read. A browser may end a page between those two steps, so a version names the
-// one that it replaces.
+// Each page reads its own, possibly stale, view of localStorage. So a tail is never changed: a new
+// version gets a new key, and a page deletes only the version that it has read. A browser may end a
+// page between those two steps, so a version names the one that it replaces.
 import { drawSecret } from '../common/channel.js'
 
 /**
  * @typedef {object} Fields
- * @property {string} secret Names the journal. In a room it is also the secret of the guest that sends it.
+ * @property {string} secret Names the journal. In a room it is also the secret of the guest that
+ *   sends it.
  * @property {number} created When its session began, which orders the journals.
- * @property {number} revision Counts its creator's versions. Another page's rewrite of a version keeps the number.
+ * @property {number} revision Counts its creator's versions. Another page's rewrite of a version
+ *   keeps the number.
  * @property {number} [epoch] See `Journal`.
  * @property {string} [database] With `offline`: the database that has the rest of the journal.
  * @property {boolean} [hasLog] The page had written to that database.
  */
-/** @typedef {Fields & import('./user.js').Stamp & { key: string, time: number, text: string, replaces?: string }} Tail */
+/**
+ * @typedef {Fields & import('./user.js').Stamp & { key: string, time: number, text: string, replaces?: string }} Tail
+ */
 
 export const TAIL_PREFIX = 'conflux:journal:'
 
-/** What the keys of one cluster's or room's tails begin with. @param {{ cluster?: string, channel: Record<string, unknown> }} options */
-export const tailPrefix = ({ cluster, channel }) => TAIL_PREFIX + JSON.stringify([cluster, channel.channel, channel.url, channel.room])
+/**
+ * What the keys of one cluster's or room's tails begin with.
+ * @param {{ cluster?: string, channel: Record<string, unknown> }} options
+ */
+export const tailPrefix = ({ cluster, channel }) =>
+  TAIL_PREFIX + JSON.stringify([cluster, channel.channel, channel.url, channel.room])
 
-export const keysWith = (/** @type {string} */ prefix) => Object.keys(localStorage).filter((key) => key.startsWith(prefix))
+export const keysWith = (/** @type {string} */ prefix) =>
+  Object.keys(localStorage).filter((key) => key.startsWith(prefix))
 
-/** The values under a prefix, each with its key. What is not JSON is left out. @returns {any[]} */
-export const readAll = (/** @type {string} */ prefix) => keysWith(prefix).flatMap((key) => {
-  try {
-    return { ...JSON.parse(localStorage.getItem(key) ?? ''), key }
-  } catch {
-    return []
-  }
-})
+/**
+ * The values under a prefix, each with its key. What is not JSON is left out.
+ * @returns {any[]}
+ */
+export const readAll = (/** @type {string} */ prefix) =>
+  keysWith(prefix).flatMap((key) => {
+    try {
+      return { ...JSON.parse(localStorage.getItem(key) ?? ''), key }
+    } catch {
+      return []
+    }
+  })
 
-/** The newest tail of each journal, by secret. A stale page may have rewritten an old version later. @returns {Map<string, Tail>} */
+/**
+ * The newest tail of each journal, by secret. A stale page may have rewritten an old version later.
+ * @returns {Map<string, Tail>}
+ */
 export const readTails = (/** @type {string} */ prefix) => {
   const tails = readAll(prefix).filter(({ text }) => typeof text === 'string')
   const replaced = new Set(tails.map((tail) => tail.replaces))
-  return new Map(tails.filter(({ key }) => !replaced.has(key)).sort((a, b) => a.revision - b.revision || a.time - b.time).map((tail) => [tail.secret, tail]))
+  return new Map(
+    tails
+      .filter(({ key }) => !replaced.has(key))
+      .sort((a, b) => a.revision - b.revision || a.time - b.time)
+      .map((tail) => [tail.secret, tail]),
+  )
 }
 
 /** So many arguments fit on the stack in every browser. */
@@ -45,7 +67,8 @@ const PIECE = 8192
 /** One character for each byte. */
 export const toText = (/** @type {Uint8Array} */ bytes) => {
   let text = ''
-  for (let at = 0; at < bytes.length; at += PIECE) text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE))
+  for (let at = 0; at < bytes.length; at += PIECE)
+    text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE))
   return text
 }
 

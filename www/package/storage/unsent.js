@@ -15,12 +15,23 @@ export const queueDatabases = async (url, user) => {
   const [prefix, suffix] = [`${QUEUE_PREFIX}${url}:`, `:${user}`]
   const stored = (await databaseNames(prefix)).map((rest) => prefix + rest)
   // A page may have closed before it had opened its database.
-  const names = new Set([...stored, ...[...readTails(TAIL_PREFIX).values()].flatMap(({ database }) => database ?? [])])
-  return [...names].sort()
-    .filter((name) => name.startsWith(prefix) && name.endsWith(suffix))
-    .map((name) => ({ name, room: name.slice(prefix.length, -suffix.length) }))
-    // With a colon in either part, the name could also be another user's.
-    .filter(({ name, room }) => room && (!`${room}${user}`.includes(':') || localStorage.getItem(name) === JSON.stringify([room, user])))
+  const names = new Set([
+    ...stored,
+    ...[...readTails(TAIL_PREFIX).values()].flatMap(({ database }) => database ?? []),
+  ])
+  return (
+    [...names]
+      .sort()
+      .filter((name) => name.startsWith(prefix) && name.endsWith(suffix))
+      .map((name) => ({ name, room: name.slice(prefix.length, -suffix.length) }))
+      // With a colon in either part, the name could also be another user's.
+      .filter(
+        ({ name, room }) =>
+          room &&
+          (!`${room}${user}`.includes(':') ||
+            localStorage.getItem(name) === JSON.stringify([room, user])),
+      )
+  )
 }
 
 /** @type {<T>(name: string, work: (queues: Queues) => Promise<T>) => Promise<T>} */
@@ -30,13 +41,21 @@ const withQueues = (name, work) => {
 }
 
 /** The log and the tail of each journal of a database, without locking them. */
-export const readJournals = (/** @type {string} */ name) => withQueues(name, async (queues) => {
-  const tails = new Map([...readTails(TAIL_PREFIX)].filter(([, { database }]) => database === name))
-  return Promise.all([...new Set([...(await queues.headers()).keys(), ...tails.keys()])].map(async (secret) => {
-    const log = await queues.read(secret)
-    return [log ? withBackup(name, secret, log.bytes) : new Uint8Array(), toBytes(tails.get(secret)?.text)]
-  }))
-})
+export const readJournals = (/** @type {string} */ name) =>
+  withQueues(name, async (queues) => {
+    const tails = new Map(
+      [...readTails(TAIL_PREFIX)].filter(([, { database }]) => database === name),
+    )
+    return Promise.all(
+      [...new Set([...(await queues.headers()).keys(), ...tails.keys()])].map(async (secret) => {
+        const log = await queues.read(secret)
+        return [
+          log ? withBackup(name, secret, log.bytes) : new Uint8Array(),
+          toBytes(tails.get(secret)?.text),
+        ]
+      }),
+    )
+  })
 
 /** Whether a live node holds one of the database's journals. */
 export const isInUse = async (/** @type {string} */ name) => {
@@ -45,25 +64,34 @@ export const isInUse = async (/** @type {string} */ name) => {
 }
 
 /**
- * Marks the journals of `offline: true` as belonging to a login that is over, and gives those without an owner to its user.
- * That is stored with each journal, because apps often clear localStorage at logout.
+ * Marks the journals of `offline: true` as belonging to a login that is over, and gives those
+ * without an owner to its user. That is stored with each journal, because apps often clear
+ * localStorage at logout.
  * @param {import('../common/login.js').Login} login
  */
 export const endJournals = async ({ id, users }) => {
   const names = (await databaseNames(QUEUE_PREFIX)).filter((rest) => rest.endsWith(':true'))
-  await Promise.all(names.map((rest) => withQueues(QUEUE_PREFIX + rest, async (queues) => {
-    const [, user = null] = Object.entries(users).find(([url]) => rest.startsWith(`${url}:`)) ?? []
-    for (const [secret, header] of await queues.headers()) {
-      // Another tab may be in the next login already.
-      if ((header.login ?? id) === id) await queues.writeHeader(secret, { ...header, user: header.user ?? user, login: ENDED })
-    }
-  })))
+  await Promise.all(
+    names.map((rest) =>
+      withQueues(QUEUE_PREFIX + rest, async (queues) => {
+        const [, user = null] =
+          Object.entries(users).find(([url]) => rest.startsWith(`${url}:`)) ?? []
+        for (const [secret, header] of await queues.headers()) {
+          // Another tab may be in the next login already.
+          if ((header.login ?? id) === id)
+            await queues.writeHeader(secret, { ...header, user: header.user ?? user, login: ENDED })
+        }
+      }),
+    ),
+  )
 }
 
 /** Empties the copies of all rooms. Deleting their databases would stop the open nodes. */
 export const clearCopies = async () => {
-  await Promise.all((await databaseNames(COPY_PREFIX)).map((rest) => {
-    const database = new Database(COPY_PREFIX + rest)
-    return database.write({ clear: true }).finally(() => database.end())
-  }))
+  await Promise.all(
+    (await databaseNames(COPY_PREFIX)).map((rest) => {
+      const database = new Database(COPY_PREFIX + rest)
+      return database.write({ clear: true }).finally(() => database.end())
+    }),
+  )
 }

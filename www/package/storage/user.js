@@ -1,30 +1,46 @@
-// Whose work a node does. Everything that a page stores for a room names its owner, and only that owner's nodes read it.
+// Whose work a node does. Everything that a page stores for a room names its owner, and only that
+// owner's nodes read it.
 //
-// The owner is the `offline` name, or else the token's `sub`. Without a token it is the last `sub` seen since `logout()`.
+// The owner is the `offline` name, or else the token's `sub`. Without a token it is the last `sub`
+// seen since `logout()`.
 import { ENDED, readLogin, subjectOf, writeUsers } from '../common/login.js'
 
 /**
  * What is stored with a journal or a room's copy.
  * @typedef {object} Stamp
- * @property {string | null} user Empty in an app without users; `null` if nobody had been seen since the logout.
+ * @property {string | null} user Empty in an app without users; `null` if nobody had been seen
+ *   since the logout.
  * @property {string} login The id of the login during which it was written.
- * @property {string} [ended] If that is `ENDED` and the user is unknown: the login that has ended, whose user others may know.
+ * @property {string} [ended] If that is `ENDED` and the user is unknown: the login that has ended,
+ *   whose user others may know.
  */
 
 export class User {
   #options
   #report
-  /** The `sub` of the last token, or the presumed one. @type {string | null} */
+  /**
+   * The `sub` of the last token, or the presumed one.
+   * @type {string | null}
+   */
   #subject = null
-  /** `presumed` until the first attempt to get a token has ended, `settled` if that has failed, and else `confirmed`. */
+  /**
+   * `presumed` until the first attempt to get a token has ended, `settled` if that has failed, and
+   * else `confirmed`.
+   */
   #certainty = 'presumed'
   /** The login that this node works in. */
   #login = readLogin().id
   /** The newest login that this node knows of. */
   #newest = this.#login
-  /** The subject at the last logout that this node has seen. @type {string | null | undefined} */
+  /**
+   * The subject at the last logout that this node has seen.
+   * @type {string | null | undefined}
+   */
   #departed
-  /** The login that this node worked in before that logout. @type {string | undefined} */
+  /**
+   * The login that this node worked in before that logout.
+   * @type {string | undefined}
+   */
   #ended
   #hasWarned = false
 
@@ -53,7 +69,11 @@ export class User {
   get stamp() {
     this.refresh()
     const user = this.#name ?? this.#subject
-    return { user, login: this.#login, ...(user === null && this.#login === ENDED && { ended: this.#ended }) }
+    return {
+      user,
+      login: this.#login,
+      ...(user === null && this.#login === ENDED && { ended: this.#ended }),
+    }
   }
 
   /** Whether the user has logged out since this node has learned who it is. */
@@ -61,7 +81,9 @@ export class User {
     return this.stamp.login === ENDED
   }
 
-  /** Reads the browser's login again. `newId` is that of a login that localStorage may not show yet. */
+  /**
+   * Reads the browser's login again. `newId` is that of a login that localStorage may not show yet.
+   */
   refresh(newId = '') {
     const stored = readLogin()
     const id = newId || stored.id
@@ -75,9 +97,16 @@ export class User {
     }
   }
 
-  /** The last subject that any page has seen during a login. @param {string | undefined} id */
+  /**
+   * The last subject that any page has seen during a login.
+   * @param {string | undefined} id
+   */
   #userOf(id, stored = readLogin()) {
-    return [stored, ...stored.earlier].find((login) => login.id === id)?.users[this.#options.channel.url] ?? null
+    return (
+      [stored, ...stored.earlier].find((login) => login.id === id)?.users[
+        this.#options.channel.url
+      ] ?? null
+    )
   }
 
   /** After a logout, later work belongs to whoever logs in next. A named node stays its user's. */
@@ -88,7 +117,10 @@ export class User {
     this.#login = this.#newest
   }
 
-  /** The user who has stored something; `null` if no page had a token during that login. @param {Partial<Stamp>} stamp */
+  /**
+   * The user who has stored something; `null` if no page had a token during that login.
+   * @param {Partial<Stamp>} stamp
+   */
   ownerOf({ user, login, ended = login }) {
     return user ?? this.#userOf(ended)
   }
@@ -96,7 +128,8 @@ export class User {
   /**
    * Whether this node may show and send something stored.
    * @param {Partial<Stamp>} stamp Empty for what an earlier release has stored.
-   * @param {boolean} [isOffline] It is a journal or a copy of `offline: true`, which outlasts a change of `sub` without a logout.
+   * @param {boolean} [isOffline] It is a journal or a copy of `offline: true`, which outlasts a
+   *   change of `sub` without a logout.
    */
   owns(stamp, isOffline = false) {
     const { login } = stamp
@@ -104,29 +137,43 @@ export class User {
     const user = this.ownerOf(stamp)
     if (login === undefined || (user !== null && user === mine.user)) return true
     if (user === null && this.#isAnonymous) return true
-    return login === mine.login && login !== ENDED && (user === null || (isOffline && this.#options.offline === true))
+    return (
+      login === mine.login &&
+      login !== ENDED &&
+      (user === null || (isOffline && this.#options.offline === true))
+    )
   }
 
-  /** Whether this is the user who has logged out, while the node has no other. @param {Partial<Stamp>} stamp */
+  /**
+   * Whether this is the user who has logged out, while the node has no other.
+   * @param {Partial<Stamp>} stamp
+   */
   hasServed({ user }) {
     return this.#subject === null && Boolean(user) && user === this.#departed
   }
 
   /** Warns once if this node is about to send what was stored under another `sub`. */
   warnIfOther(/** @type {string | null | undefined} */ user) {
-    if (!user || user === this.stamp.user || this.#certainty !== 'confirmed' || this.#hasWarned) return
+    if (!user || user === this.stamp.user || this.#certainty !== 'confirmed' || this.#hasWarned)
+      return
     this.#hasWarned = true
-    console.warn("conflux: sending offline work that was saved under another token's `sub`. If that was another person, call logout() between users")
+    console.warn(
+      "conflux: sending offline work that was saved under another token's `sub`. If that was another person, call logout() between users",
+    )
   }
 
-  /** The token function has failed or returned nothing, so the work so far stays the presumed user's. */
+  /**
+   * The token function has failed or returned nothing, so the work so far stays the presumed
+   * user's.
+   */
   missToken() {
     if (this.#certainty === 'presumed' && this.#subject !== null) this.#certainty = 'settled'
   }
 
   /**
-   * What a token means for this node: `same` user, the `first` one of a page that had presumed another, or an `other` one,
-   * who must not get the pending work. Throws if the node is named after another user.
+   * What a token means for this node: `same` user, the `first` one of a page that had presumed
+   * another, or an `other` one, who must not get the pending work. Throws if the node is named
+   * after another user.
    * @param {string} token
    * @returns {'same' | 'first' | 'other'}
    */
@@ -134,10 +181,14 @@ export class User {
     const { hasLoggedOut } = this
     if (subjectOf(token) === this.#subject) return 'same'
     if (this.#name !== undefined) {
-      if (hasLoggedOut || this.#certainty === 'confirmed') throw new Error(`its token is for a different user than the \`offline\` name, whose work is kept`)
+      if (hasLoggedOut || this.#certainty === 'confirmed')
+        throw new Error(
+          `its token is for a different user than the \`offline\` name, whose work is kept`,
+        )
       return 'same'
     }
-    if (hasLoggedOut || (this.#subject !== null && subjectOf(token) === this.#departed)) return 'other'
+    if (hasLoggedOut || (this.#subject !== null && subjectOf(token) === this.#departed))
+      return 'other'
     if (this.#subject === null || this.#options.offline === true) return 'same'
     return this.#certainty === 'presumed' ? 'first' : 'other'
   }
@@ -150,16 +201,22 @@ export class User {
     this.#subject = subjectOf(token)
     this.#certainty = 'confirmed'
     this.warnIfOther(this.#options.offline === true && this.#login !== ENDED ? user : undefined)
-    // The app's token function may return the last user's tokens for a while. Only a newer node can tell that this user is back.
+    // The app's token function may return the last user's tokens for a while. Only a newer node can
+    // tell that this user is back.
     const isBehind = login.id < this.#newest && (login.id !== '' || this.#departed === null)
-    const hasDeparted = this.#departed !== undefined && (isBehind || [this.#departed, login.earlier[0]?.users[url]].includes(this.#subject))
+    const hasDeparted =
+      this.#departed !== undefined &&
+      (isBehind || [this.#departed, login.earlier[0]?.users[url]].includes(this.#subject))
     const isKnown = login.id === this.#newest && login.users[url] === this.#subject
     this.#login = hasDeparted && !isKnown ? ENDED : this.#newest
     if (isKnown || this.#login !== login.id) return
     try {
       writeUsers({ id: login.id, users: { ...login.users, [url]: this.#subject } })
     } catch (error) {
-      this.#report('STORAGE_FAILED', `localStorage cannot store who is logged in (${error}): pages without a token will not show saved work`)
+      this.#report(
+        'STORAGE_FAILED',
+        `localStorage cannot store who is logged in (${error}): pages without a token will not show saved work`,
+      )
     }
   }
 }

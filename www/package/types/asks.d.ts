@@ -1,4 +1,5 @@
-// What the core asks of a browser, and what it is answered. The same list in Rust is `src/host/web/asks.rs`.
+// What the core asks of a browser, and what it is answered. The same list in Rust is
+// `src/host/web/asks.rs`.
 
 /** A question, and the value that comes with it. */
 export interface Asks {
@@ -6,7 +7,10 @@ export interface Asks {
   read: undefined
   /** Found a cluster with this incarnation and this node, if there is none. Answer: `registry`. */
   found: string
-  /** Put a node of this incarnation on the registry. Answer: `registered`, or `lost` if the cluster is over. */
+  /**
+   * Put a node of this incarnation on the registry. Answer: `registered`, or `lost` if the cluster
+   * is over.
+   */
   register: string
   /** Write a new node: the incarnation, and the first term and log. Answer: `created`. */
   create: [incarnation: string, hard: Uint8Array | undefined, entries: Uint8Array | undefined]
@@ -16,7 +20,10 @@ export interface Asks {
   delete: undefined
   /** Delete everything, if this incarnation is stored or none is given. Answer: `deleted`. */
   deleteAll: string | undefined
-  /** Ask for the lock of a node if it is free, wait for it, take it away, or let go of it. Answer: `lock`, later `lost`. */
+  /**
+   * Ask for the lock of a node if it is free, wait for it, take it away, or let go of it. Answer:
+   * `lock`, later `lost`.
+   */
   try: undefined
   await: undefined
   steal: undefined
@@ -79,7 +86,14 @@ export interface Core {
   reclaim(): void
   giveUp(next: number): void
   left(log: Uint8Array, tail: Uint8Array): any[]
-  recover(journal: number, log: Uint8Array, tail: Uint8Array, age: number, isInDoubt: boolean, firstTicket: number): void
+  recover(
+    journal: number,
+    log: Uint8Array,
+    tail: Uint8Array,
+    age: number,
+    isInDoubt: boolean,
+    firstTicket: number,
+  ): void
   follow(journal: number): void
   postpone(journal: number): void
   discard(journal: number): void

@@ -17,30 +17,46 @@ export interface Unsent {
 
 /** The settings of `sendUnsent`. */
 export interface SendSettings extends Owner {
-  /** Creates a room's node as the app usually does, with `offline: user` and a `rejected` listener. */
+  /**
+   * Creates a room's node as the app usually does, with `offline: user` and a `rejected` listener.
+   */
   open(room: string): { close(): unknown }
   /** The time limit per room, in ms. Default 30,000. */
   timeout?: number
 }
 
 /**
- * Closes a node once its pending performs have settled, as `useNode` does. After `timeout` ms (default 30,000), it emits
- * `rejected` for those that are not stored. A new node of the same room or cluster waits for this one.
+ * Closes a node once its pending performs have settled, as `useNode` does. After `timeout` ms
+ * (default 30,000), it emits `rejected` for those that are not stored. A new node of the same room
+ * or cluster waits for this one.
  */
-export declare function closeInBackground(node: { close(): unknown }, options?: { timeout?: number }): Promise<void>
+export declare function closeInBackground(
+  node: { close(): unknown },
+  options?: { timeout?: number },
+): Promise<void>
 
 /** The number of pending performs of this page's background nodes. */
 export declare function pendingInBackground(): number
 
-/** Lists the rooms in which a user has stored performs in this browser, including open rooms. Needs no connection. */
+/**
+ * Lists the rooms in which a user has stored performs in this browser, including open rooms. Needs
+ * no connection.
+ */
 export declare function listUnsent(create: typeof conflux, owner: Owner): Promise<Unsent[]>
 
-/** Sends a user's stored performs, one room at a time, and resolves with what remains. Skips rooms that are open. */
-export declare function sendUnsent(create: typeof conflux, settings: SendSettings): Promise<Unsent[]>
+/**
+ * Sends a user's stored performs, one room at a time, and resolves with what remains. Skips rooms
+ * that are open.
+ */
+export declare function sendUnsent(
+  create: typeof conflux,
+  settings: SendSettings,
+): Promise<Unsent[]>
 
 /**
- * Closes all background nodes and stops `sendUnsent`, also in other tabs that have loaded this entry. Nodes that are still
- * mounted will close without waiting. Stored performs are kept for their user's next login, and the cached copies of all
- * rooms are emptied. Resolves when that is done and this page's background nodes have closed.
+ * Closes all background nodes and stops `sendUnsent`, also in other tabs that have loaded this
+ * entry. Nodes that are still mounted will close without waiting. Stored performs are kept for
+ * their user's next login, and the cached copies of all rooms are emptied. Resolves when that is
+ * done and this page's background nodes have closed.
  */
 export declare function logout(): Promise<void>

@@ -14,8 +14,12 @@ export interface DevtoolsOptions {
 }
 
 /**
- * Creates a debugging panel: `document.body.append(devtools(node))`. It shows the members, pending performs, and each
- * action with the state before and after it, and can simulate a slow or lost connection. Directly in the body it is an
- * overlay; in any other element it is a normal block. Browsers only.
+ * Creates a debugging panel: `document.body.append(devtools(node))`. It shows the members, pending
+ * performs, and each action with the state before and after it, and can simulate a slow or lost
+ * connection. Directly in the body it is an overlay; in any other element it is a normal block.
+ * Browsers only.
  */
-export declare function devtools<State, M extends Methods>(node: Node<State, M>, options?: DevtoolsOptions): ConfluxDevtools
+export declare function devtools<State, M extends Methods>(
+  node: Node<State, M>,
+  options?: DevtoolsOptions,
+): ConfluxDevtools

@@ -23,14 +23,20 @@ export interface Range {
   gaps: { after: number; before: number }[]
 }
 
-/** A read-only node that shows a past state. Framework bindings accept it like any node. Its performs reject with `FORBIDDEN`. */
+/**
+ * A read-only node that shows a past state. Framework bindings accept it like any node. Its
+ * performs reject with `FORBIDDEN`.
+ */
 export interface History<State, M extends Methods = Methods> extends Node<State, M> {
   /**
-   * The moment whose state is shown, or `null` while the history has none. With `isMigrated` it is a saved state of an older app
-   * `version`, whose actions cannot be replayed.
+   * The moment whose state is shown, or `null` while the history has none. With `isMigrated` it is
+   * a saved state of an older app `version`, whose actions cannot be replayed.
    */
   readonly moment: (Moment & { isMigrated: boolean }) | null
-  /** Shows the last moment up to an index or a time, or else the first one. Resolves when it is shown, or when a later call has replaced this one. */
+  /**
+   * Shows the last moment up to an index or a time, or else the first one. Resolves when it is
+   * shown, or when a later call has replaced this one.
+   */
   goTo(moment: number | Date): Promise<void>
   /** The last `limit` actions before an index, oldest first. `limit` is 100 by default. */
   entries(options?: { before?: number; limit?: number }): Promise<Entry[]>
@@ -41,14 +47,18 @@ export interface History<State, M extends Methods = Methods> extends Node<State,
 }
 
 /**
- * Opens the history of a room, or the one that `recordHistory` keeps for tabs, at its last moment. Rejects with `UNSUPPORTED` for
- * other nodes, or if the relay runs without `--history`, and with `FORBIDDEN` if the token lacks the claim `history: true`.
+ * Opens the history of a room, or the one that `recordHistory` keeps for tabs, at its last moment.
+ * Rejects with `UNSUPPORTED` for other nodes, or if the relay runs without `--history`, and with
+ * `FORBIDDEN` if the token lacks the claim `history: true`.
  */
-export declare function openHistory<State, M extends Methods>(node: Node<State, M>): Promise<History<State, M>>
+export declare function openHistory<State, M extends Methods>(
+  node: Node<State, M>,
+): Promise<History<State, M>>
 
 /**
- * Keeps the history of a cluster of tabs in IndexedDB, until the node closes. Call it in each tab, right after creating the node. It
- * does nothing in a room or on a server. Beyond `maxBytes`, 50 MB by default, the oldest part is deleted.
+ * Keeps the history of a cluster of tabs in IndexedDB, until the node closes. Call it in each tab,
+ * right after creating the node. It does nothing in a room or on a server. Beyond `maxBytes`, 50 MB
+ * by default, the oldest part is deleted.
  */
 export declare function recordHistory(node: Node<any, any>, options?: { maxBytes?: number }): void
 
@@ -61,5 +71,8 @@ export interface TimelineOptions {
   onRestore?: () => unknown
 }
 
-/** Creates a `<conflux-timeline>` element: a slider, a play button, and the changes grouped by person and time. Browsers only. */
+/**
+ * Creates a `<conflux-timeline>` element: a slider, a play button, and the changes grouped by
+ * person and time. Browsers only.
+ */
 export declare function timeline(history: History<any, any>, options?: TimelineOptions): HTMLElement

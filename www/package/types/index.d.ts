@@ -1,36 +1,47 @@
 /** A JSON-serializable value. */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json | undefined }
 
-/** The type of the action that a method returns: its return type without `null`, `undefined` and errors. */
+/**
+ * The type of the action that a method returns: its return type without `null`, `undefined` and
+ * errors.
+ */
 type Returned<R> = Exclude<R, Error | null | undefined | void>
 
-// Declared with method syntax, so that methods with any parameters are accepted. `perform` checks the arguments.
+// Declared with method syntax, so that methods with any parameters are accepted. `perform` checks
+// the arguments.
 type Method = { method(...args: unknown[]): unknown }['method']
 
 /**
  * Action creators that run on the leader, with `this` bound to the leader's node.
  *
- * If the reducer is written inline, TypeScript types the state of `this` as `any`, because it infers the reducer later.
- * A method can declare the type: `append(this: Node<string[]>, word: string)`.
+ * If the reducer is written inline, TypeScript types the state of `this` as `any`, because it
+ * infers the reducer later. A method can declare the type:
+ * `append(this: Node<string[]>, word: string)`.
  */
 export type Methods = { [name: string]: Method }
 
 /**
- * For methods in their own module: `export const methods = { … } satisfies MethodsFor<State>`. It types `this`, and keeps
- * each action's `type` literal, so that a reducer can narrow `Action<typeof methods>`.
+ * For methods in their own module: `export const methods = { … } satisfies MethodsFor<State>`. It
+ * types `this`, and keeps each action's `type` literal, so that a reducer can narrow
+ * `Action<typeof methods>`.
  */
 export type MethodsFor<State> = ThisType<Judging<State>> & {
-  [name: string]: { method(...args: unknown[]): { type: Uppercase<string> } | {} | null | void }['method']
+  [name: string]: {
+    method(...args: unknown[]): { type: Uppercase<string> } | {} | null | void
+  }['method']
 }
 
 /**
- * The type of all thrown errors, rejections and `error` events. `code` is stable; `message` may change. docs/errors.md
- * lists every code and its fix.
+ * The type of all thrown errors, rejections and `error` events. `code` is stable; `message` may
+ * change. docs/errors.md lists every code and its fix.
  */
 export interface ConfluxError extends Error {
   /** A Conflux error code, or the `code` of an error thrown by a method or the reducer. */
   code: string
-  /** Whether a rejected perform was applied. `no`: it never will be, so you can retry. `unknown`: it may have been, or may still be, once. */
+  /**
+   * Whether a rejected perform was applied. `no`: it never will be, so you can retry. `unknown`: it
+   * may have been, or may still be, once.
+   */
   applied: 'no' | 'unknown'
 }
 
@@ -39,9 +50,15 @@ export interface MemoryChannel {
   name: 'memory'
   /** The channel's name: nodes reach each other if they use the same name. Default `default`. */
   channel?: string
-  /** Without `clusterSize`: joins an in-memory room, for tests in Node.js. The room is deleted when its last node closes. */
+  /**
+   * Without `clusterSize`: joins an in-memory room, for tests in Node.js. The room is deleted when
+   * its last node closes.
+   */
   room?: string
-  /** The node's role in that room. Default `write`. Writers can judge until a node with the `judge` role joins. */
+  /**
+   * The node's role in that room. Default `write`. Writers can judge until a node with the `judge`
+   * role joins.
+   */
   role?: 'read' | 'write' | 'judge'
   /** The other claims that the node's token would have, such as `name`. */
   claims?: Record<string, unknown>
@@ -51,8 +68,8 @@ export interface MemoryChannel {
 export interface BroadcastChannelOptions {
   name: 'broadcast'
   /**
-   * The channel's name: nodes reach each other if they use the same name. Default: the name of the `cluster`; required
-   * if `cluster` is not set.
+   * The channel's name: nodes reach each other if they use the same name. Default: the name of the
+   * `cluster`; required if `cluster` is not set.
    */
   channel?: string
 }
@@ -65,20 +82,30 @@ export interface WebsocketChannel {
   /** The room, 1 to 255 bytes: nodes in the same room reach each other. */
   room: string
   /**
-   * Rooms only: a JWT that identifies the user. Required if the relay has an `--auth-key`. A function is called before
-   * the node connects, and retried with backoff until the relay accepts a token.
+   * Rooms only: a JWT that identifies the user. Required if the relay has an `--auth-key`. A
+   * function is called before the node connects, and retried with backoff until the relay accepts a
+   * token.
    */
   token?: string | (() => string | Promise<string>)
-  /** A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20, which has no global WebSocket. */
+  /**
+   * A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20, which has no
+   * global WebSocket.
+   */
   WebSocket?: new (url: string) => object
 }
 
 /** Connects Node.js processes through a Redis server. Requires the npm package `redis`. */
 export interface RedisChannel {
   name: 'redis'
-  /** The channel's name on the server: nodes reach each other if they use the same name. Default `conflux`. */
+  /**
+   * The channel's name on the server: nodes reach each other if they use the same name. Default
+   * `conflux`.
+   */
   channelName?: string
-  /** The server's address, such as `redis://user:password@127.0.0.1:6379`. Default `redis://localhost:6379`. */
+  /**
+   * The server's address, such as `redis://user:password@127.0.0.1:6379`. Default
+   * `redis://localhost:6379`.
+   */
   connectionString?: string
 }
 
@@ -97,19 +124,21 @@ export interface SocketIoChannel {
 }
 
 /**
- * A custom transport for frames, which are binary messages of at most 1 MiB. It may drop, duplicate, delay and reorder
- * them. `disconnect`, `send` and `broadcast` may be asynchronous. If one throws or rejects, the frame counts as lost
- * and the node emits `error` with the code `CHANNEL_FAILED`.
+ * A custom transport for frames, which are binary messages of at most 1 MiB. It may drop,
+ * duplicate, delay and reorder them. `disconnect`, `send` and `broadcast` may be asynchronous. If
+ * one throws or rejects, the frame counts as lost and the node emits `error` with the code
+ * `CHANNEL_FAILED`.
  */
 export interface CustomChannel {
   name: 'custom'
   /**
-   * Called once, by `conflux()`. If `connect` throws an error, `conflux()` throws the same error. From then on, call
-   * `receive` with every frame that is sent to the node `id` or to all nodes.
+   * Called once, by `conflux()`. If `connect` throws an error, `conflux()` throws the same error.
+   * From then on, call `receive` with every frame that is sent to the node `id` or to all nodes.
    */
   connect(id: string, receive: (frame: Uint8Array) => void, changed: () => void): void
   /**
-   * Whether the channel is connected, as shown by `status().connected`. Call `changed` when it changes. Default `true`.
+   * Whether the channel is connected, as shown by `status().connected`. Call `changed` when it
+   * changes. Default `true`.
    */
   readonly connected?: boolean
   /** Called once, when the node closes or the cluster has refused it. */
@@ -121,15 +150,21 @@ export interface CustomChannel {
 }
 
 /**
- * Custom storage for a node of a fixed cluster, such as a database. It holds one byte sequence and serves one node at a
- * time. Its functions may be asynchronous, and calls never overlap. If one throws or rejects, the node stops with
- * `STORAGE_FAILED`.
+ * Custom storage for a node of a fixed cluster, such as a database. It holds one byte sequence and
+ * serves one node at a time. Its functions may be asynchronous, and calls never overlap. If one
+ * throws or rejects, the node stops with `STORAGE_FAILED`.
  */
 export interface CustomStorage {
   name: 'custom'
-  /** Called first. Returns the bytes of the last `replace` followed by every later `append`, or nothing if empty. */
+  /**
+   * Called first. Returns the bytes of the last `replace` followed by every later `append`, or
+   * nothing if empty.
+   */
   read(): Uint8Array | undefined | null | Promise<Uint8Array | undefined | null>
-  /** Appends bytes. They must be durable when it returns or resolves, because the node then acknowledges performs. */
+  /**
+   * Appends bytes. They must be durable when it returns or resolves, because the node then
+   * acknowledges performs.
+   */
   append(bytes: Uint8Array): unknown
   /** Replaces all bytes atomically: a crash must leave either the old or the new content. */
   replace(bytes: Uint8Array): unknown
@@ -140,23 +175,28 @@ export interface CustomStorage {
 /** The options of a node. */
 export interface Options<State, M extends Methods> {
   /**
-   * This node's unique id, 1 to 255 bytes. Required in a fixed cluster, where a node that restarts with the same id is
-   * the same member even if it has lost its state. Not allowed in elastic clusters and rooms, which generate ids.
+   * This node's unique id, 1 to 255 bytes. Required in a fixed cluster, where a node that restarts
+   * with the same id is the same member even if it has lost its state. Not allowed in elastic
+   * clusters and rooms, which generate ids.
    */
   id?: string
   /**
-   * The number of voters, 1 to 63. With 2 or more, extra nodes follow as learners until a seat is free. Setting
-   * `clusterSize` or `members` makes the cluster *fixed*. With neither, the `broadcast` channel gives an *elastic*
-   * cluster, which has one node per open tab (a node outlives its tab), and the `websocket` channel gives a *room*,
-   * where devices join and leave as guests and the relay stores the state.
+   * The number of voters, 1 to 63. With 2 or more, extra nodes follow as learners until a seat is
+   * free. Setting `clusterSize` or `members` makes the cluster *fixed*. With neither, the
+   * `broadcast` channel gives an *elastic* cluster, which has one node per open tab (a node
+   * outlives its tab), and the `websocket` channel gives a *room*, where devices join and leave as
+   * guests and the relay stores the state.
    */
   clusterSize?: number
-  /** The ids of all nodes (1 to 63), this node's included. Replaces `clusterSize` if you know the ids beforehand. */
+  /**
+   * The ids of all nodes (1 to 63), this node's included. Replaces `clusterSize` if you know the
+   * ids beforehand.
+   */
   members?: readonly string[]
   /**
-   * The cluster's name. Required in an elastic cluster, because all pages of a site share the browser's storage. Fixed
-   * clusters need different names only if they share a channel. Their default is the channel's name. Not allowed in a
-   * room, which has a name: `channel.room`.
+   * The cluster's name. Required in an elastic cluster, because all pages of a site share the
+   * browser's storage. Fixed clusters need different names only if they share a channel. Their
+   * default is the channel's name. Not allowed in a room, which has a name: `channel.room`.
    */
   cluster?: string
   /** How the nodes reach each other. */
@@ -168,112 +208,130 @@ export interface Options<State, M extends Methods> {
     | SocketIoChannel
     | CustomChannel
   /**
-   * The action creators. They run on the leader, synchronously and one at a time. A method returns a JSON-serializable
-   * action, `null` or `undefined` for no action, or an Error to reject the perform.
+   * The action creators. They run on the leader, synchronously and one at a time. A method returns
+   * a JSON-serializable action, `null` or `undefined` for no action, or an Error to reject the
+   * perform.
    *
-   * In TypeScript, put `methods` above `reduce` so that the action types are inferred, and annotate the parameters so
-   * that `perform` checks its arguments.
+   * In TypeScript, put `methods` above `reduce` so that the action types are inferred, and annotate
+   * the parameters so that `perform` checks its arguments.
    */
   methods: M & ThisType<Judging<State, M>>
   /**
-   * The reducer. It must be pure, so that every node computes the same state. It is called once with the state
-   * `undefined` and the action `null` to get the initial state.
+   * The reducer. It must be pure, so that every node computes the same state. It is called once
+   * with the state `undefined` and the action `null` to get the initial state.
    *
-   * In TypeScript, annotate the state: `(state: string[] = [], action) => ...`. Otherwise its type is inferred from the
-   * default value, which for `[]` is `never[]`.
+   * In TypeScript, annotate the state: `(state: string[] = [], action) => ...`. Otherwise its type
+   * is inferred from the default value, which for `[]` is `never[]`.
    */
   reduce: (state: State | undefined, action: Action<M> | null) => State
   /**
-   * Converts the state to a JSON-serializable value. Needed if it contains a Map or a Date, for example, because nodes
-   * exchange the state as JSON. Equal states must give the same JSON. Requires `deserialize`.
+   * Converts the state to a JSON-serializable value. Needed if it contains a Map or a Date, for
+   * example, because nodes exchange the state as JSON. Equal states must give the same JSON.
+   * Requires `deserialize`.
    */
   serialize?(state: State): Json
   /** Converts what `serialize` returned back into the state. Requires `serialize`. */
   deserialize?(saved: Json): State
   /**
-   * How long a node waits for the leader before it starts an election, in ms. Each attempt picks a random time in this
-   * range (Raft paper, section 5.2). `min` must exceed `heartbeatInterval`. Default `{ min: 300, max: 500 }`, or 6 and
-   * 10 times `heartbeatInterval` if that is more. After three failed elections it doubles, up to eightfold.
+   * How long a node waits for the leader before it starts an election, in ms. Each attempt picks a
+   * random time in this range (Raft paper, section 5.2). `min` must exceed `heartbeatInterval`.
+   * Default `{ min: 300, max: 500 }`, or 6 and 10 times `heartbeatInterval` if that is more. After
+   * three failed elections it doubles, up to eightfold.
    */
   electionTimeout?: { min: number; max: number }
   /**
-   * The time between the leader's heartbeats, in ms. Default 50. When idle, the interval grows to 10 s in an elastic
-   * cluster, and otherwise to half the minimum election timeout.
+   * The time between the leader's heartbeats, in ms. Default 50. When idle, the interval grows to
+   * 10 s in an elastic cluster, and otherwise to half the minimum election timeout.
    */
   heartbeatInterval?: number
-  /** The size limit for an action and for a perform's arguments, in bytes of JSON. Default 1 MiB, at most 256 MiB. */
+  /**
+   * The size limit for an action and for a perform's arguments, in bytes of JSON. Default 1 MiB, at
+   * most 256 MiB.
+   */
   maxActionBytes?: number
   /**
-   * Where the node stores its term, vote and log. An elastic cluster always uses `indexeddb`. A fixed cluster defaults
-   * to `memory`, and can use custom storage or, in Node.js, one folder per node.
+   * Where the node stores its term, vote and log. An elastic cluster always uses `indexeddb`. A
+   * fixed cluster defaults to `memory`, and can use custom storage or, in Node.js, one folder per
+   * node.
    *
-   * In a room: where the device caches the state that it shows until it connects. The default is `indexeddb` on HTTPS
-   * pages, and `memory` (no cache) in Node.js, where a folder enables the cache.
+   * In a room: where the device caches the state that it shows until it connects. The default is
+   * `indexeddb` on HTTPS pages, and `memory` (no cache) in Node.js, where a folder enables the
+   * cache.
    */
   storage?: 'memory' | 'indexeddb' | { name: 'file'; path: string } | CustomStorage
   /**
-   * When a write to storage counts as done. `strict`, the default: when the write is on the disk. `relaxed`: when the
-   * operating system has accepted the write, so that a power failure may undo it.
+   * When a write to storage counts as done. `strict`, the default: when the write is on the disk.
+   * `relaxed`: when the operating system has accepted the write, so that a power failure may undo
+   * it.
    */
   durability?: 'strict' | 'relaxed'
   /**
-   * Elastic clusters: whether the first click or key press asks the browser to protect the site's data from eviction.
-   * Firefox shows a prompt, once. Set it to `false` to call `navigator.storage.persist()` yourself. Default `true`.
+   * Elastic clusters: whether the first click or key press asks the browser to protect the site's
+   * data from eviction. Firefox shows a prompt, once. Set it to `false` to call
+   * `navigator.storage.persist()` yourself. Default `true`.
    */
   persistentStorage?: boolean
   /**
-   * Fixed clusters without `members`: how long a member must be unreachable before a node with a new id may replace it,
-   * in ms. `close()` frees the seat immediately. Either way, a majority must remain to admit the new node. Default
-   * 10,000, at least 1,000.
+   * Fixed clusters without `members`: how long a member must be unreachable before a node with a
+   * new id may replace it, in ms. `close()` frees the seat immediately. Either way, a majority must
+   * remain to admit the new node. Default 10,000, at least 1,000.
    */
   replaceAfter?: number
   /**
-   * Fixed clusters without `members`: whether a node beyond `clusterSize` joins as a learner. With `false` on all nodes,
-   * it stops with `CLUSTER_FULL` instead. Default `true`.
+   * Fixed clusters without `members`: whether a node beyond `clusterSize` joins as a learner. With
+   * `false` on all nodes, it stops with `CLUSTER_FULL` instead. Default `true`.
    */
   learners?: boolean
   /**
-   * Elastic clusters: the maximum number of voters, 1 to 15. Voters write the log to disk. Other nodes are in-memory
-   * learners that replace missing voters. Default 3; more adds no safety, because all copies share one disk.
+   * Elastic clusters: the maximum number of voters, 1 to 15. Voters write the log to disk. Other
+   * nodes are in-memory learners that replace missing voters. Default 3; more adds no safety,
+   * because all copies share one disk.
    */
   maxVoters?: number
   /**
-   * Enables optimistic updates: `getProvisionalState()` includes the predicted result as soon as `perform()` returns.
-   * The method also runs locally, and reruns whenever the state changes (see `Node.optimistic`). If the leader or judge
-   * rejects the perform, the update is rolled back. Default `false`; each perform can override it.
+   * Enables optimistic updates: `getProvisionalState()` includes the predicted result as soon as
+   * `perform()` returns. The method also runs locally, and reruns whenever the state changes (see
+   * `Node.optimistic`). If the leader or judge rejects the perform, the update is rolled back.
+   * Default `false`; each perform can override it.
    */
   optimistic?: boolean
   /**
-   * Rooms in browsers: stores pending performs and sends them, in order and once, when the user next opens the room.
-   * Pass `true`, or a user name on shared browsers so that only that user sends them. The `rejected` event reports those
-   * that are then rejected. Default `false`.
+   * Rooms in browsers: stores pending performs and sends them, in order and once, when the user
+   * next opens the room. Pass `true`, or a user name on shared browsers so that only that user
+   * sends them. The `rejected` event reports those that are then rejected. Default `false`.
    */
   offline?: boolean | string
   /**
-   * Your app's version. Default 1. Increase it when a release changes the methods, the reducer or the state's shape. If
-   * several versions run at once, the newest takes over and the others emit `outdated`. Downgrades are not possible. In
-   * a room, only a node that may judge takes over.
+   * Your app's version. Default 1. Increase it when a release changes the methods, the reducer or
+   * the state's shape. If several versions run at once, the newest takes over and the others emit
+   * `outdated`. Downgrades are not possible. In a room, only a node that may judge takes over.
    */
   version?: number
   /**
-   * Converts an older version's state to this `version`. Required once such a state exists. It runs on one node, and
-   * the others load the result. `state` has passed through this version's `deserialize`. Must be synchronous and return
-   * a serializable state.
+   * Converts an older version's state to this `version`. Required once such a state exists. It runs
+   * on one node, and the others load the result. `state` has passed through this version's
+   * `deserialize`. Must be synchronous and return a serializable state.
    */
   migrate?(state: any, fromVersion: number): State
   /**
-   * Converts an action that an older version has committed, so that the reducer can forget its old form. Return the action
-   * itself if it is unchanged, or `null` to skip it. It runs when the action is replayed on the migrated state.
+   * Converts an action that an older version has committed, so that the reducer can forget its old
+   * form. Return the action itself if it is unchanged, or `null` to skip it. It runs when the
+   * action is replayed on the migrated state.
    */
   migrateAction?(action: any, fromVersion: number): Action<M> | null
   /**
-   * Converts a perform that a page of an older version has stored but not completed. Return `[name, args]`, or `null` to drop
-   * it. If this throws, the node emits `rejected` with the code `MIGRATION_FAILED`.
+   * Converts a perform that a page of an older version has stored but not completed. Return
+   * `[name, args]`, or `null` to drop it. If this throws, the node emits `rejected` with the code
+   * `MIGRATION_FAILED`.
    */
-  migratePerform?(name: string, args: any[], fromVersion: number): readonly [name: string, args: readonly unknown[]] | null
+  migratePerform?(
+    name: string,
+    args: any[],
+    fromVersion: number,
+  ): readonly [name: string, args: readonly unknown[]] | null
   /**
-   * Pass `import.meta.hot` (Vite) or `import.meta.webpackHot`. When the module runs again, the nodes of its earlier run close
-   * before this one connects.
+   * Pass `import.meta.hot` (Vite) or `import.meta.webpackHot`. When the module runs again, the
+   * nodes of its earlier run close before this one connects.
    */
   hot?: { data?: unknown } | undefined
 }
@@ -286,14 +344,14 @@ export interface Status {
   /** This node's id. Empty in an elastic cluster until this tab's node is found or created. */
   id: string
   /**
-   * `forming`: not yet a member, or still catching up (see `ready`). `member`: running normally. `outdated`: the
-   * cluster runs a newer app version. `refused`: stopped, with the reason in an `error` event. `closing` and `closed`:
-   * `close()` was called.
+   * `forming`: not yet a member, or still catching up (see `ready`). `member`: running normally.
+   * `outdated`: the cluster runs a newer app version. `refused`: stopped, with the reason in an
+   * `error` event. `closing` and `closed`: `close()` was called.
    */
   phase: 'forming' | 'member' | 'outdated' | 'refused' | 'closing' | 'closed'
   /**
-   * The node's role in Raft. A `learner` is a follower that does not vote. In a room, the `judge` does what a leader does
-   * in a cluster: it runs the methods. All others are `guest`.
+   * The node's role in Raft. A `learner` is a follower that does not vote. In a room, the `judge`
+   * does what a leader does in a cluster: it runs the methods. All others are `guest`.
    */
   role: 'leader' | 'follower' | 'candidate' | 'learner' | 'judge' | 'guest'
   /** The current term. */
@@ -312,7 +370,10 @@ export interface Status {
   members: string[]
   /** The members that do not vote. */
   learners: string[]
-  /** In an elastic cluster: the members whose own tab is gone. Another tab runs them until they are removed. */
+  /**
+   * In an elastic cluster: the members whose own tab is gone. Another tab runs them until they are
+   * removed.
+   */
   adopted: string[]
   /** In an elastic cluster: the members whose tab is hidden. */
   hidden: string[]
@@ -321,25 +382,32 @@ export interface Status {
   /** How many members the cluster has, or will have once it has formed. */
   clusterSize: number
   /**
-   * In a fixed cluster: how many nodes this node has found while the cluster forms, itself included; afterwards, how
-   * many it formed with. In an elastic cluster: how many open tabs are known.
+   * In a fixed cluster: how many nodes this node has found while the cluster forms, itself
+   * included; afterwards, how many it formed with. In an elastic cluster: how many open tabs are
+   * known.
    */
   present: number
   /** The number of this node's pending performs and reads, excluding `ready`. */
   pending: number
-  /** `false` until the shared state, or a stored copy of it, has loaded. `getState()` returns the initial or an older state meanwhile. */
+  /**
+   * `false` until the shared state, or a stored copy of it, has loaded. `getState()` returns the
+   * initial or an older state meanwhile.
+   */
   hasState: boolean
   /** In a room: the relay is connected, but no judge is available, so performs stay pending. */
   waitingForJudge: boolean
-  /** In a room that still has an older version: why this node cannot migrate the state for display. */
+  /**
+   * In a room that still has an older version: why this node cannot migrate the state for display.
+   */
   migrationError: string | null
   /** Whether the channel is connected. Detecting a dead connection takes up to 15 seconds. */
   connected: boolean
   /** Why the channel is disconnected, if known, as a message for developers. */
   reason: string | null
   /**
-   * The role that the room has granted: the token's, or `write` on a relay without tokens. It is kept during an outage.
-   * `null` before the first connection, while the token is refused, outside rooms, and with an older relay.
+   * The role that the room has granted: the token's, or `write` on a relay without tokens. It is
+   * kept during an outage. `null` before the first connection, while the token is refused, outside
+   * rooms, and with an older relay.
    */
   access: 'read' | 'write' | 'judge' | null
   /** Set by `simulate`. */
@@ -378,17 +446,23 @@ export interface Commit<A> {
   /** The term of the entry at `index`. */
   term: number
   /**
-   * The id of the node that performed the action; in an elastic cluster, of the node that opened the session. `null`
-   * for a batch.
+   * The id of the node that performed the action; in an elastic cluster, of the node that opened
+   * the session. `null` for a batch.
    */
   nodeId: string | null
   /** That node's id, with the user's name if known. */
   performer: Performer | null
   /** Whether this node performed the action. */
   isOwn: boolean
-  /** The promise that `perform()` returned, if `isOwn`. Absent if `perform()` was given a callback. Not enumerable, so the event can be cloned. */
+  /**
+   * The promise that `perform()` returned, if `isOwn`. Absent if `perform()` was given a callback.
+   * Not enumerable, so the event can be cloned.
+   */
   perform?: Promise<unknown> | undefined
-  /** The action. Absent for a batch: the actions from before `ready`, or those covered by a snapshot. */
+  /**
+   * The action. Absent for a batch: the actions from before `ready`, or those covered by a
+   * snapshot.
+   */
   action?: A
 }
 
@@ -415,21 +489,28 @@ export interface PresenceChange<Value = any> {
 }
 
 /**
- * Ephemeral per-node data, such as a name, a cursor or a typing indicator. It is not stored, not part of the state, and
- * not ordered with actions. It has no overhead until a node uses it.
+ * Ephemeral per-node data, such as a name, a cursor or a typing indicator. It is not stored, not
+ * part of the state, and not ordered with actions. It has no overhead until a node uses it.
  */
 export interface Presence {
   /**
-   * Publishes this node's value; `null` clears it. The value is removed when the node closes or its tab dies. After a
-   * lost connection it expires within 30 s, or within 20 s in a room.
+   * Publishes this node's value; `null` clears it. The value is removed when the node closes or its
+   * tab dies. After a lost connection it expires within 30 s, or within 20 s in a room.
    *
-   * Updates are throttled to 60 per second (30 among more than eight nodes), and the latest wins. Throws `NOT_JSON` if the value is not
-   * JSON-serializable, and `TOO_LARGE` if its JSON exceeds 16,384 characters.
+   * Updates are throttled to 60 per second (30 among more than eight nodes), and the latest wins.
+   * Throws `NOT_JSON` if the value is not JSON-serializable, and `TOO_LARGE` if its JSON exceeds
+   * 16,384 characters.
    */
   set(value: unknown): void
-  /** Like `set`, but keeps the fields that `changes` does not name. Throws `INVALID_ARGUMENT` unless it is an object. */
+  /**
+   * Like `set`, but keeps the fields that `changes` does not name. Throws `INVALID_ARGUMENT` unless
+   * it is an object.
+   */
   update<Value extends object = any>(changes: Partial<Value>): void
-  /** All nodes with a value, including this one. The array is stable until presence changes. Do not mutate it. */
+  /**
+   * All nodes with a value, including this one. The array is stable until presence changes. Do not
+   * mutate it.
+   */
   all<Value = any>(): readonly Present<Value>[]
 }
 
@@ -463,20 +544,30 @@ export interface PerformOptions<A = any> {
   /** Overrides the node's `optimistic` option. */
   optimistic?: boolean
   /**
-   * A key, such as a field's name. If the newest pending perform has the same method and key and is unsent, this one
-   * replaces it and both settle together. Equal rejections in a row for one key share the same Error object.
+   * A key, such as a field's name. If the newest pending perform has the same method and key and is
+   * unsent, this one replaces it and both settle together. Equal rejections in a row for one key
+   * share the same Error object.
    */
   latest?: string | number
-  /** With `latest`: merges the argument lists of the replaced perform and this one. By default, the later list wins. `null` keeps both performs. */
+  /**
+   * With `latest`: merges the argument lists of the replaced perform and this one. By default, the
+   * later list wins. `null` keeps both performs.
+   */
   combine?: (earlier: A, later: A) => A | null
-  /** For add-ons such as undo: called before `perform` returns, if the method has run optimistically. */
+  /**
+   * For add-ons such as undo: called before `perform` returns, if the method has run
+   * optimistically.
+   */
   onPredict?: (prediction: Prediction) => void
   /**
-   * For add-ons such as undo: the perform is shown and stored at once, but neither it nor later ones are sent until this
-   * resolves with the final method and arguments. With nothing, it is dropped and resolves with `undefined`. Derive the promise
-   * from an earlier perform, never a later one. A page that resumes a stored perform sends its first arguments.
+   * For add-ons such as undo: the perform is shown and stored at once, but neither it nor later
+   * ones are sent until this resolves with the final method and arguments. With nothing, it is
+   * dropped and resolves with `undefined`. Derive the promise from an earlier perform, never a
+   * later one. A page that resumes a stored perform sends its first arguments.
    */
-  sendAs?: Promise<readonly [name: string, args?: readonly unknown[] | undefined] | null | undefined>
+  sendAs?: Promise<
+    readonly [name: string, args?: readonly unknown[] | undefined] | null | undefined
+  >
 }
 
 /** The result of a method's first optimistic run. */
@@ -492,29 +583,32 @@ export interface Prediction {
 type Callback<R> = (error: ConfluxError | null, action?: R) => void
 type Result<F> = F extends (...args: never[]) => infer R ? Returned<R> | undefined : never
 type Args<F> = F extends (...args: infer A) => unknown ? A : never
-/** Nothing if the method can be called without arguments. Otherwise more than a call of `perform` ever has. */
+/**
+ * Nothing if the method can be called without arguments. Otherwise more than a call of `perform`
+ * ever has.
+ */
 type None<F> = [] extends Args<F> ? [] : [never, never, never, never]
 
-/** A node of the cluster. Every function may be called from within callbacks, methods and the reducer. */
+/**
+ * A node of the cluster. Every function may be called from within callbacks, methods and the
+ * reducer.
+ */
 export interface Node<State, M extends Methods = Methods> {
   /**
-   * Runs a method on the leader. Resolves with the action once it is committed and applied on this node, or with
-   * `undefined` if the method returned none. A node's performs take effect in call order and at most once, even across
-   * leader changes.
+   * Runs a method on the leader. Resolves with the action once it is committed and applied on this
+   * node, or with `undefined` if the method returned none. A node's performs take effect in call
+   * order and at most once, even across leader changes.
    *
-   * `args` is a JSON-serializable array; `undefined` arrives as `null`. The last parameter is a timeout in ms or
-   * `PerformOptions`. Without a timeout, the perform waits as long as the cluster lacks a majority. After a `TIMEOUT`
-   * rejection, it may or may not take effect.
+   * `args` is a JSON-serializable array; `undefined` arrives as `null`. The last parameter is a
+   * timeout in ms or `PerformOptions`. Without a timeout, the perform waits as long as the cluster
+   * lacks a majority. After a `TIMEOUT` rejection, it may or may not take effect.
    *
    * Never throws: every failure rejects with a `ConfluxError`.
    */
-  perform<K extends keyof M & string>(
-    name: K,
-    ...rest: Rest<M[K]>
-  ): Promise<Result<M[K]>>
+  perform<K extends keyof M & string>(name: K, ...rest: Rest<M[K]>): Promise<Result<M[K]>>
   /**
-   * The same with a Node-style callback, which is called exactly once, after `perform` has returned: with the error,
-   * or with `null` and the action, if there is one.
+   * The same with a Node-style callback, which is called exactly once, after `perform` has
+   * returned: with the error, or with `null` and the action, if there is one.
    */
   perform<K extends keyof M & string>(
     name: K,
@@ -531,8 +625,9 @@ export interface Node<State, M extends Methods = Methods> {
     timeout: number | PerformOptions<Args<M[K]>> | undefined,
     callback: Callback<Result<M[K]>>,
   ): void
-  // TypeScript shows which argument is wrong only if all overloads with that many arguments fail at the same place.
-  // `none` excludes this overload if the method needs arguments. `never[]` makes it fail where the first one fails.
+  // TypeScript shows which argument is wrong only if all overloads with that many arguments fail at
+  // the same place. `none` excludes this overload if the method needs arguments. `never[]` makes it
+  // fail where the first one fails.
   /** The same for a method that needs no arguments, with a callback. */
   perform<K extends keyof M & string>(
     name: K,
@@ -540,54 +635,61 @@ export interface Node<State, M extends Methods = Methods> {
     ...none: None<M[K]>
   ): void
   /**
-   * Calls `callback` after every action that is committed on this node, and after every snapshot that replaces its
-   * state. For all actions from before the node was `ready`, `callback` is called once, and before that with a room's cached state. An error that `callback` throws
-   * is reported like an uncaught error, and the other subscribers are still called. Throws `INVALID_ARGUMENT` if
-   * `callback` is not a function.
+   * Calls `callback` after every action that is committed on this node, and after every snapshot
+   * that replaces its state. For all actions from before the node was `ready`, `callback` is called
+   * once, and before that with a room's cached state. An error that `callback` throws is reported
+   * like an uncaught error, and the other subscribers are still called. Throws `INVALID_ARGUMENT`
+   * if `callback` is not a function.
    * @returns a function that removes the callback; it may be called at any time, also twice
    */
   subscribe(callback: () => void): () => void
-  /** The committed state, read-only; the same reference until it changes. Still readable after `close()`. */
+  /**
+   * The committed state, read-only; the same reference until it changes. Still readable after
+   * `close()`.
+   */
   getState(): State
   /**
-   * The committed state plus the uncommitted actions in this node's log and its pending optimistic performs. The
-   * reference is stable until the state changes.
+   * The committed state plus the uncommitted actions in this node's log and its pending optimistic
+   * performs. The reference is stable until the state changes.
    */
   getProvisionalState(): State
   /**
-   * Resolves when this node's committed state is at least as new as the cluster's was at the call (a linearizable read:
-   * Raft dissertation, section 6.4). There is no timeout. Rejects with `CLOSED`, or with the code with which the node
-   * stopped.
+   * Resolves when this node's committed state is at least as new as the cluster's was at the call
+   * (a linearizable read: Raft dissertation, section 6.4). There is no timeout. Rejects with
+   * `CLOSED`, or with the code with which the node stopped.
    */
   read(): Promise<void>
   /** The same with a callback, which is called exactly once. */
   read(callback: (error: ConfluxError | null) => void): void
   /**
-   * Resolves when this node first catches up with the cluster, for example after a reload. Until then, `getState()` may
-   * return the initial or a stale state, and subscribers are not called. `status().hasState` is then `true`, unless a
-   * new room has no judge to seed it. Rejects like `read()`.
+   * Resolves when this node first catches up with the cluster, for example after a reload. Until
+   * then, `getState()` may return the initial or a stale state, and subscribers are not called.
+   * `status().hasState` is then `true`, unless a new room has no judge to seed it. Rejects like
+   * `read()`.
    */
   readonly ready: Promise<void>
   /**
-   * Inside a method: its caller. Otherwise `null`. If a room's relay checks tokens, users cannot impersonate each
-   * other.
+   * Inside a method: its caller. Otherwise `null`. If a room's relay checks tokens, users cannot
+   * impersonate each other.
    */
   readonly performer: Performer | null
   /**
-   * Inside a method: the perform's unique id, which is stable across reruns. Otherwise `null`. Use it to identify new
-   * items: `{ id: this.performId, text }`. Only a perform that has waited ten minutes for a connection gets a new id.
+   * Inside a method: the perform's unique id, which is stable across reruns. Otherwise `null`. Use
+   * it to identify new items: `{ id: this.performId, text }`. Only a perform that has waited ten
+   * minutes for a connection gets a new id.
    */
   readonly performId: string | null
   /** The room's name, which methods read as `this.room`. `null` in a cluster. */
   readonly room: string | null
   /**
-   * `true` while a method runs locally to predict an optimistic perform. Such runs are not committed, may repeat, and
-   * ignore nested performs, so methods must have no side effects.
+   * `true` while a method runs locally to predict an optimistic perform. Such runs are not
+   * committed, may repeat, and ignore nested performs, so methods must have no side effects.
    */
   readonly optimistic: boolean
   /**
-   * The shared time, in ms since 1970. In a room it is the relay's clock, to within half a round trip. Before the first
-   * connection, with an older relay and in clusters, it is the local clock. Inside a method, read `this.now` instead.
+   * The shared time, in ms since 1970. In a room it is the relay's clock, to within half a round
+   * trip. Before the first connection, with an older relay and in clusters, it is the local clock.
+   * Inside a method, read `this.now` instead.
    */
   readonly now: () => number
   /** Ephemeral per-node data, such as cursors. */
@@ -595,78 +697,89 @@ export interface Node<State, M extends Methods = Methods> {
   /** This node's view of itself and of the cluster. */
   status(): Status
   /**
-   * Calls `callback` with the leader's id whenever this node learns of another leader, or (`null`) that there is none.
-   * Throws `INVALID_ARGUMENT` for an unknown event or a callback that is not a function.
+   * Calls `callback` with the leader's id whenever this node learns of another leader, or (`null`)
+   * that there is none. Throws `INVALID_ARGUMENT` for an unknown event or a callback that is not a
+   * function.
    * @returns a function that removes the callback; it may be called at any time, also twice
    */
   on(event: 'leader', callback: (leaderId: string | null) => void): () => void
   /** Calls `callback` with the ids of the members whenever they change. */
   on(event: 'members', callback: (members: string[]) => void): () => void
   /**
-   * Calls `callback` when the status changes, ignoring log indexes and frame counters. `pending` triggers it only by
-   * dropping below a value that `status()` has returned.
+   * Calls `callback` when the status changes, ignoring log indexes and frame counters. `pending`
+   * triggers it only by dropping below a value that `status()` has returned.
    */
   on(event: 'status', callback: (status: Status) => void): () => void
-  /** Calls `callback` with errors that are not tied to a call. Without a listener, they are logged to the console. */
+  /**
+   * Calls `callback` with errors that are not tied to a call. Without a listener, they are logged
+   * to the console.
+   */
   on(event: 'error', callback: (error: ConfluxError) => void): () => void
   /** Calls `callback` when this node's state may differ from the states of the other nodes. */
   on(event: 'divergence', callback: (divergence: Divergence<Action<M>>) => void): () => void
   /**
-   * Calls `callback` with the version of the application that the cluster runs, if it is newer than this node's
-   * `version`. From then on, this node's state does not change: ask the user to reload the page.
+   * Calls `callback` with the version of the application that the cluster runs, if it is newer than
+   * this node's `version`. From then on, this node's state does not change: ask the user to reload
+   * the page.
    */
   on(event: 'outdated', callback: (version: number) => void): () => void
   /**
-   * Calls `callback` with every action that is committed on this node, before the subscribers are called. For all
-   * actions from before the node was `ready`, `callback` is called once, without an `action`.
+   * Calls `callback` with every action that is committed on this node, before the subscribers are
+   * called. For all actions from before the node was `ready`, `callback` is called once, without an
+   * `action`.
    */
   on(event: 'commit', callback: (commit: Commit<Action<M>>) => void): () => void
   /**
-   * Calls `callback` when the provisional state changes. For an optimistic perform, that is before `perform()` returns.
-   * An optimistic perform in an `input` or `change` handler emits even if nothing changed, so a field can drop rejected text.
+   * Calls `callback` when the provisional state changes. For an optimistic perform, that is before
+   * `perform()` returns. An optimistic perform in an `input` or `change` handler emits even if
+   * nothing changed, so a field can drop rejected text.
    */
   on(event: 'provisional', callback: (state: State) => void): () => void
   /**
-   * Calls `callback` when presence changes: immediately for this node, and at most 60 times per second for all others
-   * combined.
+   * Calls `callback` when presence changes: immediately for this node, and at most 60 times per
+   * second for all others combined.
    */
   on<Value = any>(event: 'presence', callback: (change: PresenceChange<Value>) => void): () => void
   /** Calls `callback` with `status().pending` whenever it changes, also after a rejection. */
   on(event: 'pending', callback: (count: number) => void): () => void
   /**
-   * Calls `callback` once per cause of rejected performs, including those of earlier pages: an error is skipped if one with
-   * the same message occurred in the last three seconds. With a listener, a promise from `perform` needs no `catch`.
+   * Calls `callback` once per cause of rejected performs, including those of earlier pages: an
+   * error is skipped if one with the same message occurred in the last three seconds. With a
+   * listener, a promise from `perform` needs no `catch`.
    */
   on(event: 'rejected', callback: (rejection: Refusal) => void): () => void
   /**
-   * Calls `callback` when a stored perform from an earlier page is rejected or dropped. Without a listener, the rejection
-   * is logged to the console.
+   * Calls `callback` when a stored perform from an earlier page is rejected or dropped. Without a
+   * listener, the rejection is logged to the console.
    */
   on(event: 'refused', callback: (refusal: Refusal) => void): () => void
   /**
-   * Injects faults for demos and tests. `paused` freezes the node, `isolated` disconnects it, and `latency` delays
-   * every sent and received message, in ms. Omitted fields keep their value.
+   * Injects faults for demos and tests. `paused` freezes the node, `isolated` disconnects it, and
+   * `latency` delays every sent and received message, in ms. Omitted fields keep their value.
    */
   simulate(faults: { paused?: boolean; isolated?: boolean; latency?: number }): void
   /**
-   * In an elastic cluster: shuts the cluster down in all tabs and deletes its data from this browser, for example on
-   * logout. Other tabs, including frozen ones when they resume, emit `error` with `DESTROYED` and reset to the initial
-   * state. Resolves once the data is deleted and this node is closed. If it rejects with `STORAGE_FAILED`, the next
-   * page to open the cluster finishes the deletion.
+   * In an elastic cluster: shuts the cluster down in all tabs and deletes its data from this
+   * browser, for example on logout. Other tabs, including frozen ones when they resume, emit
+   * `error` with `DESTROYED` and reset to the initial state. Resolves once the data is deleted and
+   * this node is closed. If it rejects with `STORAGE_FAILED`, the next page to open the cluster
+   * finishes the deletion.
    *
-   * In a room: closes this node and deletes this browser's copy. The room's other tabs stop with `DESTROYED`; the relay
-   * and other devices keep their data. Throws `UNSUPPORTED` if the node uses no browser storage.
+   * In a room: closes this node and deletes this browser's copy. The room's other tabs stop with
+   * `DESTROYED`; the relay and other devices keep their data. Throws `UNSUPPORTED` if the node uses
+   * no browser storage.
    */
   destroy(): Promise<void>
   /**
-   * Resolves when no perform is pending, including stored `offline` performs. Await it before `close()`. It never rejects
-   * and has no timeout; each perform reports its own outcome.
+   * Resolves when no perform is pending, including stored `offline` performs. Await it before
+   * `close()`. It never rejects and has no timeout; each perform reports its own outcome.
    */
   settled(): Promise<void>
   /**
-   * Hands leadership over, stops this node and releases its storage. Pending performs and reads reject with `CLOSED`;
-   * such a perform may still take effect. Never rejects. If you call `close` again, it returns the same promise.
-   * In a fixed cluster, a voter first hands its seat to a waiting learner, for at most 5 s.
+   * Hands leadership over, stops this node and releases its storage. Pending performs and reads
+   * reject with `CLOSED`; such a perform may still take effect. Never rejects. If you call `close`
+   * again, it returns the same promise. In a fixed cluster, a voter first hands its seat to a
+   * waiting learner, for at most 5 s.
    */
   close(): Promise<void>
   /** The same with a callback. */
@@ -677,7 +790,10 @@ export interface Node<State, M extends Methods = Methods> {
 interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
   readonly performer: Performer
   readonly performId: string
-  /** The shared time of this run, in ms since 1970. Do not call it: the function type only keeps `this` assignable to `Node`. */
+  /**
+   * The shared time of this run, in ms since 1970. Do not call it: the function type only keeps
+   * `this` assignable to `Node`.
+   */
   readonly now: number & (() => number)
 }
 
@@ -687,27 +803,42 @@ type Rest<F> =
     ? [args?: Args<F>, timeout?: number | PerformOptions<Args<F>>]
     : [args: Args<F>, timeout?: number | PerformOptions<Args<F>>]
 
-// TypeScript fixes a type parameter as soon as it checks a function that needs it. So there are three for the state:
-// `This` for methods that use `this`, `Declared` for the reducer's parameter, and `State` for what the reducer returns.
-// One that was fixed before TypeScript found a type for it is `unknown`. `M` is `{}` until TypeScript has read the
-// methods. Without this default, TypeScript would refuse a reducer that declares the types of its actions.
+// TypeScript fixes a type parameter as soon as it checks a function that needs it. So there are
+// three for the state: `This` for methods that use `this`, `Declared` for the reducer's parameter,
+// and `State` for what the reducer returns. One that was fixed before TypeScript found a type for
+// it is `unknown`. `M` is `{}` until TypeScript has read the methods. Without this default,
+// TypeScript would refuse a reducer that declares the types of its actions.
 
-/** The type that the reducer declares for its state; without one, the type of what it returns. @internal */
+/**
+ * The type that the reducer declares for its state; without one, the type of what it returns. @internal
+ */
 export type Inferred<State, Declared> = unknown extends Declared ? State : Declared
 
-/** Turns `unknown` into `never`: a parameter for which `never` is expected has the type of its default value. */
+/**
+ * Turns `unknown` into `never`: a parameter for which `never` is expected has the type of its
+ * default value.
+ */
 type Known<T> = unknown extends T ? never : T
 
 /**
- * A hint, not a demand: TypeScript keeps the type of a literal such as `'ADD'` where it expects some strings and not
- * others, as with `Uppercase`. So the reducer can tell the actions apart by their `type`, without `as const`.
+ * A hint, not a demand: TypeScript keeps the type of a literal such as `'ADD'` where it expects
+ * some strings and not others, as with `Uppercase`. So the reducer can tell the actions apart by
+ * their `type`, without `as const`.
  */
 type Creators = { [name: string]: (...args: unknown[]) => { type: Uppercase<string> } }
 
-/** `Options` for inference: with types of its own for every function that gets or returns the state. @internal */
-export interface InferredOptions<State, M extends Methods, Declared, This> extends Options<any, any> {
+/**
+ * `Options` for inference: with types of its own for every function that gets or returns the state. @internal
+ */
+export interface InferredOptions<State, M extends Methods, Declared, This> extends Options<
+  any,
+  any
+> {
   methods: M & (Creators | {}) & ThisType<Judging<Inferred<any, This>>>
-  reduce: (state: Known<Declared | undefined>, action: Action<M> | null) => Inferred<State, Declared>
+  reduce: (
+    state: Known<Declared | undefined>,
+    action: Action<M> | null,
+  ) => Inferred<State, Declared>
   serialize?(state: Inferred<State, Declared>): Json
   deserialize?(saved: Json): Inferred<State, Declared>
   migrate?(state: any, fromVersion: number): Inferred<State, Declared>
@@ -717,8 +848,9 @@ export interface InferredOptions<State, M extends Methods, Declared, This> exten
 /**
  * Creates a node and returns it synchronously, before it has joined its cluster.
  *
- * Throws `INVALID_OPTIONS`, naming the option, if one is missing or invalid; `UNSUPPORTED`, `MISSING_PEER` or
- * `CANNOT_LOAD` if a dependency is unavailable; `NOT_JSON` or `REDUCER_FAILED` if the initial state is invalid.
+ * Throws `INVALID_OPTIONS`, naming the option, if one is missing or invalid; `UNSUPPORTED`,
+ * `MISSING_PEER` or `CANNOT_LOAD` if a dependency is unavailable; `NOT_JSON` or `REDUCER_FAILED` if
+ * the initial state is invalid.
  * @param options see {@link Options}. TypeScript infers all type parameters from them.
  */
 export declare function conflux<State, M extends Methods = {}, Declared = State, This = Declared>(

@@ -1,22 +1,43 @@
 // @ts-ignore `createStore` works without the package `redux`, which only the enhancer's users have.
 import type { StoreEnhancer } from 'redux'
 import type { ConfluxError, Methods, Node, Options, Performer, conflux } from './index.js'
-import type { Controls, InvertSync, NodeOptions, SharedAction, SharingOptions, StoreMethods } from './stores.js'
+import type {
+  Controls,
+  InvertSync,
+  NodeOptions,
+  SharedAction,
+  SharingOptions,
+  StoreMethods,
+} from './stores.js'
 
 /** An action type, an action creator, an async thunk or a predicate. */
-export type ActionMatcher = string | { type: string } | { typePrefix: string } | ((action: SharedAction) => boolean)
+export type ActionMatcher =
+  string | { type: string } | { typePrefix: string } | ((action: SharedAction) => boolean)
 
-/** Which parts and actions are shared. Give `sync`, `shared` or both. All other options go to the node. */
-export type SharedOptions<Shared> = NodeOptions<Shared> & SharingOptions<Shared> & {
-  /** The actions that load data from the app's own server or storage. They fill only what nobody has written yet. */
-  load?: ActionMatcher | readonly ActionMatcher[]
-  /** The actions that log the user out. The store disconnects, so that their reset deletes no shared data. */
-  logout?: ActionMatcher | readonly ActionMatcher[]
-  /** The reducer of each shared slice, under its key in the root state. Changing the keys needs a higher `version`. */
-  shared?: { [Key in keyof Shared]: (state: any, action: any) => Shared[Key] }
-  /** Shares actions besides those whose type starts with a shared key and `/`. */
-  predicate?(action: SharedAction): boolean
-}
+/**
+ * Which parts and actions are shared. Give `sync`, `shared` or both. All other options go to the
+ * node.
+ */
+export type SharedOptions<Shared> = NodeOptions<Shared> &
+  SharingOptions<Shared> & {
+    /**
+     * The actions that load data from the app's own server or storage. They fill only what nobody
+     * has written yet.
+     */
+    load?: ActionMatcher | readonly ActionMatcher[]
+    /**
+     * The actions that log the user out. The store disconnects, so that their reset deletes no
+     * shared data.
+     */
+    logout?: ActionMatcher | readonly ActionMatcher[]
+    /**
+     * The reducer of each shared slice, under its key in the root state. Changing the keys needs a
+     * higher `version`.
+     */
+    shared?: { [Key in keyof Shared]: (state: any, action: any) => Shared[Key] }
+    /** Shares actions besides those whose type starts with a shared key and `/`. */
+    predicate?(action: SharedAction): boolean
+  }
 
 /**
  * A store enhancer that shares parts of your store. `dispatch` stays synchronous.
@@ -28,8 +49,13 @@ export declare function confluxEnhancer<Shared = any, Auto extends boolean = tru
   options: SharedOptions<Shared> & { autoConnect?: Auto },
 ): StoreEnhancer<Controls<Shared, SharedOptions<Shared>, Auto>>
 
-/** The options of a node without a store, such as a trusted judge: `conflux(sharedOptions({ shared, validate, channel }))`. */
-export declare function sharedOptions<Shared = any>(options: SharedOptions<Shared>): Options<Shared, StoreMethods>
+/**
+ * The options of a node without a store, such as a trusted judge:
+ * `conflux(sharedOptions({ shared, validate, channel }))`.
+ */
+export declare function sharedOptions<Shared = any>(
+  options: SharedOptions<Shared>,
+): Options<Shared, StoreMethods>
 
 /** Reverses a change to `sync` paths: `createUndo(node, { invert: invertSync })`. */
 export declare const invertSync: InvertSync
@@ -41,11 +67,20 @@ export interface EnhancerAction<Type extends string, Payload> {
   match(action: unknown): action is { type: Type; payload: Payload }
 }
 
-/** Dispatched when the shared slices change from outside. `commits` is empty if a whole state has arrived. */
-export declare const sharedChanged: EnhancerAction<'@@conflux/changed', { commits: { action: SharedAction; performer: Performer }[] }>
+/**
+ * Dispatched when the shared slices change from outside. `commits` is empty if a whole state has
+ * arrived.
+ */
+export declare const sharedChanged: EnhancerAction<
+  '@@conflux/changed',
+  { commits: { action: SharedAction; performer: Performer }[] }
+>
 
 /** Dispatched when an action from this page fails. It also rolls the shared slices back. */
-export declare const actionRejected: EnhancerAction<'@@conflux/rejected', { action: SharedAction; error: { code: string; message: string } }>
+export declare const actionRejected: EnhancerAction<
+  '@@conflux/rejected',
+  { action: SharedAction; error: { code: string; message: string } }
+>
 
 /** A Redux action: a plain object with a `type`. */
 export interface ReduxAction {
@@ -58,13 +93,17 @@ export type Reducer<State, A extends ReduxAction> = (state: State | undefined, a
 type Dispatch<A> = { dispatch: (action: A) => A }
 
 /**
- * Creates node options from a Redux reducer: `conflux(reduxOptions(reducer, {...}))`. The reducer receives
- * `{ type: '@@conflux/INIT' }` for the initial state. Throws `INVALID_OPTIONS` if `reducer` is not a function.
+ * Creates node options from a Redux reducer: `conflux(reduxOptions(reducer, {...}))`. The reducer
+ * receives `{ type: '@@conflux/INIT' }` for the initial state. Throws `INVALID_OPTIONS` if
+ * `reducer` is not a function.
  */
 export declare function reduxOptions<State, A extends ReduxAction>(
   reducer: Reducer<State, A>,
   options: Omit<Options<State, Methods>, 'methods' | 'reduce'> & {
-    /** Accepts actions for slices that were injected after `ready`, although their data can be lost. Default `false`: `LATE_SLICE`. */
+    /**
+     * Accepts actions for slices that were injected after `ready`, although their data can be lost.
+     * Default `false`: `LATE_SLICE`.
+     */
     allowLateSlices?: boolean
   },
 ): Options<State, Dispatch<A>>
@@ -76,18 +115,19 @@ export interface ConfluxStore<State, A extends ReduxAction> {
   /** The committed state, or the past state that the user has selected in the Redux DevTools. */
   getState(): State
   /**
-   * Calls `listener` after every committed action, and when the user selects another state in the Redux DevTools.
-   * Returns a function that removes the listener.
+   * Calls `listener` after every committed action, and when the user selects another state in the
+   * Redux DevTools. Returns a function that removes the listener.
    */
   subscribe(listener: () => void): () => void
   /**
-   * Returns the action immediately. The state changes once the action is committed and applied on this node; on
-   * failure, `onError` is called. Throws `INVALID_ARGUMENT` unless the action is a plain object with a string `type`.
+   * Returns the action immediately. The state changes once the action is committed and applied on
+   * this node; on failure, `onError` is called. Throws `INVALID_ARGUMENT` unless the action is a
+   * plain object with a string `type`.
    */
   dispatch<B extends A>(action: B): B
   /**
-   * Like `dispatch`, but returns a promise, which resolves when the action is committed and applied on this node, and
-   * rejects with a `ConfluxError`.
+   * Like `dispatch`, but returns a promise, which resolves when the action is committed and applied
+   * on this node, and rejects with a `ConfluxError`.
    */
   perform(action: A): Promise<A | undefined>
   /** Always throws `UNSUPPORTED`: every node must have the same reducer. */
@@ -100,14 +140,21 @@ export interface ConfluxStore<State, A extends ReduxAction> {
 
 /** The options of a store. */
 export interface StoreOptions<A extends ReduxAction> {
-  /** Called with each dispatched action that fails, and the error. The default writes the error to the console. */
+  /**
+   * Called with each dispatched action that fails, and the error. The default writes the error to
+   * the console.
+   */
   onError?: (error: ConfluxError, action: A) => void
   /**
-   * Shows each committed action, with its index, term and node, in the Redux DevTools extension if installed. Time
-   * travel affects only this store, not the cluster. `name` is the instance name, `Conflux` by default. Default `true`.
+   * Shows each committed action, with its index, term and node, in the Redux DevTools extension if
+   * installed. Time travel affects only this store, not the cluster. `name` is the instance name,
+   * `Conflux` by default. Default `true`.
    */
   devTools?: boolean | { name?: string }
-  /** Shows the provisional state, so that `dispatch` changes the state before it returns. Default `false`. */
+  /**
+   * Shows the provisional state, so that `dispatch` changes the state before it returns. Default
+   * `false`.
+   */
   provisional?: boolean
 }
 

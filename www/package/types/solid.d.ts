@@ -5,22 +5,37 @@ import type { Undo, UndoStatus } from './undo.js'
 type MaybeAccessor<T> = T | Accessor<T>
 
 /**
- * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make`
- * on mount, and closes the node on unmount or when the result of `keys` changes. The value is `undefined` before mount
+ * Ties a node to a component's lifetime:
+ * `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make` on mount, and closes
+ * the node on unmount or when the result of `keys` changes. The value is `undefined` before mount
  * and on the server, which the other primitives accept.
  *
- * The old node first finishes its pending performs in the background, for up to `timeout` ms (default 30,000), and emits
- * `rejected` for those it gives up. It is never returned together with new keys.
+ * The old node first finishes its pending performs in the background, for up to `timeout` ms
+ * (default 30,000), and emits `rejected` for those it gives up. It is never returned together with
+ * new keys.
  */
-export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown, options?: { timeout?: number }): Accessor<N | undefined>
+export declare function useNode<N extends { close(): unknown }>(
+  make: () => N,
+  keys?: () => unknown,
+  options?: { timeout?: number },
+): Accessor<N | undefined>
 
 /** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
-export declare function useStatus<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<Status>
-export declare function useStatus<State, M extends Methods>(node: MaybeAccessor<Node<State, M> | null | undefined>): Accessor<Status | undefined>
+export declare function useStatus<State, M extends Methods>(
+  node: MaybeAccessor<Node<State, M>>,
+): Accessor<Status>
+export declare function useStatus<State, M extends Methods>(
+  node: MaybeAccessor<Node<State, M> | null | undefined>,
+): Accessor<Status | undefined>
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
-export declare function usePresence<Value = any>(node: MaybeAccessor<Node<any, any> | null | undefined>): Accessor<readonly Present<Value>[]>
-/** Selects from the presence list, and updates only when the selection changes. `isEqual` defaults to `Object.is`. */
+export declare function usePresence<Value = any>(
+  node: MaybeAccessor<Node<any, any> | null | undefined>,
+): Accessor<readonly Present<Value>[]>
+/**
+ * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
+ * to `Object.is`.
+ */
 export declare function usePresence<Selected, Value = any>(
   node: MaybeAccessor<Node<any, any>>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
@@ -33,14 +48,20 @@ export declare function usePresence<Selected, Value = any>(
 ): Accessor<Selected | undefined>
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
-export declare function usePending(node: MaybeAccessor<Node<any, any> | null | undefined>): Accessor<number>
+export declare function usePending(
+  node: MaybeAccessor<Node<any, any> | null | undefined>,
+): Accessor<number>
 
 /** The committed state, or `undefined` without a node. */
-export declare function useConflux<State, M extends Methods>(node: MaybeAccessor<Node<State, M>>): Accessor<State>
-export declare function useConflux<State, M extends Methods>(node: MaybeAccessor<Node<State, M> | null | undefined>): Accessor<State | undefined>
+export declare function useConflux<State, M extends Methods>(
+  node: MaybeAccessor<Node<State, M>>,
+): Accessor<State>
+export declare function useConflux<State, M extends Methods>(
+  node: MaybeAccessor<Node<State, M> | null | undefined>,
+): Accessor<State | undefined>
 /**
- * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults to `Object.is`, so
- * pass your own if the selector returns a new object each time.
+ * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
+ * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: MaybeAccessor<Node<State, M>>,
@@ -54,11 +75,13 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Accessor<Selected | undefined>
 
 /**
- * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
- * it for direct input, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as
+ * `perform()` returns. Use it for direct input, such as the `value` of a text field.
  */
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeAccessor<Undo<any>>): Accessor<UndoStatus>
-export declare function useUndo(undo: MaybeAccessor<Undo<any> | null | undefined>): Accessor<UndoStatus | undefined>
+export declare function useUndo(
+  undo: MaybeAccessor<Undo<any> | null | undefined>,
+): Accessor<UndoStatus | undefined>

@@ -7,15 +7,24 @@ export interface SharedAction {
   [key: string]: unknown
 }
 
-/** What `validate` gets: a shared action, or the description of a change to `sync` paths, whose type is `@@conflux/change`. */
+/**
+ * What `validate` gets: a shared action, or the description of a change to `sync` paths, whose type
+ * is `@@conflux/change`.
+ */
 export interface ValidatedAction extends SharedAction {
   /** The name of the action that made the change. The page chooses it, so do not trust it. */
   label?: any
-  /** The path of each value that the change sets, deletes or moves. An array's item is named by its id. */
+  /**
+   * The path of each value that the change sets, deletes or moves. An array's item is named by its
+   * id.
+   */
   paths?: string[][]
 }
 
-/** `invert` for `createUndo`, which reverses changes to `sync` paths. The inverse is rejected if somebody else has changed those values since. */
+/**
+ * `invert` for `createUndo`, which reverses changes to `sync` paths. The inverse is rejected if
+ * somebody else has changed those values since.
+ */
 export type InvertSync = (action: SharedAction, before: any) => Inverse<StoreMethods> | null
 
 /** The methods of a store's node. */
@@ -25,30 +34,51 @@ export type StoreMethods = { dispatch: (action: SharedAction) => SharedAction }
 export type StoreNode<Shared> = Node<Shared, StoreMethods>
 
 /** The options of a node that a store does not set itself. */
-export type NodeOptions<Shared> = Omit<Options<Shared, StoreMethods>, 'methods' | 'reduce' | 'migrate' | 'migrateAction' | 'migratePerform' | 'optimistic'>
+export type NodeOptions<Shared> = Omit<
+  Options<Shared, StoreMethods>,
+  'methods' | 'reduce' | 'migrate' | 'migrateAction' | 'migratePerform' | 'optimistic'
+>
 
 /** Options for both Redux and Zustand. */
 export interface SharingOptions<Shared> {
-  /** The paths whose changes are shared, such as `'notes.items'`. Changing this list needs a higher `version`. */
+  /**
+   * The paths whose changes are shared, such as `'notes.items'`. Changing this list needs a higher
+   * `version`.
+   */
   sync?: readonly string[]
   /**
-   * Properties inside `sync` paths that stay in the page, such as `'nodes.*.selected'`. An item from another page lacks them. To give
-   * it defaults, pass an object: `{ 'nodes.*.selected': false }`.
+   * Properties inside `sync` paths that stay in the page, such as `'nodes.*.selected'`. An item
+   * from another page lacks them. To give it defaults, pass an object:
+   * `{ 'nodes.*.selected': false }`.
    */
   local?: readonly string[] | Readonly<Record<string, unknown>>
   /**
-   * Runs on the leader or judge before an action or change is committed. Return `false`, a message or an Error to reject it.
-   * Any other result accepts it. Must be synchronous.
+   * Runs on the leader or judge before an action or change is committed. Return `false`, a message
+   * or an Error to reject it. Any other result accepts it. Must be synchronous.
    * @param next the state after a change to `sync` paths; `undefined` for an action
    */
-  validate?(action: ValidatedAction, state: Shared, performer: Performer, next: Shared | undefined): boolean | string | Error | undefined | void
-  /** Creates the undo history of each node: `(node) => createUndo(node, { invert: invertSync })`. It records all changes to `sync` paths. */
+  validate?(
+    action: ValidatedAction,
+    state: Shared,
+    performer: Performer,
+    next: Shared | undefined,
+  ): boolean | string | Error | undefined | void
+  /**
+   * Creates the undo history of each node: `(node) => createUndo(node, { invert: invertSync })`. It
+   * records all changes to `sync` paths.
+   */
   undo?(node: StoreNode<any>): Undo<StoreMethods>
   /** Further methods of the node, for example for shared text. They return shared actions. */
   methods?: Methods
-  /** Converts the shared state of an older `version`. Missing keys get their initial state. A `sync` path that nobody has written is absent. By default the state is kept as it is. */
+  /**
+   * Converts the shared state of an older `version`. Missing keys get their initial state. A `sync`
+   * path that nobody has written is absent. By default the state is kept as it is.
+   */
   migrate?(state: any, fromVersion: number): Partial<Shared>
-  /** Allows `importState` and loads to set whole slices that are shared by actions. Default `false`, or `true` with Redux's `load`. */
+  /**
+   * Allows `importState` and loads to set whole slices that are shared by actions. Default `false`,
+   * or `true` with Redux's `load`.
+   */
   allowImport?: boolean
 }
 
@@ -58,13 +88,19 @@ export interface Controls<Shared, Changes, Auto extends boolean = true> {
   readonly node: Auto extends true ? StoreNode<Shared> : StoreNode<Shared> | undefined
   /** The latest node's undo history, with the option `undo`. */
   readonly undo: Undo<StoreMethods> | undefined
-  /** Connects with these changes to the options, for example to another room. If only the reducers change, the node stays. */
+  /**
+   * Connects with these changes to the options, for example to another room. If only the reducers
+   * change, the node stays.
+   */
   connect(this: object, changes?: Partial<Changes>): StoreNode<Shared>
   /**
-   * Resets the shared parts in this page only, and closes the node once its pending actions are committed, or after ten
-   * seconds. Shared actions are rejected until the next `connect()`.
+   * Resets the shared parts in this page only, and closes the node once its pending actions are
+   * committed, or after ten seconds. Shared actions are rejected until the next `connect()`.
    */
   disconnect(): Promise<void>
-  /** Imports those shared keys of `state` that no action or import has changed yet. Resolves with their names. Needs `allowImport`. If `state` is a promise, shared actions wait for it. */
+  /**
+   * Imports those shared keys of `state` that no action or import has changed yet. Resolves with
+   * their names. Needs `allowImport`. If `state` is a promise, shared actions wait for it.
+   */
   importState(state: object | undefined): Promise<string[]>
 }

@@ -9,22 +9,37 @@ export interface Current<T> {
 }
 
 /**
- * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => room)`. Calls `make` on mount,
- * and closes the node on unmount or when the result of `keys` changes. `current` is `undefined` before mount and on the
- * server. Pass `() => node.current` to the other functions.
+ * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => room)`.
+ * Calls `make` on mount, and closes the node on unmount or when the result of `keys` changes.
+ * `current` is `undefined` before mount and on the server. Pass `() => node.current` to the other
+ * functions.
  *
- * The old node first finishes its pending performs in the background, for up to `timeout` ms (default 30,000), and emits
- * `rejected` for those it gives up. It is never returned together with new keys.
+ * The old node first finishes its pending performs in the background, for up to `timeout` ms
+ * (default 30,000), and emits `rejected` for those it gives up. It is never returned together with
+ * new keys.
  */
-export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown, options?: { timeout?: number }): Current<N | undefined>
+export declare function useNode<N extends { close(): unknown }>(
+  make: () => N,
+  keys?: () => unknown,
+  options?: { timeout?: number },
+): Current<N | undefined>
 
 /** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
-export declare function useStatus<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<Status>
-export declare function useStatus<State, M extends Methods>(node: MaybeGetter<Node<State, M> | null | undefined>): Current<Status | undefined>
+export declare function useStatus<State, M extends Methods>(
+  node: MaybeGetter<Node<State, M>>,
+): Current<Status>
+export declare function useStatus<State, M extends Methods>(
+  node: MaybeGetter<Node<State, M> | null | undefined>,
+): Current<Status | undefined>
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
-export declare function usePresence<Value = any>(node: MaybeGetter<Node<any, any> | null | undefined>): Current<readonly Present<Value>[]>
-/** Selects from the presence list, and updates only when the selection changes. `isEqual` defaults to `Object.is`. */
+export declare function usePresence<Value = any>(
+  node: MaybeGetter<Node<any, any> | null | undefined>,
+): Current<readonly Present<Value>[]>
+/**
+ * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
+ * to `Object.is`.
+ */
 export declare function usePresence<Selected, Value = any>(
   node: MaybeGetter<Node<any, any>>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
@@ -37,14 +52,20 @@ export declare function usePresence<Selected, Value = any>(
 ): Current<Selected | undefined>
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
-export declare function usePending(node: MaybeGetter<Node<any, any> | null | undefined>): Current<number>
+export declare function usePending(
+  node: MaybeGetter<Node<any, any> | null | undefined>,
+): Current<number>
 
 /** The committed state, or `undefined` without a node. */
-export declare function useConflux<State, M extends Methods>(node: MaybeGetter<Node<State, M>>): Current<State>
-export declare function useConflux<State, M extends Methods>(node: MaybeGetter<Node<State, M> | null | undefined>): Current<State | undefined>
+export declare function useConflux<State, M extends Methods>(
+  node: MaybeGetter<Node<State, M>>,
+): Current<State>
+export declare function useConflux<State, M extends Methods>(
+  node: MaybeGetter<Node<State, M> | null | undefined>,
+): Current<State | undefined>
 /**
- * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults to `Object.is`, so
- * pass your own if the selector returns a new object each time.
+ * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
+ * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: MaybeGetter<Node<State, M>>,
@@ -58,11 +79,13 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Current<Selected | undefined>
 
 /**
- * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
- * it for direct input, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as
+ * `perform()` returns. Use it for direct input, such as the `value` of a text field.
  */
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeGetter<Undo<any>>): Current<UndoStatus>
-export declare function useUndo(undo: MaybeGetter<Undo<any> | null | undefined>): Current<UndoStatus | undefined>
+export declare function useUndo(
+  undo: MaybeGetter<Undo<any> | null | undefined>,
+): Current<UndoStatus | undefined>

@@ -1,22 +1,49 @@
 import type { ConfluxError, Methods, Node } from './index.js'
 import type { Undo } from './undo.js'
 
-/** A text in the state. It starts as a plain string, and `applyChange` adds a history of its last 200 edits. Read it with `plainText`. */
+/**
+ * A text in the state. It starts as a plain string, and `applyChange` adds a history of its last
+ * 200 edits. Read it with `plainText`.
+ */
 export type SharedText = string | { text: string; history: string }
 
-/** What a perform carries: replacements in the text that their author saw. Pass it to `transformEdit`. */
+/**
+ * What a perform carries: replacements in the text that their author saw. Pass it to
+ * `transformEdit`.
+ */
 export type TextEdit = {
   id: string
-  steps: { length: number; at: number; remove: string; insert: string; before: string; after: string; view?: { revision: number; seen: string[] } }[]
+  steps: {
+    length: number
+    at: number
+    remove: string
+    insert: string
+    before: string
+    after: string
+    view?: { revision: number; seen: string[] }
+  }[]
   /** The whole text before the steps, if the author was offline. */
   base?: string
 }
 
-/** What an action carries: an edit that fits the text it was transformed for. Pass it to `applyChange`. */
+/**
+ * What an action carries: an edit that fits the text it was transformed for. Pass it to
+ * `applyChange`.
+ */
 export type TextChange = {
   id: string
-  steps: { revision: number; seen: string[]; length: number; at: number; remove: string; insert: string }[]
-  /** The history lacked the text that the author saw, so the edit was placed by comparing texts. Ask the user to check it. */
+  steps: {
+    revision: number
+    seen: string[]
+    length: number
+    at: number
+    remove: string
+    insert: string
+  }[]
+  /**
+   * The history lacked the text that the author saw, so the edit was placed by comparing texts. Ask
+   * the user to check it.
+   */
   isApproximate: boolean
 }
 
@@ -24,19 +51,25 @@ export type TextChange = {
 export declare function plainText(text: SharedText): string
 
 /**
- * Call this in a method. Fits an edit to the current text, past the edits that its author had not seen. Throws
- * `INVALID_ARGUMENT` for a malformed edit, and `TEXT_CONFLICT` if an edit from `createEdit` or `invertChange` does not find the
- * text that it removes.
+ * Call this in a method. Fits an edit to the current text, past the edits that its author had not
+ * seen. Throws `INVALID_ARGUMENT` for a malformed edit, and `TEXT_CONFLICT` if an edit from
+ * `createEdit` or `invertChange` does not find the text that it removes.
  */
 export declare function transformEdit(text: SharedText, edit: TextEdit): TextChange
 
 /** Call this in the reducer, with the text that the method saw. Returns the new text. */
 export declare function applyChange(text: SharedText, change: TextChange): SharedText
 
-/** Call this in undo's `invert`. Returns the edit that reverses a change and keeps other people's later edits. */
+/**
+ * Call this in undo's `invert`. Returns the edit that reverses a change and keeps other people's
+ * later edits.
+ */
 export declare function invertChange(before: SharedText, change: TextChange): TextEdit
 
-/** An edit from code instead of a field. It replaces the part in which the two strings differ, wherever that part is by then. */
+/**
+ * An edit from code instead of a field. It replaces the part in which the two strings differ,
+ * wherever that part is by then.
+ */
 export declare function createEdit(from: string, to: string): TextEdit
 
 /** A method's parameters before the edit. */
@@ -45,21 +78,34 @@ type Leading<F> = F extends (...args: [...infer A, TextEdit]) => unknown ? A : n
 /** Which text a field shows, and how it is edited. */
 export interface TextFieldOptions<State, M extends Methods, K extends keyof M & string> {
   node: Node<State, M>
-  /** Returns the text. It must not throw if its item is missing: `(state) => state.cards[id]?.notes`. */
+  /**
+   * Returns the text. It must not throw if its item is missing:
+   * `(state) => state.cards[id]?.notes`.
+   */
   select(state: State): SharedText | undefined
-  /** The method to perform. It gets `args`, and then the edit. The page needs it too, to show the edit at once. */
+  /**
+   * The method to perform. It gets `args`, and then the edit. The page needs it too, to show the
+   * edit at once.
+   */
   method: K
   /** Identifies the text, such as `[id, 'notes']`. Default: none. */
   args?: Leading<M[K]>
-  /** Records the edits in this undo history, which the field's shortcuts then use. By default the field has its own. */
+  /**
+   * Records the edits in this undo history, which the field's shortcuts then use. By default the
+   * field has its own.
+   */
   undo?: Undo<M>
-  /** Called for each rejected edit, which disappears from the field. Default: `console.warn`. The node also emits `rejected`. */
+  /**
+   * Called for each rejected edit, which disappears from the field. Default: `console.warn`. The
+   * node also emits `rejected`.
+   */
   onError?(error: ConfluxError): void
 }
 
 /**
- * Binds an `<input>` or `<textarea>` to a shared text, and returns a function that unbinds it. The binding owns the field's
- * `value`: it undoes a form reset, and a change by a script that dispatches no `input` event.
+ * Binds an `<input>` or `<textarea>` to a shared text, and returns a function that unbinds it. The
+ * binding owns the field's `value`: it undoes a form reset, and a change by a script that
+ * dispatches no `input` event.
  */
 export declare function bindText<State, M extends Methods, K extends keyof M & string>(
   field: HTMLInputElement | HTMLTextAreaElement,
@@ -67,4 +113,6 @@ export declare function bindText<State, M extends Methods, K extends keyof M & s
 ): () => void
 
 /** `bindText` as a callback ref for React and Vue. It can be created on every render. */
-export declare function textRef<State, M extends Methods, K extends keyof M & string>(options: TextFieldOptions<State, M, K>): (field: unknown) => void
+export declare function textRef<State, M extends Methods, K extends keyof M & string>(
+  options: TextFieldOptions<State, M, K>,
+): (field: unknown) => void

@@ -3,22 +3,37 @@ import type { Methods, Node, Present, Status } from './index.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /**
- * Ties a node to a component's lifetime: `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make`
- * on mount, and closes the node on unmount or when the result of `keys` changes. The ref is empty before mount and on
+ * Ties a node to a component's lifetime:
+ * `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make` on mount, and closes
+ * the node on unmount or when the result of `keys` changes. The ref is empty before mount and on
  * the server, which the other composables accept.
  *
- * The old node first finishes its pending performs in the background, for up to `timeout` ms (default 30,000), and emits
- * `rejected` for those it gives up. It is never returned together with new keys.
+ * The old node first finishes its pending performs in the background, for up to `timeout` ms
+ * (default 30,000), and emits `rejected` for those it gives up. It is never returned together with
+ * new keys.
  */
-export declare function useNode<N extends { close(): unknown }>(make: () => N, keys?: () => unknown, options?: { timeout?: number }): Readonly<ShallowRef<N | undefined>>
+export declare function useNode<N extends { close(): unknown }>(
+  make: () => N,
+  keys?: () => unknown,
+  options?: { timeout?: number },
+): Readonly<ShallowRef<N | undefined>>
 
 /** The node's status. Log indexes, `pending` and frame counters do not trigger updates. */
-export declare function useStatus<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M>>): Readonly<ShallowRef<Status>>
-export declare function useStatus<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M> | null | undefined>): Readonly<ShallowRef<Status | undefined>>
+export declare function useStatus<State, M extends Methods>(
+  node: MaybeRefOrGetter<Node<State, M>>,
+): Readonly<ShallowRef<Status>>
+export declare function useStatus<State, M extends Methods>(
+  node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
+): Readonly<ShallowRef<Status | undefined>>
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
-export declare function usePresence<Value = any>(node: MaybeRefOrGetter<Node<any, any> | null | undefined>): Readonly<ShallowRef<readonly Present<Value>[]>>
-/** Selects from the presence list, and updates only when the selection changes. `isEqual` defaults to `Object.is`. */
+export declare function usePresence<Value = any>(
+  node: MaybeRefOrGetter<Node<any, any> | null | undefined>,
+): Readonly<ShallowRef<readonly Present<Value>[]>>
+/**
+ * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
+ * to `Object.is`.
+ */
 export declare function usePresence<Selected, Value = any>(
   node: MaybeRefOrGetter<Node<any, any>>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
@@ -31,14 +46,20 @@ export declare function usePresence<Selected, Value = any>(
 ): Readonly<ShallowRef<Selected | undefined>>
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
-export declare function usePending(node: MaybeRefOrGetter<Node<any, any> | null | undefined>): Readonly<ShallowRef<number>>
+export declare function usePending(
+  node: MaybeRefOrGetter<Node<any, any> | null | undefined>,
+): Readonly<ShallowRef<number>>
 
 /** The committed state, or `undefined` without a node. */
-export declare function useConflux<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M>>): Readonly<ShallowRef<State>>
-export declare function useConflux<State, M extends Methods>(node: MaybeRefOrGetter<Node<State, M> | null | undefined>): Readonly<ShallowRef<State | undefined>>
+export declare function useConflux<State, M extends Methods>(
+  node: MaybeRefOrGetter<Node<State, M>>,
+): Readonly<ShallowRef<State>>
+export declare function useConflux<State, M extends Methods>(
+  node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
+): Readonly<ShallowRef<State | undefined>>
 /**
- * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults to `Object.is`, so
- * pass your own if the selector returns a new object each time.
+ * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
+ * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
   node: MaybeRefOrGetter<Node<State, M>>,
@@ -52,11 +73,13 @@ export declare function useConflux<State, M extends Methods, Selected>(
 ): Readonly<ShallowRef<Selected | undefined>>
 
 /**
- * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as `perform()` returns. Use
- * it for direct input, such as the `value` of a text field.
+ * Like `useConflux`, for the provisional state, which includes optimistic performs as soon as
+ * `perform()` returns. Use it for direct input, such as the `value` of a text field.
  */
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
 export declare function useUndo(undo: MaybeRefOrGetter<Undo<any>>): Readonly<ShallowRef<UndoStatus>>
-export declare function useUndo(undo: MaybeRefOrGetter<Undo<any> | null | undefined>): Readonly<ShallowRef<UndoStatus | undefined>>
+export declare function useUndo(
+  undo: MaybeRefOrGetter<Undo<any> | null | undefined>,
+): Readonly<ShallowRef<UndoStatus | undefined>>

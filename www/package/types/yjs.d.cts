@@ -5,7 +5,10 @@ export type StoredDoc = api.StoredDoc
 export type YjsEdit = api.YjsEdit
 export type YjsChange = api.YjsChange
 export type ProviderOptions = api.ProviderOptions
-export type ConfluxProvider<State = StoredDoc, M extends Methods = api.YjsMethods> = api.ConfluxProvider<State, M>
+export type ConfluxProvider<
+  State = StoredDoc,
+  M extends Methods = api.YjsMethods,
+> = api.ConfluxProvider<State, M>
 export declare const ConfluxProvider: typeof api.ConfluxProvider
 export declare const fromDoc: typeof api.fromDoc
 export declare const prepareUpdate: typeof api.prepareUpdate

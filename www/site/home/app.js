@@ -4,9 +4,13 @@
 const SHOWN = 24
 
 const cards = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.node'))]
-const part = (/** @type {Element} */ card, /** @type {string} */ selector) => /** @type {HTMLInputElement} */ (card.querySelector(selector))
+const part = (/** @type {Element} */ card, /** @type {string} */ selector) =>
+  /** @type {HTMLInputElement} */ (card.querySelector(selector))
 
-/** @param {Function} conflux @param {HTMLElement} card */
+/**
+ * @param {Function} conflux
+ * @param {HTMLElement} card
+ */
 const start = (conflux, card) => {
   const { color } = card.dataset
   const node = conflux({
@@ -15,15 +19,31 @@ const start = (conflux, card) => {
     channel: { name: 'memory' },
     optimistic: true,
     methods: { add: (/** @type {string} */ color) => ({ color }) },
-    reduce: (/** @type {object[]} */ dots = [], /** @type {object | null} */ dot) => (dot ? [...dots, dot] : dots),
+    reduce: (/** @type {object[]} */ dots = [], /** @type {object | null} */ dot) =>
+      dot ? [...dots, dot] : dots,
   })
   const [button, offline] = [part(card, 'button'), part(card, 'input')]
   const render = () => {
-    const [dots, saved, { pending, role }] = [node.getProvisionalState(), node.getState().length, node.status()]
+    const [dots, saved, { pending, role }] = [
+      node.getProvisionalState(),
+      node.getState().length,
+      node.status(),
+    ]
     const items = dots.map((/** @type {{ color: string }} */ dot, /** @type {number} */ i) =>
-      Object.assign(document.createElement('li'), { className: `${dot.color} ${i < saved ? '' : 'pending'}`, ariaLabel: dot.color }))
+      Object.assign(document.createElement('li'), {
+        className: `${dot.color} ${i < saved ? '' : 'pending'}`,
+        ariaLabel: dot.color,
+      }),
+    )
     part(card, 'ol').replaceChildren(...items.slice(-SHOWN))
-    const text = pending > 0 ? `${pending} pending` : offline.checked ? 'Offline' : role === 'leader' ? 'Leader' : 'In sync'
+    const text =
+      pending > 0
+        ? `${pending} pending`
+        : offline.checked
+          ? 'Offline'
+          : role === 'leader'
+            ? 'Leader'
+            : 'In sync'
     if (part(card, 'output').textContent !== text) part(card, 'output').textContent = text
   }
   node.subscribe(render)
@@ -40,6 +60,8 @@ const start = (conflux, card) => {
 }
 
 // The text does not wait for the WebAssembly module.
-import('conflux-wasm/browser.js').then(({ default: conflux }) => cards.forEach((card) => start(conflux, card))).catch(() => {
-  for (const card of cards) part(card, 'output').textContent = 'Cannot start'
-})
+import('conflux-wasm/browser.js')
+  .then(({ default: conflux }) => cards.forEach((card) => start(conflux, card)))
+  .catch(() => {
+    for (const card of cards) part(card, 'output').textContent = 'Cannot start'
+  })

@@ -9,17 +9,25 @@ import { createView } from './view.js'
 
 /** How long after the last keystroke the program runs, in ms. */
 const DEBOUNCE = 200
-const THIRD_NODE = 'Any two nodes are a majority, so crash one and the others continue. A restarted node reads its log and catches up.'
+const THIRD_NODE =
+  'Any two nodes are a majority, so crash one and the others continue. A restarted node reads its log and catches up.'
 
 /** @param {string} name */
 const download = async (name) => {
   const response = await fetch(new URL(name, import.meta.url)).catch(() => undefined)
   if (response?.ok) return response.text()
-  Object.assign($('problem'), { hidden: false, textContent: `The playground cannot load ${name}. Check your connection and reload.` })
+  Object.assign($('problem'), {
+    hidden: false,
+    textContent: `The playground cannot load ${name}. Check your connection and reload.`,
+  })
   throw new Error(`cannot load ${name}`)
 }
 
-const [example, runtime, sandbox] = await Promise.all([download('example.txt'), download('worker.js'), createSandbox()])
+const [example, runtime, sandbox] = await Promise.all([
+  download('example.txt'),
+  download('worker.js'),
+  createSandbox(),
+])
 
 /** @type {import('./program.js').Program | undefined} */
 let program
@@ -28,11 +36,20 @@ let cluster
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer
 
-const views = Object.fromEntries(MEMBERS.map((id, index) => [id, createView(id, {
-  toggle: () => cluster?.toggle(id),
-  perform: (name, args) => cluster?.perform(id, name, args),
-  parametersOf: (name) => program?.parameters.get(name),
-}, index === 2 ? THIRD_NODE : undefined)]))
+const views = Object.fromEntries(
+  MEMBERS.map((id, index) => [
+    id,
+    createView(
+      id,
+      {
+        toggle: () => cluster?.toggle(id),
+        perform: (name, args) => cluster?.perform(id, name, args),
+        parametersOf: (name) => program?.parameters.get(name),
+      },
+      index === 2 ? THIRD_NODE : undefined,
+    ),
+  ]),
+)
 $('nodes').append(...Object.values(views).map(({ element }) => element))
 for (const view of Object.values(views)) view.show({ type: 'status', role: 'crashed' })
 
@@ -48,7 +65,9 @@ const run = () => {
   }
   editor.showProblem()
   cluster?.stop()
-  cluster = startCluster(sandbox, program, runtime, (id, event) => (event.type === 'problem' ? editor.showProblem(event) : views[id].show(event)))
+  cluster = startCluster(sandbox, program, runtime, (id, event) =>
+    event.type === 'problem' ? editor.showProblem(event) : views[id].show(event),
+  )
 }
 
 const editor = createEditor(example, () => {
@@ -65,7 +84,10 @@ const openFragment = () => {
     run()
   } catch {
     run()
-    editor.showProblem({ message: 'The program in this link is damaged, so it was not opened. Ask for the whole link again.' })
+    editor.showProblem({
+      message:
+        'The program in this link is damaged, so it was not opened. Ask for the whole link again.',
+    })
   }
 }
 addEventListener('hashchange', openFragment)
@@ -75,7 +97,10 @@ $('reset').onclick = run
 $('copy').onclick = async () => {
   save()
   // The clipboard needs https and permission.
-  const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false)
+  const isCopied = await navigator.clipboard?.writeText(location.href).then(
+    () => true,
+    () => false,
+  )
   $('copy').textContent = isCopied ? 'Copied' : 'Copy it from the address bar'
   setTimeout(() => ($('copy').textContent = 'Copy link'), 2_000)
 }

@@ -1,14 +1,20 @@
-// Three nodes in sandboxed workers. The page forwards their frames, keeps their storage, and stops them if one hangs.
+// Three nodes in sandboxed workers. The page forwards their frames, keeps their storage, and stops
+// them if one hangs.
 
 /** @import { Program } from './program.js' */
 /** @import { Sandbox } from './sandbox.js' */
 
 export const MEMBERS = ['A', 'B', 'C']
 const PING_INTERVAL = 250
-/** How many intervals a worker may take to answer a ping, and to start. A count, unlike a deadline, is right after the page was suspended. */
+/**
+ * How many intervals a worker may take to answer a ping, and to start. A count, unlike a deadline,
+ * is right after the page was suspended.
+ */
 const MAX_MISSED = 12
 const MAX_STARTING = 60
-/** How many messages a worker may send per interval. One that is rendered counts as `EVENT_COST`. */
+/**
+ * How many messages a worker may send per interval. One that is rendered counts as `EVENT_COST`.
+ */
 const MAX_MESSAGES = 10_000
 const EVENT_COST = 20
 /** The longest text that is passed on, in characters, and the most methods. */
@@ -17,8 +23,19 @@ const MAX_METHODS = 50
 
 /** @param {any} event */
 const truncate = ({ type, line, pending, names, ...texts }) => {
-  const [text, message, error, role] = ['text', 'message', 'error', 'role'].map((name) => texts[name] && String(texts[name]).slice(0, MAX_TEXT))
-  return { type, line, pending: Number(pending), names: names?.slice(0, MAX_METHODS), text, message, error, role }
+  const [text, message, error, role] = ['text', 'message', 'error', 'role'].map(
+    (name) => texts[name] && String(texts[name]).slice(0, MAX_TEXT),
+  )
+  return {
+    type,
+    line,
+    pending: Number(pending),
+    names: names?.slice(0, MAX_METHODS),
+    text,
+    message,
+    error,
+    role,
+  }
 }
 
 /**
@@ -28,14 +45,20 @@ const truncate = ({ type, line, pending, names, ...texts }) => {
  * @param {(id: string, event: any) => void} emit gets a node's events, which are untrusted
  */
 export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
-  /** @type {Map<string, ReturnType<Sandbox['start']> & { nonce?: number, patience: number, messages: number }>} */
+  /**
+   * @type {Map<string, ReturnType<Sandbox['start']> & { nonce?: number, patience: number, messages: number }>}
+   */
   const running = new Map()
   /** @type {Record<string, Uint8Array<ArrayBuffer>[]>} */
   const disks = Object.fromEntries(MEMBERS.map((id) => [id, []]))
 
-  /** A frame without `to` is a broadcast. @type {(from: string, frame: { to?: string }) => void} */
+  /**
+   * A frame without `to` is a broadcast.
+   * @type {(from: string, frame: { to?: string }) => void}
+   */
   const forward = (from, frame) => {
-    for (const [id, worker] of running) if (id !== from && (frame.to ?? id) === id) worker.send(frame)
+    for (const [id, worker] of running)
+      if (id !== from && (frame.to ?? id) === id) worker.send(frame)
   }
 
   /** @type {(id: string, message: any) => void} */
@@ -49,16 +72,25 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
     else if (message.type === 'append') disks[id].push(message.bytes)
     else if (message.type === 'replace') disks[id] = [message.bytes]
     else if (message.type === 'frame') forward(id, message)
-    else if (sender.nonce && message.nonce === sender.nonce) Object.assign(sender, { nonce: undefined, patience: MAX_MISSED })
+    else if (sender.nonce && message.nonce === sender.nonce)
+      Object.assign(sender, { nonce: undefined, patience: MAX_MISSED })
   }
 
-  /** Starts a node from what it has stored. @param {string} id */
+  /**
+   * Starts a node from what it has stored.
+   * @param {string} id
+   */
   const start = (id) => {
     const worker = sandbox.start(id, script + runtime, (message) => receive(id, message))
     // The first answer precedes the user's code.
     const nonce = 1 + Math.random()
     worker.send({ type: 'ping', nonce })
-    worker.send({ type: 'start', members: MEMBERS, lines, disk: Uint8Array.from(disks[id].flatMap((bytes) => [...bytes])) })
+    worker.send({
+      type: 'start',
+      members: MEMBERS,
+      lines,
+      disk: Uint8Array.from(disks[id].flatMap((bytes) => [...bytes])),
+    })
     running.set(id, { ...worker, nonce, patience: MAX_STARTING, messages: 0 })
     emit(id, { type: 'status', role: 'starting' })
   }
@@ -70,10 +102,16 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
     emit(id, { type: 'status', role: 'crashed' })
   }
 
-  /** Stops all nodes, because the others would retry a perform and fail in turn. @type {(id: string, why: string) => void} */
+  /**
+   * Stops all nodes, because the others would retry a perform and fail in turn.
+   * @type {(id: string, why: string) => void}
+   */
   const abort = (id, why) => {
     MEMBERS.forEach(crash)
-    emit(id, { type: 'problem', message: `Node ${id} ${why}, so the program was stopped. Is there an infinite loop?` })
+    emit(id, {
+      type: 'problem',
+      message: `Node ${id} ${why}, so the program was stopped. Is there an infinite loop?`,
+    })
   }
 
   const watchdog = setInterval(() => {
@@ -86,7 +124,10 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
 
   MEMBERS.forEach(start)
   return {
-    /** Crashes a running node, or restarts a crashed one. @param {string} id */
+    /**
+     * Crashes a running node, or restarts a crashed one.
+     * @param {string} id
+     */
     toggle: (id) => (running.has(id) ? crash(id) : start(id)),
     /** @type {(id: string, name: string, args: unknown[]) => void} */
     perform: (id, name, args) => running.get(id)?.send({ type: 'perform', name, args }),

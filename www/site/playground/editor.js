@@ -6,7 +6,10 @@ import { classHighlighter } from '@lezer/highlight'
 import { EditorView, basicSetup } from 'codemirror'
 import { $ } from '../../demo/dom.js'
 
-/** @param {string} source @param {() => void} onChange */
+/**
+ * @param {string} source
+ * @param {() => void} onChange
+ */
 export const createEditor = (source, onChange) => {
   const view = new EditorView({
     doc: source,
@@ -23,14 +26,26 @@ export const createEditor = (source, onChange) => {
   })
   return {
     getSource: () => view.state.doc.toString(),
-    setSource: (/** @type {string} */ insert) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
-    /** Without an argument, clears the problem. @param {import('./program.js').Problem} [problem] */
+    setSource: (/** @type {string} */ insert) =>
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+    /**
+     * Without an argument, clears the problem.
+     * @param {import('./program.js').Problem} [problem]
+     */
     showProblem(problem) {
       const { doc } = view.state
       const [message, number] = [String(problem?.message), Number(problem?.line)]
-      const line = Number.isInteger(number) && number >= 1 && number <= doc.lines ? doc.line(number) : undefined
+      const line =
+        Number.isInteger(number) && number >= 1 && number <= doc.lines
+          ? doc.line(number)
+          : undefined
       const from = line && line.to - line.text.trimStart().length
-      view.dispatch(setDiagnostics(view.state, line ? [{ from: from ?? 0, to: line.to, severity: 'error', message }] : []))
+      view.dispatch(
+        setDiagnostics(
+          view.state,
+          line ? [{ from: from ?? 0, to: line.to, severity: 'error', message }] : [],
+        ),
+      )
       $('problem').hidden = !problem
       $('problem').textContent = problem ? `${line ? `Line ${number}: ` : ''}${message}` : ''
     },

@@ -2,22 +2,37 @@
 import { parse } from 'acorn'
 
 /** @typedef {{ message: string, line?: number }} Problem */
-/** @typedef {{ name: string, value: string }} Parameter `value` is the default, as a user would type it. */
+/**
+ * @typedef {{ name: string, value: string }} Parameter `value` is the default, as a user would type
+ *   it.
+ */
 /** @typedef {{ script: string, lines: number, parameters: Map<string, Parameter[]> }} Program */
 
 /** @type {(message: string, line?: number) => Error & Problem} */
 const problem = (message, line) => Object.assign(new Error(message), { line })
 
-/** @param {string} source @param {'module' | 'script'} sourceType @returns {any[]} */
+/**
+ * @param {string} source
+ * @param {'module' | 'script'} sourceType
+ * @returns {any[]}
+ */
 const statementsOf = (source, sourceType) => {
   try {
-    return parse(source, { ecmaVersion: 'latest', sourceType, locations: true, allowHashBang: false }).body
+    return parse(source, {
+      ecmaVersion: 'latest',
+      sourceType,
+      locations: true,
+      allowHashBang: false,
+    }).body
   } catch (/** @type {any} */ error) {
     throw problem(error.message.replace(/ \(\d+:\d+\)$/, ''), error.loc?.line)
   }
 }
 
-/** @param {any} parameter @returns {Parameter} */
+/**
+ * @param {any} parameter
+ * @returns {Parameter}
+ */
 const parameterOf = ({ name, left, right }) => {
   const literal = right?.type === 'Literal' ? right : undefined
   return { name: name ?? left?.name ?? 'JSON', value: literal ? String(literal.value) : '' }
@@ -34,13 +49,18 @@ export const compile = (source) => {
   const declared = new Map()
   for (const statement of statementsOf(source, 'module')) {
     const { type, start, loc } = statement
-    if (type === 'ExportNamedDeclaration' && statement.declaration) body = `${body.slice(0, start)}      ${body.slice(start + 'export'.length)}`
-    else if (type === 'ImportDeclaration') throw problem('The playground cannot import modules.', loc.start.line)
-    else if (type.startsWith('Export')) throw problem('Write `export const methods` and `export function reduce`.', loc.start.line)
+    if (type === 'ExportNamedDeclaration' && statement.declaration)
+      body = `${body.slice(0, start)}      ${body.slice(start + 'export'.length)}`
+    else if (type === 'ImportDeclaration')
+      throw problem('The playground cannot import modules.', loc.start.line)
+    else if (type.startsWith('Export'))
+      throw problem('Write `export const methods` and `export function reduce`.', loc.start.line)
     const declaration = statement.declaration ?? statement
-    for (const { id, init } of declaration.declarations ?? [declaration]) declared.set(id?.name, init)
+    for (const { id, init } of declaration.declarations ?? [declaration])
+      declared.set(id?.name, init)
   }
-  // Scripts have a different grammar: `<!--` starts a comment, and `import.meta` and a top-level `await` are errors.
+  // Scripts have a different grammar: `<!--` starts a comment, and `import.meta` and a top-level
+  // `await` are errors.
   statementsOf(body, 'script')
   const missing = ['methods', 'reduce'].find((name) => !declared.has(name))
   if (missing) throw problem(`The program must declare \`${missing}\`.`)
@@ -49,6 +69,10 @@ export const compile = (source) => {
   return {
     script: `self.program = () => { 'use strict'; ${body}\n; return { methods, reduce } };\n`,
     lines: source.split('\n').length,
-    parameters: new Map(methods.filter(({ value }) => value?.params).map(({ key, value }) => [key.name ?? key.value, value.params.map(parameterOf)])),
+    parameters: new Map(
+      methods
+        .filter(({ value }) => value?.params)
+        .map(({ key, value }) => [key.name ?? key.value, value.params.map(parameterOf)]),
+    ),
   }
 }

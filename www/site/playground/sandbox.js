@@ -1,5 +1,6 @@
-// Runs untrusted scripts in workers. The workers belong to a sandboxed frame, so they have no access to the site's storage, and inherit
-// a Content-Security-Policy that blocks the network. No untrusted code runs in the frame itself, where it could navigate or use WebRTC.
+// Runs untrusted scripts in workers. The workers belong to a sandboxed frame, so they have no
+// access to the site's storage, and inherit a Content-Security-Policy that blocks the network. No
+// untrusted code runs in the frame itself, where it could navigate or use WebRTC.
 
 const FRAME = `<!doctype html>
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; worker-src blob:">

@@ -1,9 +1,13 @@
-// A node's card: its role, its state, and a form for each method. Everything that comes from the node is shown as text.
+// A node's card: its role, its state, and a form for each method. Everything that comes from the
+// node is shown as text.
 import { make } from '../../demo/dom.js'
 
 /** @import { Parameter } from './program.js' */
 
-/** An argument is JSON if it parses, and otherwise a string. An empty field is `null`. @param {string} text */
+/**
+ * An argument is JSON if it parses, and otherwise a string. An empty field is `null`.
+ * @param {string} text
+ */
 const valueOf = (text) => {
   try {
     return JSON.parse(text || 'null')
@@ -24,15 +28,31 @@ export const createView = (id, { toggle, perform, parametersOf }, hint) => {
   const forms = make('fieldset')
   const result = make('output')
   const title = make('div', { className: 'row' }, make('h2', {}, id), role, crash)
-  const element = make('article', { id, className: 'node' }, title, ...(hint ? [make('p', { className: 'hint' }, hint)] : [state, forms, result]))
+  const element = make(
+    'article',
+    { id, className: 'node' },
+    title,
+    ...(hint ? [make('p', { className: 'hint' }, hint)] : [state, forms, result]),
+  )
 
   const formOf = (/** @type {string} */ name) => {
-    const fields = (parametersOf(name) ?? [{ name: 'argument', value: '' }]).map(({ name, value }) =>
-      make('input', { placeholder: name, ariaLabel: name, value, autocapitalize: 'off', autocomplete: 'off' }))
+    const fields = (parametersOf(name) ?? [{ name: 'argument', value: '' }]).map(
+      ({ name, value }) =>
+        make('input', {
+          placeholder: name,
+          ariaLabel: name,
+          value,
+          autocapitalize: 'off',
+          autocomplete: 'off',
+        }),
+    )
     const onsubmit = (/** @type {Event} */ event) => {
       event.preventDefault()
       const given = fields.slice(0, fields.findLastIndex(({ value }) => value !== '') + 1)
-      perform(name, given.map(({ value }) => valueOf(value)))
+      perform(
+        name,
+        given.map(({ value }) => valueOf(value)),
+      )
     }
     return make('form', { onsubmit }, make('button', {}, name), ...fields)
   }

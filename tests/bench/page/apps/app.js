@@ -1,4 +1,5 @@
-// A tab that runs a workload on a store, and records when each input is painted. Times are in ms since 1970.
+// A tab that runs a workload on a store, and records when each input is painted. Times are in ms
+// since 1970.
 import { STORES, reductions } from './stores.js'
 import { WORKLOADS } from './workloads.js'
 
@@ -37,7 +38,10 @@ const changed = () => {
 
 /** Loads the code, which is not measured. */
 export const load = async (given) => {
-  const entries = given.entries.map(async (name) => [name, await import(`${given.path}/${name}.js`)])
+  const entries = given.entries.map(async (name) => [
+    name,
+    await import(`${given.path}/${name}.js`),
+  ])
   const { browser, ...others } = Object.fromEntries(await Promise.all(entries))
   setup = { ...given, ...others, conflux: browser?.default }
   workload = WORKLOADS[setup.workloadName]
@@ -68,11 +72,19 @@ export const isSettled = () => {
   return !pending && (!/leader|follower/.test(role) || members.length - learners.length === 3)
 }
 
-/** When the user makes each input. The jitter keeps them from falling at one point of each frame. */
+/**
+ * When the user makes each input. The jitter keeps them from falling at one point of each frame.
+ */
 export const schedule = (begin) =>
-  Array.from({ length: workload.inputs }, (_, i) => begin + i * workload.interval + (workload.interval && Math.random() * FRAME))
+  Array.from(
+    { length: workload.inputs },
+    (_, i) => begin + i * workload.interval + (workload.interval && Math.random() * FRAME),
+  )
 
-/** Makes the inputs. They wait if the page is busy, and that counts. Returns how many were not skipped. */
+/**
+ * Makes the inputs. They wait if the page is busy, and that counts. Returns how many were not
+ * skipped.
+ */
 export const run = async (times) => {
   let made = 0
   for (let i = 0; i < times.length; i++, made++) {

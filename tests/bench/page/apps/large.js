@@ -6,7 +6,8 @@ export { longestTask } from './tasks.js'
 const WARM_UP = 4
 
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
-const fill = (count) => Object.fromEntries(Array.from({ length: count }, (_, i) => [`shape-${i}`, shape(i)]))
+const fill = (count) =>
+  Object.fromEntries(Array.from({ length: count }, (_, i) => [`shape-${i}`, shape(i)]))
 
 /** How long the reducer took for the last move, in ms. */
 let reducerTime
@@ -35,7 +36,12 @@ export const load = async (path) => void (conflux = (await import(`${path}/brows
 /** Starts a node, and returns the ms until it has the cluster's state. */
 export const join = (cluster) =>
   time(() => {
-    node = conflux({ cluster, channel: { name: 'broadcast', channel: cluster }, methods: { dispatch: (action) => action }, reduce })
+    node = conflux({
+      cluster,
+      channel: { name: 'broadcast', channel: cluster },
+      methods: { dispatch: (action) => action },
+      reduce,
+    })
     return node.read()
   })
 

@@ -1,4 +1,5 @@
-// The stores that run a workload. Each takes the workload, a setup from apps.mjs and a listener for changes.
+// The stores that run a workload. Each takes the workload, a setup from apps.mjs and a listener for
+// changes.
 import { configureStore, createSlice } from '@reduxjs/toolkit'
 import { legacy_createStore as createStore } from 'redux'
 import { IndexeddbPersistence } from 'y-indexeddb'
@@ -14,10 +15,17 @@ const counted = (reduce) => (state, payload) => {
   return reduce(state, payload)
 }
 
-const reducerOf = ({ initial, spread }, reduce = counted(spread)) => (state = initial, action) => (action?.type === INPUT ? reduce(state, action.payload) : state)
+const reducerOf =
+  ({ initial, spread }, reduce = counted(spread)) =>
+  (state = initial, action) =>
+    action?.type === INPUT ? reduce(state, action.payload) : state
 
 const toolkitReducerOf = ({ initial, toolkit }, reduce = counted(toolkit)) =>
-  createSlice({ name: 'app', initialState: initial, reducers: { input: (state, { payload }) => reduce(state, payload) } }).reducer
+  createSlice({
+    name: 'app',
+    initialState: initial,
+    reducers: { input: (state, { payload }) => reduce(state, payload) },
+  }).reducer
 
 const ofState = (workload, getState, dispatch) => ({
   apply: (payload) => dispatch({ type: INPUT, payload }),
@@ -26,7 +34,10 @@ const ofState = (workload, getState, dispatch) => ({
 })
 
 const toolkitStore = (workload, reducer, enhancers, changed) => {
-  const store = configureStore({ reducer: { app: reducer }, enhancers: (defaults) => defaults().concat(enhancers) })
+  const store = configureStore({
+    reducer: { app: reducer },
+    enhancers: (defaults) => defaults().concat(enhancers),
+  })
   store.subscribe(changed)
   return { ...ofState(workload, () => store.getState().app, store.dispatch), node: store.node }
 }
@@ -41,7 +52,8 @@ const sharedText = (workload, { conflux, text, options }, changed) => {
         return text.transformEdit(this.getProvisionalState().text, edit)
       },
     },
-    reduce: (state = workload.initial, change) => (change ? { text: text.applyChange(state.text, change) } : state),
+    reduce: (state = workload.initial, change) =>
+      change ? { text: text.applyChange(state.text, change) } : state,
   })
   const field = document.querySelector('textarea')
   text.bindText(field, { node, select: (state) => state.text, method: 'write' })
@@ -62,14 +74,16 @@ export const STORES = {
   },
 
   /**
-   * The least that any replicated, durable Redux does: the first tab orders the actions of each task, and every tab reduces
-   * them once and writes them to disk. It waits for nothing, and supports only one writer. The writer
-   * and the first tab validate what Conflux does: the arguments, the method's action and the new state.
+   * The least that any replicated, durable Redux does: the first tab orders the actions of each
+   * task, and every tab reduces them once and writes them to disk. It waits for nothing, and
+   * supports only one writer. The writer and the first tab validate what Conflux does: the
+   * arguments, the method's action and the new state.
    */
   replicated(workload, { name, isFirst, isToolkit }, changed) {
     const reduce = (isToolkit ? toolkitReducerOf : reducerOf)(workload)
     const { settle } = serializer({})
-    const validate = (state, action) => settle(reduce(state, JSON.parse(toJson(action, 'action'))), state)
+    const validate = (state, action) =>
+      settle(reduce(state, JSON.parse(toJson(action, 'action'))), state)
     const [id, channel, unsent] = [crypto.randomUUID(), new BroadcastChannel(name), []]
     const opening = indexedDB.open(id)
     opening.onupgradeneeded = () => opening.result.createObjectStore('log', { autoIncrement: true })
@@ -81,7 +95,12 @@ export const STORES = {
       changed()
     }
     const append = (entry) => {
-      database.then((db) => db.transaction('log', 'readwrite', { durability: 'strict' }).objectStore('log').add(entry.json))
+      database.then((db) =>
+        db
+          .transaction('log', 'readwrite', { durability: 'strict' })
+          .objectStore('log')
+          .add(entry.json),
+      )
       if (isFirst) channel.postMessage({ ...entry, isOrdered: true })
       if (entry.from !== id) for (const action of JSON.parse(entry.json)) dispatch(action)
     }
@@ -99,11 +118,15 @@ export const STORES = {
       if (isFirst) append(entry)
       else channel.postMessage(entry)
     }
-    return ofState(workload, () => state, (action) => {
-      const json = toJson(action, 'arguments')
-      dispatch(JSON.parse(json), true)
-      if (unsent.push(json) === 1) queueMicrotask(send)
-    })
+    return ofState(
+      workload,
+      () => state,
+      (action) => {
+        const json = toJson(action, 'arguments')
+        dispatch(JSON.parse(json), true)
+        if (unsent.push(json) === 1) queueMicrotask(send)
+      },
+    )
   },
 
   /** Updates go to all tabs by BroadcastChannel. The first tab sends the document to new ones. */
@@ -122,12 +145,21 @@ export const STORES = {
     }
     channel.onmessage = new BroadcastChannel(inbox).onmessage = receive
     channel.postMessage(inbox)
-    return { apply: (payload) => doc.transact(() => yjs.apply(doc, payload)), progress: () => yjs.progress(doc), text: () => yjs.text?.(doc) }
+    return {
+      apply: (payload) => doc.transact(() => yjs.apply(doc, payload)),
+      progress: () => yjs.progress(doc),
+      text: () => yjs.text?.(doc),
+    }
   },
 
   conflux(workload, setup, changed) {
     if ('text' in workload.initial && setup.text) return sharedText(workload, setup, changed)
-    const node = setup.conflux({ ...setup.options, optimistic: true, methods: { dispatch: (action) => action }, reduce: reducerOf(workload) })
+    const node = setup.conflux({
+      ...setup.options,
+      optimistic: true,
+      methods: { dispatch: (action) => action },
+      reduce: reducerOf(workload),
+    })
     node.on('provisional', changed)
     const perform = (action) => node.perform('dispatch', [action])
     return { ...ofState(workload, () => node.getProvisionalState(), perform), node }
@@ -135,6 +167,11 @@ export const STORES = {
 
   enhancer(workload, { conflux, redux, options }, changed) {
     const reducer = toolkitReducerOf(workload)
-    return toolkitStore(workload, reducer, [redux.confluxEnhancer(conflux, { ...options, shared: { app: reducer } })], changed)
+    return toolkitStore(
+      workload,
+      reducer,
+      [redux.confluxEnhancer(conflux, { ...options, shared: { app: reducer } })],
+      changed,
+    )
   },
 }

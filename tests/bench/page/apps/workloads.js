@@ -1,14 +1,22 @@
-// What people do in an app. Each workload is written three times: as a spread reducer, for Redux Toolkit and for Yjs.
+// What people do in an app. Each workload is written three times: as a spread reducer, for Redux
+// Toolkit and for Yjs.
 //
-// Inputs are numbered from 1, and `progress` tells from a state which one it shows. `seed` lists the payloads that
-// create the document.
+// Inputs are numbered from 1, and `progress` tells from a state which one it shows. `seed` lists
+// the payloads that create the document.
 import * as Y from 'yjs'
 import { empty, get, setMany, size, update } from '../../../../www/package/addons/collection.js'
 
 const range = (count, from = 0) => Array.from({ length: count }, (_, i) => from + i)
 
 /** About 90 bytes as JSON, with its key. */
-export const shape = (i) => ({ id: `shape-${i}`, x: 0, y: i % 700, width: 120, height: 80, fill: '#3b82f6' })
+export const shape = (i) => ({
+  id: `shape-${i}`,
+  x: 0,
+  y: i % 700,
+  width: 120,
+  height: 80,
+  fill: '#3b82f6',
+})
 
 const DRAGGED = 'shape-7'
 
@@ -22,7 +30,9 @@ const drag = (count) => ({
   input: (n) => ({ id: DRAGGED, x: n }),
   progress: ({ shapes }) => (`shape-${count - 1}` in shapes ? shapes[DRAGGED].x : -1),
   spread: ({ shapes }, { added, id, x }) => ({
-    shapes: added ? { ...shapes, ...Object.fromEntries(added.map((one) => [one.id, one])) } : { ...shapes, [id]: { ...shapes[id], x } },
+    shapes: added
+      ? { ...shapes, ...Object.fromEntries(added.map((one) => [one.id, one])) }
+      : { ...shapes, [id]: { ...shapes[id], x } },
   }),
   toolkit({ shapes }, { added, id, x }) {
     if (added) for (const one of added) shapes[one.id] = one
@@ -33,11 +43,18 @@ const drag = (count) => ({
       if (added) for (const one of added) doc.getMap().set(one.id, new Y.Map(Object.entries(one)))
       else doc.getMap().get(id).set('x', x)
     },
-    progress: (doc) => (doc.getMap().has(`shape-${count - 1}`) ? doc.getMap().get(DRAGGED).get('x') : -1),
+    progress: (doc) =>
+      doc.getMap().has(`shape-${count - 1}`) ? doc.getMap().get(DRAGGED).get('x') : -1,
   },
 })
 
-const change = (shapes, { added, id, x }) => (added ? setMany(shapes, added.map((one) => [one.id, one])) : update(shapes, id, (one) => ({ ...one, x })))
+const change = (shapes, { added, id, x }) =>
+  added
+    ? setMany(
+        shapes,
+        added.map((one) => [one.id, one]),
+      )
+    : update(shapes, id, (one) => ({ ...one, x }))
 
 const dragInCollection = (count) => ({
   ...drag(count),
@@ -81,8 +98,18 @@ const list = (count, item) => ({
   },
 })
 
-const message = (id) => ({ id, author: `user-${id % 7}`, sent: 1_700_000_000_000 + id, text: `Message ${id}, about as long as most.` })
-const row = (id) => ({ id, name: `Customer ${id}`, email: `customer${id}@example.com`, total: id * 1.5 })
+const message = (id) => ({
+  id,
+  author: `user-${id % 7}`,
+  sent: 1_700_000_000_000 + id,
+  text: `Message ${id}, about as long as most.`,
+})
+const row = (id) => ({
+  id,
+  name: `Customer ${id}`,
+  email: `customer${id}@example.com`,
+  total: id * 1.5,
+})
 
 export const WORKLOADS = {
   'drag, 1,000 shapes': drag(1_000),

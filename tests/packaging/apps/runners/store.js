@@ -7,4 +7,12 @@ const reduce = (list, thing) => (list ? [...list, thing] : [])
 export const node = conflux({ cluster: 'list', channel: { name: 'broadcast' }, methods, reduce })
 
 export const two = (channel) =>
-  ['a', 'b'].map((id) => conflux({ id, clusterSize: 2, channel: { name: channel, channel: 'runners' }, methods, reduce }))
+  ['a', 'b'].map((id) =>
+    conflux({
+      id,
+      clusterSize: 2,
+      channel: { name: channel, channel: 'runners' },
+      methods,
+      reduce,
+    }),
+  )

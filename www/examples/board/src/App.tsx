@@ -9,17 +9,36 @@ import { announce, logout, mayWrite, me, node, undo, useOthers } from './store'
 
 const People = () => {
   // A user with two tabs is one person.
-  const people = new Map([me, ...useOthers(() => true).map(({ value }) => value)].map((person) => [person.user, person]))
-  return <ul className="people" aria-label="Who is here">{[...people.values()].map(({ user, name, color }) => <li key={user} style={{ background: color }} title={name}>{name[0]}</li>)}</ul>
+  const people = new Map(
+    [me, ...useOthers(() => true).map(({ value }) => value)].map((person) => [person.user, person]),
+  )
+  return (
+    <ul className="people" aria-label="Who is here">
+      {[...people.values()].map(({ user, name, color }) => (
+        <li key={user} style={{ background: color }} title={name}>
+          {name[0]}
+        </li>
+      ))}
+    </ul>
+  )
 }
 
 const Connection = () => {
   const [{ connected, phase }, pending] = [useStatus(node), usePending(node)]
   if (phase === 'refused') return <b className="connection off">You cannot open this board</b>
-  const text = [!connected && 'Offline', pending > 0 && `${pending} unsaved`].filter(Boolean).join(', ')
-  return phase === 'outdated'
-    ? <dialog ref={(dialog) => dialog?.showModal()}><p>There is a new version of this page.</p><button onClick={() => location.reload()}>Reload</button></dialog>
-    : <span className={`connection ${connected ? '' : 'off'}`} role="status">{text || 'Saved'}</span>
+  const text = [!connected && 'Offline', pending > 0 && `${pending} unsaved`]
+    .filter(Boolean)
+    .join(', ')
+  return phase === 'outdated' ? (
+    <dialog ref={(dialog) => dialog?.showModal()}>
+      <p>There is a new version of this page.</p>
+      <button onClick={() => location.reload()}>Reload</button>
+    </dialog>
+  ) : (
+    <span className={`connection ${connected ? '' : 'off'}`} role="status">
+      {text || 'Saved'}
+    </span>
+  )
 }
 
 // The `rejected` listener below shows the error.
@@ -36,14 +55,22 @@ const UndoButtons = () => {
     addEventListener('keydown', press)
     return () => removeEventListener('keydown', press)
   }, [])
-  return <>
-    <button onClick={() => step('undo')} disabled={!canUndo} title="Ctrl+Z">Undo</button>
-    <button onClick={() => step('redo')} disabled={!canRedo} title="Ctrl+Shift+Z">Redo</button>
-  </>
+  return (
+    <>
+      <button onClick={() => step('undo')} disabled={!canUndo} title="Ctrl+Z">
+        Undo
+      </button>
+      <button onClick={() => step('redo')} disabled={!canRedo} title="Ctrl+Shift+Z">
+        Redo
+      </button>
+    </>
+  )
 }
 
 const exportBoard = () => {
-  const href = URL.createObjectURL(new Blob([toJson(node.getProvisionalState())], { type: 'application/json' }))
+  const href = URL.createObjectURL(
+    new Blob([toJson(node.getProvisionalState())], { type: 'application/json' }),
+  )
   Object.assign(document.createElement('a'), { href, download: 'board.json' }).click()
   URL.revokeObjectURL(href)
 }
@@ -58,27 +85,61 @@ export default function App() {
 
   const importBoard = () => {
     const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.json' })
-    input.onchange = () => input.files?.[0]?.text().then((text) => migrate(JSON.parse(text)))
-      .then((board) => void undo.perform('replace', [board]), () => setToast({ text: 'This is not a board.' }))
+    input.onchange = () =>
+      input.files?.[0]
+        ?.text()
+        .then((text) => migrate(JSON.parse(text)))
+        .then(
+          (board) => void undo.perform('replace', [board]),
+          () => setToast({ text: 'This is not a board.' }),
+        )
     input.click()
   }
 
-  return <>
-    <header>
-      <h1>Planning board</h1>
-      <input type="search" placeholder="Search" value={filter.text} onChange={(event) => setFilter({ ...filter, text: event.target.value })} />
-      <Labels value={filter.label} onChange={(label) => setFilter({ ...filter, label })} />
-      <label className="space"><input type="checkbox" checked={filter.mine} onChange={(event) => setFilter({ ...filter, mine: event.target.checked })} /> Mine</label>
-      <Connection />
-      {mayWrite && <><UndoButtons /><button onClick={importBoard}>Import</button></>}
-      <button onClick={exportBoard}>Export</button>
-      <People />
-      <button onClick={logout}>Log out</button>
-    </header>
-    <div className="body">
-      <Columns filter={filter} open={setCard} />
-      {card && <Editor key={card} id={card} close={() => setCard(null)} />}
-    </div>
-    {toast && <p key={toast.text} className="toast" role="alert" onAnimationEnd={() => setToast(undefined)}>{toast.text}</p>}
-  </>
+  return (
+    <>
+      <header>
+        <h1>Planning board</h1>
+        <input
+          type="search"
+          placeholder="Search"
+          value={filter.text}
+          onChange={(event) => setFilter({ ...filter, text: event.target.value })}
+        />
+        <Labels value={filter.label} onChange={(label) => setFilter({ ...filter, label })} />
+        <label className="space">
+          <input
+            type="checkbox"
+            checked={filter.mine}
+            onChange={(event) => setFilter({ ...filter, mine: event.target.checked })}
+          />{' '}
+          Mine
+        </label>
+        <Connection />
+        {mayWrite && (
+          <>
+            <UndoButtons />
+            <button onClick={importBoard}>Import</button>
+          </>
+        )}
+        <button onClick={exportBoard}>Export</button>
+        <People />
+        <button onClick={logout}>Log out</button>
+      </header>
+      <div className="body">
+        <Columns filter={filter} open={setCard} />
+        {card && <Editor key={card} id={card} close={() => setCard(null)} />}
+      </div>
+      {toast && (
+        <p
+          key={toast.text}
+          className="toast"
+          role="alert"
+          onAnimationEnd={() => setToast(undefined)}
+        >
+          {toast.text}
+        </p>
+      )}
+    </>
+  )
 }

@@ -10,59 +10,91 @@ export type Filter = { text: string; label: Label | null; mine: boolean }
 type Open = (id: string) => void
 
 const matches = (card: CardState | undefined, { text, label, mine }: Filter) =>
-  card && (!label || label === card.label) && (!mine || card.owner === me.user) &&
+  card &&
+  (!label || label === card.label) &&
+  (!mine || card.owner === me.user) &&
   `${plainText(card.title)} ${plainText(card.notes)}`.toLowerCase().includes(text.toLowerCase())
 
 const Card = memo(({ id, index, open }: { id: string; index: number; open: Open }) => {
   const card = useProvisional(node, (board) => board.cards[id])
-  return card && (
-    <Draggable draggableId={id} index={index} isDragDisabled={!mayWrite}>
-      {({ innerRef, draggableProps, dragHandleProps }) => (
-        <article ref={innerRef} {...draggableProps} {...dragHandleProps} className={`card ${card.label ?? ''}`} onClick={() => open(id)}>
-          <h3>{plainText(card.title) || 'Untitled'}</h3>
-          {plainText(card.notes) && <p>{plainText(card.notes).slice(0, 200)}</p>}
-          {card.owner && <small>{card.owner}</small>}
-          <Badges when={(here) => here.card === id} doing="here" />
-        </article>
-      )}
-    </Draggable>
+  return (
+    card && (
+      <Draggable draggableId={id} index={index} isDragDisabled={!mayWrite}>
+        {({ innerRef, draggableProps, dragHandleProps }) => (
+          <article
+            ref={innerRef}
+            {...draggableProps}
+            {...dragHandleProps}
+            className={`card ${card.label ?? ''}`}
+            onClick={() => open(id)}
+          >
+            <h3>{plainText(card.title) || 'Untitled'}</h3>
+            {plainText(card.notes) && <p>{plainText(card.notes).slice(0, 200)}</p>}
+            {card.owner && <small>{card.owner}</small>}
+            <Badges when={(here) => here.card === id} doing="here" />
+          </article>
+        )}
+      </Draggable>
+    )
   )
 })
 
 const Column = ({ id, title, cards, open }: Board['columns'][number] & { open: Open }) => (
   <section className="column" aria-label={title}>
-    <h2>{title} <small>{cards.length}</small></h2>
+    <h2>
+      {title} <small>{cards.length}</small>
+    </h2>
     <Droppable droppableId={id}>
       {({ innerRef, droppableProps, placeholder }) => (
         <div ref={innerRef} {...droppableProps} className="cards">
-          {cards.map((card, index) => <Card key={card} id={card} index={index} open={open} />)}
+          {cards.map((card, index) => (
+            <Card key={card} id={card} index={index} open={open} />
+          ))}
           {placeholder}
         </div>
       )}
     </Droppable>
     {mayWrite && (
       <form action={(form) => void undo.perform('addCard', [id, `${form.get('title')}`.trim()])}>
-        <input name="title" placeholder="+ Add a card" aria-label="Add a card" autoComplete="off" required />
+        <input
+          name="title"
+          placeholder="+ Add a card"
+          aria-label="Add a card"
+          autoComplete="off"
+          required
+        />
       </form>
     )}
   </section>
 )
 
 const Cursors = () =>
-  usePresence<Here>(node).map(({ id, isOwn, value: { at, name, color } }) => !isOwn && at && (
-    <b key={id} className="cursor" style={{ translate: `${at.x}px ${at.y}px`, color }}>
-      <svg width="14" height="18"><path d="M1 1v14l4-4h7z" fill="currentColor" stroke="white" /></svg>
-      <span style={{ background: color }}>{name}</span>
-    </b>
-  ))
+  usePresence<Here>(node).map(
+    ({ id, isOwn, value: { at, name, color } }) =>
+      !isOwn &&
+      at && (
+        <b key={id} className="cursor" style={{ translate: `${at.x}px ${at.y}px`, color }}>
+          <svg width="14" height="18">
+            <path d="M1 1v14l4-4h7z" fill="currentColor" stroke="white" />
+          </svg>
+          <span style={{ background: color }}>{name}</span>
+        </b>
+      ),
+  )
 
 const point = ({ clientX, clientY, currentTarget: main }: PointerEvent) => {
   const { left, top } = main.getBoundingClientRect()
-  announce({ at: { x: Math.round(clientX - left + main.scrollLeft), y: Math.round(clientY - top) } })
+  announce({
+    at: { x: Math.round(clientX - left + main.scrollLeft), y: Math.round(clientY - top) },
+  })
 }
 
 export const Columns = ({ filter, open }: { filter: Filter; open: Open }) => {
-  const select = ({ columns, cards }: Board) => columns.map((column) => ({ ...column, cards: column.cards.filter((id) => matches(cards[id], filter)) }))
+  const select = ({ columns, cards }: Board) =>
+    columns.map((column) => ({
+      ...column,
+      cards: column.cards.filter((id) => matches(cards[id], filter)),
+    }))
   const current = useProvisional(node, select, (a, b) => JSON.stringify(a) === JSON.stringify(b))
   // The drag-and-drop library needs the other cards to stay in place during a drag.
   const [held, hold] = useState<typeof current>()
@@ -71,17 +103,29 @@ export const Columns = ({ filter, open }: { filter: Filter; open: Open }) => {
 
   const drop = ({ draggableId, destination }: DropResult) => {
     hold(undefined)
-    const others = columns.find(({ id }) => id === destination?.droppableId)?.cards.filter((id) => id !== draggableId)
-    if (destination && others) undo.perform('move', [draggableId, destination.droppableId, others[destination.index] ?? null])
+    const others = columns
+      .find(({ id }) => id === destination?.droppableId)
+      ?.cards.filter((id) => id !== draggableId)
+    if (destination && others)
+      undo.perform('move', [
+        draggableId,
+        destination.droppableId,
+        others[destination.index] ?? null,
+      ])
   }
 
-  if (!hasState) return <p className="loading">{connected ? 'Waiting for the board …' : 'Connecting …'}</p>
+  if (!hasState)
+    return <p className="loading">{connected ? 'Waiting for the board …' : 'Connecting …'}</p>
   return (
     <main onPointerMove={point} onPointerLeave={() => announce({ at: null })}>
       <DragDropContext onBeforeCapture={() => hold(current)} onDragEnd={drop}>
-        {columns.map((column) => <Column key={column.id} {...column} open={open} />)}
+        {columns.map((column) => (
+          <Column key={column.id} {...column} open={open} />
+        ))}
       </DragDropContext>
-      {mayWrite && <button onClick={() => undo.perform('addColumn', ['New column'])}>+ Column</button>}
+      {mayWrite && (
+        <button onClick={() => undo.perform('addColumn', ['New column'])}>+ Column</button>
+      )}
       <Cursors />
     </main>
   )

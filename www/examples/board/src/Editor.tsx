@@ -6,9 +6,16 @@ import { announce, mayWrite, me, node, undo } from './store'
 
 const Text = ({ id, field }: { id: string; field: Field }) => (
   <label className={field}>
-    <span>{field}</span> <Badges when={(here) => here.card === id && here.field === field} doing="typing" />
+    <span>{field}</span>{' '}
+    <Badges when={(here) => here.card === id && here.field === field} doing="typing" />
     <textarea
-      ref={textRef({ node, undo, select: (board) => board.cards[id]?.[field], method: 'write', args: [id, field] })}
+      ref={textRef({
+        node,
+        undo,
+        select: (board) => board.cards[id]?.[field],
+        method: 'write',
+        args: [id, field],
+      })}
       rows={field === 'title' ? 2 : 12}
       readOnly={!mayWrite}
       onFocus={() => announce({ field })}
@@ -20,16 +27,25 @@ const Text = ({ id, field }: { id: string; field: Field }) => (
 export const Editor = ({ id, close }: { id: string; close: () => void }) => {
   const card = useProvisional(node, (board) => board.cards[id])
   const isMine = card?.owner === me.user
-  return card && (
-    <aside aria-label="Card" onKeyDown={(event) => event.key === 'Escape' && close()}>
-      <Text id={id} field="title" />
-      <Text id={id} field="notes" />
-      {mayWrite && <>
-        <Labels value={card.label} onChange={(label) => undo.perform('mark', [id, { label }])} />
-        <button onClick={() => undo.perform('mark', [id, { owner: isMine ? null : me.user }])}>{isMine ? 'Unassign me' : 'Assign to me'}</button>
-        <button onClick={() => undo.perform('removeCard', [id])}>Delete</button>
-      </>}
-      <button onClick={close}>Close</button>
-    </aside>
+  return (
+    card && (
+      <aside aria-label="Card" onKeyDown={(event) => event.key === 'Escape' && close()}>
+        <Text id={id} field="title" />
+        <Text id={id} field="notes" />
+        {mayWrite && (
+          <>
+            <Labels
+              value={card.label}
+              onChange={(label) => undo.perform('mark', [id, { label }])}
+            />
+            <button onClick={() => undo.perform('mark', [id, { owner: isMine ? null : me.user }])}>
+              {isMine ? 'Unassign me' : 'Assign to me'}
+            </button>
+            <button onClick={() => undo.perform('removeCard', [id])}>Delete</button>
+          </>
+        )}
+        <button onClick={close}>Close</button>
+      </aside>
+    )
   )
 }

@@ -11,12 +11,22 @@ export const migrate = ({ columns, cards }: any): Board => ({
 })
 
 export const migrateAction = (action: any) => {
-  if (action.type === 'CARD_WRITTEN') return { type: 'CARD_CHANGED', id: action.id, changes: { [migrateField(action.field)]: action.text } }
-  return { ...action, ...(action.card && { card: migrateCard(action.card) }), ...(action.board && { board: migrate(action.board) }) }
+  if (action.type === 'CARD_WRITTEN')
+    return {
+      type: 'CARD_CHANGED',
+      id: action.id,
+      changes: { [migrateField(action.field)]: action.text },
+    }
+  return {
+    ...action,
+    ...(action.card && { card: migrateCard(action.card) }),
+    ...(action.board && { board: migrate(action.board) }),
+  }
 }
 
 export const migratePerform = (name: string, args: any[]): [string, unknown[]] => {
-  if (name === 'write') return [name, [args[0], migrateField(args[1]), createEdit(args[2], args[3])]]
+  if (name === 'write')
+    return [name, [args[0], migrateField(args[1]), createEdit(args[2], args[3])]]
   if (name === 'restoreCard') return [name, args.with(0, migrateCard(args[0]))]
   return [name, name === 'replace' ? args.map(migrate) : args]
 }

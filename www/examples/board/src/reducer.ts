@@ -14,18 +14,24 @@ const change = (board: Board, id: string, changes: (card: Card) => Partial<Card>
 const place = (columns: Column[], id: string, to?: string, before?: string | null) =>
   columns.map((column) => {
     const cards = column.cards.filter((other) => other !== id)
-    if (column.id === to) cards.splice(before && cards.includes(before) ? cards.indexOf(before) : cards.length, 0, id)
+    if (column.id === to)
+      cards.splice(before && cards.includes(before) ? cards.indexOf(before) : cards.length, 0, id)
     return column.id === to || column.cards.includes(id) ? { ...column, cards } : column
   })
 
 export const reduce = (board: Board = empty, action: Action<typeof methods> | null): Board => {
   switch (action?.type) {
     case 'CARD_PUT':
-      return { columns: place(board.columns, action.card.id, action.column, action.before), cards: { ...board.cards, [action.card.id]: action.card } }
+      return {
+        columns: place(board.columns, action.card.id, action.column, action.before),
+        cards: { ...board.cards, [action.card.id]: action.card },
+      }
     case 'CARD_MOVED':
       return { ...board, columns: place(board.columns, action.id, action.column, action.before) }
     case 'CARD_EDITED':
-      return change(board, action.id, (card) => ({ [action.field]: applyChange(card[action.field], action.change) }))
+      return change(board, action.id, (card) => ({
+        [action.field]: applyChange(card[action.field], action.change),
+      }))
     case 'CARD_CHANGED':
       return change(board, action.id, () => action.changes)
     case 'CARD_REMOVED': {
@@ -33,7 +39,10 @@ export const reduce = (board: Board = empty, action: Action<typeof methods> | nu
       return { columns: place(board.columns, action.id), cards }
     }
     case 'COLUMN_ADDED':
-      return { ...board, columns: [...board.columns, { id: action.id, title: action.title, cards: [] }] }
+      return {
+        ...board,
+        columns: [...board.columns, { id: action.id, title: action.title, cards: [] }],
+      }
     case 'COLUMN_REMOVED':
       return { ...board, columns: board.columns.filter(({ id }) => id !== action.id) }
     case 'REPLACED':
@@ -50,8 +59,18 @@ export const invert: UndoOptions<Board, typeof methods>['invert'] = (action, bef
   if (action.type === 'REPLACED') return ['replace', [JSON.parse(toJson(before)), action.board]]
   const [card, column] = [before.cards[action.id], columnOf(before, action.id)]
   if (!card || !column) return null
-  if (action.type === 'CARD_REMOVED') return ['restoreCard', [card, column.id, nextOf(before, card.id)]]
-  if (action.type === 'CARD_MOVED') return ['move', [card.id, column.id, nextOf(before, card.id), action.column]]
-  if (action.type === 'CARD_EDITED') return ['write', [card.id, action.field, invertChange(card[action.field], action.change)]]
-  return ['mark', [card.id, 'label' in action.changes ? { label: card.label } : { owner: card.owner }, action.changes]]
+  if (action.type === 'CARD_REMOVED')
+    return ['restoreCard', [card, column.id, nextOf(before, card.id)]]
+  if (action.type === 'CARD_MOVED')
+    return ['move', [card.id, column.id, nextOf(before, card.id), action.column]]
+  if (action.type === 'CARD_EDITED')
+    return ['write', [card.id, action.field, invertChange(card[action.field], action.change)]]
+  return [
+    'mark',
+    [
+      card.id,
+      'label' in action.changes ? { label: card.label } : { owner: card.owner },
+      action.changes,
+    ],
+  ]
 }

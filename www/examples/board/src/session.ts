@@ -4,7 +4,11 @@ export type User = { user: string; name: string; color: string; role: 'read' | '
 export const currentUser = (): User | null => JSON.parse(localStorage.getItem('user') ?? 'null')
 
 export const login = async (form: FormData) => {
-  const response = await fetch('/api/login', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(Object.fromEntries(form)) })
+  const response = await fetch('/api/login', {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(Object.fromEntries(form)),
+  })
   if (!response.ok) throw new Error(await response.text())
   localStorage.setItem('user', await response.text())
 }

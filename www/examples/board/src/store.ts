@@ -14,9 +14,18 @@ export const me = user
 export const mayWrite = me.role === 'write'
 
 export const node = conflux({
-  channel: { name: 'websocket', url: `${location.origin.replace(/^http/, 'ws')}/ws`, room: 'board', token },
-  methods, reduce,
-  version: 2, migrate, migrateAction, migratePerform,
+  channel: {
+    name: 'websocket',
+    url: `${location.origin.replace(/^http/, 'ws')}/ws`,
+    room: 'board',
+    token,
+  },
+  methods,
+  reduce,
+  version: 2,
+  migrate,
+  migrateAction,
+  migratePerform,
   optimistic: true,
   offline: me.user,
   hot: import.meta.hot,
@@ -24,21 +33,37 @@ export const node = conflux({
 export const undo = createUndo(node, { invert, pause: 1000 })
 
 export const logout = async () => {
-  if (node.status().pending > 0 && !confirm('Some changes are not saved yet. Log out and lose them?')) return
+  if (
+    node.status().pending > 0 &&
+    !confirm('Some changes are not saved yet. Log out and lose them?')
+  )
+    return
   await Promise.allSettled([node.destroy(), fetch('/api/logout', { method: 'POST' })])
   showLogin()
 }
 
-/** What the others see of a user: their pointer, their open card and the field that they type in. */
-export type Here = User & { at?: { x: number; y: number } | null; card?: string | null; field?: Field | null }
+/**
+ * What the others see of a user: their pointer, their open card and the field that they type in.
+ */
+export type Here = User & {
+  at?: { x: number; y: number } | null
+  card?: string | null
+  field?: Field | null
+}
 export const announce = (changes: Partial<Here>) => node.presence.update(changes)
 announce(me)
 
 /** The other users who match. A pointer move does not render the component. */
 export const useOthers = (matches: (here: Here) => boolean) =>
-  usePresence(node, (all: readonly Present<Here>[]) => all.filter(({ isOwn, value }) => !isOwn && matches(value)), (a, b) => `${a.map(({ id }) => id)}` === `${b.map(({ id }) => id)}`)
+  usePresence(
+    node,
+    (all: readonly Present<Here>[]) => all.filter(({ isOwn, value }) => !isOwn && matches(value)),
+    (a, b) => `${a.map(({ id }) => id)}` === `${b.map(({ id }) => id)}`,
+  )
 
-// Add ?latency=200 to the address to try a slow connection, or ?devtools for the panel (Alt+Shift+D).
+// Add ?latency=200 to the address to try a slow connection, or ?devtools for the panel
+// (Alt+Shift+D).
 const query = new URLSearchParams(location.search)
 node.simulate({ latency: Number(query.get('latency')) })
-if (query.has('devtools')) import('conflux-wasm/devtools').then(({ devtools }) => document.body.append(devtools(node)))
+if (query.has('devtools'))
+  import('conflux-wasm/devtools').then(({ devtools }) => document.body.append(devtools(node)))

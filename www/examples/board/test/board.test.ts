@@ -25,7 +25,10 @@ test("undo leaves another user's later move alone", async () => {
 
 test('the data of version 1 is converted', async () => {
   const card = { id: 'a', title: 'Trip', text: 'To Rome', label: null, owner: null }
-  const board = reduce(migrate(empty), migrateAction({ type: 'CARD_PUT', card, column: 'Done', before: null }))
+  const board = reduce(
+    migrate(empty),
+    migrateAction({ type: 'CARD_PUT', card, column: 'Done', before: null }),
+  )
   const node = join('migrations')
   await node.perform('replace', [board])
   const [, args] = migratePerform('write', ['a', 'text', 'To Rome', 'To Rome by train'])

@@ -12,8 +12,13 @@ export const fields = [
 const empty = { values: {}, sentBy: null }
 
 export const node = conflux({
-  channel: { name: 'websocket', url: new URL('/ws', location.href.replace(/^http/, 'ws')).href, room: 'trip' },
-  // What somebody types shows at once. So the methods run in advance, too, and only read and return.
+  channel: {
+    name: 'websocket',
+    url: new URL('/ws', location.href.replace(/^http/, 'ws')).href,
+    room: 'trip',
+  },
+  // What somebody types shows at once. So the methods run in advance, too, and only read and
+  // return.
   optimistic: true,
   methods: {
     fill(field, text) {

@@ -10,13 +10,20 @@ const { url, user } = await login()
 
 const id = new URLSearchParams(location.search).get('table')
 const node = conflux({
-  channel: { name: 'websocket', url, room: id ? `game/table/${id}` : 'game/lobby', token: async () => (await login()).token },
+  channel: {
+    name: 'websocket',
+    url,
+    room: id ? `game/table/${id}` : 'game/lobby',
+    token: async () => (await login()).token,
+  },
   ...(id ? table : lobby),
 })
 
 const perform = (...call) => {
   $('[role=alert]').textContent = ''
-  return node.perform(...call).catch((error) => void ($('[role=alert]').textContent = error.message))
+  return node
+    .perform(...call)
+    .catch((error) => void ($('[role=alert]').textContent = error.message))
 }
 
 const linkTo = (id) => `?${new URLSearchParams({ table: id })}`
@@ -28,12 +35,17 @@ $('form').onsubmit = async (event) => {
 }
 
 const showLobby = (tables) => {
-  $('[role=status]').textContent = tables.length > 0 ? 'Join a table, or create one.' : 'Create the first table.'
-  $('nav').replaceChildren(...tables.map(({ id, name }) => create('a', { href: linkTo(id), textContent: name })))
+  $('[role=status]').textContent =
+    tables.length > 0 ? 'Join a table, or create one.' : 'Create the first table.'
+  $('nav').replaceChildren(
+    ...tables.map(({ id, name }) => create('a', { href: linkTo(id), textContent: name })),
+  )
 }
 
 const marks = ['✕', '◯']
-const places = Array.from({ length: 9 }, (_, place) => create('button', { onclick: () => perform('move', [place]) }))
+const places = Array.from({ length: 9 }, (_, place) =>
+  create('button', { onclick: () => perform('move', [place]) }),
+)
 $('main').append(...places)
 $('#again').onclick = () => perform('again')
 
@@ -43,14 +55,19 @@ const describe = (state) => {
   if (state.isLate && best !== me) return `${marks[turn(state)]} has run out of time.`
   if (best !== undefined) return best === me ? 'You have won!' : `${marks[best]} has won.`
   if (isOver(state)) return 'Nobody has won.'
-  if (me === -1) return state.players.length < 2 ? 'Take a place to play.' : 'Two others are playing.'
+  if (me === -1)
+    return state.players.length < 2 ? 'Take a place to play.' : 'Two others are playing.'
   if (turn(state) === me) return 'It is your turn.'
-  return state.players.length < 2 ? 'Wait for somebody to play with.' : 'It is your opponent’s turn.'
+  return state.players.length < 2
+    ? 'Wait for somebody to play with.'
+    : 'It is your opponent’s turn.'
 }
 
 const showClock = () => {
   const { timer } = node.getState()
-  $('[role=timer]').textContent = timer ? `${Math.max(0, Math.ceil((timer.due - node.now()) / 1000))} s left` : ''
+  $('[role=timer]').textContent = timer
+    ? `${Math.max(0, Math.ceil((timer.due - node.now()) / 1000))} s left`
+    : ''
 }
 
 const showTable = (state) => {

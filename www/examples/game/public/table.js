@@ -1,13 +1,23 @@
 // The rules of one table. The methods run only on the server, so a modified page cannot cheat.
 
-const lines = [[0, 1, 2], [3, 4, 5], [6, 7, 8], [0, 3, 6], [1, 4, 7], [2, 5, 8], [0, 4, 8], [2, 4, 6]]
+const lines = [
+  [0, 1, 2],
+  [3, 4, 5],
+  [6, 7, 8],
+  [0, 3, 6],
+  [1, 4, 7],
+  [2, 5, 8],
+  [0, 4, 8],
+  [2, 4, 6],
+]
 
 /** How long a player may think, in ms. */
 const TURN_TIME = 60_000
 
 /**
- * `players`: the users who play, at most two. `places`: for each place, the number of the player who has it.
- * `timer`: the `id` and the `due` time of the current turn. `isLate`: its player has lost by running out of time.
+ * `players`: the users who play, at most two. `places`: for each place, the number of the player
+ * who has it. `timer`: the `id` and the `due` time of the current turn. `isLate`: its player has
+ * lost by running out of time.
  */
 const empty = { players: [], places: Array(9).fill(null), timer: null, isLate: false }
 
@@ -35,7 +45,9 @@ export const turn = ({ places }) => places.filter((owner) => owner !== null).len
 /** The number of the player who has won; `undefined` if nobody has. */
 export const winner = ({ places, isLate }) => {
   if (isLate) return 1 - turn({ places })
-  const line = lines.find((line) => line.every((i) => places[i] !== null && places[i] === places[line[0]]))
+  const line = lines.find((line) =>
+    line.every((i) => places[i] !== null && places[i] === places[line[0]]),
+  )
   return line && places[line[0]]
 }
 
@@ -49,7 +61,8 @@ const methods = {
     const user = this.performer.claims.sub
     if (isOver(state)) return new Error('The game is over.')
     if (players.length === 2 && !players.includes(user)) return new Error('Two others are playing.')
-    if (players.includes(user) && players[turn(state)] !== user) return new Error('It is not your turn.')
+    if (players.includes(user) && players[turn(state)] !== user)
+      return new Error('It is not your turn.')
     // A page can send anything as an argument.
     if (!Number.isInteger(place) || places[place] !== null) return new Error('Take a free place.')
     return { type: 'MOVE', user, place, timer: { id: this.performId, due: this.now + TURN_TIME } }
@@ -62,7 +75,9 @@ const methods = {
   again() {
     const state = this.getProvisionalState()
     const mayRestart = isOver(state) && state.players.includes(this.performer.claims.sub)
-    return mayRestart ? { type: 'AGAIN' } : new Error('The players can start again when the game is over.')
+    return mayRestart
+      ? { type: 'AGAIN' }
+      : new Error('The players can start again when the game is over.')
   },
 }
 

@@ -7,7 +7,11 @@ const votes = (places) => places.reduce((sum, { voters }) => sum + voters.length
 
 const Place = ({ name, voters, most }) => (
   <li>
-    <button className="place" aria-pressed={voters.includes(me)} onClick={() => node.perform('vote', [name, me])}>
+    <button
+      className="place"
+      aria-pressed={voters.includes(me)}
+      onClick={() => node.perform('vote', [name, me])}
+    >
       <span className="bar" style={{ inlineSize: `${most ? (100 * voters.length) / most : 0}%` }} />
       <span>{name}</span>
       <b>{voters.length}</b>
@@ -30,7 +34,12 @@ const Suggest = () => {
   }
   return (
     <form onSubmit={submit}>
-      <input value={text} onChange={(event) => setText(event.target.value)} placeholder="Somewhere else?" aria-label="A place" />
+      <input
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+        placeholder="Somewhere else?"
+        aria-label="A place"
+      />
       <button>Suggest</button>
       <p role="alert">{problem}</p>
     </form>

@@ -11,7 +11,13 @@ export default function NotesPage() {
   return (
     <>
       <AddForm label="Write a note" onAdd={(text) => dispatch(notes.actions.added(text))} />
-      <ul>{list.map((text, i) => <li key={i}><p>{text}</p></li>)}</ul>
+      <ul>
+        {list.map((text, i) => (
+          <li key={i}>
+            <p>{text}</p>
+          </li>
+        ))}
+      </ul>
     </>
   )
 }

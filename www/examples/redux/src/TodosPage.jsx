@@ -12,20 +12,34 @@ export default function TodosPage() {
   return (
     <>
       <AddForm label="What needs doing?" onAdd={(text) => dispatch(add(text))} />
-      <aside>{suggestions.map((text) => <button key={text} onClick={() => dispatch(add(text))}>{text}</button>)}</aside>
-      <ul>
-        {all.filter(({ done }) => !(hide && done)).map(({ id, text, done }) => (
-          <li key={id}>
-            <label>
-              <input type="checkbox" checked={done} onChange={() => dispatch(todos.actions.updated({ id, changes: { done: !done } }))} />
-              <span>{text}</span>
-            </label>
-          </li>
+      <aside>
+        {suggestions.map((text) => (
+          <button key={text} onClick={() => dispatch(add(text))}>
+            {text}
+          </button>
         ))}
+      </aside>
+      <ul>
+        {all
+          .filter(({ done }) => !(hide && done))
+          .map(({ id, text, done }) => (
+            <li key={id}>
+              <label>
+                <input
+                  type="checkbox"
+                  checked={done}
+                  onChange={() => dispatch(todos.actions.updated({ id, changes: { done: !done } }))}
+                />
+                <span>{text}</span>
+              </label>
+            </li>
+          ))}
       </ul>
       <footer>
         {open} open
-        <button onClick={() => dispatch(hideDone.actions.toggled())}>{hide ? 'Show' : 'Hide'} what is done</button>
+        <button onClick={() => dispatch(hideDone.actions.toggled())}>
+          {hide ? 'Show' : 'Hide'} what is done
+        </button>
         <button onClick={() => dispatch(clearDone())}>Clear what is done</button>
       </footer>
     </>

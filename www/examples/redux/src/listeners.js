@@ -6,7 +6,8 @@ export const listeners = createListenerMiddleware()
 
 listeners.startListening({
   actionCreator: todos.actions.added,
-  effect: ({ payload }, { dispatch }) => void dispatch(toast.actions.shown(`Added “${payload.text}”`)),
+  effect: ({ payload }, { dispatch }) =>
+    void dispatch(toast.actions.shown(`Added “${payload.text}”`)),
 })
 
 listeners.startListening({

@@ -19,8 +19,12 @@ const App = () => {
   return (
     <>
       <nav>
-        <a href="#todos" aria-current={!isNotes}>To do</a>
-        <a href="#notes" aria-current={isNotes}>Notes</a>
+        <a href="#todos" aria-current={!isNotes}>
+          To do
+        </a>
+        <a href="#notes" aria-current={isNotes}>
+          Notes
+        </a>
       </nav>
       <Suspense key={isNotes}>{isNotes ? <NotesPage /> : <TodosPage />}</Suspense>
       <p role="status">{message}</p>

@@ -7,8 +7,16 @@ export const api = createApi({
   endpoints: (build) => ({ suggestions: build.query({ query: () => 'suggestions.json' }) }),
 })
 
-export const hideDone = createSlice({ name: 'hideDone', initialState: false, reducers: { toggled: (hide) => !hide } })
-export const toast = createSlice({ name: 'toast', initialState: '', reducers: { shown: (_, { payload }) => payload } })
+export const hideDone = createSlice({
+  name: 'hideDone',
+  initialState: false,
+  reducers: { toggled: (hide) => !hide },
+})
+export const toast = createSlice({
+  name: 'toast',
+  initialState: '',
+  reducers: { shown: (_, { payload }) => payload },
+})
 
 /** The notes route injects its slice when it loads. */
 export const reducer = combineSlices(todos, hideDone, toast, api)

@@ -14,4 +14,10 @@ export const selectOpen = (state) => selectAll(state).filter(({ done }) => !done
 export const add = (text) => todos.actions.added({ id: nanoid(), text, done: false })
 
 export const clearDone = () => (dispatch, getState) =>
-  dispatch(todos.actions.removed(selectAll(getState()).filter(({ done }) => done).map(({ id }) => id)))
+  dispatch(
+    todos.actions.removed(
+      selectAll(getState())
+        .filter(({ done }) => done)
+        .map(({ id }) => id),
+    ),
+  )

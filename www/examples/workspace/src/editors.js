@@ -1,4 +1,5 @@
-// One document: a Y.Doc with rich text in Tiptap and code in CodeMirror. Each editor undoes only this user's changes.
+// One document: a Y.Doc with rich text in Tiptap and code in CodeMirror. Each editor undoes only
+// this user's changes.
 import { defaultKeymap } from '@codemirror/commands'
 import { javascript } from '@codemirror/lang-javascript'
 import { defaultHighlightStyle, syntaxHighlighting } from '@codemirror/language'
@@ -15,7 +16,10 @@ import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next'
 import * as Y from 'yjs'
 import { connection } from './connection.js'
 
-/** @param {string} id @param {{ name: string, color: string }} user */
+/**
+ * @param {string} id
+ * @param {{ name: string, color: string }} user
+ */
 export const openDocument = (id, user) => {
   const doc = new Y.Doc()
   const provider = new ConfluxProvider(conflux, doc, connection(`document-${id}`))

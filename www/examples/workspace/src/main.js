@@ -6,8 +6,10 @@ import { list } from './list.js'
 import { showVersions } from './versions.js'
 
 const $ = (/** @type {string} */ selector) => document.querySelector(selector)
-const create = (/** @type {string} */ tag, /** @type {object} */ properties) => Object.assign(document.createElement(tag), properties)
-const pick = (/** @type {string[]} */ choices) => choices[Math.floor(Math.random() * choices.length)]
+const create = (/** @type {string} */ tag, /** @type {object} */ properties) =>
+  Object.assign(document.createElement(tag), properties)
+const pick = (/** @type {string[]} */ choices) =>
+  choices[Math.floor(Math.random() * choices.length)]
 
 const user = JSON.parse(sessionStorage.getItem('user')) ?? {
   name: pick(['Otter', 'Heron', 'Lynx', 'Badger', 'Finch', 'Marten', 'Ibex', 'Wren']),
@@ -26,22 +28,35 @@ const formatButtons = document.querySelectorAll('[data-format]')
 let current
 
 const renderList = () => {
-  const others = list.presence.all().filter(({ isOwn }) => !isOwn).map(({ value }) => value)
-  $('nav').replaceChildren(...Object.entries(list.getProvisionalState()).map(([id, title]) => {
-    const link = create('a', { href: `#${id}`, ariaCurrent: id === current.id ? 'page' : null })
-    link.append(create('span', { textContent: plainText(title) || 'Untitled' }))
-    for (const { name, color } of others.filter(({ documentId }) => documentId === id)) {
-      link.appendChild(create('abbr', { title: name, textContent: [...name][0] })).style.backgroundColor = color
-    }
-    return link
-  }))
+  const others = list.presence
+    .all()
+    .filter(({ isOwn }) => !isOwn)
+    .map(({ value }) => value)
+  $('nav').replaceChildren(
+    ...Object.entries(list.getProvisionalState()).map(([id, title]) => {
+      const link = create('a', { href: `#${id}`, ariaCurrent: id === current.id ? 'page' : null })
+      link.append(create('span', { textContent: plainText(title) || 'Untitled' }))
+      for (const { name, color } of others.filter(({ documentId }) => documentId === id)) {
+        link.appendChild(
+          create('abbr', { title: name, textContent: [...name][0] }),
+        ).style.backgroundColor = color
+      }
+      return link
+    }),
+  )
 }
 
 const renderStatus = () => {
   const { node, error } = current.provider
   const { connected, pending } = node.status()
   $('output').className = connected ? '' : 'offline'
-  $('output').textContent = error ? 'Not saved' : !connected ? 'Offline' : pending > 0 ? 'Saving…' : 'Saved'
+  $('output').textContent = error
+    ? 'Not saved'
+    : !connected
+      ? 'Offline'
+      : pending > 0
+        ? 'Saving…'
+        : 'Saved'
   $('[role=alert]').hidden = !error
   $('[role=alert] span').textContent = `Your last change was not saved: ${error?.message}`
 }
@@ -56,25 +71,38 @@ const open = () => {
   current?.close()
   current = openDocument(/^#([\w-]+)$/.exec(location.hash)?.[1] ?? 'welcome', { ...user })
   const { id, provider, editor } = current
-  bindText($('#title'), { node: list, select: (titles) => titles[id], method: 'rename', args: [id] })
+  bindText($('#title'), {
+    node: list,
+    select: (titles) => titles[id],
+    method: 'rename',
+    args: [id],
+  })
   // Also when another user has deleted it.
   provider.node.on('error', ({ code }) => ['ROOM_DELETED', 'DESTROYED'].includes(code) && leave(id))
   $('#delete').hidden = id === 'welcome'
   provider.on('status', renderStatus)
   provider.on('rejected', renderStatus)
   provider.node.on('pending', renderStatus)
-  editor.on('transaction', () => formatButtons.forEach((button) => (button.ariaPressed = editor.isActive(button.dataset.format))))
+  editor.on('transaction', () =>
+    formatButtons.forEach(
+      (button) => (button.ariaPressed = editor.isActive(button.dataset.format)),
+    ),
+  )
   announce()
   renderList()
   renderStatus()
 }
 
-/** Closes a deleted document. @param {string} id */
+/**
+ * Closes a deleted document.
+ * @param {string} id
+ */
 const leave = (id) => {
   if (id === current.id) location.replace('#welcome')
 }
 
-for (const button of formatButtons) button.onclick = () => FORMATS[button.dataset.format](current.editor.chain().focus()).run()
+for (const button of formatButtons)
+  button.onclick = () => FORMATS[button.dataset.format](current.editor.chain().focus()).run()
 $('#name').value = user.name
 $('#name').oninput = () => {
   user.name = $('#name').value.trim() || 'Guest'
@@ -87,7 +115,8 @@ $('#add').onclick = () => {
   open()
   $('#title').focus()
 }
-$('#versions').onclick = () => showVersions(current).catch((error) => alert(`The history cannot be shown: ${error.message}`))
+$('#versions').onclick = () =>
+  showVersions(current).catch((error) => alert(`The history cannot be shown: ${error.message}`))
 $('#delete').onclick = () => {
   const { id, provider } = current
   if (!confirm('Delete this document for everybody?')) return
@@ -95,7 +124,9 @@ $('#delete').onclick = () => {
     list.perform('remove', [id])
     leave(id)
   }
-  deleteContent(id, provider.node).then(remove, (error) => alert(`The document was not deleted: ${error.message}`))
+  deleteContent(id, provider.node).then(remove, (error) =>
+    alert(`The document was not deleted: ${error.message}`),
+  )
 }
 $('[role=alert] button').onclick = () => {
   current.provider.retry()

@@ -1,4 +1,5 @@
-// The version history of a document. Restoring a version is an ordinary edit: it has an author, and can be undone.
+// The version history of a document. Restoring a version is an ordinary edit: it has an author, and
+// can be undone.
 import { Editor } from '@tiptap/core'
 import Collaboration from '@tiptap/extension-collaboration'
 import StarterKit from '@tiptap/starter-kit'
@@ -18,7 +19,10 @@ export const showVersions = async ({ provider, editor }) => {
     past = new Editor({
       element: dialog.querySelector('#past'),
       editable: false,
-      extensions: [StarterKit.configure({ undoRedo: false, trailingNode: false }), Collaboration.configure({ document: doc })],
+      extensions: [
+        StarterKit.configure({ undoRedo: false, trailingNode: false }),
+        Collaboration.configure({ document: doc }),
+      ],
     })
     dialog.querySelector('pre').textContent = doc.getText('code').toString()
   }

@@ -1,25 +1,46 @@
-// Compares two texts, and moves an edit from one to the other. This places an edit whose view the history no longer has.
+// Compares two texts, and moves an edit from one to the other. This places an edit whose view the
+// history no longer has.
 import { diffArrays } from 'diff'
 
-/** @typedef {{ length: number, side: 'both' | 'from' | 'to' }} Run A stretch of text that both texts have, or only one. */
+/**
+ * @typedef {{ length: number, side: 'both' | 'from' | 'to' }} Run A stretch of text that both texts
+ *   have, or only one.
+ */
 /** @typedef {{ at: number, end: number, insert: string }} Replacement */
 
-/** Lines, then words: comparing characters would find letters of an old word in the one that replaces it. */
-const TOKENS = [/[^\n]*\n|[^\n]+/g, /[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}\d]+|[^]/gu]
-/** With more differing lines or words than this, a stretch counts as replaced. It bounds the work that one perform can cause. */
+/**
+ * Lines, then words: comparing characters would find letters of an old word in the one that
+ * replaces it.
+ */
+const TOKENS = [
+  /[^\n]*\n|[^\n]+/g,
+  /[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}\d]+|[^]/gu,
+]
+/**
+ * With more differing lines or words than this, a stretch counts as replaced. It bounds the work
+ * that one perform can cause.
+ */
 const MAX_DIFFERENCES = 2000
 
 /** Whether an offset is inside a surrogate pair, such as an emoji. */
-export const splitsPair = (/** @type {string} */ text, /** @type {number} */ at) => (text.codePointAt(at - 1) ?? 0) > 0xffff
+export const splitsPair = (/** @type {string} */ text, /** @type {number} */ at) =>
+  (text.codePointAt(at - 1) ?? 0) > 0xffff
 
-/** The runs if one text is the other with one insertion. @type {(from: string, to: string) => Run[] | undefined} */
+/**
+ * The runs if one text is the other with one insertion.
+ * @type {(from: string, to: string) => Run[] | undefined}
+ */
 const oneInsertion = (from, to) => {
   const [short, long] = from.length < to.length ? [from, to] : [to, from]
   let start = 0
   while (start < short.length && short[start] === long[start]) start++
   if (splitsPair(long, start)) start--
   if (!long.endsWith(short.slice(start))) return undefined
-  return [{ length: start, side: 'both' }, { length: long.length - short.length, side: long === to ? 'to' : 'from' }, { length: short.length - start, side: 'both' }]
+  return [
+    { length: start, side: 'both' },
+    { length: long.length - short.length, side: long === to ? 'to' : 'from' },
+    { length: short.length - start, side: 'both' },
+  ]
 }
 
 /** @type {(from: string, to: string, level?: number) => Run[]} */
@@ -27,8 +48,14 @@ export const align = (from, to, level = 0) => {
   const simple = oneInsertion(from, to)
   if (simple) return simple
   const tokens = TOKENS[level]
-  if (!tokens) return [{ length: from.length, side: 'from' }, { length: to.length, side: 'to' }]
-  const changes = diffArrays(from.match(tokens) ?? [], to.match(tokens) ?? [], { maxEditLength: MAX_DIFFERENCES })
+  if (!tokens)
+    return [
+      { length: from.length, side: 'from' },
+      { length: to.length, side: 'to' },
+    ]
+  const changes = diffArrays(from.match(tokens) ?? [], to.match(tokens) ?? [], {
+    maxEditLength: MAX_DIFFERENCES,
+  })
   if (!changes) return align(from, to, level + 1)
   /** @type {Run[][]} */
   const runs = []
@@ -46,8 +73,9 @@ export const align = (from, to, level = 0) => {
 }
 
 /**
- * Makes a replacement in the first text. Returns the new runs, and the replacements that do the same to the second text, each in the
- * result of the one before. What only the second text has is kept.
+ * Makes a replacement in the first text. Returns the new runs, and the replacements that do the
+ * same to the second text, each in the result of the one before. What only the second text has is
+ * kept.
  * @type {(runs: Run[], replacement: Replacement) => [Run[], Replacement[]]}
  */
 export const carryOver = (runs, { at, end, insert }) => {
@@ -66,7 +94,10 @@ export const carryOver = (runs, { at, end, insert }) => {
   for (let { length: rest, side } of runs) {
     while (rest > 0) {
       insertIfDue()
-      const length = side !== 'to' && position < end ? Math.min(rest, (position < at ? at : end) - position) : rest
+      const length =
+        side !== 'to' && position < end
+          ? Math.min(rest, (position < at ? at : end) - position)
+          : rest
       const last = replacements[replacements.length - 1]
       if (side === 'to' || position < at || position >= end) {
         next.push({ length, side })

@@ -1,4 +1,5 @@
-// Edits of a shared text: creating, combining and inverting them, and fitting them to the current text.
+// Edits of a shared text: creating, combining and inverting them, and fitting them to the current
+// text.
 import { fail } from '../../common/errors.js'
 import { align, carryOver, splitsPair } from './align.js'
 import { applyStep, revise, splice } from './spans.js'
@@ -19,7 +20,10 @@ const MAX_STEPS = 100
 /** A longer step is not added to an earlier edit. */
 const MAX_COMBINED = 1000
 
-/** How many of 0, 1, 2, … pass in a row. @type {(max: number, passes: (n: number) => boolean) => number} */
+/**
+ * How many of 0, 1, 2, … pass in a row.
+ * @type {(max: number, passes: (n: number) => boolean) => number}
+ */
 const count = (max, passes) => {
   let n = 0
   while (n < max && passes(n)) n++
@@ -37,13 +41,17 @@ export const stepIn = (text, at, end, insert) => ({
 })
 
 /**
- * The replacement that turns one text into another. The caret after the input tells which of two equal characters is new.
+ * The replacement that turns one text into another. The caret after the input tells which of two
+ * equal characters is new.
  * @type {(from: string, to: string, caret?: number) => EditStep}
  */
 export const diff = (from, to, caret = to.length) => {
   const shorter = Math.min(from.length, to.length)
   const suffix = (/** @type {number} */ max) => count(max, (n) => from.at(-1 - n) === to.at(-1 - n))
-  let start = count(shorter - suffix(Math.min(shorter, to.length - caret)), (n) => from[n] === to[n])
+  let start = count(
+    shorter - suffix(Math.min(shorter, to.length - caret)),
+    (n) => from[n] === to[n],
+  )
   if (splitsPair(from, start)) start--
   let tail = suffix(shorter - start)
   if (splitsPair(from, from.length - tail)) tail--
@@ -57,7 +65,8 @@ export const editOf = (...steps) => ({ id: Math.random().toString(36).slice(2, 1
 export const createEdit = (from, to) => editOf(diff(from, to))
 
 /**
- * Finds the offset whose surroundings match a step best, nearest first, and says whether the text to remove is there.
+ * Finds the offset whose surroundings match a step best, nearest first, and says whether the text
+ * to remove is there.
  * @type {(text: string, step: EditStep) => [at: number, isFound: boolean]}
  */
 export const match = (text, { at, remove, before, after }) => {
@@ -69,19 +78,24 @@ export const match = (text, { at, remove, before, after }) => {
     const offset = origin + (i % 2 ? ~i / 2 : i / 2)
     if (offset < 0 || offset > text.length || splitsPair(text, offset)) continue
     const start = offset + EDGE.length
-    const score = count(Math.min(before.length, CONTEXT), (n) => padded[start - 1 - n] === before.at(-1 - n)) + count(next.length, (n) => padded[start + n] === next[n])
+    const score =
+      count(Math.min(before.length, CONTEXT), (n) => padded[start - 1 - n] === before.at(-1 - n)) +
+      count(next.length, (n) => padded[start + n] === next[n])
     if (score > most) [best, most] = [offset, score]
   }
   return [best, most >= MIN_MATCH && text.startsWith(remove, best)]
 }
 
 const isStep = (/** @type {any} */ step) =>
-  Number.isInteger(step?.at) && step.at >= 0 && [step.remove, step.insert, step.before, step.after].every((part) => typeof part === 'string') &&
+  Number.isInteger(step?.at) &&
+  step.at >= 0 &&
+  [step.remove, step.insert, step.before, step.after].every((part) => typeof part === 'string') &&
   (!step.view || (Number.isInteger(step.view.revision) && Array.isArray(step.view.seen)))
 
 /**
- * An inverse refers to the text right after the edit that it undoes, whose id has the previous number (`id`, `id.1`, `id.2`). Later edits
- * that were undone leave the same characters, but as new spans. So the view includes those edits, together with their inverses.
+ * An inverse refers to the text right after the edit that it undoes, whose id has the previous
+ * number (`id`, `id.1`, `id.2`). Later edits that were undone leave the same characters, but as new
+ * spans. So the view includes those edits, together with their inverses.
  * @type {(shared: TextHistory, inverse: string) => View | undefined}
  */
 const viewOfInverse = ({ revision, edits }, inverse) => {
@@ -100,11 +114,19 @@ const viewOfInverse = ({ revision, edits }, inverse) => {
   return { revision: revision - edits.length + index + 1, seen }
 }
 
-/** The text after a step, if the step was made for this one. @type {(text: string, step: Omit<EditStep, 'before' | 'after'>) => string | undefined} */
+/**
+ * The text after a step, if the step was made for this one.
+ * @type {(text: string, step: Omit<EditStep, 'before' | 'after'>) => string | undefined}
+ */
 const stepped = (text, { length, at, remove, insert }) =>
-  text.length === length && at <= length && text.startsWith(remove, at) ? text.slice(0, at) + insert + text.slice(at + remove.length) : undefined
+  text.length === length && at <= length && text.startsWith(remove, at)
+    ? text.slice(0, at) + insert + text.slice(at + remove.length)
+    : undefined
 
-/** Adds the text that an edit's author saw, given the text after the edit. @type {(edit: TextEdit, result: string) => TextEdit} */
+/**
+ * Adds the text that an edit's author saw, given the text after the edit.
+ * @type {(edit: TextEdit, result: string) => TextEdit}
+ */
 export const withBase = (edit, result) => {
   /** @type {string | undefined} */
   let base = edit.base
@@ -112,15 +134,20 @@ export const withBase = (edit, result) => {
   base = result
   for (const { length, at, remove, insert } of [...edit.steps].reverse()) {
     // A remote edit between two steps makes this fail.
-    base = stepped(base, { length: length - remove.length + insert.length, at, remove: insert, insert: remove })
+    base = stepped(base, {
+      length: length - remove.length + insert.length,
+      at,
+      remove: insert,
+      insert: remove,
+    })
     if (base === undefined) return edit
   }
   return { ...edit, base }
 }
 
 /**
- * Places steps by comparing the text that their author saw with the current one. Returns the result, its steps, and the given steps
- * from the first that was made for another text.
+ * Places steps by comparing the text that their author saw with the current one. Returns the
+ * result, its steps, and the given steps from the first that was made for another text.
  * @type {(shared: TextHistory, base: string, given: EditStep[]) => [TextHistory, Step[], EditStep[]]}
  */
 const placeByBase = (shared, base, given) => {
@@ -130,10 +157,21 @@ const placeByBase = (shared, base, given) => {
   for (const [index, step] of given.entries()) {
     const next = stepped(base, step)
     if (next === undefined) return [shared, steps, given.slice(index)]
-    const [nextRuns, replacements] = carryOver(runs, { at: step.at, end: step.at + step.remove.length, insert: step.insert })
+    const [nextRuns, replacements] = carryOver(runs, {
+      at: step.at,
+      end: step.at + step.remove.length,
+      insert: step.insert,
+    })
     ;[base, runs] = [next, nextRuns]
     for (const { at, end, insert } of replacements) {
-      const placed = { revision: shared.revision - 1, seen: [], length: shared.text.length, at, remove: shared.text.slice(at, end), insert }
+      const placed = {
+        revision: shared.revision - 1,
+        seen: [],
+        length: shared.text.length,
+        at,
+        remove: shared.text.slice(at, end),
+        insert,
+      }
       shared = applyStep(shared, placed)
       steps.push(placed)
     }
@@ -143,15 +181,26 @@ const placeByBase = (shared, base, given) => {
 
 /** @type {(text: SharedText, edit: TextEdit) => TextChange} */
 export const transformEdit = (text, edit) => {
-  if (typeof edit?.id !== 'string' || edit.id.length > 32 || !Array.isArray(edit.steps) || edit.steps.length > MAX_STEPS || !edit.steps.every(isStep)) {
+  if (
+    typeof edit?.id !== 'string' ||
+    edit.id.length > 32 ||
+    !Array.isArray(edit.steps) ||
+    edit.steps.length > MAX_STEPS ||
+    !edit.steps.every(isStep)
+  ) {
     throw fail('INVALID_ARGUMENT', 'this is not an edit from bindText, createEdit or invertChange')
   }
   const conflict = () => fail('TEXT_CONFLICT', 'Somebody else has changed this text.')
   let shared = revise(text, edit.id)
   const undone = viewOfInverse(shared, edit.id)
   const [first] = edit.steps
-  let isApproximate = typeof edit.base === 'string' && first?.view !== undefined && !splice(shared, { ...first, ...first.view })
-  const [placedText, placed, rest] = isApproximate ? placeByBase(shared, edit.base ?? '', edit.steps) : [shared, [], edit.steps]
+  let isApproximate =
+    typeof edit.base === 'string' &&
+    first?.view !== undefined &&
+    !splice(shared, { ...first, ...first.view })
+  const [placedText, placed, rest] = isApproximate
+    ? placeByBase(shared, edit.base ?? '', edit.steps)
+    : [shared, [], edit.steps]
   shared = placedText
   const steps = rest.map((given) => {
     // What a user has typed is always kept. Other edits must find the text that they replace.
@@ -163,8 +212,20 @@ export const transformEdit = (text, edit) => {
       const [at, isFound] = match(shared.text, given)
       if (typed) isApproximate = true
       else if (remove && !isFound) throw conflict()
-      step = { revision: shared.revision - 1, seen: [], length: shared.text.length, at, remove: isFound ? remove : '', insert }
-    } else if (!typed && insert && result.text.length > shared.text.length - remove.length + insert.length) throw conflict()
+      step = {
+        revision: shared.revision - 1,
+        seen: [],
+        length: shared.text.length,
+        at,
+        remove: isFound ? remove : '',
+        insert,
+      }
+    } else if (
+      !typed &&
+      insert &&
+      result.text.length > shared.text.length - remove.length + insert.length
+    )
+      throw conflict()
     shared = result ?? applyStep(shared, step)
     return step
   })
@@ -183,24 +244,41 @@ export const invertChange = (before, { id, steps }) => {
   return { id: `${root}.${+number + 1}`, steps: inverses.reverse() }
 }
 
-/** One edit with the effect of both, or `null` if they should stay apart. @type {(earlier: TextEdit, later: TextEdit) => TextEdit | null} */
+/**
+ * One edit with the effect of both, or `null` if they should stay apart.
+ * @type {(earlier: TextEdit, later: TextEdit) => TextEdit | null}
+ */
 export const combineEdits = (earlier, { steps: [b] }) => {
   const { id, steps } = earlier
   const a = steps[steps.length - 1]
-  // The earlier edit may have been rejected locally, and two pastes may exceed the size limit together.
-  if (!b.view?.seen.includes(id) || steps.length >= MAX_STEPS || b.insert.length + b.remove.length > MAX_COMBINED) return null
+  // The earlier edit may have been rejected locally, and two pastes may exceed the size limit
+  // together.
+  if (
+    !b.view?.seen.includes(id) ||
+    steps.length >= MAX_STEPS ||
+    b.insert.length + b.remove.length > MAX_COMBINED
+  )
+    return null
   // Where `b` starts and ends, from the start of what `a` has inserted.
   const [start, end] = [b.at - a.at, b.at + b.remove.length - a.at]
   const { length } = a.insert
-  const isSameView = a.view?.revision === b.view.revision && b.view.seen.every((other) => other === id || a.view?.seen.includes(other)) &&
+  const isSameView =
+    a.view?.revision === b.view.revision &&
+    b.view.seen.every((other) => other === id || a.view?.seen.includes(other)) &&
     a.length + length - a.remove.length === b.length
   if (!isSameView || start > length || end < 0) return { ...earlier, steps: [...steps, b] }
-  return { ...earlier, steps: [...steps.slice(0, -1), {
-    ...(start < 0 ? b : a),
-    view: a.view,
-    length: a.length,
-    remove: b.remove.slice(0, Math.max(0, -start)) + a.remove + b.remove.slice(length - start),
-    insert: a.insert.slice(0, Math.max(0, start)) + b.insert + a.insert.slice(end),
-    after: (end > length ? b : a).after,
-  }] }
+  return {
+    ...earlier,
+    steps: [
+      ...steps.slice(0, -1),
+      {
+        ...(start < 0 ? b : a),
+        view: a.view,
+        length: a.length,
+        remove: b.remove.slice(0, Math.max(0, -start)) + a.remove + b.remove.slice(length - start),
+        insert: a.insert.slice(0, Math.max(0, start)) + b.insert + a.insert.slice(end),
+        after: (end > length ? b : a).after,
+      },
+    ],
+  }
 }

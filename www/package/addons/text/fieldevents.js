@@ -1,19 +1,27 @@
-// Tells the user's input from everything else that changes a field, and recognizes the commands to undo and redo.
+// Tells the user's input from everything else that changes a field, and recognizes the commands to
+// undo and redo.
 
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
 /**
  * @typedef {object} Handlers
  * @property {(type: string) => void} input The user has changed the value, with this `inputType`.
  * @property {(isComposing: boolean) => void} compose
- * @property {() => void} remember Notes the selection, because the value is about to be overwritten.
+ * @property {() => void} remember Notes the selection, because the value is about to be
+ *   overwritten.
  * @property {() => void} repair Puts the shared text back if something else has changed the value.
  * @property {(isRedo: boolean) => void} reverse
  */
 
-/** Whether each `inputType` of the browser's own undo is a redo. @type {Record<string, boolean | undefined>} */
+/**
+ * Whether each `inputType` of the browser's own undo is a redo.
+ * @type {Record<string, boolean | undefined>}
+ */
 const HISTORY_INPUTS = { historyUndo: false, historyRedo: true }
 
-/** Whether a key is a shortcut for redo (`true`) or undo (`false`). @type {(event: KeyboardEvent) => boolean | undefined} */
+/**
+ * Whether a key is a shortcut for redo (`true`) or undo (`false`).
+ * @type {(event: KeyboardEvent) => boolean | undefined}
+ */
 const shortcutOf = ({ key = '', code, ctrlKey, metaKey, shiftKey, altKey, isComposing }) => {
   const isApple = /Mac|iP/.test(navigator.platform)
   if (!(isApple ? metaKey : ctrlKey) || altKey || isComposing) return undefined
@@ -24,14 +32,22 @@ const shortcutOf = ({ key = '', code, ctrlKey, metaKey, shiftKey, altKey, isComp
 }
 
 /**
- * Whether the browser has put back a value from an earlier visit. Typing has an `inputType`. Autofill, a choice from a list and
- * a script that dispatches `input` may have none, and are edits too.
+ * Whether the browser has put back a value from an earlier visit. Typing has an `inputType`.
+ * Autofill, a choice from a list and a script that dispatches `input` may have none, and are edits
+ * too.
  * @type {(event: InputEvent, field: Field) => boolean}
  */
 const isRestored = ({ isTrusted, inputType }, field) =>
-  isTrusted && !inputType && !field.matches(':-webkit-autofill') && !(field.matches(':focus') && navigator.userActivation?.hasBeenActive !== false)
+  isTrusted &&
+  !inputType &&
+  !field.matches(':-webkit-autofill') &&
+  !(field.matches(':focus') && navigator.userActivation?.hasBeenActive !== false)
 
-/** @param {Field} field @param {Handlers} handlers @param {AbortSignal} signal */
+/**
+ * @param {Field} field
+ * @param {Handlers} handlers
+ * @param {AbortSignal} signal
+ */
 export const listen = (field, { input, compose, remember, repair, reverse }, signal) => {
   /** @type {(type: string, listener: (event: any) => void) => void} */
   const on = (type, listener) => field.addEventListener(type, listener, { signal })
@@ -45,7 +61,8 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
   on('keydown', (/** @type {KeyboardEvent} */ event) => {
     const isRedo = shortcutOf(event)
     if (isRedo === undefined) return
-    // The app's own shortcut goes first, wherever it listens. A listener that is added now runs last.
+    // The app's own shortcut goes first, wherever it listens. A listener that is added now runs
+    // last.
     const last = (/** @type {Event} */ same) => same === event && reverseInstead(event, isRedo)
     field.ownerDocument.defaultView?.addEventListener('keydown', last, { once: true })
   })
@@ -65,7 +82,8 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
   on('compositionend', () => compose(false))
   on('blur', () => compose(false))
   on('focus', repair)
-  // After the Back button, Chromium restores a form just before this event, and without an `input` event.
+  // After the Back button, Chromium restores a form just before this event, and without an `input`
+  // event.
   field.ownerDocument?.defaultView?.addEventListener('pageshow', repair, { signal })
 
   // A reset follows its event, and has no `input` event. React resets a form after each action.
@@ -76,5 +94,8 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
     // After a click, microtasks run before the reset.
     requestAnimationFrame(repair)
   }
-  ;(field.form ?? field.ownerDocument)?.addEventListener('reset', handleReset, { signal, capture: true })
+  ;(field.form ?? field.ownerDocument)?.addEventListener('reset', handleReset, {
+    signal,
+    capture: true,
+  })
 }

@@ -1,7 +1,9 @@
-// The undo history of one text field. A browser forgets its own when a script changes the value, as every remote edit does.
+// The undo history of one text field. A browser forgets its own when a script changes the value, as
+// every remote edit does.
 //
-// Each piece of the text, also a deleted one, names the user's steps that have added and removed it. Undoing a step only changes
-// which pieces are visible, so it cannot touch what others have written.
+// Each piece of the text, also a deleted one, names the user's steps that have added and removed
+// it. Undoing a step only changes which pieces are visible, so it cannot touch what others have
+// written.
 import { align } from './align.js'
 
 /** @import { Replacement } from './align.js' */
@@ -14,7 +16,8 @@ const PAUSE = 1000
 /** Consecutive inputs of one of these types make one step. */
 const CONTINUES = /^(insertText|deleteContent|insertCompositionText)/
 
-const isVisible = (/** @type {Piece} */ { added, removed }) => !added?.isUndone && (!removed || removed.isUndone)
+const isVisible = (/** @type {Piece} */ { added, removed }) =>
+  !added?.isUndone && (!removed || removed.isUndone)
 
 export class FieldUndo {
   /** @type {Piece[]} */
@@ -23,20 +26,33 @@ export class FieldUndo {
   #done = []
   /** @type {Step[]} */
   #undone = []
-  /** The input that the next one may continue. @type {{ type: string, caret: number, time: number } | undefined} */
+  /**
+   * The input that the next one may continue.
+   * @type {{ type: string, caret: number, time: number } | undefined}
+   */
   #last
 
   constructor(/** @type {string} */ text) {
     this.#pieces = [{ text }]
   }
 
-  /** Records the user's edit. @param {Replacement} edit @param {string} type Its `inputType`. */
+  /**
+   * Records the user's edit.
+   * @param {Replacement} edit
+   * @param {string} type Its `inputType`.
+   */
   record(edit, type) {
     const [last, time] = [this.#last, performance.now()]
     const isComposing = type === 'insertCompositionText'
-    const continues = last?.type === type && CONTINUES.test(type) && (isComposing || (time - last.time < PAUSE && [edit.at, edit.end].includes(last.caret)))
+    const continues =
+      last?.type === type &&
+      CONTINUES.test(type) &&
+      (isComposing || (time - last.time < PAUSE && [edit.at, edit.end].includes(last.caret)))
     if (!continues) this.#done.push({ isUndone: false })
-    this.#forget([...this.#undone.splice(0), ...this.#done.splice(0, this.#done.length - MAX_STEPS)])
+    this.#forget([
+      ...this.#undone.splice(0),
+      ...this.#done.splice(0, this.#done.length - MAX_STEPS),
+    ])
     this.#replace(edit, this.#done.at(-1))
     this.#last = { type, caret: edit.at + edit.insert.length, time }
   }
@@ -46,18 +62,26 @@ export class FieldUndo {
     this.#last = undefined
   }
 
-  /** Takes over a change that the user has not made. @param {string} from @param {string} to */
+  /**
+   * Takes over a change that the user has not made.
+   * @param {string} from
+   * @param {string} to
+   */
   follow(from, to) {
     let at = 0
     for (const { length, side } of align(from, to)) {
       if (side === 'from') this.#replace({ at, end: at + length, insert: '' })
       if (side === 'to') this.#replace({ at, end: at, insert: to.slice(at, at + length) })
-      if (side !== 'both' && this.#last && at < this.#last.caret) this.#last.caret += side === 'to' ? length : -length
+      if (side !== 'both' && this.#last && at < this.#last.caret)
+        this.#last.caret += side === 'to' ? length : -length
       if (side !== 'from') at += length
     }
   }
 
-  /** Undoes or redoes the last step that still has an effect. Returns its replacements, each in the result of the one before. */
+  /**
+   * Undoes or redoes the last step that still has an effect. Returns its replacements, each in the
+   * result of the one before.
+   */
   reverse(/** @type {boolean} */ isRedo) {
     const [from, to] = isRedo ? [this.#undone, this.#done] : [this.#done, this.#undone]
     this.interrupt()
@@ -79,7 +103,8 @@ export class FieldUndo {
     for (const [index, piece] of this.#pieces.entries()) {
       if (isVisible(piece) !== wasVisible[index]) {
         let last = replacements.at(-1)
-        if (!last || last.at + last.insert.length !== at) replacements.push((last = { at, end: at, insert: '' }))
+        if (!last || last.at + last.insert.length !== at)
+          replacements.push((last = { at, end: at, insert: '' }))
         if (wasVisible[index]) last.end += piece.text.length
         else last.insert += piece.text
       }
@@ -88,7 +113,11 @@ export class FieldUndo {
     return replacements
   }
 
-  /** Without a `step`, what is removed is gone for good. @param {Replacement} replacement @param {Step} [step] */
+  /**
+   * Without a `step`, what is removed is gone for good.
+   * @param {Replacement} replacement
+   * @param {Step} [step]
+   */
   #replace({ at, end, insert }, step) {
     /** @type {Piece[]} */
     const pieces = []
@@ -100,7 +129,8 @@ export class FieldUndo {
       }
       const [start, stop] = [at, end].map((offset) => Math.max(0, offset - position))
       pieces.push({ ...piece, text: piece.text.slice(0, start) })
-      if (!isInserted && start <= piece.text.length) isInserted = pieces.push({ text: insert, added: step }) > 0
+      if (!isInserted && start <= piece.text.length)
+        isInserted = pieces.push({ text: insert, added: step }) > 0
       if (step) pieces.push({ ...piece, text: piece.text.slice(start, stop), removed: step })
       pieces.push({ ...piece, text: piece.text.slice(stop) })
       position += piece.text.length
@@ -108,22 +138,34 @@ export class FieldUndo {
     this.#setPieces(isInserted ? pieces : [...pieces, { text: insert, added: step }])
   }
 
-  /** Makes the present effect of these steps final. @param {Step[]} steps */
+  /**
+   * Makes the present effect of these steps final.
+   * @param {Step[]} steps
+   */
   #forget(steps) {
     if (steps.length === 0) return
     /** @type {Set<Step | undefined>} */
     const gone = new Set(steps)
-    const isLost = (/** @type {Piece} */ { added, removed }) => (gone.has(added) && added?.isUndone) || (gone.has(removed) && !removed?.isUndone)
+    const isLost = (/** @type {Piece} */ { added, removed }) =>
+      (gone.has(added) && added?.isUndone) || (gone.has(removed) && !removed?.isUndone)
     const keep = (/** @type {Step | undefined} */ step) => (gone.has(step) ? undefined : step)
-    this.#setPieces(this.#pieces.filter((piece) => !isLost(piece)).map(({ text, added, removed }) => ({ text, added: keep(added), removed: keep(removed) })))
+    this.#setPieces(
+      this.#pieces
+        .filter((piece) => !isLost(piece))
+        .map(({ text, added, removed }) => ({ text, added: keep(added), removed: keep(removed) })),
+    )
   }
 
-  /** Joins neighbors with the same steps, so that their number does not grow with the text. @param {Piece[]} pieces */
+  /**
+   * Joins neighbors with the same steps, so that their number does not grow with the text.
+   * @param {Piece[]} pieces
+   */
   #setPieces(pieces) {
     this.#pieces = []
     for (const piece of pieces.filter(({ text }) => text !== '')) {
       const last = this.#pieces.at(-1)
-      if (last && last.added === piece.added && last.removed === piece.removed) last.text += piece.text
+      if (last && last.added === piece.added && last.removed === piece.removed)
+        last.text += piece.text
       else this.#pieces.push(piece)
     }
   }

@@ -1,19 +1,33 @@
-// A shared text and its recent history. Reducers run this code, so its results must stay the same in every release.
+// A shared text and its recent history. Reducers run this code, so its results must stay the same
+// in every release.
 //
-// The history cuts the text into spans, each marked with the revisions that inserted and deleted it. From those marks the text can be
-// measured as any author saw it, even with several edits of theirs in flight. A transform of plain offsets would allow only one.
+// The history cuts the text into spans, each marked with the revisions that inserted and deleted
+// it. From those marks the text can be measured as any author saw it, even with several edits of
+// theirs in flight. A transform of plain offsets would allow only one.
 import { fail } from '../../common/errors.js'
 
 /** @import { SharedText, TextChange } from '../../types/text.js' */
 /** @typedef {[length: number, added: number, ...removed: number[]]} Span */
-/** @typedef {{ text: string, revision: number, edits: string[], spans: Span[] }} TextHistory `edits` are the latest ids, oldest first. */
-/** @typedef {{ revision: number, seen: string[] }} View What an author saw: a revision, and pending edits by id. */
-/** @typedef {View & { length: number, at: number, remove: string, insert: string }} Step One replacement in its view, which has this length. */
+/**
+ * @typedef {{ text: string, revision: number, edits: string[], spans: Span[] }} TextHistory `edits`
+ *   are the latest ids, oldest first.
+ */
+/**
+ * @typedef {{ revision: number, seen: string[] }} View What an author saw: a revision, and pending
+ *   edits by id.
+ */
+/**
+ * @typedef {View & { length: number, at: number, remove: string, insert: string }} Step One
+ *   replacement in its view, which has this length.
+ */
 
 /** How many edits a text remembers. */
 const HISTORY = 200
 
-/** The histories that were used last. An edit starts from the result of the one before, in each of a node's few states. */
+/**
+ * The histories that were used last. An edit starts from the result of the one before, in each of a
+ * node's few states.
+ */
 const recent = /** @type {{ json: string, history: Omit<TextHistory, 'text'> }[]} */ ([])
 const MAX_RECENT = 8
 
@@ -30,13 +44,15 @@ const parse = (json) => {
 }
 
 /**
- * In the state, the history is one string, so that copying, checking and freezing a state need not walk it. The result is shared, and
- * must not be changed.
+ * In the state, the history is one string, so that copying, checking and freezing a state need not
+ * walk it. The result is shared, and must not be changed.
  * @type {(shared: SharedText) => TextHistory}
  */
 export const withHistory = (shared) => {
-  if (typeof shared === 'string') return { text: shared, revision: 0, edits: [], spans: [[shared.length, 0]] }
-  const { revision, edits, spans } = recent.find(({ json }) => json === shared.history)?.history ?? parse(shared.history)
+  if (typeof shared === 'string')
+    return { text: shared, revision: 0, edits: [], spans: [[shared.length, 0]] }
+  const { revision, edits, spans } =
+    recent.find(({ json }) => json === shared.history)?.history ?? parse(shared.history)
   return { text: shared.text, revision, edits, spans }
 }
 
@@ -44,50 +60,65 @@ export const withHistory = (shared) => {
 export const plainText = (text) => (typeof text === 'string' ? text : text.text)
 
 /** @type {(a: Span, b: Span) => boolean} */
-const hasSameMarks = (a, b) => a[1] === b[1] && a.length === b.length && a.every((mark, i) => i === 0 || mark === b[i])
+const hasSameMarks = (a, b) =>
+  a[1] === b[1] && a.length === b.length && a.every((mark, i) => i === 0 || mark === b[i])
 
 /** @type {(span: Span, length: number) => Span} */
-const withLength = (span, length) => (length === span[0] ? span : /** @type {Span} */ ([length, ...span.slice(1)]))
+const withLength = (span, length) =>
+  length === span[0] ? span : /** @type {Span} */ ([length, ...span.slice(1)])
 
-/** Whether one of the revisions that deleted a span passes a test. @type {(span: Span, passes: (mark: number) => boolean) => boolean} */
+/**
+ * Whether one of the revisions that deleted a span passes a test.
+ * @type {(span: Span, passes: (mark: number) => boolean) => boolean}
+ */
 const wasRemoved = (span, passes) => {
   for (let i = 2; i < span.length; i++) if (passes(span[i])) return true
   return false
 }
 
-/** Appends a span, or extends the last one if it has the same marks. @type {(spans: Span[], span: Span) => void} */
+/**
+ * Appends a span, or extends the last one if it has the same marks.
+ * @type {(spans: Span[], span: Span) => void}
+ */
 const push = (spans, span) => {
   const last = spans.length - 1
-  if (last >= 0 && hasSameMarks(spans[last], span)) spans[last] = withLength(span, spans[last][0] + span[0])
+  if (last >= 0 && hasSameMarks(spans[last], span))
+    spans[last] = withLength(span, spans[last][0] + span[0])
   else if (span[0] > 0) spans.push(span)
 }
 
-/** Starts the next revision, and forgets the oldest. @type {(shared: SharedText, id: string) => TextHistory} */
+/**
+ * Starts the next revision, and forgets the oldest.
+ * @type {(shared: SharedText, id: string) => TextHistory}
+ */
 export const revise = (shared, id) => {
   const { text, revision, edits, spans: old } = withHistory(shared)
   const isForgotten = (/** @type {number} */ mark) => mark <= revision + 1 - HISTORY
   /** @type {Span[]} */
   const spans = []
   for (const span of old) {
-    if (!wasRemoved(span, isForgotten)) push(spans, span[1] > 0 && isForgotten(span[1]) ? [span[0], 0, ...span.slice(2)] : span)
+    if (!wasRemoved(span, isForgotten))
+      push(spans, span[1] > 0 && isForgotten(span[1]) ? [span[0], 0, ...span.slice(2)] : span)
   }
   return { text, revision: revision + 1, edits: [...edits.slice(1 - HISTORY), id], spans }
 }
 
 /**
- * Applies a step as part of the newest revision. Returns the result and the offset of the insertion in it, or nothing if the history
- * does not have the step's view.
+ * Applies a step as part of the newest revision. Returns the result and the offset of the insertion
+ * in it, or nothing if the history does not have the step's view.
  * @type {(shared: TextHistory, step: Step) => [TextHistory, number] | undefined}
  */
 export const splice = (shared, { revision: base, seen, length: total, at, remove, insert }) => {
   const { revision, edits } = shared
   const oldest = revision - edits.length
   if (!(base >= oldest && base < revision)) return undefined
-  const sees = (/** @type {number} */ mark) => mark <= base || mark === revision || seen.includes(edits[mark - oldest - 1])
+  const sees = (/** @type {number} */ mark) =>
+    mark <= base || mark === revision || seen.includes(edits[mark - oldest - 1])
   const end = at + remove.length
   /** @type {Span[]} */
   const spans = []
-  // `position` counts in the view, and `offset` in the current text, which `text` has taken over until `copied`.
+  // `position` counts in the view, and `offset` in the current text, which `text` has taken over
+  // until `copied`.
   let [text, position, offset, copied, caret] = ['', 0, 0, 0, -1]
   const catchUp = () => {
     text += shared.text.slice(copied, offset)
@@ -106,10 +137,12 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
     const isInText = span.length === 2
     for (let rest = span[0]; rest > 0;) {
       insertIfDue()
-      const length = isSeen && position < end ? Math.min(rest, (position < at ? at : end) - position) : rest
+      const length =
+        isSeen && position < end ? Math.min(rest, (position < at ? at : end) - position) : rest
       const isRemoved = isSeen && position >= at && position < end
       if (isRemoved && isInText) {
-        if (!remove.startsWith(shared.text.slice(offset, offset + length), position - at)) return undefined
+        if (!remove.startsWith(shared.text.slice(offset, offset + length), position - at))
+          return undefined
         catchUp()
         copied += length
       }

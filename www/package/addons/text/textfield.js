@@ -1,6 +1,7 @@
 // Binds an <input> or <textarea> to a shared text.
 //
-// The rule: only the user's input is an edit. Whatever else changes the field's value is undone, before the next input at the latest.
+// The rule: only the user's input is an edit. Whatever else changes the field's value is undone,
+// before the next input at the latest.
 import { maxActionBytes } from '../../common/limits.js'
 import { combineEdits, diff, editOf, match, stepIn, withBase } from './edits.js'
 import { listen } from './fieldevents.js'
@@ -12,16 +13,26 @@ import { revise, splice, withHistory } from './spans.js'
 /** @import { Field } from './fieldevents.js' */
 /** @import { View } from './spans.js' */
 /** @typedef {TextFieldOptions<any, any, any>} Options */
-/** @typedef {{ start: number | null, end: number | null, direction?: 'forward' | 'backward' | 'none', top: number, left: number }} Place */
+/**
+ * @typedef {{ start: number | null, end: number | null, direction?: 'forward' | 'backward' | 'none', top: number, left: number }} Place
+ */
 
 /** @type {View} */
 const NO_VIEW = { revision: 0, seen: [] }
 
 /** @type {(field: Field) => Place} */
-const placeOf = ({ selectionStart, selectionEnd, selectionDirection, scrollTop, scrollLeft }) =>
-  ({ start: selectionStart, end: selectionEnd, direction: selectionDirection ?? undefined, top: scrollTop, left: scrollLeft })
+const placeOf = ({ selectionStart, selectionEnd, selectionDirection, scrollTop, scrollLeft }) => ({
+  start: selectionStart,
+  end: selectionEnd,
+  direction: selectionDirection ?? undefined,
+  top: scrollTop,
+  left: scrollLeft,
+})
 
-/** What a field shows. It outlives a binding, because frameworks bind again on every render, also during a composition. */
+/**
+ * What a field shows. It outlives a binding, because frameworks bind again on every render, also
+ * during a composition.
+ */
 class BoundField {
   #field
   /** @type {Options} */
@@ -33,34 +44,49 @@ class BoundField {
   #value
   /** @type {Place | undefined} */
   #place
-  /** The history without the option `undo`. @type {FieldUndo | undefined} */
+  /**
+   * The history without the option `undo`.
+   * @type {FieldUndo | undefined}
+   */
   #history
   #isComposing = false
   #isPerforming = false
   #unbind = () => {}
 
-  /** @param {Field} field @param {Options} options */
+  /**
+   * @param {Field} field
+   * @param {Options} options
+   */
   constructor(field, options) {
     this.#field = field
     this.#options = options
     this.#text = this.#value = field.value
   }
 
-  /** Returns a function that unbinds. @param {Options} options */
+  /**
+   * Returns a function that unbinds.
+   * @param {Options} options
+   */
   bind(options) {
-    const identify = (/** @type {Options} */ { method, args = [] }) => JSON.stringify([method, args])
-    const isSameText = options.node === this.#options.node && identify(options) === identify(this.#options)
+    const identify = (/** @type {Options} */ { method, args = [] }) =>
+      JSON.stringify([method, args])
+    const isSameText =
+      options.node === this.#options.node && identify(options) === identify(this.#options)
     if (!isSameText || options.undo) this.#history = undefined
     this.#unbind()
     this.#options = options
     const controller = new AbortController()
-    listen(this.#field, {
-      input: (type) => this.#input(type),
-      compose: (isComposing) => this.#compose(isComposing),
-      remember: () => (this.#place = placeOf(this.#field)),
-      repair: () => this.#repair(),
-      reverse: (isRedo) => this.#reverse(isRedo),
-    }, controller.signal)
+    listen(
+      this.#field,
+      {
+        input: (type) => this.#input(type),
+        compose: (isComposing) => this.#compose(isComposing),
+        remember: () => (this.#place = placeOf(this.#field)),
+        repair: () => this.#repair(),
+        reverse: (isRedo) => this.#reverse(isRedo),
+      },
+      controller.signal,
+    )
     const stop = options.node.on('provisional', () => this.#render())
     this.#render()
     if (!options.undo) this.#history ??= new FieldUndo(this.#text)
@@ -70,12 +96,18 @@ class BoundField {
     })
   }
 
-  /** Fields drop these characters, which would shift every later offset. @param {string} text */
+  /**
+   * Fields drop these characters, which would shift every later offset.
+   * @param {string} text
+   */
   #display(text) {
     return text.replace(this.#field.tagName === 'INPUT' ? /[\r\n]/g : /\r/g, ' ')
   }
 
-  /** Shows the text. Without a `place`, the caret is at the end. @param {Place} [place] */
+  /**
+   * Shows the text. Without a `place`, the caret is at the end.
+   * @param {Place} [place]
+   */
   #write(place) {
     const field = this.#field
     field.value = this.#display(this.#text)
@@ -83,9 +115,12 @@ class BoundField {
     this.#place = place
     if (!place) return
     // Older Safari would take the focus from the field in which the user is typing.
-    const isTypingElsewhere = field.ownerDocument?.activeElement?.matches('input, textarea, [contenteditable]') && field.ownerDocument.activeElement !== field
+    const isTypingElsewhere =
+      field.ownerDocument?.activeElement?.matches('input, textarea, [contenteditable]') &&
+      field.ownerDocument.activeElement !== field
     // Some input types, such as `email`, have no selection.
-    if (place.start !== null && !isTypingElsewhere) field.setSelectionRange(place.start, place.end, place.direction)
+    if (place.start !== null && !isTypingElsewhere)
+      field.setSelectionRange(place.start, place.end, place.direction)
     Object.assign(field, { scrollTop: place.top, scrollLeft: place.left })
   }
 
@@ -108,7 +143,9 @@ class BoundField {
     if (text !== old) {
       const follow = (/** @type {number | null} */ at) => {
         const step = at !== null && stepIn(old, at, at, '')
-        return step ? splice(revise(shared, ''), { ...this.#view, ...step })?.[1] ?? match(text, step)[0] : null
+        return step
+          ? (splice(revise(shared, ''), { ...this.#view, ...step })?.[1] ?? match(text, step)[0])
+          : null
       }
       const place = this.#view === NO_VIEW ? undefined : placeOf(this.#field)
       this.#history?.follow(old, text)
@@ -123,12 +160,22 @@ class BoundField {
   /** @param {string} type */
   #input(type) {
     const field = this.#field
-    const { at, remove, insert } = diff(this.#display(this.#text), field.value, field.selectionEnd ?? undefined)
+    const { at, remove, insert } = diff(
+      this.#display(this.#text),
+      field.value,
+      field.selectionEnd ?? undefined,
+    )
     this.#value = field.value
     if (!remove && !insert) return
     const replacement = { at, end: at + remove.length, insert }
     // Reading the scroll position would force a layout on every key.
-    this.#place = { top: 0, left: 0, ...this.#place, start: field.selectionStart, end: field.selectionEnd }
+    this.#place = {
+      top: 0,
+      left: 0,
+      ...this.#place,
+      start: field.selectionStart,
+      end: field.selectionEnd,
+    }
     this.#history?.record(replacement, type)
     this.#perform(replacement)
     this.#render()
@@ -159,7 +206,10 @@ class BoundField {
     this.#render()
   }
 
-  /** Sends a replacement in the text that the field shows. @param {Replacement} replacement */
+  /**
+   * Sends a replacement in the text that the field shows.
+   * @param {Replacement} replacement
+   */
   #perform({ at, end, insert }) {
     const { node, method, args = [], undo = node, onError = console.warn } = this.#options
     const [text, view] = [this.#text, this.#view]
@@ -168,7 +218,14 @@ class BoundField {
     const needsBase = !node.status().connected && 3 * text.length < maxActionBytes(node) / 2
     const complete = (/** @type {TextEdit} */ edit) => (needsBase ? withBase(edit, next) : edit)
     /** @type {(edit: TextEdit, combine?: (earlier: any[]) => unknown[] | null) => unknown} */
-    const perform = (edit, combine) => undo.perform(method, [...args, edit], { optimistic: true, latest: JSON.stringify(args), combine }).catch(onError)
+    const perform = (edit, combine) =>
+      undo
+        .perform(method, [...args, edit], {
+          optimistic: true,
+          latest: JSON.stringify(args),
+          combine,
+        })
+        .catch(onError)
     const edit = complete(editOf({ ...stepIn(text, at, end, insert), view }))
     /** @type {TextEdit | undefined} */
     let earlier
@@ -178,7 +235,8 @@ class BoundField {
       if (combined) earlier = list.at(-1)
       return combined && [...args, complete(combined)]
     })
-    // The method rejects the combination. Only the new edit should fail, and not all typing that is still unsent.
+    // The method rejects the combination. Only the new edit should fail, and not all typing that is
+    // still unsent.
     if (earlier && !this.#editsIn(node.getProvisionalState()).includes(earlier.id)) {
       perform(earlier)
       perform(edit, () => null)

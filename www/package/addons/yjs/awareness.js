@@ -1,5 +1,9 @@
 // Carries a Yjs `Awareness`, which has the editors' carets and names, in a node's presence.
-import { applyAwarenessUpdate, encodeAwarenessUpdate, removeAwarenessStates } from 'y-protocols/awareness'
+import {
+  applyAwarenessUpdate,
+  encodeAwarenessUpdate,
+  removeAwarenessStates,
+} from 'y-protocols/awareness'
 import { call } from '../../common/errors.js'
 import { fromBase64, toBase64 } from './base64.js'
 
@@ -12,21 +16,31 @@ import { fromBase64, toBase64 } from './base64.js'
  * @param {string} key The field of the presence value, which the app and other documents share.
  */
 export const shareAwareness = (node, awareness, key) => {
-  /** The last entry of each other node. @type {Map<string, { client: number, update: string }>} */
+  /**
+   * The last entry of each other node.
+   * @type {Map<string, { client: number, update: string }>}
+   */
   let entries = new Map()
 
   const receive = () => {
     const before = entries
     entries = new Map()
-    for (const { id, isOwn, value } of node.presence.all()) if (!isOwn && typeof value?.[key]?.update === 'string') entries.set(id, value[key])
-    const clients = new Set([awareness.clientID, ...[...entries.values()].map(({ client }) => client)])
-    const gone = [...before.values()].map(({ client }) => client).filter((client) => !clients.has(client))
+    for (const { id, isOwn, value } of node.presence.all())
+      if (!isOwn && typeof value?.[key]?.update === 'string') entries.set(id, value[key])
+    const clients = new Set([
+      awareness.clientID,
+      ...[...entries.values()].map(({ client }) => client),
+    ])
+    const gone = [...before.values()]
+      .map(({ client }) => client)
+      .filter((client) => !clients.has(client))
     removeAwarenessStates(awareness, gone, node)
     // Otherwise `Awareness` would ignore a page that comes back with the same clock.
     for (const client of gone) awareness.meta.delete(client)
     for (const [id, { update }] of entries) {
       try {
-        if (update !== before.get(id)?.update) applyAwarenessUpdate(awareness, fromBase64(update), node)
+        if (update !== before.get(id)?.update)
+          applyAwarenessUpdate(awareness, fromBase64(update), node)
       } catch {
         // In an open room anybody may send anything.
       }
@@ -36,7 +50,11 @@ export const shareAwareness = (node, awareness, key) => {
     if (origin === node) return
     const client = awareness.clientID
     // A state that is too large for presence must not break the editor.
-    call(() => node.presence.update({ [key]: { client, update: toBase64(encodeAwarenessUpdate(awareness, [client])) } }))
+    call(() =>
+      node.presence.update({
+        [key]: { client, update: toBase64(encodeAwarenessUpdate(awareness, [client])) },
+      }),
+    )
   }
 
   const stop = node.on('presence', receive)

@@ -5,7 +5,8 @@ const PIECE = 8192
 
 export const toBase64 = (/** @type {Uint8Array} */ bytes) => {
   let text = ''
-  for (let at = 0; at < bytes.length; at += PIECE) text += String.fromCharCode(...bytes.subarray(at, at + PIECE))
+  for (let at = 0; at < bytes.length; at += PIECE)
+    text += String.fromCharCode(...bytes.subarray(at, at + PIECE))
   return btoa(text)
 }
 

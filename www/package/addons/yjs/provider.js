@@ -1,7 +1,8 @@
 // Keeps a `Y.Doc` equal to a document in a node's state.
 //
-// The rule: whatever the `Y.Doc` has is stored or pending, or else `error` says why not. A `Y.Doc` cannot drop an update again, so it
-// gets only committed ones, and those that this user's earlier pages have left.
+// The rule: whatever the `Y.Doc` has is stored or pending, or else `error` says why not. A `Y.Doc`
+// cannot drop an update again, so it gets only committed ones, and those that this user's earlier
+// pages have left.
 import { Awareness } from 'y-protocols/awareness'
 import * as Y from 'yjs'
 import { drawSecret } from '../../common/channel.js'
@@ -17,33 +18,47 @@ import { load, logOf, prepareUpdate, storeUpdate, toDoc } from './stored.js'
 
 /** A larger update travels in parts, in characters. */
 const MAX_PART = 64_000
-/** A node refuses more pending performs than this (`BUSY`), so the first parts of a larger update would be sent in vain. */
+/**
+ * A node refuses more pending performs than this (`BUSY`), so the first parts of a larger update
+ * would be sent in vain.
+ */
 const MAX_UPDATE = 16_000_000
 /** Unsent updates are merged up to this size. Each key merges them again. */
 const MAX_MERGED = 2000
 /** How long a destroyed provider's node may take to finish its pending updates, in ms. */
 const CLOSE_DELAY = 10_000
 
-/** The options of a node whose whole state is one document. @param {Record<string, any>} [options] */
+/**
+ * The options of a node whose whole state is one document.
+ * @param {Record<string, any>} [options]
+ */
 export const yjsOptions = (options) => ({
-  // Version 1 is the recipe that the docs once had. Its state and actions are valid here, but its reducer is another.
+  // Version 1 is the recipe that the docs once had. Its state and actions are valid here, but its
+  // reducer is another.
   version: 2,
   migrate: (/** @type {StoredDoc} */ stored) => stored,
   ...options,
   methods: {
-    /** @this {any} @param {YjsEdit} edit */
+    /**
+     * @this {any}
+     * @param {YjsEdit} edit
+     */
     edit(edit) {
       return prepareUpdate(this, this.getProvisionalState(), edit)
     },
     ...options?.methods,
   },
-  reduce: (/** @type {StoredDoc} */ stored = '', /** @type {any} */ change) => (change ? storeUpdate(stored, change) : stored),
+  reduce: (/** @type {StoredDoc} */ stored = '', /** @type {any} */ change) =>
+    change ? storeUpdate(stored, change) : stored,
 })
 
 export class ConfluxProvider {
   /** The document has had everything that the room or cluster had when the provider started. */
   synced = false
-  /** Why the document has changes that others cannot get. Nothing is sent until `retry()`. @type {Error | null} */
+  /**
+   * Why the document has changes that others cannot get. Nothing is sent until `retry()`.
+   * @type {Error | null}
+   */
   error = null
   #select
   #method
@@ -54,23 +69,51 @@ export class ConfluxProvider {
   #stops
   /** The stored updates that the document has. */
   #applied = logOf('')
-  /** The document may have changes that were never sent. They are found once the stored ones are known. */
+  /**
+   * The document may have changes that were never sent. They are found once the stored ones are
+   * known.
+   */
   #isAhead
   /** The document has got updates while performs were pending. */
   #hasPreviewed = false
-  /** Resolves when the last perform has settled, and its rejection is handled. @type {Promise<unknown> | undefined} */
+  /**
+   * Resolves when the last perform has settled, and its rejection is handled.
+   * @type {Promise<unknown> | undefined}
+   */
   #sending
   /** Rejections of what was sent before a `retry()` do not count. */
   #attempt = 0
   /** @type {Promise<void> | undefined} */
   #destroyed
 
-  /** @param {any} source The function `conflux`, or a node. @param {Y.Doc} doc @param {Record<string, any>} options */
-  constructor(source, doc, { select = (/** @type {unknown} */ state) => state, method = 'edit', args = [], awareness, ...options } = {}) {
-    if (!(doc instanceof Y.Doc)) throw fail('INVALID_ARGUMENT', 'ConfluxProvider expects a Y.Doc as its second argument. If it is one, the app has two copies of yjs')
+  /**
+   * @param {any} source The function `conflux`, or a node.
+   * @param {Y.Doc} doc
+   * @param {Record<string, any>} options
+   */
+  constructor(
+    source,
+    doc,
+    {
+      select = (/** @type {unknown} */ state) => state,
+      method = 'edit',
+      args = [],
+      awareness,
+      ...options
+    } = {},
+  ) {
+    if (!(doc instanceof Y.Doc))
+      throw fail(
+        'INVALID_ARGUMENT',
+        'ConfluxProvider expects a Y.Doc as its second argument. If it is one, the app has two copies of yjs',
+      )
     this.#ownsNode = typeof source === 'function'
-    const node = this.node = this.#ownsNode ? source(yjsOptions(options)) : source
-    if (typeof node?.perform !== 'function') throw fail('INVALID_ARGUMENT', 'ConfluxProvider expects the function `conflux` or a node as its first argument')
+    const node = (this.node = this.#ownsNode ? source(yjsOptions(options)) : source)
+    if (typeof node?.perform !== 'function')
+      throw fail(
+        'INVALID_ARGUMENT',
+        'ConfluxProvider expects the function `conflux` or a node as its first argument',
+      )
     this.doc = doc
     /** @type {Awareness} */
     this.awareness = awareness ?? new Awareness(doc)
@@ -79,12 +122,15 @@ export class ConfluxProvider {
     this.#args = args
     this.#isAhead = doc.store.clients.size > 0
 
-    const send = (/** @type {Uint8Array} */ update, /** @type {unknown} */ origin) => origin !== this && !this.#isAhead && this.#send(update)
+    const send = (/** @type {Uint8Array} */ update, /** @type {unknown} */ origin) =>
+      origin !== this && !this.#isAhead && this.#send(update)
     const destroy = () => this.destroy()
     doc.on('update', send)
     doc.on('destroy', destroy)
     // `provisional` fires inside `perform`, and so inside the editor's own transaction.
-    const stopPreview = node.on('provisional', () => queueMicrotask(() => this.synced || this.#preview()))
+    const stopPreview = node.on('provisional', () =>
+      queueMicrotask(() => this.synced || this.#preview()),
+    )
     let isConnected = false
     this.#stops = [
       () => doc.off('update', send),
@@ -96,15 +142,21 @@ export class ConfluxProvider {
         isConnected = connected
         this.#emit('status', { status: connected ? 'connected' : 'disconnected' })
       }),
-      node.on('refused', (/** @type {any} */ { name, error }) => name === method && this.#handleLoss(error)),
+      node.on(
+        'refused',
+        (/** @type {any} */ { name, error }) => name === method && this.#handleLoss(error),
+      ),
       shareAwareness(node, this.awareness, `yjs:${JSON.stringify([method, ...args])}`),
       () => awareness ?? this.awareness.destroy(),
     ]
     this.#receive(node.getState())
-    node.ready.then(() => {
-      stopPreview()
-      this.#handleReady()
-    }, () => {})
+    node.ready.then(
+      () => {
+        stopPreview()
+        this.#handleReady()
+      },
+      () => {},
+    )
   }
 
   #preview() {
@@ -112,7 +164,10 @@ export class ConfluxProvider {
     this.#receive(this.node.getProvisionalState())
   }
 
-  /** An earlier page's update is not stored. That matters only if the document has shown it. @param {Error} error */
+  /**
+   * An earlier page's update is not stored. That matters only if the document has shown it.
+   * @param {Error} error
+   */
   #handleLoss(error) {
     if (!this.#destroyed && !this.#isAhead && this.#unsent()) this.#stop(error)
   }
@@ -123,13 +178,23 @@ export class ConfluxProvider {
     this.synced = true
     if (this.#isAhead && !this.error) this.retry()
     // If another tab sends an earlier page's update, only that tab learns of a rejection.
-    const lost = fail('OUTCOME_UNKNOWN', "another tab was sending a closed page's change, and it is not stored: call retry()")
-    if (this.#hasPreviewed) this.node.settled().then(() => this.#sending).then(() => this.#handleLoss(lost))
+    const lost = fail(
+      'OUTCOME_UNKNOWN',
+      "another tab was sending a closed page's change, and it is not stored: call retry()",
+    )
+    if (this.#hasPreviewed)
+      this.node
+        .settled()
+        .then(() => this.#sending)
+        .then(() => this.#handleLoss(lost))
     this.#emit('sync', true)
     this.#emit('synced', true)
   }
 
-  /** Applies the updates that are new in a state. @param {unknown} state */
+  /**
+   * Applies the updates that are new in a state.
+   * @param {unknown} state
+   */
   #receive(state) {
     const [before, log] = [this.#applied, logOf(this.#select(state))]
     if (this.#destroyed || log.updates === before.updates) return
@@ -156,17 +221,32 @@ export class ConfluxProvider {
   #send(bytes) {
     const [args, attempt, update] = [this.#args, this.#attempt, toBase64(bytes)]
     const perform = (/** @type {YjsEdit} */ edit, /** @type {object} */ options = {}) =>
-      this.#sending = this.node.perform(this.#method, [...args, edit], { optimistic: true, ...options }).catch((/** @type {Error} */ error) => attempt === this.#attempt && this.#stop(error))
+      (this.#sending = this.node
+        .perform(this.#method, [...args, edit], { optimistic: true, ...options })
+        .catch((/** @type {Error} */ error) => attempt === this.#attempt && this.#stop(error)))
     const size = Math.min(MAX_PART, Math.floor(maxActionBytes(this.node) / 2))
     if (update.length > MAX_UPDATE) {
-      this.#stop(fail('TOO_LARGE', `this change is ${update.length} bytes, and the limit is ${MAX_UPDATE}: undo it, and call retry()`))
+      this.#stop(
+        fail(
+          'TOO_LARGE',
+          `this change is ${update.length} bytes, and the limit is ${MAX_UPDATE}: undo it, and call retry()`,
+        ),
+      )
     } else if (update.length > size) {
       const id = `0${drawSecret().slice(0, 12)}`
-      for (let at = 0; at < update.length; at += size) perform({ id, index: at / size, isLast: at + size >= update.length, data: update.slice(at, at + size) })
+      for (let at = 0; at < update.length; at += size)
+        perform({
+          id,
+          index: at / size,
+          isLast: at + size >= update.length,
+          data: update.slice(at, at + size),
+        })
     } else {
       const combine = (/** @type {string[]} */ earlier) => {
         const unsent = earlier[args.length]
-        return unsent.length + update.length > Math.min(MAX_MERGED, size) ? null : [...args, toBase64(Y.mergeUpdates([fromBase64(unsent), bytes]))]
+        return unsent.length + update.length > Math.min(MAX_MERGED, size)
+          ? null
+          : [...args, toBase64(Y.mergeUpdates([fromBase64(unsent), bytes]))]
       }
       perform(update, { latest: JSON.stringify(args), combine })
     }
@@ -178,7 +258,9 @@ export class ConfluxProvider {
     this.error = error
     this.#isAhead = true
     // Not inside the editor's own transaction.
-    queueMicrotask(() => (this.#listeners.get('rejected')?.size ? this.#emit('rejected', error) : report(error)))
+    queueMicrotask(() =>
+      this.#listeners.get('rejected')?.size ? this.#emit('rejected', error) : report(error),
+    )
   }
 
   /** Sends everything that the document has and the others lack, and goes on. */
@@ -191,17 +273,26 @@ export class ConfluxProvider {
     if (update) this.#send(update)
   }
 
-  /** @param {string} event @param {(...args: any[]) => void} listener */
+  /**
+   * @param {string} event
+   * @param {(...args: any[]) => void} listener
+   */
   on(event, listener) {
     this.#listeners.set(event, (this.#listeners.get(event) ?? new Set()).add(listener))
   }
 
-  /** @param {string} event @param {(...args: any[]) => void} listener */
+  /**
+   * @param {string} event
+   * @param {(...args: any[]) => void} listener
+   */
   off(event, listener) {
     this.#listeners.get(event)?.delete(listener)
   }
 
-  /** @param {string} event @param {(...args: any[]) => void} listener */
+  /**
+   * @param {string} event
+   * @param {(...args: any[]) => void} listener
+   */
   once(event, listener) {
     const once = (/** @type {unknown} */ value) => {
       this.off(event, once)
@@ -210,13 +301,18 @@ export class ConfluxProvider {
     this.on(event, once)
   }
 
-  /** @param {string} event @param {unknown} value */
+  /**
+   * @param {string} event
+   * @param {unknown} value
+   */
   #emit(event, value) {
     for (const listener of [...(this.#listeners.get(event) ?? [])]) call(listener, value)
   }
 
   destroy() {
     if (!this.#destroyed) for (const stop of this.#stops.splice(0)) stop()
-    return this.#destroyed ??= this.#ownsNode ? finish(this.node, this.node.settled(), CLOSE_DELAY) : Promise.resolve()
+    return (this.#destroyed ??= this.#ownsNode
+      ? finish(this.node, this.node.settled(), CLOSE_DELAY)
+      : Promise.resolve())
   }
 }

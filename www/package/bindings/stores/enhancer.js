@@ -1,7 +1,7 @@
 // A Redux store enhancer that shares parts of the app's own store.
 //
-// Middleware on either side of the enhancer can dispatch, so actions are noted where all of them pass: in the reducer. They are
-// sent before any subscriber runs.
+// Middleware on either side of the enhancer can dispatch, so actions are noted where all of them
+// pass: in the reducer. They are sent before any subscriber runs.
 import { fail } from '../../common/errors.js'
 import { createLink } from './link.js'
 import { INIT, isInternal, matcher, split } from './redux-model.js'
@@ -12,9 +12,15 @@ import { getIn, isPlain, pick } from './values.js'
 /** @import { Action, Slices } from './slices.js' */
 /** @typedef {(state: any, action: Action) => Slices} Reducer */
 
-/** An action creator like those of Redux Toolkit. @param {string} type */
+/**
+ * An action creator like those of Redux Toolkit.
+ * @param {string} type
+ */
 const creator = (type) =>
-  Object.assign((/** @type {unknown} */ payload) => ({ type, payload }), { type, match: (/** @type {any} */ action) => action?.type === type })
+  Object.assign((/** @type {unknown} */ payload) => ({ type, payload }), {
+    type,
+    match: (/** @type {any} */ action) => action?.type === type,
+  })
 
 export const sharedChanged = /* @__PURE__ */ creator('@@conflux/changed')
 export const actionRejected = /* @__PURE__ */ creator('@@conflux/rejected')
@@ -22,24 +28,48 @@ export const actionRejected = /* @__PURE__ */ creator('@@conflux/rejected')
 /** redux-persist's action, which is always a load for synced paths. */
 const REHYDRATE = 'persist/REHYDRATE'
 
-const invalid = (/** @type {string} */ problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
+const invalid = (/** @type {string} */ problem) =>
+  fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
-/** @type {(conflux: Function, options: Record<string, any>) => (createStore: Function) => (reducer: Reducer, preloaded?: Slices) => object} */
+/**
+ * @type {(conflux: Function, options: Record<string, any>) => (createStore: Function) => (reducer: Reducer, preloaded?: Slices) => object}
+ */
 export const confluxEnhancer = (conflux, options) => (createStore) => (rootReducer, preloaded) => {
   const [isLoad, isLogout] = [matcher('load', options.load), matcher('logout', options.logout)]
-  /** The parts that each of the enhancer's own actions brings. The DevTools replay actions. @type {WeakMap<object, Slices>} */
+  /**
+   * The parts that each of the enhancer's own actions brings. The DevTools replay actions.
+   * @type {WeakMap<object, Slices>}
+   */
   const updates = new WeakMap()
-  /** States without the shared slices that the root reducer does not have yet. @type {WeakMap<object, Slices>} */
+  /**
+   * States without the shared slices that the root reducer does not have yet.
+   * @type {WeakMap<object, Slices>}
+   */
   const partial = new WeakMap()
-  /** What was reduced and is not sent yet. @type {{ action: Action, before: Slices, after: Slices }[]} */
+  /**
+   * What was reduced and is not sent yet.
+   * @type {{ action: Action, before: Slices, after: Slices }[]}
+   */
   const unsent = []
-  /** The action that is passing through this enhancer's `dispatch`. @type {Action | undefined} */
+  /**
+   * The action that is passing through this enhancer's `dispatch`.
+   * @type {Action | undefined}
+   */
   let dispatching
-  /** The reducer's last result. @type {Slices | undefined} */
+  /**
+   * The reducer's last result.
+   * @type {Slices | undefined}
+   */
   let latest
-  /** The DevTools are reducing earlier actions again, which they show by starting from another state than the last. */
+  /**
+   * The DevTools are reducing earlier actions again, which they show by starting from another state
+   * than the last.
+   */
   let isReplay = true
-  /** The store with its middleware: see `getState`. @type {any} */
+  /**
+   * The store with its middleware: see `getState`.
+   * @type {any}
+   */
   let outer
 
   /** @param {Action} action */
@@ -48,24 +78,38 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     read: () => read(store.getState()),
     defaults: () => rootReducer(undefined, INIT) ?? {},
     changed: (commits) => announce(sharedChanged({ commits })),
-    rejected: (action, { code, message }) => announce(actionRejected({ action, error: { code, message } })),
+    rejected: (action, { code, message }) =>
+      announce(actionRejected({ action, error: { code, message } })),
   })
   const synced = () => link.connection.model.parts.filter(({ isSynced }) => isSynced)
-  const read = (/** @type {Slices} */ state) => readParts(link.connection.model.parts.filter(({ path }) => path[0] in state), state)
-  const isShared = (/** @type {Action} */ action) => !isInternal(action) && link.connection.model.accepts(action)
+  const read = (/** @type {Slices} */ state) =>
+    readParts(
+      link.connection.model.parts.filter(({ path }) => path[0] in state),
+      state,
+    )
+  const isShared = (/** @type {Action} */ action) =>
+    !isInternal(action) && link.connection.model.accepts(action)
 
   const checkRoot = (/** @type {unknown} */ state) => {
-    if (!isPlain(state) && link.connection.model.parts.length > 0) throw invalid('the root state must be a plain object, because parts of it are shared')
+    if (!isPlain(state) && link.connection.model.parts.length > 0)
+      throw invalid('the root state must be a plain object, because parts of it are shared')
   }
 
-  /** Keeps the slices of `shared` in the state, and lets only shared actions change them. @type {(reducer: Reducer) => Reducer} */
+  /**
+   * Keeps the slices of `shared` in the state, and lets only shared actions change them.
+   * @type {(reducer: Reducer) => Reducer}
+   */
   const guardSlices = (reducer) => (state, action) => {
     const { model } = link.connection
     const type = String(action.type)
     const update = updates.get(action)
-    const mayChange = model.keys.length > 0 && !isInternal(action) && (isShared(action) || isLoad(action) || isLogout(action))
+    const mayChange =
+      model.keys.length > 0 &&
+      !isInternal(action) &&
+      (isShared(action) || isLoad(action) || isLogout(action))
     const known = (state && partial.get(state)) ?? state
-    // A slice's own action suggests that it was just injected, and its reducer may throw without its real state.
+    // A slice's own action suggests that it was just injected, and its reducer may throw without
+    // its real state.
     const input = mayChange && known && !(type.split('/')[0] in known) ? state : known
     let next = reducer(input, action)
     checkRoot(next)
@@ -80,7 +124,10 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
         absent = { ...absent, [key]: slice }
       } else if (next[key] !== slice) {
         if (!update && isGiven && !isEqual(slice, next[key])) {
-          link.warn(`${type} is not shared, so it cannot change \`${key}\`: name it in \`predicate\`, \`load\` or \`logout\``, type)
+          link.warn(
+            `${type} is not shared, so it cannot change \`${key}\`: name it in \`predicate\`, \`load\` or \`logout\``,
+            type,
+          )
         }
         next = { ...next, [key]: slice }
       }
@@ -92,11 +139,18 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     return whole
   }
 
-  /** Reduces one of the enhancer's own actions. Reducers may react to it, but only with local changes. @type {(reducer: Reducer, state: Slices, action: Action, update: Slices) => Slices} */
+  /**
+   * Reduces one of the enhancer's own actions. Reducers may react to it, but only with local
+   * changes.
+   * @type {(reducer: Reducer, state: Slices, action: Action, update: Slices) => Slices}
+   */
   const reduceUpdate = (reducer, state, action, update) => {
     const next = reducer(writeParts(synced(), state, update), action)
-    const changed = synced().filter(({ name, path, scope }) => name in update && !isEqual(getIn(next, path), update[name], scope))
-    for (const { name } of changed) link.warn(`${action.type} cannot change \`${name}\`: dispatch another action for that`)
+    const changed = synced().filter(
+      ({ name, path, scope }) => name in update && !isEqual(getIn(next, path), update[name], scope),
+    )
+    for (const { name } of changed)
+      link.warn(`${action.type} cannot change \`${name}\`: dispatch another action for that`)
     return writeParts(changed, next, update)
   }
 
@@ -105,7 +159,9 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     const update = updates.get(action)
     let before = state
     let after = update ? reduceUpdate(reducer, state, action, update) : reducer(state, action)
-    const injected = state ? synced().filter(({ path }) => !(path[0] in state) && path[0] in after) : []
+    const injected = state
+      ? synced().filter(({ path }) => !(path[0] in state) && path[0] in after)
+      : []
     if (injected.length > 0) {
       // A slice that is new in the root reducer gets its shared data before its first action.
       before = reducer(state, INIT)
@@ -114,9 +170,14 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     }
     isReplay ||= state !== latest
     latest = after
-    if ((action === dispatching || !isReplay) && !isInternal(action) && link.connection.model.parts.length > 0) {
+    if (
+      (action === dispatching || !isReplay) &&
+      !isInternal(action) &&
+      link.connection.model.parts.length > 0
+    ) {
       // Redux Toolkit can delay the subscribers by a frame.
-      if (unsent.push({ action, before, after }) === 1 && action !== dispatching) queueMicrotask(flush)
+      if (unsent.push({ action, before, after }) === 1 && action !== dispatching)
+        queueMicrotask(flush)
     }
     return after
   }
@@ -126,11 +187,15 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     const { keys } = link.connection.model
     const changed = Object.keys(after).filter((name) => !Object.is(before[name], after[name]))
     if (isLogout(action)) link.controls.disconnect()
-    else if (isLoad(action) || (action.type === REHYDRATE && !isShared(action))) link.connection.load(pick(after, changed))
+    else if (isLoad(action) || (action.type === REHYDRATE && !isShared(action)))
+      link.connection.load(pick(after, changed))
     else {
       // Libraries dispatch many actions with this prefix, some of them with private data.
-      const isSent = isShared(action) && (!String(action.type).startsWith('@@') || changed.some((name) => keys.includes(name)))
-      if (isSent || changed.length > 0) link.edit(before, after, String(action.type), isSent ? action : undefined)
+      const isSent =
+        isShared(action) &&
+        (!String(action.type).startsWith('@@') || changed.some((name) => keys.includes(name)))
+      if (isSent || changed.length > 0)
+        link.edit(before, after, String(action.type), isSent ? action : undefined)
     }
   }
   const flush = () => {
@@ -141,7 +206,8 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
   /** @param {Action} action */
   const dispatch = (action) => {
     if (unsent.length > 0) flush()
-    if (sharedChanged.match(action) || actionRejected.match(action)) updates.set(action, link.connection.current())
+    if (sharedChanged.match(action) || actionRejected.match(action))
+      updates.set(action, link.connection.current())
     dispatching = action
     try {
       return store.dispatch(action)
@@ -150,14 +216,21 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     }
   }
 
-  /** Redux itself reports what is not a reducer. @param {Reducer} reducer */
-  const wrap = (reducer) => (typeof reducer === 'function' ? observe(guardSlices(reducer)) : reducer)
+  /**
+   * Redux itself reports what is not a reducer.
+   * @param {Reducer} reducer
+   */
+  const wrap = (reducer) =>
+    typeof reducer === 'function' ? observe(guardSlices(reducer)) : reducer
   if (preloaded && typeof preloaded !== 'object') checkRoot(preloaded)
   const store = createStore(wrap(rootReducer), preloaded)
   flush()
   for (const { name, path } of synced()) {
     const parent = getIn(store.getState(), path.slice(0, -1))
-    const isMissing = path[0] in store.getState() && parent !== null && !(isPlain(parent) && path[path.length - 1] in parent)
+    const isMissing =
+      path[0] in store.getState() &&
+      parent !== null &&
+      !(isPlain(parent) && path[path.length - 1] in parent)
     if (isMissing) throw invalid(`\`sync\` has \`${name}\`, which is not in the initial state`)
   }
   // The first subscriber, so that an action is sent before any that other subscribers dispatch.
@@ -171,8 +244,9 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
       if (typeof reducer === 'function') rootReducer = reducer
       return store.replaceReducer(wrap(reducer))
     },
-    // Listeners must see remote changes, but Redux gives an enhancer no access to the middleware around it. The finished
-    // store and the middleware API both call this as their own method. The latter has no `subscribe`, and is preferred.
+    // Listeners must see remote changes, but Redux gives an enhancer no access to the middleware
+    // around it. The finished store and the middleware API both call this as their own method. The
+    // latter has no `subscribe`, and is preferred.
     /** @this {any} */
     getState() {
       if (this?.dispatch && (!outer || outer.subscribe)) outer = this

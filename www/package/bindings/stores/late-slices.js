@@ -1,22 +1,35 @@
-// Protects a fully replicated reducer from slices that are injected later. A node without such a slice ignores its actions when it
-// replays the log, and its state can become the cluster's.
+// Protects a fully replicated reducer from slices that are injected later. A node without such a
+// slice ignores its actions when it replays the log, and its state can become the cluster's.
 import { fail } from '../../common/errors.js'
 
 /** @param {(state?: any, action?: any) => any} reduce */
 export const guardLateSlices = (reduce) => {
   const slices = () => Object.keys(Object(reduce()))
-  /** The slices of each node when it became ready. @type {WeakMap<object, string[]>} */
+  /**
+   * The slices of each node when it became ready.
+   * @type {WeakMap<object, string[]>}
+   */
   const known = new WeakMap()
   return {
-    start: (/** @type {any} */ node) => node.ready.then(() => known.set(node, slices()), () => {}),
-    /** Runs on the dispatching node and on the leader, because either may be the one with the slice. @type {(node: any, name: string, args: any[]) => void} */
+    start: (/** @type {any} */ node) =>
+      node.ready.then(
+        () => known.set(node, slices()),
+        () => {},
+      ),
+    /**
+     * Runs on the dispatching node and on the leader, because either may be the one with the slice.
+     * @type {(node: any, name: string, args: any[]) => void}
+     */
     call(node, name, [action]) {
       const early = known.get(node)
       if (name !== 'dispatch' || !early) return
       for (const key of slices().filter((key) => !early.includes(key))) {
         const before = reduce(node.getProvisionalState())
         if (reduce(before, action)[key] === before[key]) continue
-        throw fail('LATE_SLICE', `the slice \`${key}\` was added after \`ready\` and would lose data: use confluxEnhancer, or set \`allowLateSlices\``)
+        throw fail(
+          'LATE_SLICE',
+          `the slice \`${key}\` was added after \`ready\` and would lose data: use confluxEnhancer, or set \`allowLateSlices\``,
+        )
       }
     },
   }

@@ -1,4 +1,5 @@
-// What the Redux enhancer and the Zustand middleware have in common: a connection that can be replaced, and warnings.
+// What the Redux enhancer and the Zustand middleware have in common: a connection that can be
+// replaced, and warnings.
 import { isDevelopment } from '../../common/development.js'
 import { fail } from '../../common/errors.js'
 import { Connection } from './connection.js'
@@ -9,17 +10,20 @@ import { isContainer } from './values.js'
 /** @import { Host } from './connection.js' */
 /** @import { Action, Model, Slices } from './slices.js' */
 
-const namesOf = (/** @type {Model} */ { parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
+const namesOf = (/** @type {Model} */ { parts }) =>
+  JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
 
 /**
  * Links a store to a cluster or room, and to others later. Call `start` once the store exists.
  * @param {Function} conflux
  * @param {Record<string, any>} options
- * @param {(options: Record<string, any>) => [Model, Record<string, any>]} split Returns the model and the node's options.
+ * @param {(options: Record<string, any>) => [Model, Record<string, any>]} split Returns the model
+ *   and the node's options.
  * @param {Omit<Host, 'warn'>} store
  */
 export const createLink = (conflux, { autoConnect = true, ...options }, split, store) => {
-  if (typeof conflux !== 'function') throw fail('INVALID_OPTIONS', 'Invalid options: `conflux` is required')
+  if (typeof conflux !== 'function')
+    throw fail('INVALID_OPTIONS', 'Invalid options: `conflux` is required')
   const warned = new Set()
   /** Logs a warning once for each `topic`. */
   const warn = (/** @type {string} */ message, topic = message) => {
@@ -28,18 +32,31 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
   }
   const host = { ...store, warn }
   const checksEdits = isDevelopment()
-  /** The shared parts before any action, in development. @type {Slices | undefined} */
+  /**
+   * The shared parts before any action, in development.
+   * @type {Slices | undefined}
+   */
   let defaults
 
-  /** Looks for a load or a logout that the app has not named. @type {(before: Slices, after: Slices, label: string) => void} */
+  /**
+   * Looks for a load or a logout that the app has not named.
+   * @type {(before: Slices, after: Slices, label: string) => void}
+   */
   const checkEdit = (before, after, label) => {
     const { parts } = link.connection.model
-    const initial = defaults ??= readParts(parts, store.defaults())
-    const isInitial = (/** @type {Slices} */ values) => parts.every(({ name, scope }) => isEqual(values[name], initial[name], scope))
+    const initial = (defaults ??= readParts(parts, store.defaults()))
+    const isInitial = (/** @type {Slices} */ values) =>
+      parts.every(({ name, scope }) => isEqual(values[name], initial[name], scope))
     if (isInitial(after) && Object.values(before).some(isContainer)) {
-      warn(`${label} has reset the shared data for everyone. If it is a logout, name it with \`logout\``, 'logout')
+      warn(
+        `${label} has reset the shared data for everyone. If it is a logout, name it with \`logout\``,
+        'logout',
+      )
     } else if (globalThis.navigator?.userActivation?.hasBeenActive === false) {
-      warn(`${label} has changed shared data before any user input, so it does that whenever a page opens. If it loads data, name it with \`load\``, 'load')
+      warn(
+        `${label} has changed shared data before any user input, so it does that whenever a page opens. If it loads data, name it with \`load\``,
+        'load',
+      )
     }
   }
 
@@ -49,9 +66,17 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     start: () => autoConnect && link.controls.connect(),
     /** @type {(before: Slices, after: Slices, label: string, action?: Action) => void} */
     edit(before, after, label, action) {
-      if (link.connection.edit(before, after, label, action) && checksEdits && !link.connection.closed) checkEdit(before, after, label)
+      if (
+        link.connection.edit(before, after, label, action) &&
+        checksEdits &&
+        !link.connection.closed
+      )
+        checkEdit(before, after, label)
     },
-    /** What the app gets on its store. Enhancers copy these properties, so `node` and `undo` cannot be getters. */
+    /**
+     * What the app gets on its store. Enhancers copy these properties, so `node` and `undo` cannot
+     * be getters.
+     */
     controls: {
       node: undefined,
       undo: undefined,
@@ -59,10 +84,17 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
       connect(changes = {}) {
         const old = link.connection
         // A room has no `cluster`.
-        const merged = { ...options, ...(changes.channel?.room && { cluster: undefined }), ...changes }
+        const merged = {
+          ...options,
+          ...(changes.channel?.room && { cluster: undefined }),
+          ...changes,
+        }
         const [model, rest] = split(merged)
-        const isHotReload = namesOf(model) === namesOf(old.model) && Object.keys(changes).every((name) => name === 'shared')
-        const next = old.closed || (old.node && !isHotReload) ? new Connection(model, host, false) : old
+        const isHotReload =
+          namesOf(model) === namesOf(old.model) &&
+          Object.keys(changes).every((name) => name === 'shared')
+        const next =
+          old.closed || (old.node && !isHotReload) ? new Connection(model, host, false) : old
         Object.assign(next.model, model)
         // Wrong options throw here, and the old connection stays.
         if (!next.node) next.open(conflux, rest)

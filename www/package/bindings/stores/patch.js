@@ -1,21 +1,33 @@
-// The difference between two values, in a form that also applies to a value that others have changed meanwhile.
+// The difference between two values, in a form that also applies to a value that others have
+// changed meanwhile.
 //
-// Objects merge by key, and arrays whose items have unique ids by id. Any other value is replaced whole. A patch for something
-// that no longer exists does nothing. Patches are stored in the log, so `applyPatch` must never change its results.
+// Objects merge by key, and arrays whose items have unique ids by id. Any other value is replaced
+// whole. A patch for something that no longer exists does nothing. Patches are stored in the log,
+// so `applyPatch` must never change its results.
 import { fail } from '../../common/errors.js'
 import { enter, enterShared, idOf, isEqual, isId, isLocal, pathOf, toShared } from './scope.js'
 import { isPlain, isSameKind, own } from './values.js'
 
 /** @import { Id, Scope } from './scope.js' */
 /**
- * One of three forms. `fields` changes an object. `items` and `places` change an array. Otherwise it sets `value`, or without one
- * deletes. With `expects`, which has the previous value or is empty, it fails if that value has changed.
+ * One of three forms. `fields` changes an object. `items` and `places` change an array. Otherwise
+ * it sets `value`, or without one deletes. With `expects`, which has the previous value or is
+ * empty, it fails if that value has changed.
  * @typedef {{ fields?: Record<string, Patch>, items?: [Id, Patch][], places?: Place[], value?: any, expects?: unknown[] }} Patch
  */
-/** @typedef {{ ids: Id[], after?: Id, before?: Id }} Place Consecutive items that are new or have moved, and their neighbors that have not. */
-/** @typedef {(before: unknown, after: unknown) => boolean} Guard Whether replacing a value gets `expects`. */
+/**
+ * @typedef {{ ids: Id[], after?: Id, before?: Id }} Place Consecutive items that are new or have
+ *   moved, and their neighbors that have not.
+ */
+/**
+ * @typedef {(before: unknown, after: unknown) => boolean} Guard Whether replacing a value gets
+ *   `expects`.
+ */
 
-/** An array's items by id, if each has its own. @type {(list: unknown, scope: Scope) => Map<Id, any> | undefined} */
+/**
+ * An array's items by id, if each has its own.
+ * @type {(list: unknown, scope: Scope) => Map<Id, any> | undefined}
+ */
 const byId = (list, scope) => {
   if (!Array.isArray(list)) return undefined
   const items = new Map()
@@ -23,7 +35,10 @@ const byId = (list, scope) => {
   return items.size === list.length && !items.has(undefined) ? items : undefined
 }
 
-/** Returns `undefined` if nothing shared has changed. @type {(before: any, after: any, scope: Scope, guard?: Guard) => Patch | undefined} */
+/**
+ * Returns `undefined` if nothing shared has changed.
+ * @type {(before: any, after: any, scope: Scope, guard?: Guard) => Patch | undefined}
+ */
 export const diff = (before, after, scope, guard) => {
   if (before === after) return undefined
   if (isPlain(before) && isPlain(after)) return diffObjects(before, after, scope, guard)
@@ -32,39 +47,54 @@ export const diff = (before, after, scope, guard) => {
   if (old && items) return diffLists(old, items, scope, guard)
   if (isEqual(before, after, scope)) return undefined
   const patch = replacement(after, scope)
-  return guard?.(before, after) ? { ...patch, expects: Object.values(replacement(before, scope)) } : patch
+  return guard?.(before, after)
+    ? { ...patch, expects: Object.values(replacement(before, scope)) }
+    : patch
 }
 
 /** @type {(value: unknown, scope: Scope) => Patch} */
-export const replacement = (value, scope) => (value === undefined ? {} : { value: toShared(value, scope) })
+export const replacement = (value, scope) =>
+  value === undefined ? {} : { value: toShared(value, scope) }
 
-/** @type {(before: Record<string, any>, after: Record<string, any>, scope: Scope, guard?: Guard) => Patch | undefined} */
+/**
+ * @type {(before: Record<string, any>, after: Record<string, any>, scope: Scope, guard?: Guard) => Patch | undefined}
+ */
 const diffObjects = (before, after, scope, guard) => {
   const changed = Object.keys(after).filter((key) => after[key] !== before[key])
   const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
   /** @type {Record<string, Patch> | undefined} */
   let fields
   for (const key of [...changed, ...removed]) {
-    const patch = isLocal(scope, key) ? undefined : diff(own(before, key), own(after, key), enterShared(scope, key), guard)
+    const patch = isLocal(scope, key)
+      ? undefined
+      : diff(own(before, key), own(after, key), enterShared(scope, key), guard)
     if (patch) (fields ??= {})[key] = patch
   }
   return fields && { fields }
 }
 
-/** @type {(before: Map<Id, any>, after: Map<Id, any>, scope: Scope, guard?: Guard) => Patch | undefined} */
+/**
+ * @type {(before: Map<Id, any>, after: Map<Id, any>, scope: Scope, guard?: Guard) => Patch | undefined}
+ */
 const diffLists = (before, after, scope, guard) => {
   const ids = [...after.keys()]
   /** @type {[Id, Patch][]} */
   const items = []
   for (const id of [...ids, ...[...before.keys()].filter((id) => !after.has(id))]) {
-    const patch = before.get(id) === after.get(id) ? undefined : diff(before.get(id), after.get(id), enter(scope, id), guard)
+    const patch =
+      before.get(id) === after.get(id)
+        ? undefined
+        : diff(before.get(id), after.get(id), enter(scope, id), guard)
     if (patch) items.push([id, patch])
   }
   const places = placesOf([...before.keys()], ids)
   return items.length + places.length > 0 ? { items, places } : undefined
 }
 
-/** The fewest moves and insertions that turn one order into another. @type {(before: Id[], after: Id[]) => Place[]} */
+/**
+ * The fewest moves and insertions that turn one order into another.
+ * @type {(before: Id[], after: Id[]) => Place[]}
+ */
 const placesOf = (before, after) => {
   if (after.every((id, i) => id === before[i])) return []
   const unmoved = longestCommonOrder(before, after)
@@ -82,11 +112,17 @@ const placesOf = (before, after) => {
   return place.ids.length > 0 ? [...places, place] : places
 }
 
-/** The longest increasing subsequence of the old positions, by patience sorting. @type {(before: Id[], after: Id[]) => Set<Id>} */
+/**
+ * The longest increasing subsequence of the old positions, by patience sorting.
+ * @type {(before: Id[], after: Id[]) => Set<Id>}
+ */
 const longestCommonOrder = (before, after) => {
   /** @typedef {{ id: Id, position: number, previous?: Link }} Link */
   const positions = new Map(before.map((id, position) => [id, position]))
-  /** For each length, the subsequence that ends lowest. @type {Link[]} */
+  /**
+   * For each length, the subsequence that ends lowest.
+   * @type {Link[]}
+   */
   const ends = []
   for (const id of after) {
     const position = positions.get(id)
@@ -105,10 +141,12 @@ const longestCommonOrder = (before, after) => {
 }
 
 /** @type {(scope: Scope, problem: string) => Error} */
-const conflict = (scope, problem) => fail('REDUCER_FAILED', `\`${pathOf(scope).join('.')}\` ${problem}`)
+const conflict = (scope, problem) =>
+  fail('REDUCER_FAILED', `\`${pathOf(scope).join('.')}\` ${problem}`)
 
 /**
- * Returns the patched value, which shares all unchanged parts. With `isStrict`, a patch for something that does not exist throws.
+ * Returns the patched value, which shares all unchanged parts. With `isStrict`, a patch for
+ * something that does not exist throws.
  * @type {(current: any, patch: Patch, scope: Scope, isStrict?: boolean) => any}
  */
 export const applyPatch = (current, patch, scope, isStrict) => {
@@ -116,23 +154,31 @@ export const applyPatch = (current, patch, scope, isStrict) => {
   if (patch.fields && isPlain(current)) return patchObject(current, patch.fields, scope, isStrict)
   const items = patch.items && byId(current, scope)
   if (items) return patchList(items, patch, scope, isStrict)
-  if (isStrict) throw conflict(scope, 'is not in the shared state, so this change cannot be applied')
+  if (isStrict)
+    throw conflict(scope, 'is not in the shared state, so this change cannot be applied')
   return current
 }
 
 /** @type {(current: any, patch: Patch, scope: Scope) => any} */
 const replace = (current, { value, expects }, scope) => {
   if (expects && !isEqual(current, expects[0]) && !isEqual(current, value)) {
-    throw conflict(scope, 'has a different value in the shared state than this change expects, so it is not overwritten')
+    throw conflict(
+      scope,
+      'has a different value in the shared state than this change expects, so it is not overwritten',
+    )
   }
-  // `diff` would have descended into two such values, so another page has created this one meanwhile. Both are kept.
-  const isMergeable = isSameKind(current, value) && (isPlain(value) || (byId(current, scope) && byId(value, scope)))
+  // `diff` would have descended into two such values, so another page has created this one
+  // meanwhile. Both are kept.
+  const isMergeable =
+    isSameKind(current, value) && (isPlain(value) || (byId(current, scope) && byId(value, scope)))
   if (!isMergeable) return value
   const additions = diff(isPlain(value) ? {} : [], value, scope)
   return additions ? applyPatch(current, additions, scope) : current
 }
 
-/** @type {(object: Record<string, any>, fields: Record<string, Patch>, scope: Scope, isStrict?: boolean) => any} */
+/**
+ * @type {(object: Record<string, any>, fields: Record<string, Patch>, scope: Scope, isStrict?: boolean) => any}
+ */
 const patchObject = (object, fields, scope, isStrict) => {
   const next = { ...object }
   for (const [key, patch] of Object.entries(fields)) {
@@ -151,10 +197,15 @@ const patchList = (list, { items = [], places = [] }, scope, isStrict) => {
     else if (idOf(item, scope) === id) list.set(id, item)
     else throw conflict(enter(scope, id), 'would get a different id')
   }
-  return places.length > 0 ? reorder([...list.keys()], places).flatMap((id) => (list.has(id) ? [list.get(id)] : [])) : [...list.values()]
+  return places.length > 0
+    ? reorder([...list.keys()], places).flatMap((id) => (list.has(id) ? [list.get(id)] : []))
+    : [...list.values()]
 }
 
-/** Items that were put first or last stay so. Others go beside a neighbor, or last if both are gone. @type {(ids: Id[], places: Place[]) => Id[]} */
+/**
+ * Items that were put first or last stay so. Others go beside a neighbor, or last if both are gone.
+ * @type {(ids: Id[], places: Place[]) => Id[]}
+ */
 const reorder = (ids, places) => {
   const placed = new Set(places.flatMap((place) => place.ids))
   const unmoved = ids.filter((id) => !placed.has(id))
@@ -163,31 +214,43 @@ const reorder = (ids, places) => {
     if (before === undefined) return unmoved.length
     if (after === undefined) return 0
     const previous = positions.get(after)
-    return previous === undefined ? positions.get(before) ?? unmoved.length : previous + 1
+    return previous === undefined ? (positions.get(before) ?? unmoved.length) : previous + 1
   }
   /** @type {Id[][][]} */
   const gaps = []
   for (const place of places) (gaps[gapOf(place)] ??= []).push(place.ids)
   const inGap = (/** @type {number} */ gap) => gaps[gap]?.flat() ?? []
-  return [...new Set([...unmoved.flatMap((id, gap) => [...inGap(gap), id]), ...inGap(unmoved.length)])]
+  return [
+    ...new Set([...unmoved.flatMap((id, gap) => [...inGap(gap), id]), ...inGap(unmoved.length)]),
+  ]
 }
 
-/** The path of each value that a patch sets, deletes or moves. @type {(patch: Patch, path: string[]) => string[][]} */
+/**
+ * The path of each value that a patch sets, deletes or moves.
+ * @type {(patch: Patch, path: string[]) => string[][]}
+ */
 export const changedPaths = ({ fields, items, places = [] }, path) => {
-  if (fields) return Object.entries(fields).flatMap(([key, patch]) => changedPaths(patch, [...path, key]))
+  if (fields)
+    return Object.entries(fields).flatMap(([key, patch]) => changedPaths(patch, [...path, key]))
   if (!items) return [path]
   const placed = new Set(places.flatMap(({ ids }) => ids))
-  const edited = items.flatMap(([id, patch]) => (placed.has(id) && 'value' in patch ? [] : changedPaths(patch, [...path, `${id}`])))
+  const edited = items.flatMap(([id, patch]) =>
+    placed.has(id) && 'value' in patch ? [] : changedPaths(patch, [...path, `${id}`]),
+  )
   return [...edited, ...[...placed].map((id) => [...path, `${id}`])]
 }
 
-/** Throws unless a patch from another page is well-formed and leaves local properties alone. @type {(patch: any, scope: Scope) => void} */
+/**
+ * Throws unless a patch from another page is well-formed and leaves local properties alone.
+ * @type {(patch: any, scope: Scope) => void}
+ */
 export const checkPatch = (patch, scope) => {
   /** @type {(isValid: unknown, problem?: string) => void} */
   const require = (isValid, problem = 'has a malformed change') => {
     if (!isValid) throw fail('REJECTED', `\`${pathOf(scope).join('.')}\` ${problem}`)
   }
-  const hasOnly = (/** @type {string[]} */ ...keys) => Object.keys(patch).every((key) => keys.includes(key))
+  const hasOnly = (/** @type {string[]} */ ...keys) =>
+    Object.keys(patch).every((key) => keys.includes(key))
   require(isPlain(patch))
   if ('fields' in patch) {
     require(hasOnly('fields') && isPlain(patch.fields))
@@ -204,6 +267,9 @@ export const checkPatch = (patch, scope) => {
     }
   } else {
     require(hasOnly('value', 'expects'))
-    require(isEqual(replacement(patch.value, scope).value, patch.value), 'has a value with a local property')
+    require(isEqual(
+      replacement(patch.value, scope).value,
+      patch.value,
+    ), 'has a value with a local property')
   }
 }

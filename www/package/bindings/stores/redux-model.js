@@ -1,4 +1,5 @@
-// The options of the Redux enhancer: which parts and actions are shared, and which actions load data or log out.
+// The options of the Redux enhancer: which parts and actions are shared, and which actions load
+// data or log out.
 import { fail } from '../../common/errors.js'
 import { META, nodeOptions } from './slices.js'
 import { partsOf } from './sync.js'
@@ -8,8 +9,13 @@ import { encode, isPlain, map } from './values.js'
 
 export const INIT = { type: '@@conflux/INIT' }
 
-/** Whether an action is one of Redux, its DevTools or Conflux. Redux 4 allows types that are not strings. @param {Action} action */
-export const isInternal = ({ type }) => typeof type === 'string' && /^@@(redux\/|conflux\/|INIT$)/.test(type)
+/**
+ * Whether an action is one of Redux, its DevTools or Conflux. Redux 4 allows types that are not
+ * strings.
+ * @param {Action} action
+ */
+export const isInternal = ({ type }) =>
+  typeof type === 'string' && /^@@(redux\/|conflux\/|INIT$)/.test(type)
 
 /**
  * Turns an option that names actions into a predicate.
@@ -19,30 +25,54 @@ export const isInternal = ({ type }) => typeof type === 'string' && /^@@(redux\/
  */
 export const matcher = (option, names = []) => {
   const tests = [names].flat().map((name) => {
-    if (typeof name === 'function' && name.typePrefix) return (/** @type {Action} */ { type }) => String(type).startsWith(`${name.typePrefix}/`)
+    if (typeof name === 'function' && name.typePrefix)
+      return (/** @type {Action} */ { type }) => String(type).startsWith(`${name.typePrefix}/`)
     if (typeof name === 'function' && name.type === undefined) return name
     const wanted = name?.type ?? name
-    if (['string', 'number', 'symbol'].includes(typeof wanted)) return (/** @type {Action} */ { type }) => type === wanted
-    throw fail('INVALID_OPTIONS', `Invalid options: \`${option}\` must have action types, action creators or predicates, and has ${wanted}`)
+    if (['string', 'number', 'symbol'].includes(typeof wanted))
+      return (/** @type {Action} */ { type }) => type === wanted
+    throw fail(
+      'INVALID_OPTIONS',
+      `Invalid options: \`${option}\` must have action types, action creators or predicates, and has ${wanted}`,
+    )
   })
   return (action) => tests.some((test) => test(action))
 }
 
 /** @param {unknown} value */
-const dropUnlessJson = (value) => (value === null || typeof value === 'boolean' || Number.isFinite(value) ? value : undefined)
+const dropUnlessJson = (value) =>
+  value === null || typeof value === 'boolean' || Number.isFinite(value) ? value : undefined
 /** @param {unknown} value */
 const dropFunction = (value) => (typeof value === 'function' ? encode(undefined) : value)
 
-/** Callbacks are for the page's own middleware. Libraries put requests and the like into `meta`, so there only JSON is kept. @type {Model['encode']} */
+/**
+ * Callbacks are for the page's own middleware. Libraries put requests and the like into `meta`, so
+ * there only JSON is kept.
+ * @type {Model['encode']}
+ */
 const encodeAction = ({ meta, ...rest }) => {
   const json = meta !== undefined && JSON.stringify(encode(meta, dropUnlessJson))
   return { ...encode(rest, dropFunction), ...(json && { meta: JSON.parse(json) }) }
 }
 
-/** Returns the model and the node's options. @type {(options: Record<string, any>) => [Model, Record<string, any>]} */
-export const split = ({ sync, local, shared = sync && {}, predicate, load, logout, ...options }) => {
+/**
+ * Returns the model and the node's options.
+ * @type {(options: Record<string, any>) => [Model, Record<string, any>]}
+ */
+export const split = ({
+  sync,
+  local,
+  shared = sync && {},
+  predicate,
+  load,
+  logout,
+  ...options
+}) => {
   if (!isPlain(shared) || Object.values(shared).some((reducer) => typeof reducer !== 'function')) {
-    throw fail('INVALID_OPTIONS', 'Invalid options: `shared` must be an object of reducers, or `sync` an array of paths')
+    throw fail(
+      'INVALID_OPTIONS',
+      'Invalid options: `shared` must be an object of reducers, or `sync` an array of paths',
+    )
   }
   const keys = Object.keys(shared)
   const parts = partsOf(keys, sync, local)
@@ -50,18 +80,32 @@ export const split = ({ sync, local, shared = sync && {}, predicate, load, logou
   /** @type {Model['reduce']} */
   const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
   /** @type {Model['accepts']} */
-  const accepts = (action) => (keys.some((key) => String(action.type).startsWith(`${key}/`)) || predicate?.(action)) && !isNamed(action)
+  const accepts = (action) =>
+    (keys.some((key) => String(action.type).startsWith(`${key}/`)) || predicate?.(action)) &&
+    !isNamed(action)
   /** @type {Model['missed']} */
   const missed = (state, action, encoded) => {
     const [slice] = String(action.type).split('/')
     const earlier = state[META]?.missed ?? []
-    const isMissed = Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !accepts(action)
+    const isMissed =
+      Object.hasOwn(state, slice) && !keys.includes(slice) && slice !== META && !accepts(action)
     if (isMissed && parts.some(({ path }) => path[0] === slice)) {
-      throw fail('MIGRATION_FAILED', `${action.type} needs its reducer: keep \`${slice}\` in \`shared\`, or use \`sync\` in a new room or cluster`)
+      throw fail(
+        'MIGRATION_FAILED',
+        `${action.type} needs its reducer: keep \`${slice}\` in \`shared\`, or use \`sync\` in a new room or cluster`,
+      )
     }
     return isMissed ? [...earlier, encoded] : earlier
   }
-  const model = { keys, parts, initial: reduce({}, INIT), reduce, accepts, missed, encode: encodeAction }
+  const model = {
+    keys,
+    parts,
+    initial: reduce({}, INIT),
+    reduce,
+    accepts,
+    missed,
+    encode: encodeAction,
+  }
   return [model, { ...options, allowImport: options.allowImport ?? load !== undefined }]
 }
 

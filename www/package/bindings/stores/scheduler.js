@@ -1,26 +1,44 @@
-// Decides when a store is compared with its node. It affects only when a change is shown, never whether.
+// Decides when a store is compared with its node. It affects only when a change is shown, never
+// whether.
 //
-// Reading the node's provisional state reduces the pending actions again. So while the app keeps dispatching, as in a drag, its
-// own actions cause no comparison until the newest one commits, or until commits stall.
+// Reading the node's provisional state reduces the pending actions again. So while the app keeps
+// dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
+// until commits stall.
 import { withoutState } from '../../common/listeners.js'
 
-/** How long a remote action that is not committed yet waits for its commit, which names its author, in ms. */
+/**
+ * How long a remote action that is not committed yet waits for its commit, which names its author,
+ * in ms.
+ */
 const COMMIT_DELAY = 50
 
 export class Scheduler {
   #node
   #compare
-  /** The promises of the store's own actions that are not committed yet. @type {Set<Promise<unknown>>} */
+  /**
+   * The promises of the store's own actions that are not committed yet.
+   * @type {Set<Promise<unknown>>}
+   */
   pending = new Set()
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer
-  /** Removes the `provisional` listener, which would itself read the state. @type {(() => void) | undefined} */
+  /**
+   * Removes the `provisional` listener, which would itself read the state.
+   * @type {(() => void) | undefined}
+   */
   #unwatch
-  /** The commit that subscribers are about to hear of is the store's own, and newer ones are pending. */
+  /**
+   * The commit that subscribers are about to hear of is the store's own, and newer ones are
+   * pending.
+   */
   #isSuperseded = false
   #isQueued = false
 
-  /** @param {any} node @param {() => void} compare @param {() => void} compareCommitted Called once for all commits of a turn. */
+  /**
+   * @param {any} node
+   * @param {() => void} compare
+   * @param {() => void} compareCommitted Called once for all commits of a turn.
+   */
   constructor(node, compare, compareCommitted) {
     this.#node = node
     this.#compare = compare
@@ -37,7 +55,10 @@ export class Scheduler {
     this.reset()
   }
 
-  /** Returns whether a commit is one of the store's own actions. @param {Promise<unknown>} perform */
+  /**
+   * Returns whether a commit is one of the store's own actions.
+   * @param {Promise<unknown>} perform
+   */
   commit(perform) {
     const isOwn = this.pending.delete(perform)
     this.#isSuperseded = isOwn && this.pending.size > 0
@@ -64,11 +85,15 @@ export class Scheduler {
   /** A comparison is running. The next change of the node starts the timer again. */
   reset() {
     this.cancel()
-    this.#unwatch ??= this.#node.on('provisional', withoutState(() => {
-      // This page has performed beside the store, as an undo does, and expects to see that at once.
-      const isLocal = this.#node.status().pending > this.pending.size
-      if (!this.#timer) this.#postpone(isLocal ? 0 : undefined)
-    }))
+    this.#unwatch ??= this.#node.on(
+      'provisional',
+      withoutState(() => {
+        // This page has performed beside the store, as an undo does, and expects to see that at
+        // once.
+        const isLocal = this.#node.status().pending > this.pending.size
+        if (!this.#timer) this.#postpone(isLocal ? 0 : undefined)
+      }),
+    )
   }
 
   cancel() {
@@ -76,7 +101,9 @@ export class Scheduler {
     this.#timer = undefined
   }
 
-  /** A long queue is slow to commit and costly to reduce again, so each action adds a millisecond. */
+  /**
+   * A long queue is slow to commit and costly to reduce again, so each action adds a millisecond.
+   */
   #postpone(delay = COMMIT_DELAY + this.pending.size) {
     this.cancel()
     this.#timer = setTimeout(this.#compare, delay)

@@ -4,8 +4,8 @@
 export const extension = () => /** @type {any} */ (globalThis).window?.__REDUX_DEVTOOLS_EXTENSION__
 
 /**
- * Runs a state creator, and returns its state and whether it has connected to the DevTools. Before Zustand 5.0.5, nothing else
- * shows that it has the `devtools` middleware.
+ * Runs a state creator, and returns its state and whether it has connected to the DevTools. Before
+ * Zustand 5.0.5, nothing else shows that it has the `devtools` middleware.
  * @template State
  * @param {() => State} create
  * @returns {[State, boolean]}
@@ -27,21 +27,30 @@ export const createWatchingDevtools = (create) => {
 }
 
 /**
- * `devtools` names an action after the function that has called `set`. This returns `set` inside a function that is named after
- * the caller's caller.
+ * `devtools` names an action after the function that has called `set`. This returns `set` inside a
+ * function that is named after the caller's caller.
  * @param {Function} set
  * @returns {Function}
  */
 export const namedAfterCaller = (set) => {
   const frames = new Error().stack?.split('\n').filter((line) => /^\s+at |@/.test(line)) ?? []
   const [, v8, other] = /^\s+at (?:new |async )?(.+?) \(|^([^@]+)@/.exec(frames[2] ?? '') ?? []
-  return Object.defineProperty((/** @type {unknown[]} */ ...args) => set(...args), 'name', { value: v8 ?? other ?? '' })
+  return Object.defineProperty((/** @type {unknown[]} */ ...args) => set(...args), 'name', {
+    value: v8 ?? other ?? '',
+  })
 }
 
-/** Whether `persist` has not read its storage yet. @param {any} api */
+/**
+ * Whether `persist` has not read its storage yet.
+ * @param {any} api
+ */
 export const isHydrating = (api) => api.persist?.hasHydrated() === false
 
-/** Runs `update` without letting `persist` overwrite a stored state that it has not read yet. @param {any} api @param {() => void} update */
+/**
+ * Runs `update` without letting `persist` overwrite a stored state that it has not read yet.
+ * @param {any} api
+ * @param {() => void} update
+ */
 export const sparingStorage = (api, update) => {
   const storage = isHydrating(api) && api.persist.getOptions().storage
   if (!storage) return update()

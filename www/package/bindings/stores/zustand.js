@@ -6,7 +6,13 @@ import { createLink } from './link.js'
 import { isEqual } from './scope.js'
 import { partsOf, readParts, writeParts } from './sync.js'
 import { encode, getIn, isContainer, isPlain, pick } from './values.js'
-import { createWatchingDevtools, extension, isHydrating, namedAfterCaller, sparingStorage } from './zustand-middleware.js'
+import {
+  createWatchingDevtools,
+  extension,
+  isHydrating,
+  namedAfterCaller,
+  sparingStorage,
+} from './zustand-middleware.js'
 
 export { invertSync } from './sync.js'
 
@@ -23,7 +29,8 @@ export { invertSync } from './sync.js'
 /** The action of a plain `set`. Its payload has the new values. */
 const SET = '@@conflux/set'
 
-const invalid = (/** @type {string} */ problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
+const invalid = (/** @type {string} */ problem) =>
+  fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
  * How a node reduces the actions of `keys`.
@@ -34,143 +41,243 @@ const invalid = (/** @type {string} */ problem) => fail('INVALID_OPTIONS', `Inva
 const actionsOf = (keys, operation) => ({
   reduce(state, { type, payload, expected = {} }) {
     const stale = Object.keys(expected).find((key) => !isEqual(expected[key], state[key]))
-    if (stale) throw fail('REDUCER_FAILED', `\`set\` computed \`${stale}\` before the shared state loaded: use \`sync\` or an operation, or await \`ready\``)
+    if (stale)
+      throw fail(
+        'REDUCER_FAILED',
+        `\`set\` computed \`${stale}\` before the shared state loaded: use \`sync\` or an operation, or await \`ready\``,
+      )
     const changes = type === SET ? payload : operation(type)?.(pick(state, keys), ...payload)
-    if (!changes || changes.then) throw fail('REDUCER_FAILED', `the operation \`${type}\` must exist and return the changed keys`)
+    if (!changes || changes.then)
+      throw fail(
+        'REDUCER_FAILED',
+        `the operation \`${type}\` must exist and return the changed keys`,
+      )
     const local = Object.keys(changes).find((key) => !keys.includes(key))
-    if (local && type !== SET) throw fail('REDUCER_FAILED', `the operation \`${type}\` changes \`${local}\`, which is not in \`keys\``)
+    if (local && type !== SET)
+      throw fail(
+        'REDUCER_FAILED',
+        `the operation \`${type}\` changes \`${local}\`, which is not in \`keys\``,
+      )
     return { ...changes }
   },
-  accepts: ({ type, payload }) => (type === SET ? Object.keys(payload).every((key) => keys.includes(key)) : operation(type)),
+  accepts: ({ type, payload }) =>
+    type === SET ? Object.keys(payload).every((key) => keys.includes(key)) : operation(type),
 })
 
-/** @type {(creator: Function, options: Record<string, any>) => (set: Function, get: () => Slices, api: any) => Slices} */
-export const shared = (creator, { conflux, sync, local, keys = sync && [], onRejected, ...options }) => (set, get, api) => {
-  if (!Array.isArray(keys)) throw invalid('`sync` or `keys` is required')
-  const parts = partsOf(keys, sync, local)
-  /** The reducer of each operation. @type {Map<unknown, Function>} */
-  const reducers = new Map()
-  const actions = actionsOf(keys, (name) => (typeof name === 'string' ? reducers.get(initial[name]) : undefined))
-  /** The cause of each change that this middleware makes itself. @type {WeakMap<object, Cause>} */
-  const causes = new WeakMap()
-  /** The cause of the write that is under way. @type {Cause | undefined} */
-  let cause
-  /** The cause of every `set` inside `load` or `logout`. @type {Cause | undefined} */
-  let wrapping
-  let isCreated = false
+/**
+ * @type {(creator: Function, options: Record<string, any>) => (set: Function, get: () => Slices, api: any) => Slices}
+ */
+export const shared =
+  (creator, { conflux, sync, local, keys = sync && [], onRejected, ...options }) =>
+  (set, get, api) => {
+    if (!Array.isArray(keys)) throw invalid('`sync` or `keys` is required')
+    const parts = partsOf(keys, sync, local)
+    /**
+     * The reducer of each operation.
+     * @type {Map<unknown, Function>}
+     */
+    const reducers = new Map()
+    const actions = actionsOf(keys, (name) =>
+      typeof name === 'string' ? reducers.get(initial[name]) : undefined,
+    )
+    /**
+     * The cause of each change that this middleware makes itself.
+     * @type {WeakMap<object, Cause>}
+     */
+    const causes = new WeakMap()
+    /**
+     * The cause of the write that is under way.
+     * @type {Cause | undefined}
+     */
+    let cause
+    /**
+     * The cause of every `set` inside `load` or `logout`.
+     * @type {Cause | undefined}
+     */
+    let wrapping
+    let isCreated = false
 
-  /** @type {(setState: Function) => (...args: any[]) => unknown} */
-  const watch = (setState) => (...args) => {
-    const [change, replace, name] = args
-    const label = String(name?.type ?? name ?? SET)
-    cause = causes.get(change) ?? wrapping ?? (replace && isHydrating(api) ? { kind: 'hydration' } : { kind: 'set', label, isUpdater: typeof change === 'function' })
-    try {
-      return (name === undefined && extension() ? namedAfterCaller(setState) : setState)(...args)
-    } finally {
+    /** @type {(setState: Function) => (...args: any[]) => unknown} */
+    const watch =
+      (setState) =>
+      (...args) => {
+        const [change, replace, name] = args
+        const label = String(name?.type ?? name ?? SET)
+        cause =
+          causes.get(change) ??
+          wrapping ??
+          (replace && isHydrating(api)
+            ? { kind: 'hydration' }
+            : { kind: 'set', label, isUpdater: typeof change === 'function' })
+        try {
+          return (name === undefined && extension() ? namedAfterCaller(setState) : setState)(
+            ...args,
+          )
+        } finally {
+          cause = undefined
+        }
+      }
+    /**
+     * Goes through all middleware. The DevTools show `label`.
+     * @type {(change: Slices, why: Cause, label: Action) => void}
+     */
+    const write = (change, why, label) => {
+      causes.set(change, why)
+      api.setState(change, false, label)
+    }
+
+    /** @type {(why: Cause | undefined, previous: Slices, state: Slices) => void} */
+    const share = (why, previous, state) => {
+      const { connection } = link
+      const [before, after] = [readParts(parts, previous), readParts(parts, state)]
+      const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
+      const names = changed.map(({ name }) => name)
+      const [changedKeys, changedPaths] = [
+        names.filter((name) => keys.includes(name)),
+        names.filter((name) => !keys.includes(name)),
+      ]
+      if (why?.kind === 'operation')
+        return link.edit(before, after, `${why.action?.type}`, why.action)
+      if (changed.length === 0 || why?.kind === 'ignored') return
+      if (why?.kind === 'load') return connection.load(pick(after, names))
+      // Persisted keys stay, also in the old storage, until the app has imported them.
+      if (why?.kind === 'hydration')
+        return connection.closed
+          ? undefined
+          : connection.load(pick(after, options.allowImport ? names : changedPaths), changedPaths)
+      if (why) {
+        // A value that was computed from the defaults must not overwrite data that this page has
+        // never seen.
+        const guarded = connection.hasState
+          ? []
+          : changedKeys.filter((key) => why.isUpdater || isContainer(after[key]))
+        const action = {
+          type: SET,
+          payload: pick(after, changedKeys),
+          ...(guarded.length > 0 && { expected: pick(before, guarded) }),
+        }
+        return link.edit(
+          before,
+          after,
+          why.label ?? SET,
+          changedKeys.length > 0 ? action : undefined,
+        )
+      }
+      const lost = changed.find(({ name, scope }) => !isEqual(before[name], after[name], scope))
+      if (!lost) return
+      link.warn(
+        `a middleware around \`shared\` has changed \`${lost.name}\`, which is not shared that way. Unless this is time travel, put it inside \`shared\``,
+      )
+      connection.diverge(!extension())
+    }
+    // The first subscriber, so that a change is sent before any that other subscribers make.
+    api.subscribe((/** @type {Slices} */ state, /** @type {Slices | undefined} */ previous) => {
+      const why =
+        cause ?? (isHydrating(api) ? { kind: /** @type {const} */ ('hydration') } : undefined)
       cause = undefined
-    }
-  }
-  /** Goes through all middleware. The DevTools show `label`. @type {(change: Slices, why: Cause, label: Action) => void} */
-  const write = (change, why, label) => {
-    causes.set(change, why)
-    api.setState(change, false, label)
-  }
+      if (isCreated) share(why, previous ?? initial, state)
+    })
 
-  /** @type {(why: Cause | undefined, previous: Slices, state: Slices) => void} */
-  const share = (why, previous, state) => {
-    const { connection } = link
-    const [before, after] = [readParts(parts, previous), readParts(parts, state)]
-    const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
-    const names = changed.map(({ name }) => name)
-    const [changedKeys, changedPaths] = [names.filter((name) => keys.includes(name)), names.filter((name) => !keys.includes(name))]
-    if (why?.kind === 'operation') return link.edit(before, after, `${why.action?.type}`, why.action)
-    if (changed.length === 0 || why?.kind === 'ignored') return
-    if (why?.kind === 'load') return connection.load(pick(after, names))
-    // Persisted keys stay, also in the old storage, until the app has imported them.
-    if (why?.kind === 'hydration') return connection.closed ? undefined : connection.load(pick(after, options.allowImport ? names : changedPaths), changedPaths)
-    if (why) {
-      // A value that was computed from the defaults must not overwrite data that this page has never seen.
-      const guarded = connection.hasState ? [] : changedKeys.filter((key) => why.isUpdater || isContainer(after[key]))
-      const action = { type: SET, payload: pick(after, changedKeys), ...(guarded.length > 0 && { expected: pick(before, guarded) }) }
-      return link.edit(before, after, why.label ?? SET, changedKeys.length > 0 ? action : undefined)
+    api.operation = (/** @type {Function} */ reducer) => {
+      const run = (/** @type {unknown[]} */ ...args) => {
+        // Other nodes find the reducer by this name.
+        const type = Object.keys(initial).find((key) => initial[key] === run)
+        if (!type)
+          throw fail('INVALID_ARGUMENT', 'an operation must be a top-level key of the store')
+        // `onClick={increment}` passes an event.
+        const action = {
+          type,
+          payload: args.filter(
+            (/** @type {any} */ arg) => typeof arg?.preventDefault !== 'function',
+          ),
+        }
+        write(actions.reduce(get(), action), wrapping ?? { kind: 'operation', action }, action)
+      }
+      reducers.set(run, reducer)
+      return run
     }
-    const lost = changed.find(({ name, scope }) => !isEqual(before[name], after[name], scope))
-    if (!lost) return
-    link.warn(`a middleware around \`shared\` has changed \`${lost.name}\`, which is not shared that way. Unless this is time travel, put it inside \`shared\``)
-    connection.diverge(!extension())
-  }
-  // The first subscriber, so that a change is sent before any that other subscribers make.
-  api.subscribe((/** @type {Slices} */ state, /** @type {Slices | undefined} */ previous) => {
-    const why = cause ?? (isHydrating(api) ? { kind: /** @type {const} */ ('hydration') } : undefined)
-    cause = undefined
-    if (isCreated) share(why, previous ?? initial, state)
-  })
+    /** @type {(name: string, why: Cause, run: any, prepare?: () => void) => unknown} */
+    const wrap = (name, why, run, prepare) => {
+      if (typeof run !== 'function' || run[Symbol.toStringTag] === 'AsyncFunction') {
+        throw fail(
+          'INVALID_ARGUMENT',
+          `${name}() takes a synchronous function that calls \`set\`: await what you need first`,
+        )
+      }
+      prepare?.()
+      const outside = wrapping
+      wrapping = why
+      try {
+        return run()
+      } finally {
+        wrapping = outside
+      }
+    }
+    api.load = (/** @type {unknown} */ run) => wrap('load', { kind: 'load' }, run)
+    api.logout = (/** @type {unknown} */ run) =>
+      wrap('logout', { kind: 'ignored' }, run, () => link.controls.disconnect())
 
-  api.operation = (/** @type {Function} */ reducer) => {
-    const run = (/** @type {unknown[]} */ ...args) => {
-      // Other nodes find the reducer by this name.
-      const type = Object.keys(initial).find((key) => initial[key] === run)
-      if (!type) throw fail('INVALID_ARGUMENT', 'an operation must be a top-level key of the store')
-      // `onClick={increment}` passes an event.
-      const action = { type, payload: args.filter((/** @type {any} */ arg) => typeof arg?.preventDefault !== 'function') }
-      write(actions.reduce(get(), action), wrapping ?? { kind: 'operation', action }, action)
+    api.setState = watch(api.setState)
+    const { getInitialState } = api
+    const [state, hasDevtoolsInside] = createWatchingDevtools(() => creator(watch(set), get, api))
+    // Otherwise time travel would be shared.
+    if (hasDevtoolsInside) throw invalid('put `devtools` around `shared`')
+    // `persist` returns what it has loaded, and keeps the defaults in its own `getInitialState`.
+    const initial = api.getInitialState === getInitialState ? state : api.getInitialState()
+    for (const { name, path, isSynced } of parts) {
+      const [parent, key] = [
+        isSynced ? getIn(initial, path.slice(0, -1)) : initial,
+        path[path.length - 1],
+      ]
+      const isValue =
+        parent === null ||
+        ((!isSynced || isPlain(parent)) && key in parent && typeof parent[key] !== 'function')
+      if (!isValue)
+        throw invalid(
+          `\`${isSynced ? 'sync' : 'keys'}\` has \`${name}\`, which is not a state value`,
+        )
     }
-    reducers.set(run, reducer)
-    return run
-  }
-  /** @type {(name: string, why: Cause, run: any, prepare?: () => void) => unknown} */
-  const wrap = (name, why, run, prepare) => {
-    if (typeof run !== 'function' || run[Symbol.toStringTag] === 'AsyncFunction') {
-      throw fail('INVALID_ARGUMENT', `${name}() takes a synchronous function that calls \`set\`: await what you need first`)
-    }
-    prepare?.()
-    const outside = wrapping
-    wrapping = why
-    try {
-      return run()
-    } finally {
-      wrapping = outside
-    }
-  }
-  api.load = (/** @type {unknown} */ run) => wrap('load', { kind: 'load' }, run)
-  api.logout = (/** @type {unknown} */ run) => wrap('logout', { kind: 'ignored' }, run, () => link.controls.disconnect())
 
-  api.setState = watch(api.setState)
-  const { getInitialState } = api
-  const [state, hasDevtoolsInside] = createWatchingDevtools(() => creator(watch(set), get, api))
-  // Otherwise time travel would be shared.
-  if (hasDevtoolsInside) throw invalid('put `devtools` around `shared`')
-  // `persist` returns what it has loaded, and keeps the defaults in its own `getInitialState`.
-  const initial = api.getInitialState === getInitialState ? state : api.getInitialState()
-  for (const { name, path, isSynced } of parts) {
-    const [parent, key] = [isSynced ? getIn(initial, path.slice(0, -1)) : initial, path[path.length - 1]]
-    const isValue = parent === null || ((!isSynced || isPlain(parent)) && key in parent && typeof parent[key] !== 'function')
-    if (!isValue) throw invalid(`\`${isSynced ? 'sync' : 'keys'}\` has \`${name}\`, which is not a state value`)
-  }
-
-  const update = (/** @type {Action} */ label) => {
-    const next = writeParts(parts, get(), link.connection.current())
-    sparingStorage(api, () => write(pick(next, parts.map(({ path }) => path[0])), { kind: 'ignored' }, label))
-  }
-  const link = createLink(conflux, options, (rest) => [{ keys, parts, initial: pick(initial, keys), ...actions, encode }, rest], {
-    read: () => readParts(parts, get()),
-    defaults: () => initial,
-    changed: (commits) => update({ type: '@@conflux/changed', payload: { commits } }),
-    rejected(action, error) {
-      update({ type: '@@conflux/rejected', payload: { action } })
-      onRejected?.(error, action)
-    },
-  })
-  api.conflux = link.controls
-  isCreated = true
-  link.start()
-  share({ kind: 'hydration' }, initial, state)
-  // Later, because `persist` may be around this middleware.
-  queueMicrotask(() => {
-    const persisted = api.persist && keys.find((key) => key in api.persist.getOptions().partialize(get()))
-    if (persisted && options.allowImport === undefined) {
-      link.warn(`the shared state replaces the persisted \`${persisted}\`: use importState() or set \`allowImport: false\``)
+    const update = (/** @type {Action} */ label) => {
+      const next = writeParts(parts, get(), link.connection.current())
+      sparingStorage(api, () =>
+        write(
+          pick(
+            next,
+            parts.map(({ path }) => path[0]),
+          ),
+          { kind: 'ignored' },
+          label,
+        ),
+      )
     }
-  })
-  return state
-}
+    const link = createLink(
+      conflux,
+      options,
+      (rest) => [{ keys, parts, initial: pick(initial, keys), ...actions, encode }, rest],
+      {
+        read: () => readParts(parts, get()),
+        defaults: () => initial,
+        changed: (commits) => update({ type: '@@conflux/changed', payload: { commits } }),
+        rejected(action, error) {
+          update({ type: '@@conflux/rejected', payload: { action } })
+          onRejected?.(error, action)
+        },
+      },
+    )
+    api.conflux = link.controls
+    isCreated = true
+    link.start()
+    share({ kind: 'hydration' }, initial, state)
+    // Later, because `persist` may be around this middleware.
+    queueMicrotask(() => {
+      const persisted =
+        api.persist && keys.find((key) => key in api.persist.getOptions().partialize(get()))
+      if (persisted && options.allowImport === undefined) {
+        link.warn(
+          `the shared state replaces the persisted \`${persisted}\`: use importState() or set \`allowImport: false\``,
+        )
+      }
+    })
+    return state
+  }

@@ -16,15 +16,25 @@ const srcDir = path.join(root, 'docs')
 const { description, repository } = project()
 
 const read = (/** @type {string} */ name) => readFileSync(path.join(srcDir, name), 'utf8')
-const itemOf = (/** @type {string} */ name) => ({ text: /^# (.*)/m.exec(read(name))?.[1].replace(/[`\\]/g, '') ?? name, link: `/${name.replace(/\.md$/, '')}` })
+const itemOf = (/** @type {string} */ name) => ({
+  text: /^# (.*)/m.exec(read(name))?.[1].replace(/[`\\]/g, '') ?? name,
+  link: `/${name.replace(/\.md$/, '')}`,
+})
 
-const sidebar = read('index.md').split(/^## /m).slice(1).map((section) => ({
-  text: section.split('\n')[0],
-  collapsed: false,
-  items: [...section.matchAll(/\]\((\w[\w/-]*\.md)\)/g)].map(([, name]) => itemOf(name)),
-}))
+const sidebar = read('index.md')
+  .split(/^## /m)
+  .slice(1)
+  .map((section) => ({
+    text: section.split('\n')[0],
+    collapsed: false,
+    items: [...section.matchAll(/\]\((\w[\w/-]*\.md)\)/g)].map(([, name]) => itemOf(name)),
+  }))
 const modules = readdirSync(path.join(srcDir, 'api')).filter((name) => name !== 'readme.md')
-sidebar.push({ text: 'API modules', collapsed: true, items: modules.map((name) => itemOf(`api/${name}`)) })
+sidebar.push({
+  text: 'API modules',
+  collapsed: true,
+  items: modules.map((name) => itemOf(`api/${name}`)),
+})
 
 export default defineConfig({
   title: 'Conflux',
@@ -40,18 +50,29 @@ export default defineConfig({
     languageAlias: { caddyfile: 'nginx' },
     // Braces are never attributes.
     attrs: { disable: true },
-    config: (markdown) => void markdown.use(repositoryLinks, { root, repository }).use(playgroundLinks),
+    config: (markdown) =>
+      void markdown.use(repositoryLinks, { root, repository }).use(playgroundLinks),
   },
   themeConfig: {
     logo: '/../icon.svg',
     logoLink: { link: `${BASE}../`, target: '_self' },
-    nav: SECTIONS.map(([text, folder]) => (folder === 'docs/' ? { text, link: '/', activeMatch: '/' } : { text, link: `/../${folder}`, target: '_self' })),
+    nav: SECTIONS.map(([text, folder]) =>
+      folder === 'docs/'
+        ? { text, link: '/', activeMatch: '/' }
+        : { text, link: `/../${folder}`, target: '_self' },
+    ),
     sidebar,
     search: { provider: 'local' },
-    ...(repository && { socialLinks: [{ icon: 'github', link: repository }], editLink: { pattern: `${repository}/blob/HEAD/docs/:path` } }),
+    ...(repository && {
+      socialLinks: [{ icon: 'github', link: repository }],
+      editLink: { pattern: `${repository}/blob/HEAD/docs/:path` },
+    }),
   },
   vite: {
-    plugins: [relocateScripts, /** @type {any} */ (llms({ title: 'Conflux', description, injectLLMHint: false }))],
+    plugins: [
+      relocateScripts,
+      /** @type {any} */ (llms({ title: 'Conflux', description, injectLLMHint: false })),
+    ],
     // The pages lie outside this folder, and must not get the repository's copy.
     resolve: { dedupe: ['vue'] },
     build: { chunkSizeWarningLimit: 2_000 },

@@ -15,17 +15,32 @@ export function App() {
           setText('')
         }}
       >
-        <input value={text} onChange={(event) => setText(event.target.value)} aria-label="New to-do" placeholder="What needs doing?" required />
+        <input
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          aria-label="New to-do"
+          placeholder="What needs doing?"
+          required
+        />
         <button>Add</button>
       </form>
       <ul>
         {todos.map((todo) => (
           <li key={todo.id}>
             <label>
-              <input type="checkbox" checked={todo.done} onChange={() => node.perform('setDone', [todo.id, !todo.done])} />
+              <input
+                type="checkbox"
+                checked={todo.done}
+                onChange={() => node.perform('setDone', [todo.id, !todo.done])}
+              />
               {todo.text}
             </label>
-            <button aria-label={`Remove ${todo.text}`} onClick={() => node.perform('remove', [todo.id])}>×</button>
+            <button
+              aria-label={`Remove ${todo.text}`}
+              onClick={() => node.perform('remove', [todo.id])}
+            >
+              ×
+            </button>
           </li>
         ))}
       </ul>

@@ -4,7 +4,9 @@ import { methods } from './methods'
 import { reduce } from './reducer'
 
 test('a to-do that two users add at the same time is on the list once', async () => {
-  const nodes = ['a', 'b', 'c'].map((id) => conflux({ id, clusterSize: 3, channel: { name: 'memory' }, methods, reduce }))
+  const nodes = ['a', 'b', 'c'].map((id) =>
+    conflux({ id, clusterSize: 3, channel: { name: 'memory' }, methods, reduce }),
+  )
   for (const node of nodes) onTestFinished(() => node.close())
   const [a, b, c] = nodes
 

@@ -15,7 +15,13 @@ export function App() {
   return (
     <>
       <form onSubmit={add}>
-        <input value={text()} onInput={(event) => setText(event.target.value)} aria-label="New to-do" placeholder="What needs doing?" required />
+        <input
+          value={text()}
+          onInput={(event) => setText(event.target.value)}
+          aria-label="New to-do"
+          placeholder="What needs doing?"
+          required
+        />
         <button>Add</button>
       </form>
       <ul>
@@ -23,10 +29,19 @@ export function App() {
           {(todo) => (
             <li>
               <label>
-                <input type="checkbox" checked={todo().done} onChange={() => node.perform('setDone', [todo().id, !todo().done])} />
+                <input
+                  type="checkbox"
+                  checked={todo().done}
+                  onChange={() => node.perform('setDone', [todo().id, !todo().done])}
+                />
                 {todo().text}
               </label>
-              <button aria-label={`Remove ${todo().text}`} onClick={() => node.perform('remove', [todo().id])}>×</button>
+              <button
+                aria-label={`Remove ${todo().text}`}
+                onClick={() => node.perform('remove', [todo().id])}
+              >
+                ×
+              </button>
             </li>
           )}
         </Index>
