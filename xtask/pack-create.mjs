@@ -1,8 +1,8 @@
 // `node xtask/pack-create.mjs VERSION FOLDER`: packs `create-conflux`, whose projects depend on the
 // packages of that version.
-import { execFileSync } from 'node:child_process'
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { npmPack } from './npm.mjs'
 import { links } from './project.mjs'
 
 const [version, into] = process.argv.slice(2)
@@ -15,8 +15,5 @@ writeFileSync(
   manifest,
   `${JSON.stringify({ ...JSON.parse(readFileSync(manifest, 'utf8')), version, ...links() }, null, 2)}\n`,
 )
-execFileSync('npm', ['pack', '--silent', '--pack-destination', path.resolve(into)], {
-  cwd: folder,
-  stdio: 'inherit',
-})
+console.log(npmPack(folder, into))
 rmSync(folder, { recursive: true })

@@ -1,10 +1,10 @@
 // `node xtask/pack-relay.mjs PROGRAM VERSION FOLDER`: packs the relay for npm into two tarballs.
 // One has the program for this platform. The other one has a script that runs it, and lets npm
 // choose the platform.
-import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { npmPack } from './npm.mjs'
 import { links, project } from './project.mjs'
 
 /** The platforms for which `.github/workflows/release.yml` builds the relay. */
@@ -70,12 +70,7 @@ const pack = (manifest, into, files) => {
   for (const file of [path.join(root, 'LICENSE'), ...files])
     cpSync(file, path.join(folder, path.basename(file)))
   writeFileSync(path.join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
-  // On Windows npm is a script, which only a shell starts.
-  const options = { cwd: folder, shell: process.platform === 'win32' }
-  execFileSync('npm', ['pack', '--silent', '--pack-destination', into], {
-    ...options,
-    stdio: 'inherit',
-  })
+  console.log(npmPack(folder, into))
   rmSync(folder, { recursive: true })
 }
 

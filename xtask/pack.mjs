@@ -1,6 +1,5 @@
 // `node xtask/pack.mjs FOLDER VERSION [--between-releases]`: makes an npm package of a folder that
 // has the WebAssembly bindings, and packs it into a tarball beside the folder.
-import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
@@ -10,6 +9,7 @@ import { NODE_MODULES, bundle } from './bundle.mjs'
 import { flatten } from './flatten.mjs'
 import { minifyLinkNames } from './link-names.mjs'
 import { orderFunctions } from './order-functions.mjs'
+import { npmPack } from './npm.mjs'
 import { links } from './project.mjs'
 
 const [folder, release, ...flags] = process.argv.slice(2)
@@ -104,9 +104,4 @@ const modules = `${path.resolve(folder)}-modules`
 cpSync(folder, modules, { recursive: true })
 await bundle(path.resolve(folder))
 
-const destination = path.dirname(folder)
-const tarball = execFileSync('npm', ['pack', '--silent', '--pack-destination', destination], {
-  cwd: folder,
-  encoding: 'utf8',
-})
-console.log(path.join(destination, tarball.trim()))
+console.log(npmPack(folder, path.dirname(folder)))
