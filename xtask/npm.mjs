@@ -1,6 +1,5 @@
-// On Windows npm is a batch file, which `node:child_process` can neither start nor quote for.
+import { execSync } from 'node:child_process'
 import path from 'node:path'
-import spawn from 'cross-spawn'
 
 /**
  * Packs a folder into a tarball, and returns the tarball's path.
@@ -8,11 +7,8 @@ import spawn from 'cross-spawn'
  * @param {string} destination
  */
 export const npmPack = (folder, destination) => {
-  const args = ['pack', '--silent', '--pack-destination', path.resolve(destination)]
-  const { error, status, stdout, stderr } = spawn.sync('npm', args, {
-    cwd: folder,
-    encoding: 'utf8',
-  })
-  if (status !== 0) throw error ?? new Error(`npm cannot pack ${folder}: ${stderr}`)
-  return path.resolve(destination, stdout.trim())
+  // On Windows only a shell can start npm. A path in a variable needs no quoting there.
+  const env = { ...process.env, npm_config_pack_destination: path.resolve(destination) }
+  const name = execSync('npm pack --silent', { cwd: folder, env, encoding: 'utf8' })
+  return path.resolve(destination, name.trim())
 }

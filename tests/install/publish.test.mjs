@@ -131,6 +131,7 @@ it('takes the platform packages’ scope and every repository from Cargo.toml', 
     'conflux-relay': '#!/bin/sh\necho scoped\n',
   })
   for (const file of [
+    'xtask/npm.mjs',
     'xtask/project.mjs',
     'xtask/pack-relay.mjs',
     'xtask/publish.mjs',
