@@ -65,6 +65,7 @@ struct Relay {
     rooms: Arc<Rooms>,
     leases: Leases,
     registry: Arc<Registry>,
+    changes: Arc<Changes>,
     /// Perform for programs that ask by HTTP.
     agents: Agents,
     running: api::Running,
@@ -201,7 +202,8 @@ impl Relay {
         let logs = Logs::new(storage, options.retention(), id, bus, health);
         let limits = Limits { on_demand: options.judges == Judges::Role, ..options.limits };
         let registry = Registry::new(logs, limits, metrics.clone(), stopping.clone());
-        tokio::spawn(Changes::follow(registry.clone()));
+        let changes = Changes::new(registry.clone());
+        tokio::spawn(changes.clone().follow());
         if limits.on_demand {
             tokio::spawn(services::dispatch(registry.clone()));
         }
@@ -215,6 +217,7 @@ impl Relay {
             leases: Leases::default(),
             revocations: Revocations::new(registry.clone()),
             registry,
+            changes,
             agents,
             running: api::Running::default(),
             state_turns: api::Turns::new(1),

@@ -393,8 +393,9 @@ fn in_the_other_crates_no_two_folders_import_each_other() {
 }
 
 #[test]
-fn the_files_of_the_relays_log_have_no_import_cycle() {
-    let edges = Imports::of(crate_files("relay/src/log")).edges();
+fn the_files_of_the_relays_log_and_rooms_have_no_import_cycle() {
+    let files = ["relay/src/log", "relay/src/room"].into_iter().flat_map(crate_files);
+    let edges = Imports::of(files.collect()).edges();
     assert!(edges.values().flatten().count() > 30, "the imports are found");
     let cycle = circle(&edges);
     assert!(cycle.is_empty(), "{}", cycle.join(" imports from "));

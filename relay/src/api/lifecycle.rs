@@ -10,7 +10,6 @@ use serde_json::{Value, json};
 use super::extract::Admitted;
 use crate::Relay;
 use crate::agents::Answer;
-use crate::room::Changes;
 
 pub(super) async fn delete(
     State(relay): State<Arc<Relay>>,
@@ -47,7 +46,7 @@ async fn change<T: Send + 'static>(
         call(log, &room).inspect(|_| tracing::info!(room, sub = grant.access.subject, "{event}"))
     });
     let result = changed.await.map_err(Answer::storage_failed)?;
-    Changes::apply(&relay.registry).await.map_err(Answer::storage_failed)?;
+    relay.changes.apply().await.map_err(Answer::storage_failed)?;
     Ok(result)
 }
 

@@ -13,27 +13,34 @@ use super::registry::Registry;
 
 const POLL_EVERY: Duration = Duration::from_millis(250);
 
-/// The last change that this relay has handled: the room, and the change's number.
-#[derive(Default)]
-pub(crate) struct Changes(Mutex<Option<(String, u64)>>);
+/// Applies the changes in the logs to the open rooms.
+pub(crate) struct Changes {
+    registry: Arc<Registry>,
+    /// The last change that this relay has handled: the room, and the change's number.
+    last: Mutex<Option<(String, u64)>>,
+}
 
 impl Changes {
+    pub(crate) fn new(registry: Arc<Registry>) -> Arc<Self> {
+        Arc::new(Self { registry, last: Mutex::default() })
+    }
+
     /// Runs for as long as the relay does.
-    pub(crate) async fn follow(registry: Arc<Registry>) {
+    pub(crate) async fn follow(self: Arc<Self>) {
         loop {
             sleep(POLL_EVERY).await;
-            if registry.log().is_some() {
+            if self.registry.log().is_some() {
                 // A failing storage is reported by the health check.
-                drop(Self::apply(&registry).await);
+                drop(self.apply().await);
             }
         }
     }
 
     /// Handles the changes since the last call.
-    pub(crate) async fn apply(registry: &Registry) -> Result<(), String> {
-        let mut last = registry.changes.0.lock().await;
+    pub(crate) async fn apply(&self) -> Result<(), String> {
+        let mut last = self.last.lock().await;
         let known = last.clone();
-        let read = registry.with_log(move |log| {
+        let read = self.registry.with_log(move |log| {
             let mut changes = log.changes(known.as_ref().map_or(0, |(_, number)| *number))?;
             match known {
                 Some(known) if changes.first() == Some(&known) => Ok(changes.split_off(1)),
@@ -43,7 +50,7 @@ impl Changes {
             }
         });
         for change in read.await? {
-            registry.reopen(&change.0);
+            self.registry.reopen(&change.0);
             *last = Some(change);
         }
         Ok(())

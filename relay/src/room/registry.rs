@@ -9,7 +9,6 @@ use conflux_relay::repeats;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::task::spawn_blocking;
 
-use super::changes::Changes;
 use super::dispatcher::{Dispatcher, RoomDemand};
 use super::events::Event;
 use super::logs::{Logs, Opened};
@@ -35,7 +34,6 @@ pub(crate) struct Registry {
     rooms: Mutex<HashMap<Arc<str>, Entrance>>,
     pub(crate) logs: Logs,
     pub(crate) dispatcher: Mutex<Dispatcher>,
-    pub(super) changes: Changes,
     limits: Limits,
     metrics: Arc<Metrics>,
     stopping: watch::Receiver<bool>,
@@ -50,8 +48,7 @@ impl Registry {
         stopping: watch::Receiver<bool>,
     ) -> Arc<Self> {
         let dispatcher = Mutex::new(Dispatcher::new(logs.bus.clone()));
-        let (rooms, changes) = Default::default();
-        Arc::new(Self { rooms, logs, dispatcher, changes, limits, metrics, stopping })
+        Arc::new(Self { rooms: Mutex::default(), logs, dispatcher, limits, metrics, stopping })
     }
 
     /// How many rooms are in use.
