@@ -3,7 +3,6 @@
 
 pub mod guest;
 pub mod port;
-#[cfg(unix)]
 pub mod postgres;
 pub mod redis;
 

@@ -39,6 +39,7 @@ fn programs() -> PathBuf {
 /// A command of the server, which refuses to run as root.
 fn command(name: &str) -> Command {
     let program = programs().join(name);
+    #[cfg(target_os = "linux")]
     if fs::metadata("/proc/self").is_ok_and(|own| std::os::unix::fs::MetadataExt::uid(&own) == 0) {
         let mut command = Command::new("setpriv");
         command.args(["--reuid=postgres", "--regid=postgres", "--clear-groups"]).arg(program);

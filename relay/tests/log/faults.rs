@@ -194,7 +194,7 @@ fn what_arrives_during_a_transaction_goes_into_the_next_one_together() {
 }
 
 #[test]
-fn when_the_database_has_not_waited_for_its_standby_nobody_knows_what_happened() {
+fn when_postgres_has_not_waited_for_its_standby_nobody_knows_what_happened() {
     let server = Postgres::start();
     let log = PostgresLog::connect(&server.database()).expect("a log");
     assert_eq!(log.append("r", at(0, 0), &begin(1, 1)), Ok(Outcome::Appended(at(1, 1))));

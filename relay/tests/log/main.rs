@@ -1,6 +1,18 @@
 //! The logs of rooms: what every kind of log does (`rules`, `random`), and what becomes of those in
 //! a file when the disk loses, damages or refuses something (`faults`).
-#![allow(missing_docs, dead_code, unreachable_pub)]
+//!
+//! A test that needs PostgreSQL has `postgres` in its name, so that it can be skipped.
+#![allow(missing_docs, unreachable_pub)]
+
+/// Turns functions that take a log into one test for each kind of log.
+macro_rules! test_on {
+    ($logs:tt: $($test:ident,)+) => { $(test_on!($test, $logs);)+ };
+    ($test:ident, [$($log:ident),+]) => {
+        mod $test {
+            $(#[test] fn $log() { crate::$log(super::$test) })+
+        }
+    };
+}
 
 mod archive;
 mod disk;
@@ -8,6 +20,7 @@ mod expiry;
 mod faults;
 #[path = "../common/port.rs"]
 mod port;
+#[allow(dead_code, reason = "other test programs use the rest")]
 #[path = "../common/postgres.rs"]
 mod postgres;
 mod random;
@@ -38,10 +51,15 @@ fn seeds(few: u64) -> std::ops::Range<u64> {
     0..std::env::var("CONFLUX_SEEDS").map_or(few, |all| all.parse().expect("a number"))
 }
 
-/// Runs a test with each kind of log.
-fn with_each(test: impl Fn(&dyn Log)) {
+fn memory(test: fn(&dyn Log)) {
     test(&MemoryLog::default());
+}
+
+fn sqlite(test: fn(&dyn Log)) {
     test(&disk::Disk::new().open().expect("a log"));
+}
+
+fn postgres(test: fn(&dyn Log)) {
     let server = Postgres::shared();
     test(&PostgresLog::connect(&server.database()).expect("a log"));
 }

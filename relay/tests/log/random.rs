@@ -118,7 +118,7 @@ fn two_writers_that_race_leave_the_log_that_the_model_has() {
 }
 
 #[test]
-fn two_relays_that_race_on_one_database_leave_the_log_that_the_model_has() {
+fn two_relays_that_race_on_postgres_leave_the_log_that_the_model_has() {
     let server = Postgres::shared();
     for seed in seeds(5) {
         let address = server.database();
