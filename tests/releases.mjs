@@ -1,6 +1,5 @@
-// Earlier releases, for tests that run them beside the current build. `cargo xtask compat` builds
-// them all and runs those tests; `cargo xtask test --full` builds the last one. A test whose
-// release is not built reports a skip.
+// Earlier releases, for tests that run them beside the current build. The stages `previous-release`
+// and `older-releases` of the full tests build them. Elsewhere these tests are skipped.
 import { createRequire } from 'node:module'
 import path from 'node:path'
 
@@ -9,7 +8,7 @@ const folders = (process.env.CONFLUX_RELEASES ?? '').split(path.delimiter)
 /** A release by its commit. Pass `skip` to the test that needs it. */
 export const release = (name) => {
   const folder = folders.find((folder) => path.basename(folder) === name)
-  if (!folder) return { name, skip: `needs release ${name}: run \`cargo xtask compat\`` }
+  if (!folder) return { name, skip: 'needs an earlier release' }
   const packageDir = path.join(folder, 'conflux-wasm')
   const conflux = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm')
   return {
@@ -25,4 +24,4 @@ export const release = (name) => {
 /**
  * The releases that must work beside the current build. The same list is in xtask/src/releases.rs.
  */
-export const RELEASES = ['1d45822', '65ffa68'].map(release)
+export const RELEASES = ['1d45822', '65ffa68', 'd5a1734'].map(release)

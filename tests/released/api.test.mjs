@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { it } from 'node:test'
 import { release } from '../releases.mjs'
 
-const { name, skip, source } = release('65ffa68')
+const { name, skip, source } = release('d5a1734')
 
 /**
  * Its other files test single modules, the package's layout, the relay's operation or the website.
@@ -16,8 +16,10 @@ const { name, skip, source } = release('65ffa68')
 const FILES = {
   node: [
     'api',
+    'applied',
     'backend',
     'bindings',
+    'collection',
     'effects',
     'enhancer',
     'enhancer-drag',
@@ -36,24 +38,24 @@ const FILES = {
     'redux-page',
     'replicated-store',
     'rooms',
+    'store-writes',
+    'sync',
     'text',
     'undo',
     'upgrades',
+    'yjs',
     'zustand',
   ],
-  browser: ['background', 'bindings', 'offline', 'rooms', 'stored-migrations'],
-}
-
-/** The tests that are skipped, and why. */
-const EXCEPTIONS = {
-  'a tab that is loaded again goes on with what it has done itself, whatever others have left':
-    "a page now shows and sends all of its user's stored work, not only its own tab's",
-  'a page that closes before anything has arrived leaves it to the next one, and reports no refusal':
-    "for the same reason, the `pending === 1` that it waits for lasts only until the second page's work is read",
-  'each way to share a store adds less than 4 KB to a bundle':
-    'the budget for these entries is now 10 KB',
-  'does not compare every item of a large collection, unless an action has replaced it':
-    'it counts the reads of a shortcut that judged a collection by one item; every item is compared now',
+  browser: [
+    'background',
+    'bindings',
+    'history',
+    'offline',
+    'rooms',
+    'stored-migrations',
+    'sync',
+    'users',
+  ],
 }
 
 /**
@@ -67,26 +69,10 @@ const resultsOf = (tap) => ({
   passed: Number(/^# pass (\d+)/m.exec(tap)?.[1]),
 })
 
-/**
- * Edits the release's cached file, because Node.js 20 cannot skip tests by name. Messages may
- * change, and one word of them has.
- */
-const skipExceptions = async (file) => {
-  const code = await readFile(file, 'utf8')
-  await writeFile(
-    file,
-    Object.keys(EXCEPTIONS).reduce(
-      (code, name) => code.replace(`it('${name}'`, `it.skip('${name}'`),
-      code.replace(/(?<=\/|\\\) )wants /g, 'expects '),
-    ),
-  )
-}
-
 it(`passes the API tests of ${name}`, { skip }, async (t) => {
   const files = Object.entries(FILES).flatMap(([folder, names]) =>
     names.map((file) => `tests/${folder}/${file}.test.mjs`),
   )
-  for (const file of files) await skipExceptions(path.join(source, file))
   // The package must find the same copy of React as the release's tests.
   const copy = path.join(source, 'target/npm/conflux-wasm')
   await rm(copy, { recursive: true, force: true })
@@ -104,7 +90,7 @@ it(`passes the API tests of ${name}`, { skip }, async (t) => {
   )
   const [tap] = await Promise.all([text(runner.stdout), once(runner, 'close')])
   const { failed, passed } = resultsOf(tap)
-  t.diagnostic(`${passed} passed, ${Object.keys(EXCEPTIONS).length} exceptions`)
+  t.diagnostic(`${passed} passed`)
   assert.deepEqual(failed, [], tap.match(/^ *not ok [^]*?^ *\.\.\.$/gm)?.join('\n'))
   assert.ok(passed > 300, `only ${passed} tests have run`)
 })

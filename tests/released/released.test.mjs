@@ -7,14 +7,15 @@ import path from 'node:path'
 import { it } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { postgresBin, startPostgres } from '../node/postgres.mjs'
+import { needs } from '../needs.mjs'
+import { startPostgres } from '../node/postgres.mjs'
 import { packageDir } from '../node/support.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
 const releases = (await readdir(here, { withFileTypes: true })).filter((entry) =>
   entry.isDirectory(),
 )
-assert.ok(releases.length >= 4)
+assert.ok(releases.length >= 5)
 
 /** Runs a script of this folder on the data of a release, and returns its output. */
 const check = async (script, release, more) => {
@@ -26,29 +27,45 @@ const check = async (script, release, more) => {
     ...more,
   }
   const words = Object.entries(options).map(([option, value]) => `--${option}=${value}`)
-  const env = { ...process.env, PATH: `${postgresBin()}${path.delimiter}${process.env.PATH}` }
-  return (await promisify(execFile)(process.execPath, [path.join(here, script), ...words], { env }))
-    .stdout
+  const args = [path.join(here, script), ...words]
+  const { stdout } = await promisify(execFile)(process.execPath, args).catch((error) =>
+    assert.fail(error.message + error.stdout),
+  )
+  return stdout
 }
 
 for (const { name } of releases) {
-  it(`opens what ${name} has stored`, async (t) => {
+  it(`opens what ${name} has stored`, { skip: needs('chromium') }, async (t) => {
     const output = await check('check.mjs', name)
     assert.match(output, /everything is there/)
     t.diagnostic(`${output.match(/^ok/gm).length} checks`)
   })
 
   if (!existsSync(path.join(here, name, 'postgres.sql'))) continue
-  it(`opens the PostgreSQL tables and the offline queue of ${name}`, async (t) => {
-    const postgres = await startPostgres()
-    t.after(postgres.stop)
-    assert.match(
-      await check('later-formats.mjs', name, { database: postgres.url }),
-      /^ok +postgres\.sql.*\nok +offline-queue\.json/m,
-    )
+  it(
+    `opens the PostgreSQL tables and the offline queue of ${name}`,
+    { skip: needs('chromium', 'postgres') },
+    async (t) => {
+      const postgres = await startPostgres()
+      t.after(postgres.stop)
+      assert.match(
+        await check('later-formats.mjs', name, { database: postgres.url }),
+        /^ok +postgres\.sql.*\nok +offline-queue\.json/m,
+      )
+    },
+  )
+
+  if (!existsSync(path.join(here, name, 'app-data'))) continue
+  it(
+    `opens the store actions, shared text, revocation, idempotency key and performs of ${name}`,
+    { skip: needs('chromium') },
+    async () => {
+      assert.match(await check('app-formats.mjs', name), /^ok +performs in localStorage/m)
+    },
+  )
+
+  if (!existsSync(path.join(here, name, 'document-data'))) continue
+  it(`opens the sync patches, Yjs document, collection, history and deleted room of ${name}`, async () => {
+    assert.match(await check('document-formats.mjs', name), /^ok +a deleted room/m)
   })
 }
-
-it('opens the store actions, shared text, revocation, idempotency key and outbox of 65ffa68', async () => {
-  assert.match(await check('app-formats.mjs', '65ffa68'), /^ok +performs in localStorage/m)
-})
