@@ -13,21 +13,40 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  test:
+  gate:
     runs-on: ubuntu-24.04
     # As root on Debian, the build installs the browser and the servers that the tests need.
     container:
       image: rust:bookworm
       options: --init --shm-size=1g
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
-        with:
-          # The compatibility tests build the last release from the history.
-          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 20
+          cache: npm
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup component add clippy rustfmt
+      - uses: Swatinem/rust-cache@v2
       - run: .ci/run
+
+  # The README's commands, for a user without root who installs nothing else.
+  laptop:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-15, windows-2025]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: lts/*
+          cache: npm
+      - uses: Swatinem/rust-cache@v2
+      - run: cargo xtask test
+      - name: Run cargo xtask demo and cargo xtask example
+        run: cargo xtask test tests/demo
+      - run: cargo xtask build --relay

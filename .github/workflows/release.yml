@@ -11,6 +11,9 @@ permissions:
   contents: read
 
 jobs:
+  tests:
+    uses: ./.github/workflows/full.yml
+
   relay:
     strategy:
       matrix:
@@ -60,7 +63,7 @@ jobs:
 
   publish:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [relay, packages]
+    needs: [tests, relay, packages]
     runs-on: ubuntu-24.04
     permissions:
       contents: read

@@ -1,46 +1,91 @@
-// Runs `cargo xtask demo` as somebody does who has just heard of Conflux.
+// Runs `cargo xtask demo` and `cargo xtask example` as a new user does.
+// CONFLUX_SHOTS names a folder for screenshots.
 import assert from 'node:assert/strict'
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { createInterface } from 'node:readline'
-import { describe, it } from 'node:test'
+import path from 'node:path'
+import { it } from 'node:test'
+import { launch, openPage } from '../browser/support.mjs'
+import { needsUnix } from '../needs.mjs'
 import { freePort } from '../node/support.mjs'
+import { eventually } from '../relay/support.mjs'
 
-describe('cargo xtask demo', () => {
-  for (const signal of ['SIGTERM', 'SIGHUP']) {
-    it(`serves the page first, then rooms and the lab, and ends with all that it started: ${signal}`, async (t) => {
-      const port = await freePort()
-      const demo = spawn('cargo', ['xtask', 'demo', '--no-open', '--port', String(port)], {
-        stdio: ['pipe', 'ignore', 'pipe'],
-      })
-      t.after(() => demo.kill())
-      const lines = createInterface({ input: demo.stderr })[Symbol.asyncIterator]()
-      const says = async (words) => {
-        for (let line = await lines.next(); !line.done; line = await lines.next())
-          if (line.value.includes(words)) return
-        assert.fail(`it has never said: ${words}`)
-      }
-      const get = (page) => fetch(`http://127.0.0.1:${port}/${page}`)
-      await says(`the demo is at http://localhost:${port}/`)
-      assert.match(await (await get('')).text(), /<title>Conflux/)
-      assert.equal(
-        (await get('conflux-wasm/conflux_bg.wasm')).headers.get('content-type'),
-        'application/wasm',
-      )
-      await says('the lab is ready')
-      // The relay has taken the place of the file server by now.
-      assert.match(await (await get('healthz')).text(), /^ok/)
-      assert.equal((await get('lab/')).status, 200)
-      demo.kill(signal)
-      await once(demo, 'exit')
-      // The relay says goodbye to its guests first.
-      while (
-        await get('').then(
-          () => true,
-          () => false,
-        )
-      )
-        await new Promise((resolve) => setTimeout(resolve, 50))
-    })
+/** Runs a task until the test ends. `says` waits for some words in its output. */
+const xtask = (t, args, env) => {
+  const child = spawn('cargo', ['xtask', ...args], { env: { ...process.env, ...env } })
+  const exited = once(child, 'exit')
+  let log = ''
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (text) => child.emit('log', (log += text)))
   }
+  const says = async (words) => {
+    while (!log.includes(words)) {
+      await Promise.race([once(child, 'log'), exited.then(() => assert.fail(log))])
+    }
+  }
+  const stop = (signal) => {
+    if (process.platform === 'win32') spawnSync('taskkill', ['/t', '/f', '/pid', `${child.pid}`])
+    else child.kill(signal)
+    return exited
+  }
+  t.after(() => stop('SIGTERM'))
+  return { says, stop }
+}
+
+const startDemo = async (t) => {
+  const port = await freePort()
+  const demo = xtask(t, ['demo', '--no-open', '--port', String(port)])
+  await demo.says(`the demo is at http://localhost:${port}/`)
+  return { ...demo, url: `http://127.0.0.1:${port}/` }
+}
+
+const openTwoTabs = async (t, url) => {
+  const browser = await launch()
+  t.after(() => browser.close())
+  const context = await browser.newContext()
+  return [await openPage(context, url), await openPage(context, url)]
+}
+
+it('the demo serves two tabs that share a drawing', async (t) => {
+  const { url, says } = await startDemo(t)
+  await says('the lab is ready')
+  const [first, second] = await openTwoTabs(t, url)
+  await first.waitForSelector('#empty h1:has-text("Draw something.")')
+  const board = await first.locator('#board').boundingBox()
+  await first.mouse.move(board.x + 100, board.y + 100)
+  await first.mouse.down()
+  await first.mouse.move(board.x + 300, board.y + 200, { steps: 5 })
+  await first.mouse.up()
+  await second.waitForFunction('window.node?.getState().strokes.keys.length === 1')
+  const { CONFLUX_SHOTS } = process.env
+  if (CONFLUX_SHOTS) await second.screenshot({ path: path.join(CONFLUX_SHOTS, 'second-tab.png') })
+})
+
+for (const signal of ['SIGTERM', 'SIGHUP']) {
+  const title = `the demo serves its page, then rooms and the lab, and stops them on ${signal}`
+  it(title, { skip: needsUnix }, async (t) => {
+    const { url, says, stop } = await startDemo(t)
+    const get = (page) => fetch(url + page)
+    assert.match(await (await get('')).text(), /<title>Conflux/)
+    const wasm = await get('conflux-wasm/conflux_bg.wasm')
+    assert.equal(wasm.headers.get('content-type'), 'application/wasm')
+    await wasm.arrayBuffer()
+    await says('the lab is ready')
+    // The relay has replaced the file server by now.
+    assert.match(await (await get('healthz')).text(), /^ok/)
+    assert.equal((await get('lab/')).status, 200)
+    await stop(signal)
+    // The relay closes its connections first.
+    await eventually(async () => !(await get('').catch(() => false)))
+  })
+}
+
+it('an example is installed and served', async (t) => {
+  const port = await freePort()
+  await xtask(t, ['example', 'tutorial'], { PORT: port }).says(`http://localhost:${port}/`)
+  const [first, second] = await openTwoTabs(t, `http://127.0.0.1:${port}/`)
+  await first.waitForFunction("document.querySelector('form').onsubmit !== null")
+  await first.fill('input', 'milk')
+  await first.keyboard.press('Enter')
+  await second.waitForSelector('li:has-text("milk")')
 })

@@ -2,9 +2,10 @@
 // more seeds.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
+import { needs } from '../needs.mjs'
 import { NO_FULL_DISK, canMount, runSeed } from './launch.mjs'
 
-const skip = process.platform !== 'linux' && 'the clock is faked with LD_PRELOAD'
+const skip = needs('postgres', 'redis', 'faketime', 'sqlite3', 'openssl')
 
 describe(
   'whatever an operator does, nothing acknowledged is lost or doubled and everyone reconnects',

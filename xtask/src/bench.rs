@@ -8,7 +8,7 @@ use anyhow::{Context as _, Result, ensure};
 use crate::build::{self, Build};
 use crate::options::Bench;
 use crate::tools::{self, cargo, command, output, run, step};
-use crate::{lab, releases, test, website};
+use crate::{lab, programs, releases, test, website};
 
 /// Runs the benchmarks.
 pub(crate) fn bench(options: &Bench) -> Result<()> {
@@ -16,15 +16,13 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     let existing = output(command("node", ["tests/bench/run.mjs", "--names"]))?;
     check_names(&options.contests, &existing)?;
     tools::ensure_node()?;
-    let chromium = tools::ensure_chromium()?;
+    programs::require(&["chromium"])?;
     let folder = tools::target().join("bench");
     let competitors = competitors(&folder)?;
     let mut contests = command("node", ["tests/bench/run.mjs"]);
     contests.env("CONFLUX_BUILDS", other_builds(options)?);
     if needs(options, "services") || needs(options, "wakeups") {
-        tools::ensure_postgres()?;
-        tools::ensure_redis()?;
-        tools::ensure_operator_tools()?;
+        programs::require(&["postgres", "redis", "openssl"])?;
     }
     if ["editor", "history", "relay", "rooms", "services", "wakeups"]
         .iter()
@@ -40,13 +38,15 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     };
     if needs(options, "website") {
         website::build(&package, &lab::build()?)?;
-        contests.env("CONFLUX_WEBSITE", website::folder());
     }
     step("measuring: the machine should have nothing else to do");
     contests.args(options.quick.then_some("--quick"));
     contests.args(options.write.then_some("--write")).args(&options.contests);
-    test::tell(&mut contests, &package, &chromium);
-    contests.env("CONFLUX_RELAY", tools::target().join("release/conflux-relay"));
+    contests
+        .envs(test::variables())
+        .env("CONFLUX_PACKAGE", package)
+        .env_remove("CHROMIUM_HEADLESS");
+    contests.env("CONFLUX_RELAY", tools::program("release", "conflux-relay"));
     contests.env("CONFLUX_BENCH", folder).env("CONFLUX_COMPETITORS", competitors);
     run(contests)
 }
@@ -92,7 +92,7 @@ fn competitors(folder: &Path) -> Result<PathBuf> {
             fs::copy(from.join(name), folder.join(name))?;
         }
         fs::copy(&wanted, &installed)?;
-        let mut npm = command("npm", ["ci", "--silent", "--ignore-scripts"]);
+        let mut npm = tools::npm(["ci", "--silent", "--ignore-scripts"]);
         npm.current_dir(folder);
         let installed = run(npm);
         if installed.is_err() {

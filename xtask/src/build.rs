@@ -9,7 +9,7 @@ use anyhow::{Context as _, Result};
 
 use crate::files;
 use crate::process::Process;
-use crate::tools::{self, cargo, command, native, run, step};
+use crate::tools::{self, cargo, command, run, step};
 
 /// How the core is compiled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,23 +28,31 @@ const FAST: [&str; 2] = [
     "profile.page.package.conflux-wasm.codegen-units=16",
 ];
 
+/// Where the package is built. Its tarball is beside it.
+pub(crate) fn folder() -> PathBuf {
+    tools::target().join("npm").join("conflux-wasm")
+}
+
 /// Builds and packs the package. Returns its folder.
 pub(crate) fn package(build: Build) -> Result<PathBuf> {
-    package_as(build, &["--between-releases"])
+    package_in(folder(), build)
+}
+
+/// The same in another folder, whose parent is emptied first.
+pub(crate) fn package_in(package: PathBuf, build: Build) -> Result<PathBuf> {
+    package_as(package, build, &["--between-releases"])
 }
 
 /// The same under the number of a release.
 pub(crate) fn release() -> Result<PathBuf> {
-    package_as(Build::Small, &[])
+    package_as(folder(), Build::Small, &[])
 }
 
-fn package_as(build: Build, options: &[&str]) -> Result<PathBuf> {
+fn package_as(package: PathBuf, build: Build, options: &[&str]) -> Result<PathBuf> {
     tools::ensure_node()?;
     let bindings = bindings(build, &["web", "nodejs"])?;
     step("packing");
-    let npm = tools::target().join("npm");
-    let package = npm.join("conflux-wasm");
-    files::remove(&npm)?;
+    files::remove(package.parent().context("it lies in a folder")?)?;
     for folder in ["web", "nodejs"] {
         files::copy(&bindings.join(folder), &package)?;
     }
@@ -112,7 +120,7 @@ fn bindings(build: Build, kinds: &[&str]) -> Result<PathBuf> {
 /// Compiles a crate for WebAssembly with this `cargo rustc`, and meanwhile the program that writes its
 /// bindings. Returns the module.
 pub(crate) fn compile_module(mut compile: Command, name: &str, profile: &str) -> Result<PathBuf> {
-    let bindgen = Process::start(native(&["build", "--quiet", "--bin", "conflux-bindgen"]))?;
+    let bindgen = Process::start(tools::build_program("conflux-bindgen"))?;
     tools::ensure_target(tools::WASM)?;
     compile.args(["--package", name, "--lib", "--crate-type", "cdylib"]);
     compile.args(["--target", tools::WASM, "--profile", profile]);
@@ -124,9 +132,8 @@ pub(crate) fn compile_module(mut compile: Command, name: &str, profile: &str) ->
 
 /// Writes the scripts that load a module, with the module beside them.
 pub(crate) fn bindgen(module: &Path, name: &str, kind: &str, folder: &Path) -> Result<()> {
-    let program = tools::target().join("debug").join("conflux-bindgen").display().to_string();
-    let mut bindgen = command(&program, [&module.display().to_string(), name, kind]);
-    bindgen.arg(folder);
+    let mut bindgen = command(tools::program("debug", "conflux-bindgen"), [module]);
+    bindgen.args([name, kind]).arg(folder);
     run(bindgen)
 }
 
@@ -137,7 +144,7 @@ fn shrink(module: &Path) -> Result<()> {
     let passes = ["--flatten", "--rereloop", "-Oz", "-Oz", "--strip-target-features"];
     let without = ["inlining-optimizing", "local-cse", "coalesce-locals"]
         .map(|it| format!("--skip-pass={it}"));
-    let mut optimize = command(&tools::npm_tool("wasm-opt"), passes);
+    let mut optimize = tools::node_tool("binaryen/bin/wasm-opt", passes);
     optimize.args(without).args(["--low-memory-unused", "--coalesce-locals-learning"]);
     optimize.arg(module).arg("-o").arg(module);
     run(optimize)

@@ -39,7 +39,7 @@ pub(crate) fn coverage() -> Result<()> {
     let lines = text.lines().filter(|line| line.trim_start().starts_with("Running"));
     let binaries: Vec<String> = lines.filter_map(binary).collect();
     let data = target.join("merged.profdata");
-    let mut merge = command(&tool("llvm-profdata")?.display().to_string(), ["merge", "--sparse"]);
+    let mut merge = command(tool("llvm-profdata")?, ["merge", "--sparse"]);
     merge.arg(&profiles).arg("-o").arg(&data);
     run(merge)?;
     let modules = [
@@ -54,7 +54,7 @@ pub(crate) fn coverage() -> Result<()> {
         "src/sorted.rs",
     ];
     let cov = |what: &str| -> Result<std::process::Command> {
-        let mut cov = command(&tool("llvm-cov")?.display().to_string(), [what]);
+        let mut cov = command(tool("llvm-cov")?, [what]);
         cov.arg(format!("--instr-profile={}", data.display())).arg(&binaries[0]);
         for binary in &binaries[1..] {
             cov.args(["--object", binary]);

@@ -1,7 +1,7 @@
 //! Serves the demo. Its page comes first, as soon as the core is built. The relay and the lab take
 //! minutes the first time, and are built while somebody plays.
 
-use std::env::{self, consts::EXE_SUFFIX};
+use std::env::{self, consts::OS};
 use std::io::{BufRead as _, BufReader, stdin};
 use std::net::{IpAddr, Ipv4Addr, UdpSocket};
 use std::path::{Path, PathBuf};
@@ -15,7 +15,7 @@ use anyhow::{Context as _, Result, bail, ensure};
 use crate::options::Demo;
 use crate::process::Process;
 use crate::site::{self, Parts, State};
-use crate::tools::{self, cargo, command, run, step};
+use crate::tools::{self, command, run, step};
 use crate::{build, files, lab};
 
 /// How long to wait for a relay that was built before: Cargo only looks whether it is up to date.
@@ -26,7 +26,7 @@ fn relay() -> PathBuf {
     if let Some(path) = env::var_os("CONFLUX_RELAY") {
         return path.into();
     }
-    tools::target().join("debug").join(format!("conflux-relay{EXE_SUFFIX}"))
+    tools::program("debug", "conflux-relay")
 }
 
 /// Serves the demo until it is interrupted.
@@ -78,7 +78,7 @@ enum Event {
 fn build_the_rest(site: PathBuf, events: Sender<Event>) {
     let rooms = |site: &Path| {
         if env::var_os("CONFLUX_RELAY").is_none() {
-            run(cargo(["build", "--quiet", "-p", "conflux-relay"]))?;
+            run(tools::build_program("conflux-relay"))?;
         }
         tools::ensure_node()?;
         site::qr(site)
@@ -117,8 +117,7 @@ impl Running<'_> {
     }
 
     fn relay(&self) -> Command {
-        let program = relay().display().to_string();
-        let mut relay = command(&program, ["--host", &self.host.to_string()]);
+        let mut relay = command(relay(), ["--host", &self.host.to_string()]);
         relay.args(["--port", &self.options.port.to_string(), "--static-dir"]).arg(&self.site);
         relay.args(["--history", "30", "--data"]).arg(tools::target().join("demo-data"));
         relay
@@ -154,7 +153,11 @@ impl Running<'_> {
             );
         }
         if !self.options.no_open {
-            let opener = if cfg!(target_os = "macos") { "open" } else { "xdg-open" };
+            let opener = match OS {
+                "macos" => "open",
+                "windows" => "explorer",
+                _ => "xdg-open",
+            };
             // On a machine without a desktop this fails, and the address is printed in any case.
             let _ = command(opener, [url]).stderr(Stdio::null()).spawn();
         }

@@ -6,7 +6,7 @@ use anyhow::{Result, bail};
 
 use crate::build::{self, Build};
 use crate::files;
-use crate::tools::{self, cargo, command, run, step};
+use crate::tools::{self, run, step};
 
 /// Builds the package, installs it in a copy of an example, and runs the copy until interrupted.
 pub(crate) fn example(name: &str) -> Result<()> {
@@ -21,16 +21,21 @@ pub(crate) fn example(name: &str) -> Result<()> {
         names.sort();
         bail!("there is no example `{name}`: there are {}", names.join(", "));
     }
-    let package = build::package(Build::Quick)?;
-    run(cargo(["build", "-p", "conflux-relay"]))?;
+    // Not in target/npm, whose optimized package may be in use.
+    let package = build::package_in(
+        tools::target().join("example-package").join("conflux-wasm"),
+        Build::Quick,
+    )?;
+    step("building the relay");
+    run(tools::build_program("conflux-relay"))?;
     let folder = tools::target().join("examples").join(name);
     files::copy(&from, &folder)?;
     step("installing what the example needs");
-    let mut install = command("npm", ["install", "--silent", "--no-audit", "--no-fund"]);
+    let mut install = tools::npm(["install", "--silent", "--no-audit", "--no-fund"]);
     install.arg(build::tarball(&package)?).current_dir(&folder);
     run(install)?;
     step("npm start");
-    let mut start = command("npm", ["start"]);
-    start.current_dir(&folder).env("CONFLUX_RELAY", tools::target().join("debug/conflux-relay"));
+    let mut start = tools::npm(["start"]);
+    start.current_dir(&folder).env("CONFLUX_RELAY", tools::program("debug", "conflux-relay"));
     run(start)
 }

@@ -33,12 +33,3 @@ pub(crate) fn remove(folder: &Path) -> Result<()> {
         _ => Ok(()),
     }
 }
-
-/// Makes a link to a folder.
-pub(crate) fn link(to: &Path, at: &Path) -> Result<()> {
-    #[cfg(unix)]
-    std::os::unix::fs::symlink(to, at)?;
-    #[cfg(windows)]
-    std::os::windows::fs::symlink_dir(to, at)?;
-    Ok(())
-}

@@ -7,9 +7,11 @@ mod demo;
 mod example;
 mod files;
 mod lab;
+mod lint;
 mod options;
 mod packaging;
 mod process;
+mod programs;
 mod release;
 mod releases;
 mod sims;
@@ -17,7 +19,6 @@ mod site;
 mod test;
 mod tools;
 mod traces;
-mod types;
 mod website;
 
 use std::process::ExitCode;
@@ -40,28 +41,24 @@ fn main() -> ExitCode {
 fn run(command: Command) -> Result<()> {
     std::env::set_current_dir(tools::root())?;
     match command {
-        Command::Build { quick: true } => build::package(Build::Quick).map(|_| ()),
-        Command::Build { quick: false } => build::package(Build::Small).map(|_| ()),
+        Command::Build { quick, relay } => {
+            let build = if quick { Build::Quick } else { Build::Small };
+            if relay { release::for_this_machine(build) } else { build::package(build).map(|_| ()) }
+        }
         Command::Demo(options) => demo::demo(&options),
         Command::Lab => lab::build().map(|_| ()),
         Command::Site => website::website(),
         Command::Example { name } => example::example(&name),
-        Command::Test { engines, full } => test::test(engines, full),
-        Command::Compat => test::compat(),
-        Command::Lint => test::lint(),
-        Command::Reference => types::reference(),
-        Command::Packaging => {
-            packaging::install()?.finish()?;
-            let built = test::Built::new(Build::Small)?;
-            packaging::prepare(&built.package)?;
-            test::node_tests(&["packaging"], &built)
-        }
+        Command::Test(options) => test::test(&options),
+        Command::Format => lint::format(),
+        Command::Lint => lint::lint(),
+        Command::Reference => website::reference(),
         Command::Release { relay } => release::release(relay),
         Command::Sim { options } => sims::sim(&options),
         Command::Model { large } => sims::model(large),
         Command::Mutants { only, js } => test::mutants(only.as_deref(), js),
         Command::Coverage => coverage::coverage(),
         Command::Bench(options) => bench::bench(&options),
-        Command::Ci => test::ci(),
+        Command::Ci => lint::ci(),
     }
 }

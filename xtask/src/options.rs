@@ -6,16 +6,15 @@ use bpaf::{OptionParser, Parser, any, construct, long, positional, pure};
 
 /// What to do.
 pub(crate) enum Command {
-    Build { quick: bool },
+    Build { quick: bool, relay: bool },
     Demo(Demo),
     Lab,
     Site,
     Example { name: String },
-    Test { engines: Engines, full: bool },
-    Compat,
+    Test(Test),
+    Format,
     Lint,
     Reference,
-    Packaging,
     Release { relay: bool },
     Sim { options: Vec<String> },
     Model { large: bool },
@@ -41,27 +40,27 @@ pub(crate) struct Bench {
     pub(crate) contests: Vec<String>,
 }
 
-/// The browsers in which to test.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Engines {
-    /// What every check runs.
-    #[default]
-    Chromium,
-    /// Also Firefox and WebKit, and windows under Xvfb.
-    All,
+/// What to test.
+pub(crate) struct Test {
+    pub(crate) full: bool,
+    pub(crate) strict: bool,
+    /// Parts of the paths of test files, or with `full` the names of stages.
+    pub(crate) names: Vec<String>,
 }
 
-impl std::str::FromStr for Engines {
-    type Err = &'static str;
-
-    fn from_str(name: &str) -> Result<Self, Self::Err> {
-        match name {
-            "chromium" => Ok(Self::Chromium),
-            "all" => Ok(Self::All),
-            _ => Err("there are `chromium` and `all`"),
-        }
-    }
-}
+/// The stages of the full tests.
+pub(crate) const STAGES: [&str; 10] = [
+    "optimized",
+    "previous-release",
+    "older-releases",
+    "bundlers",
+    "site",
+    "operators",
+    "seeds",
+    "chromium",
+    "firefox",
+    "webkit",
+];
 
 /// Reads the command line. Ends the program if it asks for help, or for what does not exist.
 pub(crate) fn read() -> Command {
@@ -73,7 +72,8 @@ fn parser() -> OptionParser<Command> {
         command("build", "Build the npm package into target/npm, as a folder and a tarball", {
             let quick = long("quick").help("Neither small nor fast, but soon: for trying a change");
             let quick = quick.switch();
-            construct!(Command::Build { quick })
+            let relay = long("relay").help("Also the relay for this platform").switch();
+            construct!(Command::Build { quick, relay })
         });
     let demo = command("demo", "Serve the demo, and open it in a browser", {
         let port = long("port").help("The port to listen on").argument("PORT");
@@ -91,22 +91,14 @@ fn parser() -> OptionParser<Command> {
         let name = positional("NAME").help("The name of its folder");
         construct!(Command::Example { name })
     });
-    let test = command("test", "Run all tests: native, Node.js, and real tabs", {
-        let engines =
-            long("engines").help("`chromium`, or `all`: also Firefox, WebKit, hidden tabs");
-        let engines = engines.argument("NAME").fallback(Engines::default());
-        let full = long("full").help("Test the build that ships, also in bundlers, as CI does");
-        let full = full.switch();
-        construct!(Command::Test { engines, full })
-    });
-    let compat = "Build the earlier releases from git, and run the tests that need them";
-    let compat = command("compat", compat, pure(()).map(|()| Command::Compat));
+    let test = command("test", "Run the tests: native, Node.js, and real tabs", test());
+    let compat = stage_alias("compat", &["previous-release", "older-releases"]);
+    let packaging = stage_alias("packaging", &["bundlers"]);
+    let format = command("format", "Run rustfmt and Prettier", pure(()).map(|()| Command::Format));
     let lint = "Check the formatting, and run Clippy, ESLint and tsc";
     let lint = command("lint", lint, pure(()).map(|()| Command::Lint));
     let reference = "Write the API reference, docs/api, from the types' doc comments";
     let reference = command("reference", reference, pure(()).map(|()| Command::Reference));
-    let packaging = "Try the packed package in the tools of other people: bundlers, frameworks";
-    let packaging = command("packaging", packaging, pure(()).map(|()| Command::Packaging));
     let release = command("release", "Make all that is published, in target/release-files", {
         let relay = long("relay").help("Only the relay for this platform").switch();
         construct!(Command::Release { relay })
@@ -140,14 +132,36 @@ fn parser() -> OptionParser<Command> {
         let contests = positional("NAME").help("The contests to run; by default all").many();
         construct!(Bench { quick, write, package, against, contests }).map(Command::Bench)
     });
-    let ci = "Check everything: what must pass before a change lands";
+    let ci = "Run the linters and the tests: what must pass before a change lands";
     let ci = command("ci", ci, pure(()).map(|()| Command::Ci));
     construct!([
-        demo, build, test, compat, lint, ci, example, lab, site, packaging, release, reference,
-        sim, model, mutants, coverage, bench
+        demo, build, test, compat, format, lint, ci, example, lab, site, packaging, release,
+        reference, sim, model, mutants, coverage, bench
     ])
     .to_options()
     .descr("Builds, tests, measures and serves Conflux")
+}
+
+fn test() -> impl Parser<Command> {
+    let stages = format!("The full run, or its stages by NAME: {}", STAGES.join(", "));
+    let full = long("full").help(stages.as_str()).switch();
+    // `--engines all` is an older spelling of `--full`.
+    let engines = long("engines").argument::<String>("NAME");
+    let engines =
+        engines.guard(|it| it == "all" || it == "chromium", "there are `chromium` and `all`");
+    let all_engines = engines.map(|name| name == "all").fallback(false).hide();
+    let full = construct!(full, all_engines).map(|(full, all_engines)| full || all_engines);
+    let strict = long("strict").help("Fail if a program is missing, instead of skipping its tests");
+    let strict = strict.switch();
+    let names = positional("NAME").help("Only the test files with this in their path").many();
+    construct!(Test { full, strict, names }).map(Command::Test)
+}
+
+/// An older spelling of `test --full STAGE`.
+fn stage_alias(name: &'static str, stages: &'static [&str]) -> impl Parser<Command> {
+    let names = pure(stages.iter().map(ToString::to_string).collect());
+    let test = names.map(|names| Command::Test(Test { full: true, strict: false, names }));
+    command(name, "Run stages of the full tests", test).hide()
 }
 
 fn command(
@@ -174,8 +188,18 @@ mod tests {
             assert!((demo.port, demo.lan, demo.no_open) == (81, true, false));
         }
         assert!(matches!(read("demo"), Ok(Command::Demo(Demo { port: 8080, .. }))));
-        let Ok(Command::Test { engines, .. }) = read("test --engines=all") else { panic!() };
-        assert_eq!(engines, Engines::All);
+    }
+
+    #[test]
+    fn older_spellings_select_the_full_run() {
+        for (line, stages) in
+            [("test --engines=all", ""), ("packaging", "bundlers"), ("test --full site", "site")]
+        {
+            let Ok(Command::Test(Test { full: true, names, .. })) = read(line) else {
+                panic!("{line}")
+            };
+            assert_eq!(names.join(" "), stages);
+        }
     }
 
     #[test]

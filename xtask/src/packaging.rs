@@ -5,7 +5,6 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 
-use crate::process::Process;
 use crate::tools::{self, command, run};
 use crate::{build, files};
 
@@ -14,21 +13,24 @@ pub(crate) fn folder() -> PathBuf {
     tools::target().join("packaging")
 }
 
-/// Begins to install the tools. These are 600 MB, and pnpm keeps a copy of them for the next time.
-pub(crate) fn install() -> Result<Process> {
+/// Installs the tools. These are 600 MB, and pnpm keeps a copy of them for the next time.
+fn install() -> Result<()> {
+    tools::step("installing bundlers and frameworks");
     let (from, folder) = (tools::root().join("tests/packaging"), folder());
     fs::create_dir_all(&folder)?;
     for name in ["package.json", "pnpm-lock.yaml"] {
         fs::copy(from.join(name), folder.join(name))?;
     }
-    let mut install = command("npx", ["--yes", "pnpm@10", "install", "--frozen-lockfile"]);
+    let mut install =
+        tools::npm(["exec", "--yes", "--", "pnpm@10", "install", "--frozen-lockfile"]);
     install.args(["--silent", "--config.node-linker=hoisted"]).current_dir(folder);
-    Process::start(install)
+    run(install)
 }
 
 /// Puts the packed package, and programs that use it, beside the tools: bundlers, frameworks and package
 /// checkers.
 pub(crate) fn prepare(package: &Path) -> Result<()> {
+    install()?;
     let (from, folder) = (tools::root().join("tests/packaging"), folder());
     // Keep what is installed, and delete what earlier runs have written.
     for entry in fs::read_dir(&folder)? {

@@ -1,9 +1,6 @@
 //! Programs that this one starts, and that must not outlive it: Ctrl-C, SIGTERM and a closed terminal
 //! end them, too, with all that they have started.
 
-use std::fs::File;
-use std::io;
-use std::path::PathBuf;
 use std::process::{Child, Command};
 
 use anyhow::{Context as _, Result, ensure};
@@ -12,8 +9,6 @@ use anyhow::{Context as _, Result, ensure};
 pub(crate) struct Process {
     child: Child,
     name: String,
-    /// Where its output is, if that is not printed at once.
-    output: Option<PathBuf>,
 }
 
 impl Process {
@@ -22,17 +17,7 @@ impl Process {
         let name = describe(&command);
         let child = groups::start(&mut command);
         let child = child.with_context(|| format!("`{name}` cannot be started"))?;
-        Ok(Self { child, name, output: None })
-    }
-
-    /// The same, but its output goes to this file, and is printed at its end: whole, though others print
-    /// meanwhile.
-    pub(crate) fn start_aside(mut command: Command, output: PathBuf) -> Result<Self> {
-        let file = File::create(&output)?;
-        command.stdout(file.try_clone()?).stderr(file);
-        let mut process = Self::start(command)?;
-        process.output = Some(output);
-        Ok(process)
+        Ok(Self { child, name })
     }
 
     /// The running program itself, for its output.
@@ -43,9 +28,6 @@ impl Process {
     /// Waits until the program has ended by itself. Fails if the program has failed.
     pub(crate) fn finish(mut self) -> Result<()> {
         let status = self.child.wait()?;
-        if let Some(output) = &self.output {
-            io::copy(&mut File::open(output)?, &mut io::stdout())?;
-        }
         ensure!(status.success(), "`{}` failed ({status})", self.name);
         Ok(())
     }

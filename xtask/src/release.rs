@@ -3,11 +3,13 @@
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use anyhow::Result;
 
-use crate::tools::{self, cargo, command, run, step};
-use crate::{build, files, test};
+use crate::build::{self, Build};
+use crate::tools::{self, cargo, command, output, run, step};
+use crate::{files, programs, test};
 
 /// Makes the npm packages and the crates, or only the relay's packages for this platform.
 pub(crate) fn release(only_relay: bool) -> Result<()> {
@@ -15,10 +17,7 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
     files::remove(&folder)?;
     fs::create_dir_all(&folder)?;
     tools::check_node()?;
-    let program = relay()?;
-    let mut pack = command("node", ["xtask/pack-relay.mjs"]);
-    pack.arg(program).arg(env!("CARGO_PKG_VERSION")).arg(&folder);
-    run(pack)?;
+    pack_relay(&relay()?, &folder)?;
     if !only_relay {
         let tarball = build::tarball(&build::release()?)?;
         fs::copy(&tarball, folder.join(tarball.file_name().unwrap_or_default()))?;
@@ -26,28 +25,56 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
         create.arg(&folder);
         run(create)?;
         crates(&folder)?;
+        programs::require(&["chromium"])?;
         step("installing them");
         let mut tests = command("node", ["--test", "--test-concurrency=1"]);
-        tests.args(test::files_in(&["install"])?);
-        tests.env("CONFLUX_RELEASE", &folder).env("CHROMIUM", tools::ensure_chromium()?);
+        tests.args(test::scripts_in(Path::new("tests/install"))?);
+        tests.env("CONFLUX_RELEASE", &folder).envs(programs::variables());
         run(tests)?;
     }
     step(&format!("the packages are in {}", folder.display()));
     Ok(())
 }
 
+/// Builds the package, and the relay with this system's own C library, for `npm install`.
+pub(crate) fn for_this_machine(build: Build) -> Result<()> {
+    let package = build::tarball(&build::package(build)?)?;
+    step("building the relay");
+    let (compile, profile) = match build {
+        Build::Small => (optimized_relay(), "release"),
+        Build::Quick | Build::Tested => (tools::build_program("conflux-relay"), "debug"),
+    };
+    run(compile)?;
+    let mut tarballs =
+        pack_relay(&tools::program(profile, "conflux-relay"), &package.with_file_name("relay"))?;
+    tarballs.insert(0, package.display().to_string());
+    step("to install both, run this in your project");
+    println!("npm install \"{}\"", tarballs.join("\" \""));
+    Ok(())
+}
+
+/// Packs the relay for npm into a folder. Returns the paths of the tarballs.
+fn pack_relay(program: &Path, folder: &Path) -> Result<Vec<String>> {
+    let mut pack = command("node", ["xtask/pack-relay.mjs"]);
+    pack.arg(program).arg(env!("CARGO_PKG_VERSION")).arg(folder);
+    Ok(output(pack)?.lines().map(String::from).collect())
+}
+
+fn optimized_relay() -> Command {
+    cargo(["build", "--release", "-p", "conflux-relay", "--config", "profile.release.strip=true"])
+}
+
 /// Builds the relay as users get it. Returns the program.
 fn relay() -> Result<PathBuf> {
     step("building the relay");
-    let mut build = cargo(["build", "--release", "-p", "conflux-relay"]);
-    build.args(["--config", "profile.release.strip=true"]);
+    let mut build = optimized_relay();
     let mut folder = tools::target();
     if OS == "linux" {
         // With its C library inside, it runs on every Linux, however old.
         let target = format!("{ARCH}-unknown-linux-musl");
         tools::ensure_target(&target)?;
         // SQLite is written in C.
-        tools::ensure_musl()?;
+        programs::require(&["musl-gcc"])?;
         build.env(format!("CC_{}", target.replace('-', "_")), "musl-gcc");
         build.args(["--target", &target]);
         folder.push(target);

@@ -12,11 +12,11 @@ use anyhow::{Context as _, Result};
 use crate::files;
 use crate::tools::{self, cargo, command, native, output, run, step};
 
-/// The release that CI tests against, and that a whole benchmark run compares with.
-pub(crate) const LAST: &str = "65ffa68";
+/// The previous release, which a whole benchmark run compares with.
+pub(crate) const LAST: &str = "d5a1734";
 
-/// Every release that a test needs (`tests/releases.mjs`).
-pub(crate) const TESTED: [&str; 2] = ["1d45822", LAST];
+/// The other releases that tests need (`tests/releases.mjs`).
+pub(crate) const OLDER: [&str; 2] = ["1d45822", "65ffa68"];
 
 /// Builds a revision unless it is cached. Returns its folder, whose name is the short commit id.
 pub(crate) fn build(revision: &str) -> Result<PathBuf> {

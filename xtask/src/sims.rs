@@ -39,7 +39,7 @@ pub(crate) fn model(large: bool) -> Result<()> {
 
 /// The simulator of the package: the built files, WebAssembly and JavaScript, in pages of a browser
 /// that is made up.
-pub(crate) fn package(package: &Path, options: &[&str]) -> Command {
+fn package(package: &Path, options: &[&str]) -> Command {
     let mut simulator = command("node", ["tests/package-sim/run.mjs"]);
     simulator.args(options).env("CONFLUX_PACKAGE", package);
     simulator

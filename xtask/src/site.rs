@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 
 use crate::files;
-use crate::tools::{self, command, npm_tool, run};
+use crate::tools::{self, npm, run};
 
 /// Where the demo is served from.
 pub(crate) fn folder() -> PathBuf {
@@ -32,7 +32,7 @@ pub(crate) fn page(site: &Path) -> Result<()> {
 
 /// Adds the script that draws QR codes, with the npm package that it needs.
 pub(crate) fn qr(site: &Path) -> Result<()> {
-    let mut bundle = command(&npm_tool("esbuild"), ["www/demo/qr.js", "--bundle", "--format=esm"]);
+    let mut bundle = npm(["exec", "--", "esbuild", "www/demo/qr.js", "--bundle", "--format=esm"]);
     bundle.args(["--minify", "--log-level=warning", "--allow-overwrite"]);
     bundle.arg(format!("--outfile={}", site.join("qr.js").display()));
     run(bundle)

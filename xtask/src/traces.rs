@@ -29,7 +29,7 @@ pub(crate) fn compare(options: &[&str]) -> Result<()> {
     build(&["--target", WASI])?;
     let native = tools::target().join("sim").join(format!("{NAME}{EXE_SUFFIX}"));
     let wasm = tools::target().join(WASI).join("sim").join(format!("{NAME}.wasm"));
-    let mut native = command(&native.display().to_string(), ["--trace"]);
+    let mut native = command(native, ["--trace"]);
     let mut node = command("node", ["tests/wasi/same-trace.mjs"]);
     node.arg(wasm).arg("--trace");
     native.args(options);

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use anyhow::Result;
 
 use crate::build::{self, Build};
-use crate::lab;
 use crate::tools::{self, command, run, step};
+use crate::{files, lab};
 
 /// Where the website is built.
 pub(crate) fn folder() -> PathBuf {
@@ -29,6 +29,16 @@ pub(crate) fn build(package: &Path, lab: &Path) -> Result<()> {
     let mut build = command("node", ["www/site/build.mjs"]);
     build.arg(folder()).arg(package).arg(lab);
     run(build)
+}
+
+/// Writes the API reference, `docs/api`, from the doc comments of the package's types.
+pub(crate) fn reference() -> Result<()> {
+    tools::ensure_node()?;
+    files::remove(Path::new("docs/api"))?;
+    run(tools::node_tool(
+        "typedoc/bin/typedoc",
+        ["--options", "xtask/typedoc.json", "--out", "docs/api"],
+    ))
 }
 
 /// Installs the docs tool and the editor. They have their own lock file, so that the demo and the

@@ -8,8 +8,9 @@ mod tabs;
 use conflux_sim::parallel::quiet_panics;
 use conflux_sim::plan::{Plan, Report, Simulator};
 
-/// This many seeds: a quarter with older clients, the rest with current ones.
-fn seeds(count: usize) -> impl Iterator<Item = u64> {
+/// `few` seeds, or `$CONFLUX_SEEDS`: a quarter with older clients, the rest with current ones.
+fn seeds(few: usize) -> impl Iterator<Item = u64> {
+    let count = std::env::var("CONFLUX_SEEDS").map_or(few, |all| all.parse().expect("a number"));
     (1..).take(count / 4).chain(Plan::CURRENT_CLIENTS..).take(count)
 }
 

@@ -1,0 +1,181 @@
+//! Which tests are in the gate, and in each stage of the full run. A new file is in the gate
+//! unless a list here says otherwise.
+
+use std::env;
+
+use anyhow::{Result, bail, ensure};
+
+use super::catalog::Test;
+use crate::options::STAGES;
+use crate::releases;
+
+// These run only in the full run.
+const RELEASES: &[&str] = &["released/api.", "browser/mixed-releases.", "node/room-releases."];
+pub(super) const BUNDLERS: &[&str] =
+    &["tests/packaging/", "engines/angular.", "engines/sveltekit."];
+const SITE: &[&str] = &["tests/site/", "tests/demo/"];
+const OPERATORS: &[&str] = &["tests/operations/"];
+const INJECTED_BUGS: &[&str] =
+    &["sim/tests/mistakes.", "/package-sim.test.", "package-sim/saving."];
+const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
+
+// The full run repeats these with more seeds, more rounds or another browser.
+const SEEDS: [(&str, &str); 5] = [
+    ("tests/core/", "1000"),
+    ("sim/tests/sim/", "2000"),
+    ("package-sim/seeds.", "300"),
+    ("-random.", "50"),
+    ("node/yjs.", "50"),
+];
+const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
+const IN_ALL_ENGINES: &[&str] =
+    &["browser/elastic.", "browser/fields.", "browser/user.", "browser/cdn.", "site/playground."];
+const IN_FIREFOX: &[&str] =
+    &["browser/lab.", "browser/restrictions.", "packaging/board.", "site/site."];
+
+/// These start first, so that no long file runs alone at the end.
+const LONGEST: &[&str] = &["released/", "engines/chromium.", "browser/elastic.", "mistakes."];
+
+/// Tests that share one set-up.
+#[derive(Default)]
+pub(super) struct Stage {
+    pub(super) name: &'static str,
+    pub(super) tests: Vec<Test>,
+    /// The earlier releases to build.
+    pub(super) releases: &'static [&'static str],
+}
+
+impl Stage {
+    fn new(name: &'static str, all: &[Test], includes: impl Fn(&Test) -> bool) -> Self {
+        let mut tests: Vec<_> = all.iter().filter(|test| includes(test)).cloned().collect();
+        tests.sort_by_key(|test| !test.matches(LONGEST));
+        Self { name, tests, ..Self::default() }
+    }
+
+    /// Sets a variable for the files with this part in their path, unless the user has set it.
+    fn with(mut self, part: &str, variable: &'static str, value: &'static str) -> Self {
+        if env::var_os(variable).is_none() {
+            let matching = self.tests.iter_mut().filter(|test| test.matches(&[part]));
+            matching.for_each(|test| test.variables.push((variable, value)));
+        }
+        self
+    }
+
+    fn in_engine(mut self, engine: &'static str) -> Self {
+        self.tests.iter_mut().for_each(|test| test.engine = Some(engine));
+        self
+    }
+}
+
+fn is_in_gate(test: &Test) -> bool {
+    !test.matches(&[RELEASES, BUNDLERS, SITE, OPERATORS, INJECTED_BUGS, WINDOWED].concat())
+}
+
+/// What every change must pass.
+pub(super) fn gate(all: &[Test]) -> Stage {
+    Stage::new("gate", all, is_in_gate)
+}
+
+/// The files whose path contains one of these names.
+pub(super) fn matching(all: &[Test], names: &[String]) -> Result<Stage> {
+    let names: Vec<_> = names.iter().map(|name| name.replace('\\', "/")).collect();
+    let names: Vec<_> = names.iter().map(|name| name.trim_start_matches("./")).collect();
+    for name in &names {
+        ensure!(
+            all.iter().any(|test| test.matches(&[name])),
+            "no test file has `{name}` in its path: try `node/api`, or `--full STAGE` for a stage"
+        );
+    }
+    let mut stage = Stage::new("files", all, |test| test.matches(&names));
+    // Building a release takes minutes, which a search for a whole folder should not cause.
+    if stage.tests.iter().all(|test| test.matches(RELEASES)) {
+        stage.releases = &[releases::LAST];
+    }
+    Ok(match env::var("CONFLUX_ENGINE").as_deref() {
+        Ok("firefox") => stage.in_engine("firefox"),
+        Ok("webkit") => stage.in_engine("webkit"),
+        _ => stage,
+    })
+}
+
+/// The stages of the full run with these names, or all of them.
+pub(super) fn full(all: &[Test], names: &[String]) -> Result<Vec<Stage>> {
+    if names.is_empty() {
+        return STAGES.iter().map(|name| named(all, name)).collect();
+    }
+    names.iter().map(|name| named(all, name)).collect()
+}
+
+fn named(all: &[Test], name: &str) -> Result<Stage> {
+    let Some(name) = STAGES.into_iter().find(|known| *known == name) else {
+        bail!("there is no stage `{name}`: there are {}", STAGES.join(", "));
+    };
+    let files = |lists: &[&[&str]]| Stage::new(name, all, |test| test.matches(&lists.concat()));
+    let beside = |releases| Stage { releases, ..Stage::new(name, all, Test::uses_releases) };
+    let browser = |lists| files(lists).in_engine(name).with("", "CONFLUX_ROUNDS", "20");
+    Ok(match name {
+        "optimized" => Stage::new(name, all, |test| is_in_gate(test) && !test.is_native()),
+        "previous-release" => beside(&[releases::LAST]),
+        "older-releases" => beside(&releases::OLDER),
+        "bundlers" => files(&[BUNDLERS]),
+        "site" => files(&[SITE]),
+        "operators" => files(&[OPERATORS]),
+        "seeds" => {
+            let stage = files(&[INJECTED_BUGS, &[".rs"], &SEEDS.map(|(part, _)| part)]);
+            SEEDS
+                .iter()
+                .fold(stage, |stage, (part, count)| stage.with(part, "CONFLUX_SEEDS", count))
+        }
+        "chromium" => browser(&[WINDOWED, IN_CHROMIUM]),
+        "firefox" => browser(&[IN_ALL_ENGINES, IN_FIREFOX]),
+        "webkit" => browser(&[IN_ALL_ENGINES]),
+        _ => unreachable!("every name has a stage"),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::catalog;
+    use super::*;
+
+    #[test]
+    fn the_full_run_has_every_test_file() {
+        let all = catalog::all().expect("the tests");
+        let stages = full(&all, &[]).expect("the stages");
+        for Test { path, .. } in &all {
+            let mut tests = stages.iter().flat_map(|stage| &stage.tests);
+            assert!(tests.any(|test| test.path == *path), "no stage runs {path}");
+        }
+    }
+
+    #[test]
+    fn every_listed_file_exists() {
+        let all = catalog::all().expect("the tests");
+        let once = [RELEASES, BUNDLERS, SITE, OPERATORS, INJECTED_BUGS, WINDOWED];
+        let repeated =
+            [&SEEDS.map(|(part, _)| part), IN_CHROMIUM, IN_ALL_ENGINES, IN_FIREFOX, LONGEST];
+        for part in once.concat().into_iter().chain(repeated.concat()) {
+            assert!(all.iter().any(|test| test.matches(&[part])), "no file matches {part}");
+        }
+    }
+
+    #[test]
+    fn github_runs_every_stage() {
+        let workflow = include_str!("../../../.github/workflows/full.yml");
+        for name in STAGES {
+            assert!(workflow.contains(&format!("- {name}\n")), "full.yml lacks {name}");
+        }
+    }
+
+    #[test]
+    fn a_name_selects_files_by_path_and_a_wrong_one_is_an_error() {
+        let all = catalog::all().expect("the tests");
+        for name in ["node/api", r".\tests\node\api.test.mjs"] {
+            let stage = matching(&all, &[name.into()]).expect("a file");
+            let paths: Vec<_> = stage.tests.iter().map(|test| &test.path).collect();
+            assert_eq!(paths, ["tests/node/api.test.mjs"]);
+        }
+        assert!(matching(&all, &["node/api".into(), "nothing".into()]).is_err());
+        assert!(full(&all, &["nothing".into()]).is_err());
+    }
+}
