@@ -66,8 +66,8 @@ const make = (tag, properties = {}, ...children) => {
 
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => typeof value === 'object' && value !== null
-const write = (/** @type {unknown} */ value) =>
-  value === undefined ? 'nothing' : JSON.stringify(value)
+/** @param {unknown} value */
+const write = (value) => (value === undefined ? 'nothing' : JSON.stringify(value))
 
 /**
  * What differs between two states, as paths with the values before and after.
@@ -213,8 +213,11 @@ const define = () => {
       document.removeEventListener('keydown', this.#onKey, true)
     }
 
-    /** On macOS, Alt changes `key`, so this compares `code`. */
-    #onKey = (/** @type {KeyboardEvent} */ event) => {
+    /**
+     * On macOS, Alt changes `key`, so this compares `code`.
+     * @param {KeyboardEvent} event
+     */
+    #onKey = (event) => {
       if (
         !event.altKey ||
         !event.shiftKey ||
@@ -225,7 +228,8 @@ const define = () => {
       this.#show(Boolean(this.hidden))
     }
 
-    #show(/** @type {boolean} */ isOpen) {
+    /** @param {boolean} isOpen */
+    #show(isOpen) {
       this.hidden = !isOpen
       this.togglePopover?.(isOpen)
     }
@@ -265,7 +269,8 @@ const define = () => {
       })
     }
 
-    #draw(/** @type {AnyNode} */ node) {
+    /** @param {AnyNode} node */
+    #draw(node) {
       const status = node.status()
       const { phase, connected, reason, pending, isolated, paused } = status
       const isWell = phase === 'member' && connected && !paused
@@ -289,7 +294,11 @@ const define = () => {
         this.#log.append(make('li', { textContent: 'No actions yet.' }))
     }
 
-    #members(/** @type {AnyNode} */ node, /** @type {ReturnType<AnyNode['status']>} */ status) {
+    /**
+     * @param {AnyNode} node
+     * @param {ReturnType<AnyNode['status']>} status
+     */
+    #members(node, status) {
       const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
       // A room has no members: who says something about itself is known.
       const ids =
@@ -315,10 +324,11 @@ const define = () => {
       })
     }
 
-    #entry(
-      /** @type {Entry} */ { commit, before, after },
-      /** @type {Map<string, unknown>} */ names,
-    ) {
+    /**
+     * @param {Entry} entry
+     * @param {Map<string, unknown>} names
+     */
+    #entry({ commit, before, after }, names) {
       const { index, term, action, performer, isOwn } = commit
       const { type, ...rest } = isObject(action) ? action : { type: undefined }
       // What an action is called comes first, as in Redux.

@@ -12,8 +12,12 @@ import { checkFunction, describe, invalid } from '../common/options.js'
 const SHORTEST_PAUSE = 1000
 const LONGEST_PAUSE = 60_000
 
-/** Resolves after so many ms, or when the signal is aborted. */
-const wait = (/** @type {number} */ ms, /** @type {AbortSignal} */ signal) =>
+/**
+ * Resolves after so many ms, or when the signal is aborted.
+ * @param {number} ms
+ * @param {AbortSignal} signal
+ */
+const wait = (ms, signal) =>
   /** @type {Promise<void>} */ (
     new Promise((resolve) => {
       const timer = setTimeout(resolve, ms)
@@ -44,22 +48,23 @@ export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
   const ended = new AbortController()
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer
-  const dueOf = (/** @type {Item} */ item) => Number(due(item)) || 0
-  const isDue = (/** @type {Item} */ item) => dueOf(item) <= node.now()
-  const next = (/** @type {Item[]} */ items) =>
-    items.reduce((first, item) => Math.min(first, dueOf(item)), Infinity)
-  const isThere = (/** @type {Item} */ { id }) =>
-    [...outbox(node.getState())].some((item) => item.id === id)
+  /** @param {Item} item */
+  const dueOf = (item) => Number(due(item)) || 0
+  /** @param {Item} item */
+  const isDue = (item) => dueOf(item) <= node.now()
+  /** @param {Item[]} items */
+  const next = (items) => items.reduce((first, item) => Math.min(first, dueOf(item)), Infinity)
+  /** @param {Item} item */
+  const isThere = ({ id }) => [...outbox(node.getState())].some((item) => item.id === id)
 
   /**
    * Repeats something until it succeeds, or nobody needs it here any more. Returns whether it has
    * succeeded.
+   * @param {Item} item
+   * @param {AbortSignal} signal
+   * @param {() => unknown} attempt
    */
-  const insist = async (
-    /** @type {Item} */ item,
-    /** @type {AbortSignal} */ signal,
-    /** @type {() => unknown} */ attempt,
-  ) => {
+  const insist = async (item, signal, attempt) => {
     for (
       let pause = SHORTEST_PAUSE;
       !signal.aborted && isThere(item);
@@ -84,7 +89,8 @@ export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
     }
     return false
   }
-  const carryOut = async (/** @type {Item} */ item) => {
+  /** @param {Item} item */
+  const carryOut = async (item) => {
     const controller = new AbortController()
     running.set(item.id, controller)
     const isDone = await insist(item, controller.signal, () => run(item, controller.signal))

@@ -34,10 +34,11 @@ const attachShared = (io, server) => {
   // Long polling goes to the server that was attached last, so pass the application's requests on.
   if (mayHaveSocketIo) {
     const handleRequest = engine.handleRequest.bind(engine)
-    engine.handleRequest = (
-      /** @type {IncomingMessage} */ request,
-      /** @type {ServerResponse} */ response,
-    ) => {
+    /**
+     * @param {IncomingMessage} request
+     * @param {ServerResponse} response
+     */
+    engine.handleRequest = (request, response) => {
       if (isMarked(request) || requestListeners.length === 0) handleRequest(request, response)
       else for (const listener of requestListeners) listener.call(server, request, response)
     }

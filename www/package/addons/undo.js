@@ -56,12 +56,18 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
    */
   let waiting
 
-  /** Whether undoing this may change anything. */
-  const counts = (/** @type {Entry} */ { inverse, pending, isReplaced }) =>
-    Boolean(inverse || (pending && !isReplaced))
-  const lastOf = (/** @type {Step[]} */ list) => list.findLast((step) => [...step].some(counts))
-  const remove = (/** @type {Step[]} */ list, /** @type {Step} */ step) =>
-    list.includes(step) && list.splice(list.indexOf(step), 1)
+  /**
+   * Whether undoing this may change anything.
+   * @param {Entry} entry
+   */
+  const counts = ({ inverse, pending, isReplaced }) => Boolean(inverse || (pending && !isReplaced))
+  /** @param {Step[]} list */
+  const lastOf = (list) => list.findLast((step) => [...step].some(counts))
+  /**
+   * @param {Step[]} list
+   * @param {Step} step
+   */
+  const remove = (list, step) => list.includes(step) && list.splice(list.indexOf(step), 1)
 
   const notify = () => {
     const now = { canUndo: Boolean(lastOf(done)), canRedo: Boolean(lastOf(undone)) }
@@ -113,7 +119,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   const record = (step, name, args, options, redos) => {
     /** @type {Entry} */
     const entry = { optimistic: options.optimistic, redos }
-    const onPredict = (/** @type {Prediction} */ prediction) => {
+    /** @param {Prediction} prediction */
+    const onPredict = (prediction) => {
       // A method without a local effect may still have one on the judge.
       if (prediction.action !== undefined) entry.prediction = prediction
       const replaced = prediction.replaces && entries.get(prediction.replaces)
@@ -123,7 +130,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     step.add(entry)
     const promise = node.perform(name, args, { ...options, onPredict })
     entries.set(promise, entry)
-    const finish = (/** @type {unknown} */ action) => {
+    /** @param {unknown} action */
+    const finish = (action) => {
       try {
         // An action that arrives in a snapshot has no `commit` event.
         if (action !== undefined && entry.prediction) commit(entry, action, entry.prediction.before)
@@ -257,7 +265,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     undo: () => reverseLast(done, undone),
     redo: () => reverseLast(undone, done),
     status: () => status,
-    subscribe(/** @type {() => void} */ callback) {
+    /** @param {() => void} callback */
+    subscribe(callback) {
       subscribers.add(callback)
       return () => {
         subscribers.delete(callback)

@@ -3,8 +3,11 @@ import { fail } from '../common/errors.js'
 
 /** @import { Callback, Context } from './context.js' */
 
-/** The error of a node whose core has crashed; `cause` is what was thrown. */
-export const crashed = (/** @type {any} */ cause) => {
+/**
+ * The error of a node whose core has crashed; `cause` is what was thrown.
+ * @param {any} cause
+ */
+export const crashed = (cause) => {
   const message = `the core has crashed (${cause?.message ?? cause}), and all nodes here with it: reload the page, or restart the process. Stored data is kept, and other nodes continue`
   return Object.assign(fail('CRASHED', message), { cause })
 }

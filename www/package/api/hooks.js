@@ -7,9 +7,11 @@ import { retire } from './shutdown.js'
 
 /** @import { Callback, Context } from './context.js' */
 
-/** An event's `action` field, which snapshots lack. */
-const parsed = (/** @type {string | undefined} */ json) =>
-  json !== undefined && { action: JSON.parse(json) }
+/**
+ * An event's `action` field, which snapshots lack.
+ * @param {string | undefined} json
+ */
+const parsed = (json) => json !== undefined && { action: JSON.parse(json) }
 
 /**
  * The core holds no borrow while it calls a hook, so hooks may call the node again.
@@ -47,7 +49,8 @@ export const createHooks = (context) => {
     diverged: (index, action, code, message) =>
       emit(context, 'divergence', { index, code, message, ...parsed(action) }),
     committed: () => notifySubscribers(context),
-    presence: (/** @type {Parameters<Context['people']['hear']>} */ ...what) => {
+    /** @param {Parameters<Context['people']['hear']>} what */
+    presence: (...what) => {
       const news = context.people.hear(...what)
       if (news) emit(context, 'presence', news)
     },
@@ -91,8 +94,8 @@ export const createHooks = (context) => {
     ask: (...what) => context.tabs.ask(...what),
     write: (...batch) => context.tabs.write(...batch),
     record: (...record) => context.files.write(...record),
-    keep: (/** @type {[number, number, boolean, Uint8Array]} */ ...record) =>
-      context.journals?.write(...record),
+    /** @param {[number, number, boolean, Uint8Array]} record */
+    keep: (...record) => context.journals?.write(...record),
     wake: (ms) => context.page?.wake(ms),
     turn: (due, late) => {
       const turn = () => {

@@ -32,7 +32,8 @@ export class Presence {
    * @param {(json: string) => void} say
    */
   handle(say) {
-    const set = (/** @type {unknown} */ value) => {
+    /** @param {unknown} value */
+    const set = (value) => {
       const json = value === undefined || value === null ? '' : toJson(value, 'the presence')
       if (json.length > MAX_PRESENCE) {
         throw fail('TOO_LARGE', 'the presence is too large: store large values in the state')
@@ -41,7 +42,8 @@ export class Presence {
     }
     return {
       set,
-      update: (/** @type {any} */ changes) => {
+      /** @param {any} changes */
+      update: (changes) => {
         if (describe(changes) !== 'an object') throw badArgument('update', 'an object', changes)
         const own = /** @type {any} */ (this.#people.get('')?.value)
         set({ ...(describe(own) === 'an object' && own), ...changes })

@@ -20,8 +20,9 @@ export const createSaver = (pieces) => {
     /**
      * Returns the next piece as UTF-8, and nothing after the last one. Every call until then must
      * pass the same state.
+     * @param {unknown} state
      */
-    next(/** @type {unknown} */ state) {
+    next(state) {
       rest ??= pieces(state)
       advance()
       const [piece, failed] = [ready.shift(), failure]

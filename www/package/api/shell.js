@@ -17,7 +17,8 @@ import { start } from './startup.js'
  */
 export const createConflux = (load, platform) => {
   const handles = new Map()
-  return function conflux(/** @type {unknown} */ options) {
+  /** @param {unknown} options */
+  return function conflux(options) {
     const context = new Context(load, platform, handles)
     context.node = new Conflux(context)
     start(context, options)
@@ -288,8 +289,8 @@ class Conflux {
       return Promise.all([removed, this.close()?.then(() => files.remove())]).then(() => {})
     this.#context.destroying = true
     const [ticket, destroyed] = this.#context.tickets.add()
-    const settle = (/** @type {Error | null} */ error) =>
-      this.#context.tickets.settle(ticket, error)
+    /** @param {Error | null} error */
+    const settle = (error) => this.#context.tickets.settle(ticket, error)
     this.#context.tabs.destroyed.then(() => settle(null), settle)
     this.#context.core.destroy(ticket)
     // A node that has crashed has ended already.

@@ -7,8 +7,9 @@ import { crashed } from './guard.js'
 
 /**
  * Disconnects a channel, if this is one, and makes the object's functions do nothing from now on.
+ * @param {any} object
  */
-export const mute = (/** @type {any} */ object) => {
+export const mute = (object) => {
   try {
     object.disconnect?.()
   } catch {
@@ -31,8 +32,8 @@ export const stop = (context, error, status) => {
     // Resolve only when the folder is released: the caller may then open the same folder again.
     context.closed?.(released)
   }
-  const refuse = (/** @type {number} */ ticket) =>
-    queueMicrotask(() => context.tickets.settle(ticket, error))
+  /** @param {number} ticket */
+  const refuse = (ticket) => queueMicrotask(() => context.tickets.settle(ticket, error))
   context.core = {
     state: () => context.state,
     provisional: () => context.provisional,

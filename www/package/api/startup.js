@@ -261,7 +261,8 @@ const storageOpener = (context, checked, own) => {
  */
 const openJournals = (context, options) => {
   const { node, tickets, channel } = context
-  const refuse = (/** @type {any} */ refusal) => emitRefused(context, refusal)
+  /** @param {any} refusal */
+  const refuse = (refusal) => emitRefused(context, refusal)
   const host = {
     core: () => context.core,
     node,

@@ -91,13 +91,19 @@ export class Tickets {
     this.#joined.set(ticket, [series, earlier])
   }
 
-  /** Whether something waits with this ticket. */
-  waits(/** @type {number | undefined} */ ticket) {
+  /**
+   * Whether something waits with this ticket.
+   * @param {number | undefined} ticket
+   */
+  waits(ticket) {
     return ticket !== undefined && this.#waiting.has(ticket)
   }
 
-  /** The promise of a ticket; `undefined` if it has a callback. */
-  promise(/** @type {number} */ ticket) {
+  /**
+   * The promise of a ticket; `undefined` if it has a callback.
+   * @param {number} ticket
+   */
+  promise(ticket) {
     return this.#promises.get(ticket)
   }
 
@@ -136,8 +142,11 @@ export class Tickets {
     for (const ticket of this.#settled.splice(0)) this.#promises.delete(ticket)
   }
 
-  /** Nothing else will come: all that wait fail. */
-  failAll(/** @type {Error} */ error) {
+  /**
+   * Nothing else will come: all that wait fail.
+   * @param {Error} error
+   */
+  failAll(error) {
     for (const ticket of [...this.#waiting.keys()]) this.settle(ticket, error)
   }
 }

@@ -89,7 +89,8 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
   for (const name of ['send', 'broadcast']) {
     const pass = channel[name].bind(channel)
-    channel[name] = (/** @type {any[]} */ ...frame) => context.delay.pass(() => pass(...frame))
+    /** @param {any[]} frame */
+    channel[name] = (...frame) => context.delay.pass(() => pass(...frame))
   }
   const { connect, disconnect } = channel
   // Twice is possible: when the node is refused, and when it closes or crashes.
@@ -97,7 +98,11 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
     channel.disconnect = disconnect
     mute(channel)
   }
-  channel.connect = (/** @type {string} */ id, /** @type {string} */ room) => {
+  /**
+   * @param {string} id
+   * @param {string} room
+   */
+  channel.connect = (id, room) => {
     try {
       // While it connects there is no core yet, and once the node has ended what arrives is
       // ignored.

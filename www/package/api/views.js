@@ -13,8 +13,8 @@ const MAX_VALUES = 10_000
 const MAX_BURST_VALUES = 500_000
 const BURST_PAUSE = 10
 
-const shallowCopy = (/** @type {object} */ value) =>
-  Array.isArray(value) ? [...value] : { ...value }
+/** @param {object} value */
+const shallowCopy = (value) => (Array.isArray(value) ? [...value] : { ...value })
 
 /** @param {() => void} onMutation Called when an original has changed since it was copied. */
 export const createViews = (onMutation) => {

@@ -57,7 +57,8 @@ const provisional = rendered(
  * @type {WeakMap<AnyNode, Status>}
  */
 const statuses = new WeakMap()
-const lastStatus = (/** @type {AnyNode} */ node) => {
+/** @param {AnyNode} node */
+const lastStatus = (node) => {
   if (!statuses.has(node)) {
     statuses.set(node, node.status())
     node.on('status', (status) => statuses.set(node, status))
@@ -113,7 +114,8 @@ const undoing = {
  * @param {[unknown]} [last] The value to compare with first.
  */
 export const steady = (isEqual = Object.is, last = undefined) => {
-  return (/** @type {unknown} */ value) => {
+  /** @param {unknown} value */
+  return (value) => {
     if (!last || !isEqual(last[0], value)) last = [value]
     return last[0]
   }

@@ -5,7 +5,8 @@ import { acquire, hooksFor, steady } from './bindings.js'
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
 
-const now = (/** @type {MaybeNode} */ node) => (typeof node === 'function' ? node() : node)
+/** @param {MaybeNode} node */
+const now = (node) => (typeof node === 'function' ? node() : node)
 
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {

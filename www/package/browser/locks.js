@@ -77,7 +77,8 @@ export class Locks {
     }
     /** @type {(() => void) | undefined} */
     let mine
-    const granted = (/** @type {Lock | null} */ lock) => {
+    /** @param {Lock | null} lock */
+    const granted = (lock) => {
       if (this.#waiting.get(node) === controller) this.#waiting.delete(node)
       if (generation !== this.#generation || controller.signal.aborted) return undefined
       this.#answer('lock', generation, node, lock !== null)
@@ -103,8 +104,11 @@ export class Locks {
     })
   }
 
-  /** Lets go of a node's lock, or stops waiting for it. */
-  release(/** @type {string} */ node) {
+  /**
+   * Lets go of a node's lock, or stops waiting for it.
+   * @param {string} node
+   */
+  release(node) {
     this.#waiting.get(node)?.abort()
     this.#waiting.delete(node)
     const release = this.#held.get(node)
@@ -112,8 +116,11 @@ export class Locks {
     release?.()
   }
 
-  /** Lets go of everything. */
-  releaseAll(/** @type {number} */ generation) {
+  /**
+   * Lets go of everything.
+   * @param {number} generation
+   */
+  releaseAll(generation) {
     this.#generation = generation
     for (const node of [...this.#waiting.keys(), ...this.#held.keys()]) this.release(node)
   }

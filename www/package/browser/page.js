@@ -32,8 +32,11 @@ const wake = (id, ms) => {
 
 /** @typedef {[EventTarget, string, (event: any) => void][]} Listeners */
 
-/** Adds event listeners, and returns a function that removes them. */
-const listen = (/** @type {Listeners} */ listeners) => {
+/**
+ * Adds event listeners, and returns a function that removes them.
+ * @param {Listeners} listeners
+ */
+const listen = (listeners) => {
   for (const [target, name, listener] of listeners) target.addEventListener(name, listener)
   return () =>
     listeners.forEach(([target, name, listener]) => target.removeEventListener(name, listener))
@@ -62,7 +65,8 @@ export const watchPage = (core, suspends) => {
     // in both events. Only then everything is released.
     const leave = () =>
       document.hidden ? suspend() : addEventListener('visibilitychange', suspend, { once: true })
-    const comeBack = (/** @type {PageTransitionEvent} */ event) => {
+    /** @param {PageTransitionEvent} event */
+    const comeBack = (event) => {
       removeEventListener('visibilitychange', suspend)
       if (event.persisted) core.resume()
     }
@@ -85,7 +89,8 @@ export const watchPage = (core, suspends) => {
   const unlisten = listen(listeners)
   return {
     writeCopy,
-    wake: (/** @type {number} */ ms) => wake(id, ms),
+    /** @param {number} ms */
+    wake: (ms) => wake(id, ms),
     end() {
       unlisten()
       timers.delete(id)

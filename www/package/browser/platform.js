@@ -62,18 +62,21 @@ export const browser = {
   watchPage,
   onReturn,
   hidden: () => typeof document !== 'undefined' && document.hidden,
-  tabs: (
-    /** @type {ConstructorParameters<typeof Tabs>[0]} */ options,
-    /** @type {Core} */ core,
-    /** @type {Report} */ report,
-  ) => new Tabs(options, core, report),
-  /** Returns `undefined` in workers and insecure pages, and where cookies are blocked. */
-  journals: (
-    /** @type {Omit<import('../storage/journals.js').Host, 'load'>} */ host,
-    /** @type {Promise<unknown> | undefined} */ predecessors,
-  ) =>
+  /**
+   * @param {ConstructorParameters<typeof Tabs>[0]} options
+   * @param {Core} core
+   * @param {Report} report
+   */
+  tabs: (options, core, report) => new Tabs(options, core, report),
+  /**
+   * Returns `undefined` in workers and insecure pages, and where cookies are blocked.
+   * @param {Omit<import('../storage/journals.js').Host, 'load'>} host
+   * @param {Promise<unknown> | undefined} predecessors
+   */
+  journals: (host, predecessors) =>
     hasJournals()
       ? new Journals({ ...host, load: () => import('../storage/offline.js') }, predecessors)
       : undefined,
-  copy: (/** @type {ConstructorParameters<typeof RoomCopy>} */ ...how) => new RoomCopy(...how),
+  /** @param {ConstructorParameters<typeof RoomCopy>} how */
+  copy: (...how) => new RoomCopy(...how),
 }

@@ -133,16 +133,20 @@ export class Tabs {
     return store
   }
 
-  /** What was known of a node is not true any more. */
-  #forget(/** @type {string} */ node) {
+  /**
+   * What was known of a node is not true any more.
+   * @param {string} node
+   */
+  #forget(node) {
     this.#nodes.get(node)?.database.end()
     this.#nodes.delete(node)
   }
 
   /**
    * Lets go of everything, because the page may be frozen or closed next, or storage does not work.
+   * @param {number} generation
    */
-  #release(/** @type {number} */ generation) {
+  #release(generation) {
     clearTimeout(this.#tidying)
     this.#others?.close()
     this.#others = undefined
@@ -299,8 +303,11 @@ export class Tabs {
     return () => this.#closed || generation !== this.#generation
   }
 
-  /** This page takes part in the cluster from now on. */
-  #joined(/** @type {() => boolean} */ isOver) {
+  /**
+   * This page takes part in the cluster from now on.
+   * @param {() => boolean} isOver
+   */
+  #joined(isOver) {
     known.add(this.#name)
     if (isOver()) return undefined
     // The core may have asked a second time before storage had answered the first.
@@ -330,8 +337,9 @@ export class Tabs {
   /**
    * Ends the cluster and deletes what it has stored. What a page that stands still holds is empty
    * by then.
+   * @param {string | undefined} incarnation
    */
-  async #deleteAll(/** @type {string | undefined} */ incarnation) {
+  async #deleteAll(incarnation) {
     const nodes = await this.#registry.end(incarnation)
     nodes.forEach((node) => this.#forget(node))
     // With connections of their own, because the core lets go of all others at once.
@@ -447,8 +455,9 @@ export class Tabs {
   /**
    * Called when a node's record is missing. Resolves with the reason if the whole cluster is gone,
    * not only this node.
+   * @param {NodeStore} store
    */
-  #whyGone(/** @type {NodeStore} */ store) {
+  #whyGone(store) {
     // Looking for the record has created an empty database.
     store.database.remove()
     return this.#registry.whyGone()

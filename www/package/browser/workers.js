@@ -7,8 +7,9 @@ let hasWarned = false
 
 /**
  * The policy is private to this file and sees only the package's own URLs, so it checks nothing.
+ * @param {URL | string} url
  */
-const trust = (/** @type {URL | string} */ url) => {
+const trust = (url) => {
   try {
     policy ??= /** @type {any} */ (globalThis).trustedTypes.createPolicy('conflux', {
       createScriptURL: String,

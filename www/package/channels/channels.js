@@ -39,10 +39,11 @@ const memory = () => {
   const node = {}
   /** @type {Set<Member>} */
   let room
-  const carry = (
-    /** @type {Uint8Array} */ frame,
-    /** @type {(other: Member) => boolean} */ isFor,
-  ) => {
+  /**
+   * @param {Uint8Array} frame
+   * @param {(other: Member) => boolean} isFor
+   */
+  const carry = (frame, isFor) => {
     for (const other of room) {
       if (other === node || !isFor(other)) continue
       if (inFlight.push([other, frame]) === 1) afterOthers(deliver)
@@ -121,30 +122,32 @@ const broadcast = (_options, platform) => {
    */
   const pages = new Set()
   const me = Math.random()
-  const make = (/** @type {string} */ name) => {
+  /** @param {string} name */
+  const make = (name) => {
     const channel = new BroadcastChannel(name)
     platform?.opened?.(channel)
     return channel
   }
-  const open = (
-    /** @type {string} */ name,
-    hear = (/** @type {unknown} */ data) => receive(bytes(data)),
-  ) => {
+  /** @param {string} name */
+  const open = (name, hear = (/** @type {unknown} */ data) => receive(bytes(data))) => {
     const channel = make(name)
     channel.onmessage = ({ data }) => hear(data)
     return channel
   }
-  const close = (/** @type {BroadcastChannel | MessagePort} */ channel) => {
+  /** @param {BroadcastChannel | MessagePort} channel */
+  const close = (channel) => {
     channel.onmessage = null
     channel.close()
   }
-  const tell = (/** @type {Page} */ { port }) =>
-    port.postMessage([me, ...own.keys()].filter((id) => !shared.has(id)))
-  const claim = (/** @type {string} */ id) => {
+  /** @param {Page} page */
+  const tell = ({ port }) => port.postMessage([me, ...own.keys()].filter((id) => !shared.has(id)))
+  /** @param {string} id */
+  const claim = (id) => {
     everyone?.postMessage([me, id])
     pages.forEach(tell)
   }
-  const hear = (/** @type {unknown} */ data) => {
+  /** @param {unknown} data */
+  const hear = (data) => {
     if (!Array.isArray(data)) return receive(bytes(data))
     const [from, id] = data
     for (const { ids } of pages) if (!ids.has(from)) ids.delete(id)
@@ -152,7 +155,8 @@ const broadcast = (_options, platform) => {
     shared.add(id)
     return claim(id)
   }
-  const meet = (/** @type {MessagePort} */ port) => {
+  /** @param {MessagePort} port */
+  const meet = (port) => {
     /** @type {Page} */
     const page = { port, ids: new Set() }
     pages.add(page)
@@ -170,8 +174,10 @@ const broadcast = (_options, platform) => {
   /**
    * Sends a frame by the ports of all pages that listen for the node. Returns whether one of them
    * answers.
+   * @param {string} to
+   * @param {Uint8Array} frame
    */
-  const post = (/** @type {string} */ to, /** @type {Uint8Array} */ frame) => {
+  const post = (to, frame) => {
     let answers = false
     for (const page of pages) {
       if (page.isAsked || !page.ids.has(to)) continue
@@ -263,22 +269,28 @@ const broadcast = (_options, platform) => {
  * @returns {Channel}
  */
 const custom = (own, _platform, report) => {
-  const failed = (
-    /** @type {string} */ name,
-    /** @type {string} */ how,
-    /** @type {any} */ error,
-  ) =>
+  /**
+   * @param {string} name
+   * @param {string} how
+   * @param {any} error
+   */
+  const failed = (name, how, error) =>
     report(
       'CHANNEL_FAILED',
       `the channel's \`${name}\` ${how}, which counts as a lost frame: ${error?.message ?? error}`,
     )
-  const call = (/** @type {string} */ name, /** @type {unknown[]} */ ...args) => {
+  /**
+   * @param {string} name
+   * @param {unknown[]} args
+   */
+  const call = (name, ...args) => {
     const result = own[name](...args)
     if (typeof result?.then === 'function')
       result.then(undefined, (/** @type {unknown} */ error) => failed(name, 'failed', error))
   }
+  /** @param {string} name */
   const guard =
-    (/** @type {string} */ name) =>
+    (name) =>
     (/** @type {unknown[]} */ ...args) => {
       try {
         call(name, ...args)

@@ -22,7 +22,11 @@ export const socketIo = ({ host, io }, platform, report) => {
   const down = outage(report, 'SOCKET_IO', `the socket.io server at ${place(host)}`)
   /** @type {any} */
   let socket
-  const emit = (/** @type {string | null} */ to, /** @type {Uint8Array} */ frame) => {
+  /**
+   * @param {string | null} to
+   * @param {Uint8Array} frame
+   */
+  const emit = (to, frame) => {
     // socket.io would queue the frame until it is connected, and frames that cannot be sent now
     // would be useless later.
     if (socket?.connected) socket.emit('conflux:frame', to, frame)

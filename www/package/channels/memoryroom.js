@@ -118,7 +118,8 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
   let key = ''
   /** @type {Room} */
   let room
-  const broadcast = (/** @type {Uint8Array} */ frame) => {
+  /** @param {Uint8Array} frame */
+  const broadcast = (frame) => {
     room.core.receive(guest.socket ?? 0, guest.id, frame)
     room.schedule()
   }

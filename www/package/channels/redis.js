@@ -13,10 +13,18 @@ const LONGEST_PAUSE = 60_000
  */
 const HEARTBEAT = 5_000
 
-const refused = (/** @type {string} */ where, /** @type {unknown} */ why) =>
+/**
+ * @param {string} where
+ * @param {unknown} why
+ */
+const refused = (where, why) =>
   `${where} refuses what this node needs (${why}): its user must be allowed to publish and subscribe to channels that begin with \`conflux:\`; until then this node receives nothing, and keeps retrying`
 
-const notSeparated = (/** @type {string} */ where, /** @type {unknown} */ why) =>
+/**
+ * @param {string} where
+ * @param {unknown} why
+ */
+const notSeparated = (where, why) =>
   `${where} does not report whether nodes of an earlier release use this database (${why}), so this node also talks to nodes with the same \`channelName\` on other databases: allow its user PUBSUB NUMSUB and CLIENT LIST`
 
 /**
@@ -37,7 +45,8 @@ export const redis = ({ connectionString: url }, platform, report) => {
         url,
         disableOfflineQueue: true,
         socket: {
-          reconnectStrategy: (/** @type {number} */ tries) => Math.min(20 * 2 ** tries, 1000),
+          /** @param {number} tries */
+          reconnectStrategy: (tries) => Math.min(20 * 2 ** tries, 1000),
         },
       })
     } catch {
@@ -113,7 +122,8 @@ export const redis = ({ connectionString: url }, platform, report) => {
     connect(id, receive, changed, room) {
       const [own, legacy] = [prefixOf(room, database), prefixOf(room, 0)]
       prefixes.add(own)
-      const hear = (/** @type {Buffer} */ frame) => receive(bytes(frame))
+      /** @param {Buffer} frame */
+      const hear = (frame) => receive(bytes(frame))
       const update = () => {
         if (isConnected()) down.ends()
         changed()

@@ -59,7 +59,8 @@ const seal = (to, frame) => {
  */
 const askWhy = async (address) => {
   const url = address.replace(/^ws/, 'http')
-  const ask = (/** @type {RequestMode} */ mode) =>
+  /** @param {RequestMode} mode */
+  const ask = (mode) =>
     fetch(url, {
       mode,
       credentials: 'omit',
@@ -291,7 +292,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       tell('opened')
       changed()
     }
-    mine.onmessage = (/** @type {{ data: any }} */ { data }) => {
+    /** @param {{ data: any }} event */
+    mine.onmessage = ({ data }) => {
       if (isClosed) return
       reason = undefined
       wasRefused = false
@@ -311,10 +313,12 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     }
     /** What went wrong. Node.js says it, browsers do not. */
     let error = ''
-    mine.onclose = (/** @type {CloseEvent} */ { code, reason: why }) => closed(code, why || error)
+    /** @param {CloseEvent} event */
+    mine.onclose = ({ code, reason: why }) => closed(code, why || error)
     // A `close` event follows, except where Node.js 20 cannot connect: its own WebSocket then says
     // no more.
-    mine.onerror = (/** @type {any} */ event) => {
+    /** @param {any} event */
+    mine.onerror = (event) => {
       error = event?.message ?? ''
       if (mine.readyState !== 0) return
       forget()

@@ -39,8 +39,11 @@ export const withApplied = (error, hasStopped = false) => {
  */
 export const fail = (code, message) => Object.assign(new Error(message), { code })
 
-/** Reports an error that user code threw where no caller can catch it, as an uncaught error. */
-export const report = (/** @type {unknown} */ error) => {
+/**
+ * Reports an error that user code threw where no caller can catch it, as an uncaught error.
+ * @param {unknown} error
+ */
+export const report = (error) => {
   if (typeof reportError === 'function') reportError(error)
   else console.error(error)
 }
@@ -61,8 +64,9 @@ export const call = (callback, ...args) => {
 /**
  * The error for a WebAssembly module that failed to load. Safari's Lockdown Mode removes
  * WebAssembly altogether.
+ * @param {any} cause
  */
-export const cannotLoad = (/** @type {any} */ cause, hint = '') => {
+export const cannotLoad = (cause, hint = '') => {
   const why = globalThis.WebAssembly
     ? cause.message + hint
     : 'WebAssembly is disabled in this browser'

@@ -14,18 +14,27 @@
  * because each entry bundles its own copy of this file.
  * @returns {Set<Job> & { logouts?: number, onLogout?: Set<(login: string) => void> }}
  */
-export const jobs = () => /** @type {any} */ (globalThis[Symbol.for('conflux.jobs')] ??= new Set())
+export const jobs = () => {
+  const shared = /** @type {Record<symbol, Set<Job>>} */ (globalThis)
+  return (shared[Symbol.for('conflux.jobs')] ??= new Set())
+}
 
-/** A node's internal state (api/context.js); `undefined` for a mock or a wrapper. */
-export const contextOf = (/** @type {any} */ node) => node?.[Symbol.for('conflux.context')]
+/**
+ * A node's internal state (api/context.js); `undefined` for a mock or a wrapper.
+ * @param {any} node
+ */
+export const contextOf = (node) => node?.[Symbol.for('conflux.context')]
 
 /**
  * How long a connected background node may keep a journal that a new node is waiting for, in ms.
  */
 const HANDOVER = 1000
 
-/** Identifies a room, an elastic cluster or one member of a fixed cluster. */
-const address = (/** @type {any} */ options) =>
+/**
+ * Identifies a room, an elastic cluster or one member of a fixed cluster.
+ * @param {any} options
+ */
+const address = (options) =>
   JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
 
 /**
@@ -51,8 +60,9 @@ export const finish = (node, done, timeout, onLoss) => {
   /**
    * With `offline`, the node ends early if a new node belongs to another user, or can take over its
    * journal.
+   * @param {any} next
    */
-  const yieldTo = (/** @type {any} */ next) => {
+  const yieldTo = (next) => {
     const handOver = async () => (await journals.stored()) && end()
     if (next.offline && next.offline !== options.offline) end()
     else if (

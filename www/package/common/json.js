@@ -14,8 +14,11 @@ const SERIALIZED = 'what `serialize` returned'
 export const isThenable = (value) =>
   value !== null && typeof value === 'object' && typeof value.then === 'function'
 
-/** The name of a value's class; `undefined` for a plain object. */
-export const classOf = (/** @type {object} */ value) => {
+/**
+ * The name of a value's class; `undefined` for a plain object.
+ * @param {object} value
+ */
+export const classOf = (value) => {
   const prototype = Object.getPrototypeOf(value)
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return undefined
   return prototype.constructor?.name ?? 'class instance'
@@ -45,15 +48,21 @@ const checkJson = (value, root, seen, dropped) => {
   const keys = []
   const path = () =>
     root + keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
-  const refuse = (/** @type {string} */ what) => {
+  /** @param {string} what */
+  const refuse = (what) => {
     throw fail('NOT_JSON', `${path()} is ${what}, which JSON cannot carry`)
   }
-  const checkPart = (/** @type {any} */ value, /** @type {string | number} */ key) => {
+  /**
+   * @param {any} value
+   * @param {string | number} key
+   */
+  const checkPart = (value, key) => {
     keys.push(key)
     check(value[key])
     keys.pop()
   }
-  const check = (/** @type {any} */ value) => {
+  /** @param {any} value */
+  const check = (value) => {
     switch (typeof value) {
       case 'string':
       case 'boolean':
@@ -182,11 +191,12 @@ const asJson = (state, seen, before) => {
     isGood = true
     above.push(value)
     let result = isList && !isPlainList(value) ? [...value] : value
-    const settlePart = (
-      /** @type {string | number} */ key,
-      /** @type {any} */ given,
-      /** @type {any} */ was,
-    ) => {
+    /**
+     * @param {string | number} key
+     * @param {any} given
+     * @param {any} was
+     */
+    const settlePart = (key, given, was) => {
       const part = settle(given, was)
       const isLeftOut = part === undefined && !isList
       if (!isLeftOut && Object.is(part, given)) return
@@ -237,9 +247,11 @@ export const serializer = ({ serialize, deserialize }) => {
    * @type {WeakSet<object>}
    */
   const changed = new WeakSet()
-  const isChanged = (/** @type {any} */ state) => changed.has(state)
+  /** @param {any} state */
+  const isChanged = (state) => changed.has(state)
   if (isMissing(serialize) && isMissing(deserialize)) {
-    const check = (/** @type {unknown} */ state) => {
+    /** @param {unknown} state */
+    const check = (state) => {
       try {
         checkJson(state, 'the state', seen)
       } catch (/** @type {any} */ error) {
@@ -257,7 +269,8 @@ export const serializer = ({ serialize, deserialize }) => {
       if (settled !== state) changed.add(settled)
       return settled
     }
-    const load = (/** @type {string} */ json) => settle(JSON.parse(json), undefined, true)
+    /** @param {string} json */
+    const load = (json) => settle(JSON.parse(json), undefined, true)
     return { settle, isChanged, check, pieces: stringify, load }
   }
   for (const [name, value] of Object.entries({ serialize, deserialize })) {
@@ -287,10 +300,16 @@ export const serializer = ({ serialize, deserialize }) => {
       return loaded
     },
     isChanged,
-    check: (/** @type {unknown} */ state) =>
+    /** @param {unknown} state */
+    check: (state) =>
       state === valid || checkJson(asJson(serialize(state), seen), SERIALIZED, seen),
-    pieces: (/** @type {unknown} */ state) => stringify(serialize(state)),
-    load: (/** @type {string} */ json, /** @type {boolean} */ old) => {
+    /** @param {unknown} state */
+    pieces: (state) => stringify(serialize(state)),
+    /**
+     * @param {string} json
+     * @param {boolean} old
+     */
+    load: (json, old) => {
       const state = deserialize(JSON.parse(json))
       // The first state is loaded by every node, so one that does not come back the same is found
       // at once. A state of an older version may come back in a newer form.

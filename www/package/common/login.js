@@ -18,7 +18,8 @@ export const ENDED = 'ended'
  * @property {Record<string, string>} users The last token's `sub`, by the relay's URL.
  */
 
-const read = (/** @type {string} */ key) => {
+/** @param {string} key */
+const read = (key) => {
   try {
     return JSON.parse(localStorage.getItem(key) ?? '{}') ?? {}
   } catch {
@@ -35,14 +36,20 @@ export const readLogin = () => {
   return { id, users: (seen.id === id && seen.users) || {}, earlier }
 }
 
-/** Throws if localStorage is full. The earlier users are forgotten even then. */
-export const writeUsers = (/** @type {Login} */ login) => {
+/**
+ * Throws if localStorage is full. The earlier users are forgotten even then.
+ * @param {Login} login
+ */
+export const writeUsers = (login) => {
   localStorage.removeItem(USERS_KEY)
   localStorage.setItem(USERS_KEY, JSON.stringify(login))
 }
 
-/** Ends the current login and begins the login `id`. Throws if localStorage is full. */
-export const beginLogin = (/** @type {string} */ id) => {
+/**
+ * Ends the current login and begins the login `id`. Throws if localStorage is full.
+ * @param {string} id
+ */
+export const beginLogin = (id) => {
   const { earlier, ...ended } = readLogin()
   localStorage.removeItem(USERS_KEY)
   localStorage.setItem(
@@ -51,8 +58,11 @@ export const beginLogin = (/** @type {string} */ id) => {
   )
 }
 
-/** A token's `sub`, which only the relay verifies. Empty if it has none. */
-export const subjectOf = (/** @type {string} */ token) => {
+/**
+ * A token's `sub`, which only the relay verifies. Empty if it has none.
+ * @param {string} token
+ */
+export const subjectOf = (token) => {
   try {
     const bytes = Uint8Array.from(
       atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/')),

@@ -37,8 +37,9 @@ export const checkFunction = (name, value) => {
 /**
  * Whether UTF-8 can carry a text: it cannot when half of a character is missing, such as of an
  * emoji that was cut.
+ * @param {string} text
  */
-const isWhole = (/** @type {string} */ text) => {
+const isWhole = (text) => {
   try {
     return encodeURIComponent(text) !== undefined
   } catch {
@@ -102,7 +103,11 @@ const FUNCTIONS = [
  * @param {Record<string, any>} options
  */
 export const plain = (options) => {
-  const check = (/** @type {any} */ value, /** @type {string} */ name) => {
+  /**
+   * @param {any} value
+   * @param {string} name
+   */
+  const check = (value, name) => {
     if (['function', 'symbol', 'bigint'].includes(typeof value)) {
       throw invalid(`\`${name}\` must not be a ${typeof value}`)
     }

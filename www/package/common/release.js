@@ -11,8 +11,9 @@ const MAX_TIMEOUT = 2 ** 31 - 1
 /**
  * Emits `refused` for each pending perform that is not in storage. `rejected` follows when the node
  * closes.
+ * @param {any} context
  */
-const reportPending = (/** @type {any} */ { options, tickets, listeners }) => {
+const reportPending = ({ options, tickets, listeners }) => {
   for (const { name, args } of [...tickets.performs.values()].filter(({ isStored }) => !isStored)) {
     const error = withApplied(
       fail(
@@ -30,8 +31,9 @@ const reportPending = (/** @type {any} */ { options, tickets, listeners }) => {
 /**
  * Waits for pending performs, including those from unmount handlers and those that follow an
  * awaited perform.
+ * @param {any} node
  */
-const drain = async (/** @type {any} */ node) => {
+const drain = async (node) => {
   const { tickets } = contextOf(node)
   await undefined
   do {

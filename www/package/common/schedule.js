@@ -8,8 +8,9 @@ const LAST_TURNS = 50
 /**
  * Calls a function once whatever else waits in the event loop had its turn. A timer would be slow
  * in a hidden page.
+ * @param {() => void} callback
  */
-export const afterOthers = (/** @type {() => void} */ callback) => {
+export const afterOthers = (callback) => {
   if (typeof setImmediate === 'function') return setImmediate(callback)
   if (!channel) {
     channel = new MessageChannel()

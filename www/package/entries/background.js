@@ -47,9 +47,11 @@ const endLogin = () => {
   return { id, hidden }
 }
 
-/** A tab of an earlier release only announces its logout. */
-const handleMessage = (/** @type {MessageEvent} */ { data }) =>
-  data ? stopAll(data) : logOutHere().catch(report)
+/**
+ * A tab of an earlier release only announces its logout.
+ * @param {MessageEvent} event
+ */
+const handleMessage = ({ data }) => (data ? stopAll(data) : logOutHere().catch(report))
 
 /** @param {(id: string) => void} [announce] */
 const logOutHere = async (announce) => {
@@ -121,8 +123,8 @@ const findUnsent = async (conflux, { url, user } = {}) => {
     reduce: () => null,
   })
   // `left` returns three values per perform.
-  const count = (/** @type {Uint8Array[]} */ [log, tail]) =>
-    contextOf(decoder).core.left(log, tail).length / 3
+  /** @param {Uint8Array[]} journal */
+  const count = ([log, tail]) => contextOf(decoder).core.left(log, tail).length / 3
   try {
     const found = []
     for (const { name, room } of await queueDatabases(url, user)) {

@@ -120,7 +120,8 @@ export class Recorder {
   /** @param {Run} run */
   async #write({ from, rows, to }) {
     const [history, stamp] = [this.#history, stampOf(from)]
-    const append = async (/** @type {number | undefined} */ equal = undefined) =>
+    /** @param {number | undefined} equal */
+    const append = async (equal = undefined) =>
       this.#isDestroyed ? undefined : history.append(stamp, rows, equal)
     let result = await append()
     if (!result && !this.#isDestroyed) {

@@ -115,7 +115,11 @@ export class TabHistory {
   async actions({ after, before = Infinity, limit }) {
     if (before === Infinity) await this.#flush?.()
     if (before <= (after ?? 0)) return []
-    const read = (/** @type {IDBKeyRange} */ range, /** @type {number} */ count) =>
+    /**
+     * @param {IDBKeyRange} range
+     * @param {number} count
+     */
+    const read = (range, count) =>
       this.#run(
         'readonly',
         ([, actions]) => [actions.getAll(range, count)],
@@ -165,7 +169,8 @@ export class TabHistory {
    *   `from`.
    */
   append(from, rows, equal) {
-    const read = (/** @type {IDBObjectStore[]} */ [, , states]) => [
+    /** @param {IDBObjectStore[]} stores */
+    const read = ([, , states]) => [
       states.getAllKeys(null, 1),
       states.getAll(IDBKeyRange.lowerBound(from.index, true)),
     ]
@@ -175,11 +180,12 @@ export class TabHistory {
         (from.index > about.end && about.last.index !== equal)
       )
         return undefined
-      const put = (
-        /** @type {Written} */ row,
-        /** @type {number} */ time,
-        /** @type {number} */ previous,
-      ) => {
+      /**
+       * @param {Written} row
+       * @param {number} time
+       * @param {number} previous
+       */
+      const put = (row, time, previous) => {
         actions.put({ ...row, time, previous }, row.index)
         about.total += row.json.length + OVERHEAD
         return { index: row.index, time, version: row.version }

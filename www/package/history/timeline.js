@@ -60,7 +60,8 @@ const format = (time, timeStyle) => {
   })
 }
 
-const colorFor = (/** @type {string} */ name) =>
+/** @param {string} name */
+const colorFor = (name) =>
   `oklch(0.65 0.15 ${[...name].reduce((hue, letter) => (31 * hue + letter.charCodeAt(0)) % 360, 0)})`
 
 /**
@@ -142,12 +143,14 @@ export const timeline = (history, options = {}) => {
       problem.textContent = error.message
     }
   }
-  const setPlaying = (/** @type {object | undefined} */ run) => {
+  /** @param {object | undefined} run */
+  const setPlaying = (run) => {
     playing = run
     play.ariaLabel = run ? 'Pause' : 'Play'
     play.classList.toggle('playing', Boolean(run))
   }
-  const jump = (/** @type {number} */ index) => {
+  /** @param {number} index */
+  const jump = (index) => {
     setPlaying(undefined)
     slider.valueAsNumber = index
     attempt(() => history.goTo(index))
@@ -165,14 +168,16 @@ export const timeline = (history, options = {}) => {
     for (const row of rows) row.button.ariaCurrent = String(row === current)
   }
 
-  const showGroups = (/** @type {Range} */ { first, last, gaps }) => {
-    const band = (
-      /** @type {number} */ from,
-      /** @type {number} */ to,
-      /** @type {object} */ properties,
-    ) => {
-      const share = (/** @type {number} */ count) =>
-        `${(100 * count) / (last.index - first.index || 1)}%`
+  /** @param {Range} range */
+  const showGroups = ({ first, last, gaps }) => {
+    /**
+     * @param {number} from
+     * @param {number} to
+     * @param {object} properties
+     */
+    const band = (from, to, properties) => {
+      /** @param {number} count */
+      const share = (count) => `${(100 * count) / (last.index - first.index || 1)}%`
       const mark = make('i', { ...properties })
       Object.assign(mark.style, {
         left: share(Math.max(0, from - first.index)),
@@ -232,7 +237,8 @@ export const timeline = (history, options = {}) => {
     showGroups(range)
   }
 
-  const run = async (/** @type {Range} */ { first, last }) => {
+  /** @param {Range} range */
+  const run = async ({ first, last }) => {
     const own = {}
     setPlaying(own)
     const rate = Math.max(MIN_RATE / 1000, (last.index - first.index) / LONGEST_PLAY)

@@ -73,13 +73,16 @@ export class Announcements {
       HEARTBEAT,
     )
     socket.onopen = () => this.#authenticate(hello)
-    socket.onerror = (/** @type {any} */ { message }) =>
+    /** @param {any} event */
+    socket.onerror = ({ message }) =>
       this.#lose(
         `${message || 'cannot connect'}. Is it running and up to date, and does its proxy forward ${address.pathname}?`,
       )
-    socket.onclose = (/** @type {CloseEvent} */ { code, reason }) =>
+    /** @param {CloseEvent} event */
+    socket.onclose = ({ code, reason }) =>
       this.#lose(reason || `the connection closed with code ${code}`, REFUSALS[code])
-    socket.onmessage = (/** @type {MessageEvent} */ { data }) => {
+    /** @param {MessageEvent} event */
+    socket.onmessage = ({ data }) => {
       // The connection has lasted for a heartbeat.
       if (unanswered > 0) this.#pause = FIRST_PAUSE
       unanswered = 0

@@ -5,10 +5,12 @@ import { readSigningKey } from './signingkey.js'
 
 /** @import * as api from '../types/server.js' */
 
-const isString = (/** @type {unknown} */ value) => typeof value === 'string'
-const isName = (/** @type {unknown} */ value) => isString(value) && value !== ''
-const isObject = (/** @type {unknown} */ value) =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+/** @param {unknown} value */
+const isString = (value) => typeof value === 'string'
+/** @param {unknown} value */
+const isName = (value) => isString(value) && value !== ''
+/** @param {unknown} value */
+const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /**
  * What each option other than `key` must be.
@@ -67,8 +69,8 @@ const check = (options) => {
   }
 }
 
-const encode = (/** @type {object} */ part) =>
-  Buffer.from(JSON.stringify(part)).toString('base64url')
+/** @param {object} part */
+const encode = (part) => Buffer.from(JSON.stringify(part)).toString('base64url')
 
 /** @type {typeof api.signToken} */
 export const signToken = (options) => {

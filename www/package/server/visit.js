@@ -41,7 +41,8 @@ const within = async (promise, ms) => {
  */
 const whenLoaded = async (node) => {
   await node.ready
-  const isLoaded = (/** @type {any} */ { hasState, leaderId }) => hasState && leaderId !== null
+  /** @param {any} status */
+  const isLoaded = ({ hasState, leaderId }) => hasState && leaderId !== null
   if (!isLoaded(node.status()))
     await new Promise((resolve) =>
       node.on('status', (/** @type {any} */ status) => isLoaded(status) && resolve(undefined)),
@@ -67,12 +68,14 @@ export class Visit {
    * @param {() => unknown} found Supplies the state of an empty room.
    */
   constructor(settings, room, found) {
-    const report = (/** @type {Error} */ error) => settings.report(error, room)
+    /** @param {Error} error */
+    const report = (error) => settings.report(error, room)
     /** @type {(error?: Error) => void} */
     let end = () => {}
     // The node must send nothing more, not even the checksum of its state. The next one rejects the
     // perform.
-    const taint = (/** @type {Error | undefined} */ error) => {
+    /** @param {Error | undefined} error */
+    const taint = (error) => {
       this.#mirror?.stop()
       this.node.simulate({ isolated: true })
       end(error)
@@ -80,7 +83,8 @@ export class Visit {
     const node = (this.node = settings.join(room, {
       found,
       taint,
-      greeted: (/** @type {any} */ greeting) => this.#mirror?.resume(greeting.room),
+      /** @param {any} greeting */
+      greeted: (greeting) => this.#mirror?.resume(greeting.room),
     }))
     this.#settings = settings
     this.#room = room

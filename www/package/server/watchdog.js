@@ -103,7 +103,11 @@ export class Watchdog {
     ]
     return {
       methods: Object.fromEntries(Object.entries(methods).map(wrapMethod)),
-      reduce: (/** @type {unknown} */ state, /** @type {unknown} */ action) => {
+      /**
+       * @param {unknown} state
+       * @param {unknown} action
+       */
+      reduce: (state, action) => {
         const id = judged
         judged = undefined
         return guarded('the reducer', 'REDUCER_FAILED', id, () => reduce(state, action))
@@ -138,7 +142,8 @@ const isolate = (node) => {
     getProvisionalState: () => provisional,
     status: () => status,
   }
-  const ofNode = (/** @type {any} */ name) => {
+  /** @param {any} name */
+  const ofNode = (name) => {
     if (typeof node[name] !== 'function') return node[name]
     return SAFE.includes(name)
       ? node[name].bind(node)

@@ -55,21 +55,29 @@ export const within = (answer, blocked) =>
 /** Thrown by what was under way when this page let go of the database. Nobody waits for it. */
 export const OVER = new Error('storage is closed')
 
-/** The names of the databases that start with `prefix`, without that prefix. */
-export const databaseNames = async (/** @type {string} */ prefix) =>
+/**
+ * The names of the databases that start with `prefix`, without that prefix.
+ * @param {string} prefix
+ */
+export const databaseNames = async (prefix) =>
   ((await indexedDB.databases?.()) ?? []).flatMap(({ name }) =>
     name?.startsWith(prefix) ? [name.slice(prefix.length)] : [],
   )
 
-/** The database with the history of a cluster of tabs. */
-export const historyName = (/** @type {string} */ cluster) => `conflux-history:${cluster}`
+/**
+ * The database with the history of a cluster of tabs.
+ * @param {string} cluster
+ */
+export const historyName = (cluster) => `conflux-history:${cluster}`
 
-export const deleteDatabase = (/** @type {string} */ name) =>
-  within(done(indexedDB.deleteDatabase(name)))
+/** @param {string} name */
+export const deleteDatabase = (name) => within(done(indexedDB.deleteDatabase(name)))
 
-/** The keys that begin with a group's name, or with several parts. */
-const range = (/** @type {string | IDBValidKey[]} */ group) =>
-  IDBKeyRange.bound([group].flat(), [...[group].flat(), []])
+/**
+ * The keys that begin with a group's name, or with several parts.
+ * @param {string | IDBValidKey[]} group
+ */
+const range = (group) => IDBKeyRange.bound([group].flat(), [...[group].flat(), []])
 
 /**
  * One database, opened on first use and after a lost connection. Only `run` reaches stores other
@@ -92,8 +100,9 @@ export class Database {
   /**
    * Called when a connection was closed, and not by this page. `deletes`: the database is being
    * deleted.
+   * @param {boolean} _deletes
    */
-  onLost = (/** @type {boolean} */ _deletes) => {}
+  onLost = (_deletes) => {}
 
   /**
    * @param {string} name
@@ -119,7 +128,8 @@ export class Database {
     const connection = within(opened, this.#blocked).then((db) => {
       // The database is being deleted, or the browser has lost the connection. The next transaction
       // opens a new connection and finds out what is left.
-      const forget = (/** @type {boolean} */ deletes) => {
+      /** @param {boolean} deletes */
+      const forget = (deletes) => {
         if (this.#db === connection) this.#db = undefined
         this.onLost(deletes)
       }
@@ -163,7 +173,8 @@ export class Database {
         const stores = this.#stores.map((store) => transaction.objectStore(store))
         const requests = [body(stores) ?? []].flat()
         transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'))
-        const commit = (/** @type {unknown} */ result) => {
+        /** @param {unknown} result */
+        const commit = (result) => {
           transaction.oncomplete = () => resolve(result)
           transaction.commit?.()
         }
@@ -213,9 +224,14 @@ export class Database {
    * @type {<T>(keys: readonly string[], edit: (stored: any) => T) => Promise<T>}
    */
   async edit(keys, edit) {
-    const read = (/** @type {IDBObjectStore[]} */ [store]) => keys.map((key) => store.get(key))
+    /** @param {IDBObjectStore[]} stores */
+    const read = ([store]) => keys.map((key) => store.get(key))
     let isChanged = false
-    const update = (/** @type {any[]} */ values, /** @type {IDBObjectStore[]} */ [store]) => {
+    /**
+     * @param {any[]} values
+     * @param {IDBObjectStore[]} stores
+     */
+    const update = (values, [store]) => {
       const stored = Object.fromEntries(keys.map((key, at) => [key, values[at]]))
       const result = edit(stored)
       for (const key of keys.filter(

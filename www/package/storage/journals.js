@@ -163,8 +163,11 @@ export class Journals {
     return ++this.#lastId
   }
 
-  /** Whether a journal is this node's own. */
-  isOwn(/** @type {string} */ secret) {
+  /**
+   * Whether a journal is this node's own.
+   * @param {string} secret
+   */
+  isOwn(secret) {
     return secret === this.#own.secret
   }
 

@@ -23,10 +23,17 @@ import { readAll, removeTail, toBytes } from './tails.js'
  */
 const GRACE = 500
 
-const backupKey = (/** @type {string} */ database, /** @type {string} */ secret) =>
-  `conflux:backup:${JSON.stringify(database)}${secret}`
+/**
+ * @param {string} database
+ * @param {string} secret
+ */
+const backupKey = (database, secret) => `conflux:backup:${JSON.stringify(database)}${secret}`
 
-export const removeBackup = (/** @type {string} */ database, /** @type {string} */ secret) =>
+/**
+ * @param {string} database
+ * @param {string} secret
+ */
+export const removeBackup = (database, secret) =>
   localStorage.removeItem(backupKey(database, secret))
 
 /**
@@ -99,7 +106,8 @@ const complete = (
  * @type {(host: Host, journals: Journals, isCurrent: () => boolean) => Promise<boolean>}
  */
 export const recoverOutbox = async (host, { outbox, user }, isCurrent) => {
-  const isMine = (/** @type {OutboxRecord} */ record) =>
+  /** @param {OutboxRecord} record */
+  const isMine = (record) =>
     record.version <= (host.options.version ?? 1) && [null, user.stamp.user].includes(record.user)
   const canSend = () => isCurrent() && host.node.status().phase === 'member'
   /** @type {OutboxRecord[]} */

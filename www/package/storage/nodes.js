@@ -11,8 +11,9 @@ import { Database, done, within } from './database.js'
 /**
  * The key by which owners with an earlier release are fenced off: those add and delete it with each
  * write.
+ * @param {number} epoch
  */
-const fence = (/** @type {number} */ epoch) => `fence:${epoch}`
+const fence = (epoch) => `fence:${epoch}`
 
 /**
  * Changes the first byte of a node's term and vote, which is the number of the format. Earlier
@@ -25,8 +26,11 @@ const mark = (hard) => {
   return hard
 }
 
-/** What a page reads to take a node over or to erase it. */
-const readAll = (/** @type {IDBObjectStore[]} */ [meta, log]) => [
+/**
+ * What a page reads to take a node over or to erase it.
+ * @param {IDBObjectStore[]} stores
+ */
+const readAll = ([meta, log]) => [
   meta.get('record'),
   log.getAllKeys(),
   log.getAll(),
@@ -34,10 +38,14 @@ const readAll = (/** @type {IDBObjectStore[]} */ [meta, log]) => [
   meta.get('snapshot'),
 ]
 
-const nextKey = (/** @type {number[]} */ keys) => (keys.at(-1) ?? 0) + 1
+/** @param {number[]} keys */
+const nextKey = (keys) => (keys.at(-1) ?? 0) + 1
 
-/** Whether this database exists and has a node's stores. Never creates it. */
-export const isNode = async (/** @type {string} */ name) => {
+/**
+ * Whether this database exists and has a node's stores. Never creates it.
+ * @param {string} name
+ */
+export const isNode = async (name) => {
   const request = indexedDB.open(name)
   request.onupgradeneeded = () => request.transaction?.abort()
   const db = await within(done(request)).catch(() => undefined)
@@ -187,7 +195,8 @@ export class NodeStore {
       this.#seen = true
     }
     let next = this.#next
-    const write = (/** @type {IDBObjectStore[]} */ [meta, log]) => {
+    /** @param {IDBObjectStore[]} stores */
+    const write = ([meta, log]) => {
       // The connection has changed since the record was seen, so this may be another database.
       if (!this.#seen) throw new DOMException('', 'AbortError')
       if (batches[0].snapshot || !batches[0].entries) {
@@ -212,8 +221,11 @@ export class NodeStore {
     return 'written'
   }
 
-  /** Deletes the log, except for the keys that fence off earlier owners. */
-  #clear(/** @type {IDBObjectStore} */ log) {
+  /**
+   * Deletes the log, except for the keys that fence off earlier owners.
+   * @param {IDBObjectStore} log
+   */
+  #clear(log) {
     log.clear()
     for (const key of this.#fences) log.put(key, key)
   }

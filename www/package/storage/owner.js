@@ -93,11 +93,13 @@ export const compare = (mine, theirs) => {
   // Another version may have another state: `migrate` is for that.
   if (!theirs || mine.version !== theirs.version) return 'same'
   const [names, others] = [mine, theirs].map(({ parts }) => Object.keys(parts))
-  const isEither = (/** @type {string} */ kind) => mine.kind === kind || theirs.kind === kind
+  /** @param {string} kind */
+  const isEither = (kind) => mine.kind === kind || theirs.kind === kind
   if ((mine.kind !== theirs.kind && !isEither('nothing')) || !share(names, others)) return 'foreign'
   if (!share(mine.methods, theirs.methods)) return 'doubtful'
   if (addsField(mine.fields, theirs.fields)) return 'changed'
-  const differs = (/** @type {string} */ name) =>
+  /** @param {string} name */
+  const differs = (name) =>
     mine.parts[name] !== theirs.parts[name] &&
     ![mine.parts[name], theirs.parts[name]].includes('nothing')
   return mine.kind === theirs.kind && [...names, ...others].some(differs) ? 'changed' : 'same'

@@ -14,7 +14,11 @@ import { Database, OVER } from './database.js'
 
 export const QUEUE_PREFIX = 'conflux:queue:'
 
-const headerChange = (/** @type {string} */ secret, /** @type {Header} */ header) => ({
+/**
+ * @param {string} secret
+ * @param {Header} header
+ */
+const headerChange = (secret, header) => ({
   clear: [secret, 0],
   key: [secret, 0, JSON.stringify(header)],
   value: new Uint8Array(),
@@ -35,7 +39,8 @@ const headersOf = (keys) => {
 export class Queues {
   #database
 
-  constructor(/** @type {string} */ name) {
+  /** @param {string} name */
+  constructor(name) {
     // A record must be on the disk before what it says is sent, or a power failure would make a
     // perform run twice.
     this.#database = new Database(name, 'strict')
@@ -47,8 +52,11 @@ export class Queues {
     return headersOf(keys)
   }
 
-  /** A log's header and its joined records; `undefined` if there is no such log. */
-  async read(/** @type {string} */ secret) {
+  /**
+   * A log's header and its joined records; `undefined` if there is no such log.
+   * @param {string} secret
+   */
+  async read(secret) {
     const [keys, records] = await this.#database.read(['keys', 'values'], secret)
     return keys.length > 0
       ? { header: headersOf(keys).get(secret), bytes: joined(records) }
@@ -98,7 +106,8 @@ export class Queues {
     }
   }
 
-  remove(/** @type {string} */ secret) {
+  /** @param {string} secret */
+  remove(secret) {
     return this.#database.write({ clear: secret })
   }
 

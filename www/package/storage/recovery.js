@@ -54,8 +54,9 @@ const byAge = (a, b) =>
 /**
  * `tryLock` with a time limit. A lock that is granted after that is released, or no page could take
  * its journal.
+ * @param {string} name
  */
-const tryLockInTime = (/** @type {string} */ name) => {
+const tryLockInTime = (name) => {
   const locking = tryLock(name)
   return within(locking).catch((error) => {
     locking.then(
@@ -125,8 +126,11 @@ export class Recovery {
     }
   }
 
-  /** The secret, the owner and the epoch of a journal that this node has taken. */
-  get(/** @type {number} */ id) {
+  /**
+   * The secret, the owner and the epoch of a journal that this node has taken.
+   * @param {number} id
+   */
+  get(id) {
     const taken = this.#taken.get(id)
     return (
       taken && { secret: taken.secret, user: taken.header.user, epoch: taken.header.epoch ?? 0 }
@@ -146,7 +150,8 @@ export class Recovery {
     this.#scanNext(PAUSES[0], 0).catch((error) => this.#fail(error))
   }
 
-  #fail(/** @type {any} */ error) {
+  /** @param {any} error */
+  #fail(error) {
     if (this.#run)
       this.#host.report(
         'STORAGE_FAILED',
@@ -232,7 +237,8 @@ export class Recovery {
     }
   }
 
-  #isMine(/** @type {Found} */ { header, database }) {
+  /** @param {Found} found */
+  #isMine({ header, database }) {
     // A named database has only one user's journals.
     return (
       (database && this.#host.options.offline !== true) ||
@@ -433,7 +439,8 @@ export class Recovery {
     return ticket
   }
 
-  #dropTickets(/** @type {Taken} */ taken) {
+  /** @param {Taken} taken */
+  #dropTickets(taken) {
     const { tickets } = this.#host
     // After the core's own outcomes of this turn.
     queueMicrotask(() =>
@@ -509,7 +516,8 @@ export class Recovery {
     }
   }
 
-  async #remove(/** @type {Found} */ { secret, tail, database }) {
+  /** @param {Found} found */
+  async #remove({ secret, tail, database }) {
     if (database) {
       await this.queues?.remove(secret)
       removeBackup(database, secret)
@@ -517,7 +525,8 @@ export class Recovery {
     removeTail(tail)
   }
 
-  async #release(/** @type {number} */ id) {
+  /** @param {number} id */
+  async #release(id) {
     const taken = this.#taken.get(id)
     if (!taken) return
     this.#taken.delete(id)

@@ -113,8 +113,11 @@ export class Registry {
     })
   }
 
-  /** Takes a node off. */
-  remove(/** @type {string} */ node) {
+  /**
+   * Takes a node off.
+   * @param {string} node
+   */
+  remove(node) {
     return this.#run((stored) => {
       stored.cluster &&= {
         ...stored.cluster,

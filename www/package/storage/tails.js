@@ -30,14 +30,16 @@ export const TAIL_PREFIX = 'conflux:journal:'
 export const tailPrefix = ({ cluster, channel }) =>
   TAIL_PREFIX + JSON.stringify([cluster, channel.channel, channel.url, channel.room])
 
-export const keysWith = (/** @type {string} */ prefix) =>
+/** @param {string} prefix */
+export const keysWith = (prefix) =>
   Object.keys(localStorage).filter((key) => key.startsWith(prefix))
 
 /**
  * The values under a prefix, each with its key. What is not JSON is left out.
+ * @param {string} prefix
  * @returns {any[]}
  */
-export const readAll = (/** @type {string} */ prefix) =>
+export const readAll = (prefix) =>
   keysWith(prefix).flatMap((key) => {
     try {
       return { ...JSON.parse(localStorage.getItem(key) ?? ''), key }
@@ -48,9 +50,10 @@ export const readAll = (/** @type {string} */ prefix) =>
 
 /**
  * The newest tail of each journal, by secret. A stale page may have rewritten an old version later.
+ * @param {string} prefix
  * @returns {Map<string, Tail>}
  */
-export const readTails = (/** @type {string} */ prefix) => {
+export const readTails = (prefix) => {
   const tails = readAll(prefix).filter(({ text }) => typeof text === 'string')
   const replaced = new Set(tails.map((tail) => tail.replaces))
   return new Map(
@@ -64,8 +67,11 @@ export const readTails = (/** @type {string} */ prefix) => {
 /** So many arguments fit on the stack in every browser. */
 const PIECE = 8192
 
-/** One character for each byte. */
-export const toText = (/** @type {Uint8Array} */ bytes) => {
+/**
+ * One character for each byte.
+ * @param {Uint8Array} bytes
+ */
+export const toText = (bytes) => {
   let text = ''
   for (let at = 0; at < bytes.length; at += PIECE)
     text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + PIECE))

@@ -40,8 +40,11 @@ const withQueues = (name, work) => {
   return work(queues).finally(() => queues.close())
 }
 
-/** The log and the tail of each journal of a database, without locking them. */
-export const readJournals = (/** @type {string} */ name) =>
+/**
+ * The log and the tail of each journal of a database, without locking them.
+ * @param {string} name
+ */
+export const readJournals = (name) =>
   withQueues(name, async (queues) => {
     const tails = new Map(
       [...readTails(TAIL_PREFIX)].filter(([, { database }]) => database === name),
@@ -57,8 +60,11 @@ export const readJournals = (/** @type {string} */ name) =>
     )
   })
 
-/** Whether a live node holds one of the database's journals. */
-export const isInUse = async (/** @type {string} */ name) => {
+/**
+ * Whether a live node holds one of the database's journals.
+ * @param {string} name
+ */
+export const isInUse = async (name) => {
   const { held = [] } = await navigator.locks.query()
   return held.some((lock) => lock.name?.replace(/:[^:]*$/, '') === name)
 }

@@ -152,8 +152,11 @@ export class User {
     return this.#subject === null && Boolean(user) && user === this.#departed
   }
 
-  /** Warns once if this node is about to send what was stored under another `sub`. */
-  warnIfOther(/** @type {string | null | undefined} */ user) {
+  /**
+   * Warns once if this node is about to send what was stored under another `sub`.
+   * @param {string | null | undefined} user
+   */
+  warnIfOther(user) {
     if (!user || user === this.stamp.user || this.#certainty !== 'confirmed' || this.#hasWarned)
       return
     this.#hasWarned = true
@@ -193,8 +196,11 @@ export class User {
     return this.#certainty === 'presumed' ? 'first' : 'other'
   }
 
-  /** From now on this node works for the token's subject. */
-  useToken(/** @type {string} */ token) {
+  /**
+   * From now on this node works for the token's subject.
+   * @param {string} token
+   */
+  useToken(token) {
     const { user } = this.stamp
     const { url } = this.#options.channel
     const login = readLogin()

@@ -22,9 +22,12 @@ const TOKENS = [
  */
 const MAX_DIFFERENCES = 2000
 
-/** Whether an offset is inside a surrogate pair, such as an emoji. */
-export const splitsPair = (/** @type {string} */ text, /** @type {number} */ at) =>
-  (text.codePointAt(at - 1) ?? 0) > 0xffff
+/**
+ * Whether an offset is inside a surrogate pair, such as an emoji.
+ * @param {string} text
+ * @param {number} at
+ */
+export const splitsPair = (text, at) => (text.codePointAt(at - 1) ?? 0) > 0xffff
 
 /**
  * The runs if one text is the other with one insertion.

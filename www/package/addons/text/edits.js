@@ -47,7 +47,8 @@ export const stepIn = (text, at, end, insert) => ({
  */
 export const diff = (from, to, caret = to.length) => {
   const shorter = Math.min(from.length, to.length)
-  const suffix = (/** @type {number} */ max) => count(max, (n) => from.at(-1 - n) === to.at(-1 - n))
+  /** @param {number} max */
+  const suffix = (max) => count(max, (n) => from.at(-1 - n) === to.at(-1 - n))
   let start = count(
     shorter - suffix(Math.min(shorter, to.length - caret)),
     (n) => from[n] === to[n],
@@ -86,7 +87,8 @@ export const match = (text, { at, remove, before, after }) => {
   return [best, most >= MIN_MATCH && text.startsWith(remove, best)]
 }
 
-const isStep = (/** @type {any} */ step) =>
+/** @param {any} step */
+const isStep = (step) =>
   Number.isInteger(step?.at) &&
   step.at >= 0 &&
   [step.remove, step.insert, step.before, step.after].every((part) => typeof part === 'string') &&

@@ -63,7 +63,8 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
     if (isRedo === undefined) return
     // The app's own shortcut goes first, wherever it listens. A listener that is added now runs
     // last.
-    const last = (/** @type {Event} */ same) => same === event && reverseInstead(event, isRedo)
+    /** @param {Event} same */
+    const last = (same) => same === event && reverseInstead(event, isRedo)
     field.ownerDocument.defaultView?.addEventListener('keydown', last, { once: true })
   })
   on('beforeinput', (/** @type {InputEvent} */ event) => {
@@ -87,7 +88,8 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
   field.ownerDocument?.defaultView?.addEventListener('pageshow', repair, { signal })
 
   // A reset follows its event, and has no `input` event. React resets a form after each action.
-  const handleReset = (/** @type {Event} */ { target }) => {
+  /** @param {Event} event */
+  const handleReset = ({ target }) => {
     if (target !== field.form) return
     remember()
     queueMicrotask(repair)

@@ -16,8 +16,8 @@ const PAUSE = 1000
 /** Consecutive inputs of one of these types make one step. */
 const CONTINUES = /^(insertText|deleteContent|insertCompositionText)/
 
-const isVisible = (/** @type {Piece} */ { added, removed }) =>
-  !added?.isUndone && (!removed || removed.isUndone)
+/** @param {Piece} piece */
+const isVisible = ({ added, removed }) => !added?.isUndone && (!removed || removed.isUndone)
 
 export class FieldUndo {
   /** @type {Piece[]} */
@@ -32,7 +32,8 @@ export class FieldUndo {
    */
   #last
 
-  constructor(/** @type {string} */ text) {
+  /** @param {string} text */
+  constructor(text) {
     this.#pieces = [{ text }]
   }
 
@@ -81,8 +82,9 @@ export class FieldUndo {
   /**
    * Undoes or redoes the last step that still has an effect. Returns its replacements, each in the
    * result of the one before.
+   * @param {boolean} isRedo
    */
-  reverse(/** @type {boolean} */ isRedo) {
+  reverse(isRedo) {
     const [from, to] = isRedo ? [this.#undone, this.#done] : [this.#done, this.#undone]
     this.interrupt()
     for (let step; (step = from.pop());) {
@@ -146,9 +148,11 @@ export class FieldUndo {
     if (steps.length === 0) return
     /** @type {Set<Step | undefined>} */
     const gone = new Set(steps)
-    const isLost = (/** @type {Piece} */ { added, removed }) =>
+    /** @param {Piece} piece */
+    const isLost = ({ added, removed }) =>
       (gone.has(added) && added?.isUndone) || (gone.has(removed) && !removed?.isUndone)
-    const keep = (/** @type {Step | undefined} */ step) => (gone.has(step) ? undefined : step)
+    /** @param {Step | undefined} step */
+    const keep = (step) => (gone.has(step) ? undefined : step)
     this.#setPieces(
       this.#pieces
         .filter((piece) => !isLost(piece))

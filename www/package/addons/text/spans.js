@@ -93,7 +93,8 @@ const push = (spans, span) => {
  */
 export const revise = (shared, id) => {
   const { text, revision, edits, spans: old } = withHistory(shared)
-  const isForgotten = (/** @type {number} */ mark) => mark <= revision + 1 - HISTORY
+  /** @param {number} mark */
+  const isForgotten = (mark) => mark <= revision + 1 - HISTORY
   /** @type {Span[]} */
   const spans = []
   for (const span of old) {
@@ -112,7 +113,8 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
   const { revision, edits } = shared
   const oldest = revision - edits.length
   if (!(base >= oldest && base < revision)) return undefined
-  const sees = (/** @type {number} */ mark) =>
+  /** @param {number} mark */
+  const sees = (mark) =>
     mark <= base || mark === revision || seen.includes(edits[mark - oldest - 1])
   const end = at + remove.length
   /** @type {Span[]} */

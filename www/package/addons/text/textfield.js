@@ -68,8 +68,8 @@ class BoundField {
    * @param {Options} options
    */
   bind(options) {
-    const identify = (/** @type {Options} */ { method, args = [] }) =>
-      JSON.stringify([method, args])
+    /** @param {Options} options */
+    const identify = ({ method, args = [] }) => JSON.stringify([method, args])
     const isSameText =
       options.node === this.#options.node && identify(options) === identify(this.#options)
     if (!isSameText || options.undo) this.#history = undefined
@@ -141,7 +141,8 @@ class BoundField {
     const { text, revision, edits } = withHistory(shared)
     const old = this.#text
     if (text !== old) {
-      const follow = (/** @type {number | null} */ at) => {
+      /** @param {number | null} at */
+      const follow = (at) => {
         const step = at !== null && stepIn(old, at, at, '')
         return step
           ? (splice(revise(shared, ''), { ...this.#view, ...step })?.[1] ?? match(text, step)[0])
@@ -216,7 +217,8 @@ class BoundField {
     const next = text.slice(0, at) + insert + text.slice(end)
     // Offline, others may edit more than the history keeps. A character takes up to three bytes.
     const needsBase = !node.status().connected && 3 * text.length < maxActionBytes(node) / 2
-    const complete = (/** @type {TextEdit} */ edit) => (needsBase ? withBase(edit, next) : edit)
+    /** @param {TextEdit} edit */
+    const complete = (edit) => (needsBase ? withBase(edit, next) : edit)
     /** @type {(edit: TextEdit, combine?: (earlier: any[]) => unknown[] | null) => unknown} */
     const perform = (edit, combine) =>
       undo

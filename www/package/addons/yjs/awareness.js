@@ -46,7 +46,11 @@ export const shareAwareness = (node, awareness, key) => {
       }
     }
   }
-  const send = (/** @type {unknown} */ _changes, /** @type {unknown} */ origin) => {
+  /**
+   * @param {unknown} _changes
+   * @param {unknown} origin
+   */
+  const send = (_changes, origin) => {
     if (origin === node) return
     const client = awareness.clientID
     // A state that is too large for presence must not break the editor.

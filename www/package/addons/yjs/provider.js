@@ -36,7 +36,8 @@ export const yjsOptions = (options) => ({
   // Version 1 is the recipe that the docs once had. Its state and actions are valid here, but its
   // reducer is another.
   version: 2,
-  migrate: (/** @type {StoredDoc} */ stored) => stored,
+  /** @param {StoredDoc} stored */
+  migrate: (stored) => stored,
   ...options,
   methods: {
     /**
@@ -48,8 +49,11 @@ export const yjsOptions = (options) => ({
     },
     ...options?.methods,
   },
-  reduce: (/** @type {StoredDoc} */ stored = '', /** @type {any} */ change) =>
-    change ? storeUpdate(stored, change) : stored,
+  /**
+   * @param {StoredDoc} stored
+   * @param {any} change
+   */
+  reduce: (stored = '', change) => (change ? storeUpdate(stored, change) : stored),
 })
 
 export class ConfluxProvider {
@@ -122,8 +126,11 @@ export class ConfluxProvider {
     this.#args = args
     this.#isAhead = doc.store.clients.size > 0
 
-    const send = (/** @type {Uint8Array} */ update, /** @type {unknown} */ origin) =>
-      origin !== this && !this.#isAhead && this.#send(update)
+    /**
+     * @param {Uint8Array} update
+     * @param {unknown} origin
+     */
+    const send = (update, origin) => origin !== this && !this.#isAhead && this.#send(update)
     const destroy = () => this.destroy()
     doc.on('update', send)
     doc.on('destroy', destroy)
@@ -220,7 +227,11 @@ export class ConfluxProvider {
   /** @param {Uint8Array} bytes */
   #send(bytes) {
     const [args, attempt, update] = [this.#args, this.#attempt, toBase64(bytes)]
-    const perform = (/** @type {YjsEdit} */ edit, /** @type {object} */ options = {}) =>
+    /**
+     * @param {YjsEdit} edit
+     * @param {object} options
+     */
+    const perform = (edit, options = {}) =>
       (this.#sending = this.node
         .perform(this.#method, [...args, edit], { optimistic: true, ...options })
         .catch((/** @type {Error} */ error) => attempt === this.#attempt && this.#stop(error)))
@@ -242,7 +253,8 @@ export class ConfluxProvider {
           data: update.slice(at, at + size),
         })
     } else {
-      const combine = (/** @type {string[]} */ earlier) => {
+      /** @param {string[]} earlier */
+      const combine = (earlier) => {
         const unsent = earlier[args.length]
         return unsent.length + update.length > Math.min(MAX_MERGED, size)
           ? null
@@ -294,7 +306,8 @@ export class ConfluxProvider {
    * @param {(...args: any[]) => void} listener
    */
   once(event, listener) {
-    const once = (/** @type {unknown} */ value) => {
+    /** @param {unknown} value */
+    const once = (value) => {
       this.off(event, once)
       listener(value)
     }

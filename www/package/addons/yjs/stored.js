@@ -88,7 +88,8 @@ const advance = (update, stored, isPreview) => {
   }
   /** @type {Clocks} */
   const clocks = {}
-  const clockOf = (/** @type {number} */ client) => clocks[client] ?? stored[client] ?? 0
+  /** @param {number} client */
+  const clockOf = (client) => clocks[client] ?? stored[client] ?? 0
   let hasGap = false
   for (const {
     id: { client, clock },

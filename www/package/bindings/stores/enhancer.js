@@ -19,7 +19,8 @@ import { getIn, isPlain, pick } from './values.js'
 const creator = (type) =>
   Object.assign((/** @type {unknown} */ payload) => ({ type, payload }), {
     type,
-    match: (/** @type {any} */ action) => action?.type === type,
+    /** @param {any} action */
+    match: (action) => action?.type === type,
   })
 
 export const sharedChanged = /* @__PURE__ */ creator('@@conflux/changed')
@@ -28,8 +29,8 @@ export const actionRejected = /* @__PURE__ */ creator('@@conflux/rejected')
 /** redux-persist's action, which is always a load for synced paths. */
 const REHYDRATE = 'persist/REHYDRATE'
 
-const invalid = (/** @type {string} */ problem) =>
-  fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
+/** @param {string} problem */
+const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
  * @type {(conflux: Function, options: Record<string, any>) => (createStore: Function) => (reducer: Reducer, preloaded?: Slices) => object}
@@ -82,15 +83,17 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
       announce(actionRejected({ action, error: { code, message } })),
   })
   const synced = () => link.connection.model.parts.filter(({ isSynced }) => isSynced)
-  const read = (/** @type {Slices} */ state) =>
+  /** @param {Slices} state */
+  const read = (state) =>
     readParts(
       link.connection.model.parts.filter(({ path }) => path[0] in state),
       state,
     )
-  const isShared = (/** @type {Action} */ action) =>
-    !isInternal(action) && link.connection.model.accepts(action)
+  /** @param {Action} action */
+  const isShared = (action) => !isInternal(action) && link.connection.model.accepts(action)
 
-  const checkRoot = (/** @type {unknown} */ state) => {
+  /** @param {unknown} state */
+  const checkRoot = (state) => {
     if (!isPlain(state) && link.connection.model.parts.length > 0)
       throw invalid('the root state must be a plain object, because parts of it are shared')
   }
@@ -240,7 +243,8 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     ...store,
     ...link.controls,
     dispatch,
-    replaceReducer(/** @type {Reducer} */ reducer) {
+    /** @param {Reducer} reducer */
+    replaceReducer(reducer) {
       if (typeof reducer === 'function') rootReducer = reducer
       return store.replaceReducer(wrap(reducer))
     },

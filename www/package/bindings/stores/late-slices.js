@@ -11,7 +11,8 @@ export const guardLateSlices = (reduce) => {
    */
   const known = new WeakMap()
   return {
-    start: (/** @type {any} */ node) =>
+    /** @param {any} node */
+    start: (node) =>
       node.ready.then(
         () => known.set(node, slices()),
         () => {},

@@ -10,8 +10,8 @@ import { isContainer } from './values.js'
 /** @import { Host } from './connection.js' */
 /** @import { Action, Model, Slices } from './slices.js' */
 
-const namesOf = (/** @type {Model} */ { parts }) =>
-  JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
+/** @param {Model} model */
+const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
 
 /**
  * Links a store to a cluster or room, and to others later. Call `start` once the store exists.
@@ -25,8 +25,11 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
   if (typeof conflux !== 'function')
     throw fail('INVALID_OPTIONS', 'Invalid options: `conflux` is required')
   const warned = new Set()
-  /** Logs a warning once for each `topic`. */
-  const warn = (/** @type {string} */ message, topic = message) => {
+  /**
+   * Logs a warning once for each `topic`.
+   * @param {string} message
+   */
+  const warn = (message, topic = message) => {
     if (!warned.has(topic)) console.warn(`conflux: ${message}`)
     warned.add(topic)
   }
@@ -45,7 +48,8 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
   const checkEdit = (before, after, label) => {
     const { parts } = link.connection.model
     const initial = (defaults ??= readParts(parts, store.defaults()))
-    const isInitial = (/** @type {Slices} */ values) =>
+    /** @param {Slices} values */
+    const isInitial = (values) =>
       parts.every(({ name, scope }) => isEqual(values[name], initial[name], scope))
     if (isInitial(after) && Object.values(before).some(isContainer)) {
       warn(
@@ -111,7 +115,8 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
         host.changed([])
         return closed
       },
-      importState: (/** @type {Slices | undefined} */ state) => link.connection.import(state),
+      /** @param {Slices | undefined} state */
+      importState: (state) => link.connection.import(state),
     },
   }
   return link

@@ -210,7 +210,8 @@ const reorder = (ids, places) => {
   const placed = new Set(places.flatMap((place) => place.ids))
   const unmoved = ids.filter((id) => !placed.has(id))
   const positions = new Map(unmoved.map((id, position) => [id, position]))
-  const gapOf = (/** @type {Place} */ { after, before }) => {
+  /** @param {Place} place */
+  const gapOf = ({ after, before }) => {
     if (before === undefined) return unmoved.length
     if (after === undefined) return 0
     const previous = positions.get(after)
@@ -219,7 +220,8 @@ const reorder = (ids, places) => {
   /** @type {Id[][][]} */
   const gaps = []
   for (const place of places) (gaps[gapOf(place)] ??= []).push(place.ids)
-  const inGap = (/** @type {number} */ gap) => gaps[gap]?.flat() ?? []
+  /** @param {number} gap */
+  const inGap = (gap) => gaps[gap]?.flat() ?? []
   return [
     ...new Set([...unmoved.flatMap((id, gap) => [...inGap(gap), id]), ...inGap(unmoved.length)]),
   ]
@@ -249,8 +251,8 @@ export const checkPatch = (patch, scope) => {
   const require = (isValid, problem = 'has a malformed change') => {
     if (!isValid) throw fail('REJECTED', `\`${pathOf(scope).join('.')}\` ${problem}`)
   }
-  const hasOnly = (/** @type {string[]} */ ...keys) =>
-    Object.keys(patch).every((key) => keys.includes(key))
+  /** @param {string[]} keys */
+  const hasOnly = (...keys) => Object.keys(patch).every((key) => keys.includes(key))
   require(isPlain(patch))
   if ('fields' in patch) {
     require(hasOnly('fields') && isPlain(patch.fields))

@@ -70,7 +70,8 @@ const reconcileList = (old, next, scope, pass) => {
   const items = next.map((item, index) =>
     reconcile(counterpart(item, index), item, enterItem(scope, item, index), pass),
   )
-  const equals = (/** @type {any[]} */ list) =>
+  /** @param {any[]} list */
+  const equals = (list) =>
     list.length === items.length && list.every((item, index) => item === items[index])
   if (old && equals(old)) return old
   return isShareable(next, scope, pass) && equals(next) ? next : items

@@ -26,11 +26,13 @@ export const isInternal = ({ type }) =>
 export const matcher = (option, names = []) => {
   const tests = [names].flat().map((name) => {
     if (typeof name === 'function' && name.typePrefix)
-      return (/** @type {Action} */ { type }) => String(type).startsWith(`${name.typePrefix}/`)
+      /** @param {Action} action */
+      return ({ type }) => String(type).startsWith(`${name.typePrefix}/`)
     if (typeof name === 'function' && name.type === undefined) return name
     const wanted = name?.type ?? name
     if (['string', 'number', 'symbol'].includes(typeof wanted))
-      return (/** @type {Action} */ { type }) => type === wanted
+      /** @param {Action} action */
+      return ({ type }) => type === wanted
     throw fail(
       'INVALID_OPTIONS',
       `Invalid options: \`${option}\` must have action types, action creators or predicates, and has ${wanted}`,

@@ -135,7 +135,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       )
     const action = decode(encoded)
     const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
-    const isUnused = (/** @type {string} */ key) => !(key in changes) || changes[key] === state[key]
+    /** @param {string} key */
+    const isUnused = (key) => !(key in changes) || changes[key] === state[key]
     return withMeta(
       { ...state, ...changes },
       unused.filter(isUnused),
@@ -157,7 +158,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
 
   for (const name of ['serialize', 'deserialize']) {
     const convert = options[name]
-    options[name] &&= (/** @type {Slices} */ { [META]: meta, ...slices }) => ({
+    /** @param {Slices} state */
+    options[name] &&= ({ [META]: meta, ...slices }) => ({
       ...convert(slices),
       [META]: meta,
     })
@@ -165,20 +167,32 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   return {
     ...options,
     methods: { ...options.methods, dispatch: judge(model, { validate, allowImport }) },
-    reduce: (/** @type {Slices} */ state, /** @type {Action | null} */ action) =>
-      action ? apply(state, action) : complete({}),
-    migrate: (/** @type {Slices} */ { [META]: meta, ...slices }, /** @type {number} */ from) =>
+    /**
+     * @param {Slices} state
+     * @param {Action | null} action
+     */
+    reduce: (state, action) => (action ? apply(state, action) : complete({})),
+    /**
+     * @param {Slices} state
+     * @param {number} from
+     */
+    migrate: ({ [META]: meta, ...slices }, from) =>
       complete(migrate?.(slices, from) ?? slices, meta),
     [Symbol.for('conflux.hooks')]: {
       // An older version's change fits only that version's state. This makes the core replay first,
       // and migrate last.
-      replay(/** @type {Action} */ action, /** @type {boolean} */ isMigrated) {
+      /**
+       * @param {Action} action
+       * @param {boolean} isMigrated
+       */
+      replay(action, isMigrated) {
         if (migrate && isMigrated && action.type === CHANGE)
           throw new Error('a change of an older version needs the state of that version')
       },
       // With other reducers this node would replay the log to another state, and could make that
       // the cluster's.
-      load(/** @type {Slices} */ state) {
+      /** @param {Slices} state */
+      load(state) {
         for (const [what, stored = [], mine] of [
           ['shared keys', state[META]?.keys, keys],
           ['synced paths', state[META]?.sync, sync],

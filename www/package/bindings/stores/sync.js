@@ -23,8 +23,8 @@ import { getIn, isPlain, setIn } from './values.js'
 
 export const CHANGE = '@@conflux/change'
 
-const invalid = (/** @type {string} */ problem) =>
-  fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
+/** @param {string} problem */
+const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /** @type {(option: string, names: unknown) => string[][]} */
 const parsePaths = (option, names) => {

@@ -15,7 +15,8 @@ export const createWatchingDevtools = (create) => {
   if (!devtools) return [create(), false]
   const { connect } = devtools
   let hasConnected = false
-  devtools.connect = (/** @type {unknown[]} */ ...args) => {
+  /** @param {unknown[]} args */
+  devtools.connect = (...args) => {
     hasConnected = true
     return connect.apply(devtools, args)
   }

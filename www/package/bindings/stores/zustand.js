@@ -29,8 +29,8 @@ export { invertSync } from './sync.js'
 /** The action of a plain `set`. Its payload has the new values. */
 const SET = '@@conflux/set'
 
-const invalid = (/** @type {string} */ problem) =>
-  fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
+/** @param {string} problem */
+const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
  * How a node reduces the actions of `keys`.
@@ -178,8 +178,10 @@ export const shared =
       if (isCreated) share(why, previous ?? initial, state)
     })
 
-    api.operation = (/** @type {Function} */ reducer) => {
-      const run = (/** @type {unknown[]} */ ...args) => {
+    /** @param {Function} reducer */
+    api.operation = (reducer) => {
+      /** @param {unknown[]} args */
+      const run = (...args) => {
         // Other nodes find the reducer by this name.
         const type = Object.keys(initial).find((key) => initial[key] === run)
         if (!type)
@@ -213,9 +215,10 @@ export const shared =
         wrapping = outside
       }
     }
-    api.load = (/** @type {unknown} */ run) => wrap('load', { kind: 'load' }, run)
-    api.logout = (/** @type {unknown} */ run) =>
-      wrap('logout', { kind: 'ignored' }, run, () => link.controls.disconnect())
+    /** @param {unknown} run */
+    api.load = (run) => wrap('load', { kind: 'load' }, run)
+    /** @param {unknown} run */
+    api.logout = (run) => wrap('logout', { kind: 'ignored' }, run, () => link.controls.disconnect())
 
     api.setState = watch(api.setState)
     const { getInitialState } = api
@@ -238,7 +241,8 @@ export const shared =
         )
     }
 
-    const update = (/** @type {Action} */ label) => {
+    /** @param {Action} label */
+    const update = (label) => {
       const next = writeParts(parts, get(), link.connection.current())
       sparingStorage(api, () =>
         write(
