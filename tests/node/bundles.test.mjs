@@ -93,7 +93,9 @@ it('source folders import only lower layers', () => {
     const file = new URL(name, sources)
     const from = folderOf(file)
     assert.ok(from in LAYERS, `${name} is in no layer`)
-    for (const [, target] of readFileSync(file, 'utf8').matchAll(/'(\.\.?\/[^']+\.c?js)'/g)) {
+    // An import of types loads nothing: a lower layer may name the type of what it is given.
+    const code = readFileSync(file, 'utf8').replace(/@import [^']*'[^']*'/g, '')
+    for (const [, target] of code.matchAll(/'(\.\.?\/[^']+\.c?js)'/g)) {
       const to = folderOf(new URL(target, file))
       assert.ok(
         [from, 'common', 'types', ...LAYERS[from]].includes(to),

@@ -6,7 +6,8 @@
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 
-/** @import { Key } from '../types/collection.js' */
+/** @import { Change, Collection, Key } from '../types/collection.js' */
+/** @typedef {Collection<any, any>} AnyCollection A tree as the app sees it. */
 /**
  * A leaf has a value for each key. A branch has a child for each key, which is that child's first.
  * @typedef {{ keys: Key[], values: any[] } | { keys: Key[], children: Tree[], size: number }} Tree
@@ -58,7 +59,7 @@ const freeze = (value) => {
   return isFrozen
 }
 
-/** @type {(tree: Tree) => Tree} */
+/** @type {(tree: Tree) => AnyCollection} */
 const frozen = (tree) => {
   freeze(tree)
   return tree
@@ -160,11 +161,11 @@ const drop = (tree, key) => changeRoot(tree, key, () => undefined)
 
 export const empty = frozen({ keys: [], values: [] })
 
-/** @param {Tree} collection */
+/** @param {AnyCollection} collection */
 export const size = (collection) => sizeOf(checked('size', collection))
 
 /**
- * @param {Tree} collection
+ * @param {AnyCollection} collection
  * @param {Key} key
  */
 export const get = (collection, key) => {
@@ -175,7 +176,7 @@ export const get = (collection, key) => {
 }
 
 /**
- * @param {Tree} collection
+ * @param {AnyCollection} collection
  * @param {Key} key
  * @param {unknown} value
  */
@@ -183,24 +184,26 @@ export const set = (collection, key, value) =>
   frozen(put('set', checked('set', collection), key, value))
 
 /**
- * @param {Tree} collection
+ * @param {AnyCollection} collection
  * @param {Key} key
  * @param {(value: any) => unknown} change
  */
 export const update = (collection, key, change) => {
   const value = get(checked('update', collection), key)
-  return value === undefined ? collection : frozen(put('update', collection, key, change(value)))
+  return value === undefined
+    ? collection
+    : frozen(put('update', /** @type {Tree} */ (collection), key, change(value)))
 }
 
 /**
- * @param {Tree} collection
+ * @param {AnyCollection} collection
  * @param {Key} key
  */
 export const remove = (collection, key) => frozen(drop(checked('remove', collection), key))
 
 /**
- * @param {Tree} collection
- * @param {Iterable<[Key, unknown]>} entries
+ * @param {AnyCollection} collection
+ * @param {Iterable<readonly [Key, unknown]>} entries
  */
 export const setMany = (collection, entries) =>
   frozen(
@@ -211,15 +214,15 @@ export const setMany = (collection, entries) =>
   )
 
 /**
- * @param {Tree} collection
+ * @param {AnyCollection} collection
  * @param {Iterable<Key>} keys
  */
 export const removeMany = (collection, keys) =>
   frozen([...keys].reduce(drop, checked('removeMany', collection)))
 
 /**
- * @param {Tree} collection
- * @returns {Generator<[Key, any]>}
+ * @param {AnyCollection} collection
+ * @returns {Generator<[any, any]>}
  */
 export function* entries(collection) {
   for (const stack = [checked('entries', collection)]; stack.length > 0;) {
@@ -229,17 +232,20 @@ export function* entries(collection) {
   }
 }
 
-/** @param {Tree} collection */
+/** @param {AnyCollection} collection */
 export const values = (collection) => Array.from(entries(collection), ([, value]) => value)
 
 /**
  * Walks both trees in the order of their keys, and skips the nodes that they share.
- * @param {Tree} before
- * @param {Tree} after
+ * @param {AnyCollection} before
+ * @param {AnyCollection} after
+ * @returns {Change<any, any>[]}
  */
 export const changes = (before, after) => {
   /** What is left of each, with its first node on top. */
-  const stacks = [before, after].map((tree) => (sizeOf(checked('changes', tree)) > 0 ? [tree] : []))
+  const stacks = /** @type {Tree[]} */ ([before, after]).map((tree) =>
+    sizeOf(checked('changes', tree)) > 0 ? [tree] : [],
+  )
   const found = []
   while (stacks.some((stack) => stack.length > 0)) {
     const [a, b] = stacks.map((stack) => stack.at(-1))

@@ -6,20 +6,20 @@
 // item another id than predicted.
 import { checkFunction, describe, invalid } from '../common/options.js'
 
+/** @import { UndoOptions } from '../types/undo.js' */
 /** @import { Node, PerformOptions, Prediction } from '../types/index.js' */
 /** @typedef {[name: string, args?: unknown[]]} Inverse */
 /**
  * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has
  * settled. `redos` are the steps that can no longer be redone once it has an effect. `timeout` is
  * its error if it has timed out, and may still commit.
- * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[],
- *   isReplaced?: boolean, timeout?: Error }} Entry
+ * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[], isReplaced?: boolean, timeout?: Error }} Entry
  */
 /** @typedef {Set<Entry>} Step What one key press undoes. */
 
 /**
  * @param {Node<any, any>} node
- * @param {{ invert: (action: any, before: any) => Inverse | null | undefined, limit?: number, pause?: number }} options
+ * @param {UndoOptions<any, any>} options
  */
 export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   checkFunction('invert', invert)
@@ -224,7 +224,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   ]
   return {
     /**
-     * @type {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<unknown>}
+     * @type {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<any>}
      */
     perform(name, args, how) {
       const options = typeof how === 'number' ? { timeout: how } : { ...how }

@@ -3,9 +3,40 @@ import { Delay } from '../channels/delay.js'
 import { Presence } from './presence.js'
 import { Tickets } from './tickets.js'
 
-/** @typedef {(...args: any[]) => any} Callback */
+/** @import { browser } from '../browser/platform.js' */
+/** @import { Tabs } from '../browser/tabs.js' */
+/** @import { Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
+/** @import { Runner } from '../common/finishing.js' */
+/** @import { ChannelOptions, PlainOptions } from '../common/options.js' */
+/** @import { RoomCopy } from '../storage/copy.js' */
+/** @import { Records, Storage } from '../storage/records.js' */
+/** @import { CoreClass, CoreNode, CoreOrStub, Instance } from '../types/asks.js' */
+/** @import { Node, Performer, Status, conflux } from '../types/index.js' */
+/** @import { Machine } from './machine.js' */
 
-export const EVENTS = [
+/** @typedef {(...args: any[]) => any} Callback */
+/** @typedef {Node<any, any>} AnyNode A node with any state and methods. */
+/**
+ * A node as its methods see it.
+ * @typedef {AnyNode & { performer: Performer, performId: string, now: number }} Judge
+ */
+/**
+ * The context of an elastic cluster's node.
+ * @typedef {Context & { tabs: Tabs, options: { cluster: string } }} TabContext
+ */
+/** @typedef {typeof conflux} Conflux */
+/** @typedef {(typeof EVENTS)[number]} EventName */
+/** @typedef {Set<{ callback: Callback }>} Listeners */
+/**
+ * What an entry provides: all of `browser`, or the parts that Node.js or an edge runtime has.
+ * @typedef {Platform & Partial<Omit<typeof browser, 'missing'>> & {
+ *   missing(): string | undefined,
+ *   memoryRoom?: CreateChannel,
+ *   files?(options: PlainOptions, report: Report): Storage,
+ * }} Runtime
+ */
+
+export const EVENTS = /** @type {const} */ ([
   'leader',
   'members',
   'status',
@@ -18,39 +49,49 @@ export const EVENTS = [
   'pending',
   'rejected',
   'refused',
-]
+])
 
 export class Context {
   /**
    * The public node.
-   * @type {any}
+   * @type {AnyNode}
    */
+  // @ts-expect-error: set while the node starts.
   node
   /**
    * The guarded core, or a stub once the node has stopped.
-   * @type {any}
+   * @type {CoreOrStub}
    */
+  // @ts-expect-error: set while the node starts.
   core
   /**
    * Held until freed, because garbage collection would call into a core that may have crashed.
-   * @type {any}
+   * @type {CoreNode | undefined}
    */
   rawCore
   /**
    * Shared by the nodes of a WebAssembly instance: how to stop each, and the cause of a crash.
-   * @type {any}
+   * @type {Instance}
    */
+  // @ts-expect-error: set while the node starts.
   instance
-  /** @type {any} */ machine
+  /**
+   * The app's methods and reducer.
+   * @type {Machine}
+   */
+  // @ts-expect-error: set while the node starts.
+  machine
   /**
    * The validated options.
-   * @type {any}
+   * @type {PlainOptions}
    */
+  // @ts-expect-error: set while the node starts.
   options
   /**
    * The option `channel` as the app has passed it, with its functions.
-   * @type {any}
+   * @type {ChannelOptions}
    */
+  // @ts-expect-error: set while the node starts.
   channelOptions
   /**
    * Resolves when this page's background nodes of the same room or cluster have closed, and
@@ -69,19 +110,21 @@ export class Context {
    */
   state
   /** @type {unknown} */ provisional
-  /** @type {any} */ status
+  /** @type {Status} */
+  // @ts-expect-error: set while the node starts.
+  status
   /**
    * An elastic node's state and status during server-side rendering.
-   * @type {unknown}
+   * @type {{ state: unknown, status: Status } | undefined}
    */
   rendered
   /** @type {unknown} */ emittedProvisional
-  /** @type {any} */ channel
+  /** @type {Channel & { open?(): void } | undefined} */ channel
   /** @type {{ free(): void } | undefined} */ connection
   /** @type {unknown} */ connectError
-  /** @type {any} */ tabs
-  /** @type {any} */ files
-  /** @type {any} */ page
+  /** @type {Tabs | undefined} */ tabs
+  /** @type {Pick<Records, 'write' | 'close'> & Partial<RoomCopy> | undefined} */ files
+  /** @type {ReturnType<typeof browser.watchPage> | undefined} */ page
   /** @type {import('../storage/journals.js').Journals | undefined} */ journals
   /**
    * Called after the core's next notice.
@@ -114,7 +157,7 @@ export class Context {
   rejections = new Map()
   /**
    * While set, `judge` records a method's state and result here.
-   * @type {{ before?: unknown, action?: any } | undefined}
+   * @type {{ before?: unknown, action?: string } | undefined}
    */
   localRun
   /**
@@ -124,12 +167,12 @@ export class Context {
   maxMessage
   /**
    * The role that the room has granted.
-   * @type {string | null}
+   * @type {Status['access']}
    */
   access = null
   /**
    * What `runEffects` has started on this node, for `serveRooms`.
-   * @type {Set<any>}
+   * @type {Set<Runner>}
    */
   effects = new Set()
   isNearLimit = false
@@ -141,17 +184,22 @@ export class Context {
   now = () => this.channel?.now?.() ?? Date.now()
   destroying = false
   isEmitting = false
+  /** @type {Pick<Status, 'leaderId' | 'members'> & { status: string }} */
   emitted = { leaderId: null, members: [], status: '' }
+  /** @type {Listeners} */
   subscribers = new Set()
-  listeners = Object.fromEntries(EVENTS.map((event) => [event, new Set()]))
+  listeners = /** @type {Record<EventName, Listeners>} */ (
+    Object.fromEntries(EVENTS.map((event) => [event, new Set()]))
+  )
   tickets = new Tickets()
   delay = new Delay()
   people = new Presence()
 
   /**
-   * @param {() => any} load
-   * @param {any} platform
-   * @param {Map<string, Context>} handles This page's nodes of elastic clusters, by cluster name.
+   * @param {() => CoreClass} load
+   * @param {Runtime} platform
+   * @param {Map<string | undefined, Context>} handles This page's nodes of elastic clusters, by
+   *   cluster name.
    */
   constructor(load, platform, handles) {
     this.load = load

@@ -2,7 +2,7 @@
 import { call, fail, withApplied } from '../common/errors.js'
 import { wantsState } from '../common/listeners.js'
 
-/** @import { Context } from './context.js' */
+/** @import { Context, EventName } from './context.js' */
 /** @typedef {{ name: string, args: unknown, version: number, error: Error }} Refusal */
 
 /** Equal rejections that are at most this far apart have one cause, in ms. */
@@ -19,7 +19,7 @@ const BUSY = [
   'framesReceived',
 ]
 
-/** @type {(context: Context, event: string, value: unknown) => void} */
+/** @type {(context: Context, event: EventName, value: unknown) => void} */
 export const emit = (context, event, value) => {
   for (const { callback } of [...context.listeners[event]]) call(callback, value)
 }
@@ -124,7 +124,7 @@ export const emitPending = (context) => {
   context.shownPending = status.pending
 }
 
-/** @type {(context: Context, kind: string, code: string, message?: any) => void} */
+/** @type {(context: Context, kind: string, code: string, message: string) => void} */
 export const notice = (context, kind, code, message) => {
   if (kind === 'named') {
     const news = context.people.name(code, message)

@@ -5,6 +5,8 @@ import { lacksField } from '../storage/owner.js'
 import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
 import { retire } from './shutdown.js'
 
+/** @import { Tabs } from '../browser/tabs.js' */
+/** @import { Records } from '../storage/records.js' */
 /** @import { Callback, Context } from './context.js' */
 
 /**
@@ -91,9 +93,12 @@ export const createHooks = (context) => {
       if (kind === 'closed') retire(context)
       notice(context, kind, code, message)
     },
-    ask: (...what) => context.tabs.ask(...what),
-    write: (...batch) => context.tabs.write(...batch),
-    record: (...record) => context.files.write(...record),
+    /** @type {Tabs['ask']} */
+    ask: (...what) => /** @type {Tabs} */ (context.tabs).ask(...what),
+    /** @type {Tabs['write']} */
+    write: (...batch) => /** @type {Tabs} */ (context.tabs).write(...batch),
+    /** @type {Records['write']} */
+    record: (...record) => /** @type {Records} */ (context.files).write(...record),
     /** @param {[number, number, boolean, Uint8Array]} record */
     keep: (...record) => context.journals?.write(...record),
     wake: (ms) => context.page?.wake(ms),

@@ -6,6 +6,10 @@ import { checkFunction, describe, invalid, isMissing } from '../common/options.j
 import { createSaver } from './saver.js'
 import { createViews } from './views.js'
 
+/** @import { AppOptions } from '../common/options.js' */
+/** @import { AnyNode } from './context.js' */
+/** @import { Greeting } from '../common/channel.js' */
+
 /**
  * Refuses a Promise where user code must be synchronous.
  * @param {any} value
@@ -51,8 +55,14 @@ export class Machine {
    * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action.
-   * @type {{ start?(node: any): void, found?(): unknown, greeted?(greeting: object): void, load?(state: unknown): void, call?(node: any, name: string, args: unknown[]): void,
-   *   replay?(action: unknown, isMigrated: boolean): void }}
+   * @type {{
+   *   start?(node: AnyNode): void,
+   *   found?(): unknown,
+   *   greeted?(greeting: Greeting): void,
+   *   load?(state: unknown): void,
+   *   call?(node: AnyNode, name: string, args: unknown[]): void,
+   *   replay?(action: unknown, isMigrated: boolean): void,
+   * }}
    */
   hooks
   /**
@@ -73,7 +83,7 @@ export class Machine {
   /** Whether the reducer was seen to mutate a state. */
   mutates = false
 
-  /** @param {Record<string, any>} options */
+  /** @param {AppOptions} options */
   constructor(options) {
     const { methods, reduce, migrate } = options
     for (const [name, value] of Object.entries({ methods, reduce })) {
@@ -94,7 +104,7 @@ export class Machine {
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)
     this.#first = { state, json: this.save(state) }
-    for (const name of ['migrate', 'migrateAction', 'migratePerform'])
+    for (const name of /** @type {const} */ (['migrate', 'migrateAction', 'migratePerform']))
       if (!isMissing(options[name])) checkFunction(name, options[name])
     this.#migrate = migrate
     this.#migrateAction = options.migrateAction
@@ -112,7 +122,7 @@ export class Machine {
 
   /**
    * Runs a method. Returns the action as JSON, or nothing.
-   * @param {unknown} node What the method has as `this`.
+   * @param {AnyNode} node What the method has as `this`.
    * @param {string} name
    * @param {string} args
    */
@@ -170,6 +180,7 @@ export class Machine {
   /**
    * What the app gets instead of a state.
    * @param {unknown} state
+   * @returns {any}
    */
   view(state) {
     const view = this.#views?.get(state)
@@ -240,8 +251,8 @@ export class Machine {
   /**
    * Throws if a new state cannot be saved. Returns whether it is exactly what the reducer returned.
    * @param {unknown} state
-   * @param {() => boolean} meetsUndefined whether a tab is there that keeps `undefined` properties,
-   *   as earlier releases do
+   * @param {() => boolean | undefined} meetsUndefined whether a tab is there that keeps `undefined`
+   *   properties, as earlier releases do
    */
   check(state, meetsUndefined) {
     const isChanged = this.#serializer.isChanged(state)

@@ -5,16 +5,14 @@ import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
 
 /** @import { Callback, Context } from './context.js' */
-/**
- * @typedef {{ timeout?: number, optimistic?: boolean, latest?: string | number, combine?: Callback, sendAs?: unknown, onPredict?: Callback }} Options
- */
+/** @import { PerformOptions } from '../types/index.js' */
 
 /** The core's key for a perform that waits for `amend`. */
 const DEPENDENT = 2 ** 32 - 1
 
 /**
  * Submits a validated perform. Throws if `combine` does, or if the arguments are not JSON.
- * @type {(context: Context, ticket: number, name: string, args: unknown[], options: Options) => void}
+ * @type {(context: Context, ticket: number, name: string, args: unknown[], options: PerformOptions) => void}
  */
 export const submit = (
   context,
@@ -43,14 +41,15 @@ export const submit = (
   const json = machine.toJson(list, `\`${name}\`: arguments`)
   // Earlier performs run now, so that only this one runs in `predict`.
   if (onPredict) context.core.provisional()
-  const replaced = context.core.perform(
-    ticket,
-    name,
-    json,
-    timeout,
-    optimistic,
-    sendAs ? DEPENDENT : series?.key,
-  )
+  const replaced =
+    context.core.perform(
+      ticket,
+      name,
+      json,
+      timeout,
+      optimistic,
+      sendAs ? DEPENDENT : series?.key,
+    ) ?? 0
   if (sendAs) sendLater(context, ticket, sendAs)
   if (onPredict && machine.names.includes(name))
     predict(context, onPredict, tickets.promise(replaced))
@@ -74,19 +73,19 @@ const predict = (context, onPredict, replaces) => {
   if ('before' in run)
     call(onPredict, {
       before: run.before,
-      action: state === run.before ? undefined : JSON.parse(run.action),
+      action: state === run.before ? undefined : JSON.parse(/** @type {string} */ (run.action)),
       replaces,
     })
 }
 
 /**
  * Releases or drops a perform once `sendAs` has settled.
- * @type {(context: Context, ticket: number, sendAs: unknown) => Promise<void>}
+ * @type {(context: Context, ticket: number, sendAs: PerformOptions['sendAs']) => Promise<void>}
  */
 const sendLater = async (context, ticket, sendAs) => {
   let [name, json, error] = ['', '', null]
   try {
-    const final = /** @type {any} */ (await sendAs)
+    const final = await sendAs
     if (final)
       [name, json] = [
         `${final[0]}`,

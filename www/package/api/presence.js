@@ -3,7 +3,9 @@ import { fail } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { badArgument, describe } from '../common/options.js'
 
-/** @typedef {{ id: string, value: unknown, isOwn: boolean, name?: string }} Person */
+/** @import * as api from '../types/index.js' */
+
+/** @typedef {{ id: string, value: any, isOwn: boolean, name?: string }} Person */
 
 /** How much a node may say about itself, in characters of JSON. */
 const MAX_PRESENCE = 16384
@@ -30,6 +32,7 @@ export class Presence {
   /**
    * What the application gets. `say` sends a value to the other nodes, as JSON.
    * @param {(json: string) => void} say
+   * @returns {api.Presence}
    */
   handle(say) {
     /** @param {unknown} value */
@@ -42,7 +45,6 @@ export class Presence {
     }
     return {
       set,
-      /** @param {any} changes */
       update: (changes) => {
         if (describe(changes) !== 'an object') throw badArgument('update', 'an object', changes)
         const own = /** @type {any} */ (this.#people.get('')?.value)

@@ -8,16 +8,19 @@ import { crashed } from './guard.js'
 import { submit } from './performs.js'
 import { start } from './startup.js'
 
-/** @import { Callback } from './context.js' */
+/** @import { CoreClass } from '../types/asks.js' */
+/** @import * as api from '../types/index.js' */
+/** @import { AnyNode, Callback, EventName, Judge, Runtime } from './context.js' */
 
 /**
  * Creates the `conflux` function.
- * @param {() => any} load Returns the core's class; called when a node is created.
- * @param {object} platform Storage, locks, page events and timers of the browser or Node.js.
+ * @param {() => CoreClass} load Returns the core's class; called when a node is created.
+ * @param {Runtime} platform Storage, locks, page events and timers of the browser or Node.js.
+ * @returns {typeof api.conflux}
  */
 export const createConflux = (load, platform) => {
   const handles = new Map()
-  /** @param {unknown} options */
+  /** @param {api.Options<any, any>} options */
   return function conflux(options) {
     const context = new Context(load, platform, handles)
     context.node = new Conflux(context)
@@ -25,6 +28,7 @@ export const createConflux = (load, platform) => {
     // Writable, because apps may have put their own `room` on a node.
     Object.defineProperty(context.node, 'room', {
       value: context.options.kind === 'room' ? context.options.channel.room : null,
+      enumerable: false,
       writable: true,
       configurable: true,
     })
@@ -32,17 +36,32 @@ export const createConflux = (load, platform) => {
   }
 }
 
+/** @implements {AnyNode} */
 class Conflux {
   #context
-  /** @type {Promise<unknown> | undefined} */ #ready
+  /** @type {Promise<void> | undefined} */ #ready
   /** @type {number | undefined} */ #readyTicket
-  /** @type {unknown} */ #presence
+  /** @type {api.Presence | undefined} */ #presence
+  /** @type {string | null} */ room = null
 
   /** @param {Context} context */
   constructor(context) {
     this.#context = context
   }
 
+  /**
+   * @overload
+   * @param {string} name
+   * @param {unknown[]} [args]
+   * @param {number | api.PerformOptions} [options]
+   * @returns {Promise<any>}
+   */
+  /**
+   * @overload
+   * @param {string} name
+   * @param {...unknown[]} rest The last one is a callback.
+   * @returns {void}
+   */
   /**
    * @param {string} name
    * @param {any[]} rest
@@ -106,6 +125,15 @@ class Conflux {
     return promise
   }
 
+  /**
+   * @overload
+   * @returns {Promise<void>}
+   */
+  /**
+   * @overload
+   * @param {Callback} callback
+   * @returns {void}
+   */
   /** @param {Callback} [callback] */
   read(callback) {
     // The core first: if a full stack makes it throw, no promise is left to reject unhandled.
@@ -161,7 +189,9 @@ class Conflux {
 
   /** A method's `this` is the node, so one getter serves `this.now` and `node.now()`. */
   get now() {
-    return this.performId ? (this.#context.methodTime ??= this.#context.now()) : this.#context.now
+    return /** @type {Judge['now']} */ (
+      this.performId ? (this.#context.methodTime ??= this.#context.now()) : this.#context.now
+    )
   }
 
   get optimistic() {
@@ -226,7 +256,7 @@ class Conflux {
   }
 
   /**
-   * @param {string} event
+   * @param {EventName} event
    * @param {Callback} callback
    */
   on(event, callback) {
@@ -260,6 +290,15 @@ class Conflux {
     emitStatus(this.#context)
   }
 
+  /**
+   * @overload
+   * @returns {Promise<void>}
+   */
+  /**
+   * @overload
+   * @param {Callback} callback
+   * @returns {void}
+   */
   /** @param {Callback} [callback] */
   close(callback) {
     const isOpen = !this.#context.closing
@@ -286,12 +325,12 @@ class Conflux {
       )
     const removed = journals?.destroy()
     if (!tabs)
-      return Promise.all([removed, this.close()?.then(() => files.remove())]).then(() => {})
+      return Promise.all([removed, this.close()?.then(() => files?.remove?.())]).then(() => {})
     this.#context.destroying = true
     const [ticket, destroyed] = this.#context.tickets.add()
     /** @param {Error | null} error */
     const settle = (error) => this.#context.tickets.settle(ticket, error)
-    this.#context.tabs.destroyed.then(() => settle(null), settle)
+    tabs.destroyed.then(() => settle(null), settle)
     this.#context.core.destroy(ticket)
     // A node that has crashed has ended already.
     return Promise.all([destroyed, removed])

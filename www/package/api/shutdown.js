@@ -3,6 +3,8 @@ import { fail, report } from '../common/errors.js'
 import { emitPending, notice } from './events.js'
 import { crashed } from './guard.js'
 
+/** @import { CoreNode } from '../types/asks.js' */
+/** @import { Status } from '../types/index.js' */
 /** @import { Callback, Context } from './context.js' */
 
 /**
@@ -21,7 +23,7 @@ export const mute = (object) => {
 /**
  * Releases a node's resources and replaces its core with a stub that fails with `error`. The last
  * state stays readable.
- * @type {(context: Context, error: Error, status: Callback) => void}
+ * @type {(context: Context, error: Error, status: () => Status) => void}
  */
 export const stop = (context, error, status) => {
   context.page?.end()
@@ -48,7 +50,7 @@ export const stop = (context, error, status) => {
 /**
  * Stops a node whose core has crashed: releases its resources so that others take over, and emits
  * the error.
- * @type {(context: Context, hooks: object, channel: object, reason?: Error & { code: string }) => void}
+ * @type {(context: Context, hooks: object, channel: object | undefined, reason?: Error & { code: string }) => void}
  */
 export const crash = (context, hooks, channel, reason) => {
   if (context.error) return
@@ -59,6 +61,7 @@ export const crash = (context, hooks, channel, reason) => {
   // more harm.
   mute(hooks)
   mute(channel)
+  /** @returns {Status} */
   const status = () => {
     const phase = context.closing ? 'closed' : 'refused'
     return {
@@ -85,7 +88,7 @@ export const crash = (context, hooks, channel, reason) => {
  * @type {(context: Context) => void}
  */
 export const retire = (context) => {
-  const core = context.core
+  const core = /** @type {CoreNode} */ (context.core)
   context.node.getState()
   context.node.getProvisionalState()
   const status = context.node.status()

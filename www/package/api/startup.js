@@ -12,12 +12,21 @@ import { Machine } from './machine.js'
 import { crash, mute, stop } from './shutdown.js'
 import { connect, createTransport } from './transport.js'
 
+/** @import { AppOptions, PlainOptions } from '../common/options.js' */
+/** @import { Refusal } from './events.js' */
+/** @import { Storage } from '../storage/records.js' */
+/** @import { CoreNode } from '../types/asks.js' */
+/** @import { Status } from '../types/index.js' */
 /** @import { Callback, Context } from './context.js' */
-/** @import { Report } from '../common/channel.js' */
+/** @import { Channel, Report } from '../common/channel.js' */
+/** @typedef {Record<PropertyKey, Callback>} ByName */
 
 const DENIED = 'the browser denies storage to this page: are cookies blocked?'
 
-/** The status during server-side rendering. */
+/**
+ * The status during server-side rendering.
+ * @type {Status}
+ */
 const NOWHERE = {
   id: '',
   phase: 'forming',
@@ -56,7 +65,7 @@ const NOWHERE = {
 
 /**
  * Validates the options and starts the node.
- * @type {(context: Context, options: any) => void}
+ * @type {(context: Context, options: AppOptions) => void}
  */
 export const start = (context, options) => {
   if (options === null || typeof options !== 'object') {
@@ -68,7 +77,9 @@ export const start = (context, options) => {
   const checked = (context.options = plain(options))
   context.channelOptions = options.channel
   context.machine = new Machine(options)
-  const { state: initial, json } = context.machine.first
+  const { state: initial, json } = /** @type {NonNullable<Machine['first']>} */ (
+    context.machine.first
+  )
   context.state = context.provisional = initial
   const elastic = checked.kind === 'elastic'
   const isRoom = checked.kind === 'room'
@@ -88,7 +99,7 @@ export const start = (context, options) => {
   if (earlier.length > 0) context.background = Promise.all(earlier)
   // An elastic node waits for its predecessor instead.
   const isDeferred =
-    ['file', 'custom'].includes(checked.storage?.name) || (!elastic && earlier.length > 0)
+    ['file', 'custom'].includes(checked.storage?.name ?? '') || (!elastic && earlier.length > 0)
   const transport = createTransport(context, options.channel, isRoom, isDeferred)
   // Without a copy in storage a guest begins with what the relay sends.
   if (isRoom && (checked.storage ?? null) === null && !context.platform.missing())
@@ -106,11 +117,15 @@ export const start = (context, options) => {
     throw fail('UNSUPPORTED', `${message} ${missing}: set a \`clusterSize\``)
   }
   if (elastic && context.platform.isDenied?.()) return startDenied(context)
-  const openStorage = storageOpener(context, checked, options.storage)
+  const openStorage = storageOpener(context, checked, /** @type {Storage} */ (options.storage))
   startCore(context, checked, transport)
   if (elastic) {
     const app = appOf(context.machine.names, checked.version ?? 1, JSON.parse(json))
-    context.tabs = context.platform.tabs({ ...checked, app }, context.core, reporter(context))
+    context.tabs = context.platform.tabs?.(
+      { .../** @type {PlainOptions & { cluster: string }} */ (checked), app },
+      context.core,
+      reporter(context),
+    )
   }
   afterBackground(context, () => {
     if (openStorage && !context.closing)
@@ -125,10 +140,10 @@ export const start = (context, options) => {
     openJournals(context, { ...options, offline: checked.offline })
   }
   if (isCopied)
-    context.files = context.platform.copy(
+    context.files = context.platform.copy?.(
       checked,
       context.core,
-      () => context.channel.connected,
+      () => context.channel?.connected,
       context.journals,
     )
   if (options.offline && !checked.offline)
@@ -166,7 +181,7 @@ const startDenied = (context) => {
 
 /**
  * Creates the guarded core. In an elastic cluster, it replaces this page's previous node.
- * @type {(context: Context, checked: any, transport: object) => void}
+ * @type {(context: Context, checked: PlainOptions, transport: Channel | undefined) => asserts context is Context & { core: CoreNode }}
  */
 const startCore = (context, checked, transport) => {
   const elastic = checked.kind === 'elastic'
@@ -224,51 +239,51 @@ const startCore = (context, checked, transport) => {
     get: (_, name) =>
       (guarded[name] ??= guard(
         context,
-        (...args) => context.rawCore?.[name](...args),
-        (...args) => context.core[name]?.(...args),
+        (...args) => /** @type {ByName | undefined} */ (context.rawCore)?.[name](...args),
+        (...args) => /** @type {ByName} */ (context.core)[name]?.(...args),
       )),
   })
   context.status = core.status()
-  context.instance.ends.set(context.node, (/** @type {any} */ error) =>
-    crash(context, hooks, transport, error),
-  )
+  context.instance.ends.set(context.node, (error) => crash(context, hooks, transport, error))
 }
 
 /**
  * Returns a function that opens the node's record storage, if any. `own` is the user's original
  * option.
- * @type {(context: Context, checked: any, own: any) => Callback | undefined}
+ * @type {(context: Context, checked: PlainOptions, own: Storage) => (() => Storage) | undefined}
  */
 const storageOpener = (context, checked, own) => {
   // The core reports any other name.
   if (checked.storage?.name === 'custom') {
-    for (const name of ['read', 'append', 'replace']) checkFunction(`storage.${name}`, own[name])
+    for (const name of /** @type {const} */ (['read', 'append', 'replace']))
+      checkFunction(`storage.${name}`, own[name])
     return () => own
   }
   if (checked.storage?.name !== 'file') return undefined
-  if (!context.platform.files) {
+  const { files } = context.platform
+  if (!files) {
     throw fail(
       'UNSUPPORTED',
       'the storage `file` is for Node.js, and this is a browser: remove `storage`',
     )
   }
-  return () => context.platform.files(checked, reporter(context))
+  return () => files(checked, reporter(context))
 }
 
 /**
  * Stores the pending performs when the page leaves, and resends those that other pages have left.
- * @type {(context: Context, options: object) => void}
+ * @type {(context: Context, options: AppOptions) => void}
  */
 const openJournals = (context, options) => {
   const { node, tickets, channel } = context
-  /** @param {any} refusal */
+  /** @param {Refusal} refusal */
   const refuse = (refusal) => emitRefused(context, refusal)
   const host = {
-    core: () => context.core,
+    core: () => /** @type {CoreNode} */ (context.core),
     node,
     options,
     tickets,
-    channel,
+    channel: /** @type {Channel} */ (channel),
     isRoom: context.options.kind === 'room',
     report: reporter(context),
     refuse,

@@ -1,6 +1,8 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
 import { call, withApplied } from '../common/errors.js'
 
+/** @import { ConfluxError } from '../types/index.js' */
+
 /**
  * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be
  * unique), and `error` the last one's rejection.
@@ -33,14 +35,14 @@ export class Tickets {
   #onIdle = []
   /**
    * The method and arguments of each pending perform.
-   * @type {Map<number, object>}
+   * @type {Map<number, { name: string, args: unknown[], isStored?: boolean }>}
    */
   performs = new Map()
 
   /**
    * Makes a ticket and its promise; with a callback, `undefined` instead.
-   * @param {unknown} [callback]
-   * @returns {[number, Promise<unknown> | undefined]}
+   * @param {(error: ConfluxError | null, value?: unknown) => void} [callback]
+   * @returns {[number, Promise<any> | undefined]}
    */
   add(callback) {
     const ticket = this.next++

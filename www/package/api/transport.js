@@ -7,8 +7,9 @@ import { emitStatus, notice } from './events.js'
 import { guard } from './guard.js'
 import { mute } from './shutdown.js'
 
-/** @import { Context } from './context.js' */
-/** @import { Relation, Report } from '../common/channel.js' */
+/** @import { ChannelOptions } from '../common/options.js' */
+/** @import { Callback, Context } from './context.js' */
+/** @import { Channel } from '../common/channel.js' */
 
 /**
  * Creates the core's connection state machine, which stops if the core crashes.
@@ -18,13 +19,16 @@ const createConnection = (context, hasTokens) => {
   const connection = context.load().connection(hasTokens)
   context.connection = connection
   return new Proxy(connection, {
-    get: (_, name) => guard(context, (...args) => connection[name](...args)),
+    get: (_, name) =>
+      guard(context, (...args) =>
+        /** @type {Record<PropertyKey, Callback>} */ (connection)[name](...args),
+      ),
   })
 }
 
 /**
  * Creates the channel that carries the node's frames.
- * @type {(context: Context, options: any, isRoom: boolean, isDeferred: boolean) => any}
+ * @type {(context: Context, options: ChannelOptions, isRoom: boolean, isDeferred: boolean) => Channel | undefined}
  */
 export const createTransport = (context, options, isRoom, isDeferred) => {
   // The core reports a missing or unknown name.
@@ -36,9 +40,6 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
     )
   }
   if (typeof options?.name !== 'string' || !Object.hasOwn(channels, options.name)) return undefined
-  /**
-   * @type {(options: any, platform: any, report: Report, isRoom: boolean, relation: Relation) => any}
-   */
   const make =
     isRoom && options.name === 'memory' ? context.platform.memoryRoom : channels[options.name]
   if (!make)
@@ -47,7 +48,7 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       'a `memory` room is for Node.js, and this is a browser: use `websocket`',
     )
   if (options.name === 'custom') {
-    for (const name of ['connect', 'disconnect', 'send', 'broadcast']) {
+    for (const name of /** @type {const} */ (['connect', 'disconnect', 'send', 'broadcast'])) {
       if (isMissing(options[name])) throw invalid(`\`channel.${name}\` is required`)
       checkFunction(`channel.${name}`, options[name])
     }
@@ -70,7 +71,7 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
         context.access = access
         emitStatus(context)
       },
-      outdated: () => notice(context, 'outdated', 'Infinity'),
+      outdated: () => notice(context, 'outdated', 'Infinity', ''),
       secret: () => context.journals?.secret,
       epoch: () => context.journals?.epoch ?? 0,
       greeted: (greeting) => context.machine.hooks.greeted?.(greeting),
@@ -86,10 +87,12 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
     },
   )
   const channel = (context.channel = isDeferred ? deferred(made) : made)
-  for (const name of ['listen', 'unlisten', 'pause', 'resume']) channel[name] ??= () => {}
-  for (const name of ['send', 'broadcast']) {
+  for (const name of /** @type {const} */ (['listen', 'unlisten', 'pause', 'resume']))
+    channel[name] ??= () => {}
+  for (const name of /** @type {const} */ (['send', 'broadcast'])) {
+    /** @type {Callback} */
     const pass = channel[name].bind(channel)
-    /** @param {any[]} frame */
+    /** @param {unknown[]} frame */
     channel[name] = (...frame) => context.delay.pass(() => pass(...frame))
   }
   const { connect, disconnect } = channel
@@ -102,14 +105,14 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
    * @param {string} id
    * @param {string} room
    */
+  // @ts-expect-error: the core passes no callbacks, so this wrapper adds them.
   channel.connect = (id, room) => {
     try {
       // While it connects there is no core yet, and once the node has ended what arrives is
       // ignored.
       connect(
         id,
-        (/** @type {Uint8Array} */ frame) =>
-          context.delay.pass(() => context.core?.receive?.(frame)),
+        (frame) => context.delay.pass(() => context.core?.receive?.(frame)),
         () => {
           context.delay.drop()
           context.core?.changed?.()
@@ -131,7 +134,7 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
  */
 export const connect = (context) => {
   try {
-    context.channel.open()
+    context.channel?.open?.()
   } catch (/** @type {any} */ error) {
     context.core.broken?.(
       'CHANNEL_FAILED',

@@ -4,6 +4,7 @@ import { contextOf } from '../common/finishing.js'
 
 export { acquire } from '../common/release.js'
 
+/** @import { Conflux } from '../api/context.js' */
 /** @import { Node, Status } from '../types/index.js' */
 /** @typedef {Node<any, any>} AnyNode */
 /** @typedef {(state: any) => unknown} Selector */
@@ -102,7 +103,7 @@ const pending = {
  * @type {Source}
  */
 const undoing = {
-  watch: (undo, callback) => /** @type {any} */ (undo).subscribe(callback),
+  watch: (undo, callback) => undo.subscribe(callback),
   read: (undo) => undo.status(),
   first: (undo) => undo.status(),
 }
@@ -128,9 +129,11 @@ export const steady = (isEqual = Object.is, last = undefined) => {
  * @typedef {(node: N, source: Source, selector?: Selector, isEqual?: Equality, without?: unknown) => unknown} UseSource
  */
 
+/** @typedef {`use${'Status' | 'Presence' | 'Pending' | 'Undo' | 'Conflux' | 'Provisional'}`} HookName */
+
 /**
  * The hooks that every framework exports.
- * @type {<N>(useSource: UseSource<N>) => Record<string, (node: N, selector?: Selector, isEqual?: Equality) => unknown>}
+ * @type {<N>(useSource: UseSource<N>) => Record<HookName, (node: N, selector?: Selector, isEqual?: Equality) => unknown>}
  */
 export const hooksFor = (useSource) => ({
   useStatus: (node) => useSource(node, status),

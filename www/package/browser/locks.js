@@ -77,13 +77,13 @@ export class Locks {
     }
     /** @type {(() => void) | undefined} */
     let mine
-    /** @param {Lock | null} lock */
+    /** @type {(lock: Lock | null) => Promise<void> | undefined} */
     const granted = (lock) => {
       if (this.#waiting.get(node) === controller) this.#waiting.delete(node)
       if (generation !== this.#generation || controller.signal.aborted) return undefined
       this.#answer('lock', generation, node, lock !== null)
       if (lock === null) return undefined
-      return new Promise((/** @type {(value?: undefined) => void} */ release) => {
+      return new Promise((release) => {
         mine = release
         this.#held.set(node, release)
       })

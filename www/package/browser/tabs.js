@@ -68,8 +68,11 @@ export class Tabs {
    */
   incarnation
 
-  /** Resolves when everything that the cluster had stored is deleted. */
-  destroyed = new Promise((/** @type {(value?: undefined) => void} */ resolve, reject) => {
+  /**
+   * Resolves when everything that the cluster had stored is deleted.
+   * @type {Promise<void>}
+   */
+  destroyed = new Promise((resolve, reject) => {
     this.#destroyed = resolve
     this.#notDestroyed = reject
   })

@@ -6,7 +6,7 @@ import { afterOthers } from '../common/schedule.js'
 import { socketIo } from './io.js'
 import { websocket } from './websocket.js'
 
-/** @import { Channel, Platform, Relation, Receive, Report } from '../common/channel.js' */
+/** @import { Channel, CreateChannel, Platform, Receive, Relation, Report } from '../common/channel.js' */
 
 /**
  * @typedef {{ id?: string, receive?: Receive, leave?: () => void }} Member A node of this process.
@@ -128,8 +128,11 @@ const broadcast = (_options, platform) => {
     platform?.opened?.(channel)
     return channel
   }
-  /** @param {string} name */
-  const open = (name, hear = (/** @type {unknown} */ data) => receive(bytes(data))) => {
+  /**
+   * @param {string} name
+   * @param {(data: unknown) => void} [hear]
+   */
+  const open = (name, hear = (data) => receive(bytes(data))) => {
     const channel = make(name)
     channel.onmessage = ({ data }) => hear(data)
     return channel
@@ -286,12 +289,14 @@ const custom = (own, _platform, report) => {
   const call = (name, ...args) => {
     const result = own[name](...args)
     if (typeof result?.then === 'function')
-      result.then(undefined, (/** @type {unknown} */ error) => failed(name, 'failed', error))
+      /** @type {PromiseLike<unknown>} */ (result).then(undefined, (error) =>
+        failed(name, 'failed', error),
+      )
   }
-  /** @param {string} name */
+  /** @type {(name: string) => (...args: unknown[]) => void} */
   const guard =
     (name) =>
-    (/** @type {unknown[]} */ ...args) => {
+    (...args) => {
       try {
         call(name, ...args)
       } catch (error) {
@@ -300,8 +305,11 @@ const custom = (own, _platform, report) => {
       }
     }
   return {
-    connect: (id, receive, changed) =>
-      call('connect', id, (/** @type {unknown} */ frame) => receive(bytes(frame)), changed),
+    connect: (id, receive, changed) => {
+      /** @param {unknown} frame */
+      const onFrame = (frame) => receive(bytes(frame))
+      call('connect', id, onFrame, changed)
+    },
     disconnect: guard('disconnect'),
     send: guard('send'),
     broadcast: guard('broadcast'),
@@ -315,6 +323,6 @@ const custom = (own, _platform, report) => {
  * By channel name, the function that makes a channel from its options, the platform, and `report`.
  * In a room (`isRoom`), `ask()` makes the relay answer. `platform.channels` has those that only
  * Node.js can have.
- * @type {Record<string, (options: any, platform: Platform, report: Report, isRoom: boolean, core: Relation) => Channel>}
+ * @type {Record<string, CreateChannel>}
  */
 export const CHANNELS = { memory, broadcast, websocket, 'socket.io': socketIo, custom }

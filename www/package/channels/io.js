@@ -1,6 +1,7 @@
 // Connects nodes through a socket.io server, whose side is socket.io.cjs.
 import { bytes, outage, place, requirePeer } from '../common/channel.js'
 
+/** @import { Socket } from 'socket.io-client' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */
 
 /**
@@ -20,7 +21,7 @@ export const socketIo = ({ host, io }, platform, report) => {
       platform.require ? '' : ', and pass its `io` as `channel.io`',
     ).io
   const down = outage(report, 'SOCKET_IO', `the socket.io server at ${place(host)}`)
-  /** @type {any} */
+  /** @type {Socket} */
   let socket
   /**
    * @param {string | null} to
@@ -51,11 +52,13 @@ export const socketIo = ({ host, io }, platform, report) => {
         changed()
       })
       socket.on('disconnect', changed)
-      socket.on('connect_error', (/** @type {any} */ error) => {
-        down.begins(error.description?.message ?? error)
+      socket.on('connect_error', (error) => {
+        down.begins(
+          /** @type {Error & { description?: Error }} */ (error).description?.message ?? error,
+        )
         changed()
       })
-      socket.on('conflux:frame', (/** @type {unknown} */ frame) => receive(bytes(frame)))
+      socket.on('conflux:frame', (frame) => receive(bytes(frame)))
     },
     disconnect: () => socket?.disconnect(),
     send: (to, frame) => emit(to, frame),

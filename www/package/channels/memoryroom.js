@@ -99,7 +99,7 @@ const identify = (claims) => {
 
 /**
  * Connects a node to an in-memory room, which is deleted when its last node closes.
- * @type {(options: { room: unknown, role?: string, claims?: unknown }, CoreRoom: any, core: Relation) => Channel}
+ * @type {(options: { room: unknown, role?: 'read' | 'write' | 'judge', claims?: unknown }, CoreRoom: any, core: Relation) => Channel}
  */
 export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, core) => {
   if (typeof name !== 'string' || name === '')

@@ -3,6 +3,7 @@ import { bytes, outage, place, requirePeer } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
 
+/** @import { RedisClientType } from 'redis' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */
 
 /** The longest pause before the server is asked again, in ms. */
@@ -66,6 +67,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
       'the channel `redis` needs the npm package redis 5 or newer, and an older one is installed: npm install redis@latest',
     )
   }
+  /** @type {RedisClientType[]} */
   const [publisher, subscriber] = [client(), client()]
   /**
    * The server has confirmed that frames for this node arrive. After a lost connection the client
@@ -100,7 +102,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
     if (publisher.isReady)
       publisher
         .publish(to, Buffer.from(frame))
-        .catch((/** @type {unknown} */ error) => publisher.isReady && refuses(error))
+        .catch((error) => publisher.isReady && refuses(error))
   }
   /** @param {string} room */
   const needsLegacyNames = (room) =>
@@ -179,7 +181,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
         }
       }, HEARTBEAT)
       for (const one of [publisher, subscriber]) {
-        one.on('error', (/** @type {unknown} */ error) => {
+        one.on('error', (error) => {
           if (!closed) down.begins(error)
           changed()
         })

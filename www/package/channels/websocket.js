@@ -6,7 +6,8 @@ import { fail } from '../common/errors.js'
 import { RelayClock } from './clock.js'
 import { Tokens } from './tokens.js'
 
-/** @import { Channel, Platform, Receive, Relation, Report } from '../common/channel.js' */
+/** @import { Status } from '../types/index.js' */
+/** @import { Channel, Greeting, Platform, Receive, Relation, Report } from '../common/channel.js' */
 
 /** The relay's close code for a connection that gave way to another client with the same id. */
 const REPLACED = 4409
@@ -338,7 +339,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   /**
    * The relay says something in text.
-   * @param {{ max?: number, pieces?: number, now?: number, renew?: boolean, access?: string }} notice
+   * @param {Greeting & { max?: number, pieces?: number, now?: number, renew?: boolean, access?: Status['access'] }} notice
    */
   const heed = (notice) => {
     const { max, pieces: count, now, renew, access } = notice

@@ -1,6 +1,8 @@
 // What all channels are, and what several of them need.
 import { fail } from './errors.js'
 
+/** @import { Status } from '../types/index.js' */
+
 /** @typedef {(frame: Uint8Array) => void} Receive */
 /**
  * @typedef {(code: string, message: string, ends?: boolean) => void} Report With `ends`, the node
@@ -31,6 +33,18 @@ import { fail } from './errors.js'
  */
 
 /**
+ * @callback CreateChannel
+ * @param {any} options Each channel declares its own.
+ * @param {Platform} platform
+ * @param {Report} report
+ * @param {boolean} isRoom
+ * @param {Relation} relation
+ * @returns {Channel}
+ */
+
+/** @typedef {{ room?: { offset: number, mirrored?: number } }} Greeting */
+
+/**
  * What a channel needs of its node.
  *
  * @typedef {object} Relation
@@ -38,8 +52,8 @@ import { fail } from './errors.js'
  *   src/connection.rs.
  * @property {() => Promise<unknown>} ask Makes the relay of a room answer.
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
- * @property {(role: string | null) => void} access The room has granted this role, or refused the
- *   token.
+ * @property {(role: Status['access']) => void} access The room has granted this role, or refused
+ *   the token.
  * @property {() => void} outdated The relay does not speak this node's version of Conflux.
  * @property {() => string | undefined} secret The secret for the next connection, if the node has
  *   journals.
@@ -49,7 +63,7 @@ import { fail } from './errors.js'
  * @property {() => void} refused The relay has refused this user.
  * @property {() => number} epoch An epoch of the room that the next connection's pending work was
  *   meant for, or 0.
- * @property {(greeting: object) => void} greeted The relay of a room has sent its first notice.
+ * @property {(greeting: Greeting) => void} greeted The relay of a room has sent its first notice.
  * @property {(error: Error, isReplaced: boolean) => Promise<boolean>} deleted The room was deleted.
  *   Resolves with whether the node can go on.
  */
@@ -59,7 +73,7 @@ import { fail } from './errors.js'
  *
  * @typedef {object} Platform
  * @property {(name: string) => any} [require] Loads an npm package.
- * @property {Record<string, Function>} [channels] Channels that only this platform has, as
+ * @property {Record<string, CreateChannel>} [channels] Channels that only this platform has, as
  *   `CHANNELS` has the others.
  * @property {(room: string, meet: (port: MessagePort) => void) => () => void} [introduce] See
  *   page.js.

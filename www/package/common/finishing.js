@@ -1,12 +1,15 @@
 // Nodes that the app has left and that finish their pending performs in the background.
 
+/** @import { PlainOptions } from './options.js' */
+/** @import { AnyNode, Context } from '../api/context.js' */
+
 /**
  * @typedef {object} Job
- * @property {any} node
+ * @property {AnyNode} node
  * @property {() => void} end Closes the node without waiting any longer.
  * @property {Promise<void>} closed
- * @property {(options: any) => Promise<void> | false} blocks Called for each new node, which waits
- *   for the returned promise.
+ * @property {(options: PlainOptions) => Promise<void> | false} blocks Called for each new node,
+ *   which waits for the returned promise.
  */
 
 /**
@@ -21,9 +24,12 @@ export const jobs = () => {
 
 /**
  * A node's internal state (api/context.js); `undefined` for a mock or a wrapper.
- * @param {any} node
+ * @param {unknown} node
  */
-export const contextOf = (node) => node?.[Symbol.for('conflux.context')]
+export const contextOf = (node) =>
+  /** @type {Record<symbol, Context | undefined> | undefined} */ (node)?.[
+    Symbol.for('conflux.context')
+  ]
 
 /**
  * How long a connected background node may keep a journal that a new node is waiting for, in ms.
@@ -32,7 +38,7 @@ const HANDOVER = 1000
 
 /**
  * Identifies a room, an elastic cluster or one member of a fixed cluster.
- * @param {any} options
+ * @param {PlainOptions} options
  */
 const address = (options) =>
   JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
@@ -40,14 +46,14 @@ const address = (options) =>
 /**
  * Closes a node once `done` resolves, or after `timeout` ms. A new node of the same room or cluster
  * waits for that, which keeps the performs in order.
- * @param {any} node
+ * @param {AnyNode} node
  * @param {Promise<unknown>} done
  * @param {number} timeout
  * @param {() => void} [onLoss] Called just before closing, unless the pending performs are stored.
  * @returns {Promise<void>}
  */
 export const finish = (node, done, timeout, onLoss) => {
-  const { options, journals, files, page } = contextOf(node)
+  const { options, journals, files, page } = /** @type {Context} */ (contextOf(node))
   /** @type {(value?: unknown) => void} */
   let end = () => {}
   const closed = new Promise((resolve) => (end = resolve)).then(async () => {
@@ -60,10 +66,10 @@ export const finish = (node, done, timeout, onLoss) => {
   /**
    * With `offline`, the node ends early if a new node belongs to another user, or can take over its
    * journal.
-   * @param {any} next
+   * @param {PlainOptions} next
    */
   const yieldTo = (next) => {
-    const handOver = async () => (await journals.stored()) && end()
+    const handOver = async () => (await journals?.stored()) && end()
     if (next.offline && next.offline !== options.offline) end()
     else if (
       next.channel?.url === options.channel.url &&

@@ -2,12 +2,36 @@
 // nothing that can be copied.
 import { fail } from './errors.js'
 
+/** @import * as api from '../types/index.js' */
+/**
+ * The fields of all channels, for code that reads one without checking the channel's name.
+ * @typedef {Pick<api.Options<unknown, {}>['channel'], 'name'> & Partial<
+ *   Omit<api.MemoryChannel, 'name'> & Omit<api.WebsocketChannel, 'name'> &
+ *   Omit<api.RedisChannel, 'name'> & Omit<api.SocketIoChannel, 'name'> &
+ *   Omit<api.CustomChannel, 'name'>
+ * >} ChannelOptions
+ */
+/**
+ * The options as the app has passed them.
+ * @typedef {Omit<api.Options<any, any>, 'channel' | 'methods'> & {
+ *   channel: ChannelOptions,
+ *   methods: api.Methods,
+ * }} AppOptions
+ */
+/**
+ * The copy that the core gets and validates.
+ * @typedef {Pick<AppOptions, Exclude<keyof typeof OPTIONS, 'storage'>> & {
+ *   kind: 'fixed' | 'elastic' | 'room',
+ *   storage?: ('memory' | 'indexeddb') & { name?: undefined } | { name: string, path?: string },
+ * }} PlainOptions
+ */
+
 /** @type {(value: unknown) => boolean} */
 export const isMissing = (value) => value === undefined || value === null
 
 /**
  * Describes a value in words, for error messages.
- * @param {any} value
+ * @param {unknown} value
  */
 export const describe = (value) => {
   if (isMissing(value)) return 'nothing'
@@ -49,7 +73,7 @@ const isWhole = (text) => {
 
 /**
  * The options that the core checks; for those that are objects, their keys.
- * @type {Record<string, string[]>}
+ * @satisfies {{ [Name in keyof AppOptions]?: string[] }}
  */
 const OPTIONS = {
   id: [],
@@ -74,8 +98,8 @@ const OPTIONS = {
 /**
  * Which kind of cluster the options mean: with a size it is `fixed`, and without one its channel
  * decides.
- * @param {Record<string, any>} options
- * @returns {'fixed' | 'elastic' | 'room'}
+ * @param {AppOptions} options
+ * @returns {PlainOptions['kind']}
  */
 const kindOf = ({ clusterSize, members, channel }) => {
   if ((clusterSize ?? members ?? null) !== null) return 'fixed'
@@ -100,7 +124,7 @@ const FUNCTIONS = [
 /**
  * Copies the options for the core, plain values only, with the kind of the cluster. Warns of
  * unknown options.
- * @param {Record<string, any>} options
+ * @param {AppOptions} options
  */
 export const plain = (options) => {
   /**
@@ -118,10 +142,10 @@ export const plain = (options) => {
     }
     return value
   }
-  /** @type {Record<string, any>} */
+  /** @type {Record<string, unknown>} */
   const result = { kind: kindOf(options) }
   for (const [name, keys] of Object.entries(OPTIONS)) {
-    const value = check(options[name], name)
+    const value = check(options[/** @type {keyof AppOptions} */ (name)], name)
     const isObject = value !== null && typeof value === 'object' && !Array.isArray(value)
     result[name] = isObject
       ? Object.fromEntries(keys.map((key) => [key, check(value[key], `${name}.${key}`)]))
@@ -138,5 +162,5 @@ export const plain = (options) => {
       console.warn(`conflux: there is no option \`${name}\`: it is ignored`)
     }
   }
-  return result
+  return /** @type {PlainOptions} */ (result)
 }

@@ -3,6 +3,8 @@
 import { call, fail, withApplied } from './errors.js'
 import { contextOf, finish, jobs } from './finishing.js'
 
+/** @import { AnyNode, Context } from '../api/context.js' */
+
 /** @typedef {{ timeout?: number }} ReleaseOptions */
 
 /** The longest delay that `setTimeout` supports. */
@@ -11,7 +13,7 @@ const MAX_TIMEOUT = 2 ** 31 - 1
 /**
  * Emits `refused` for each pending perform that is not in storage. `rejected` follows when the node
  * closes.
- * @param {any} context
+ * @param {Context} context
  */
 const reportPending = ({ options, tickets, listeners }) => {
   for (const { name, args } of [...tickets.performs.values()].filter(({ isStored }) => !isStored)) {
@@ -31,10 +33,10 @@ const reportPending = ({ options, tickets, listeners }) => {
 /**
  * Waits for pending performs, including those from unmount handlers and those that follow an
  * awaited perform.
- * @param {any} node
+ * @param {AnyNode} node
  */
 const drain = async (node) => {
-  const { tickets } = contextOf(node)
+  const { tickets } = /** @type {Context} */ (contextOf(node))
   await undefined
   do {
     const isBusy = tickets.performs.size > 0
@@ -62,9 +64,11 @@ export const acquire = (make, { timeout = 30_000 } = {}) => {
     if (!context) return node.close()
     // The old document must not update the page any more.
     context.subscribers.clear()
-    for (const event of ['provisional', 'commit', 'presence']) context.listeners[event].clear()
-    const done = logouts === jobs().logouts ? drain(node) : Promise.resolve()
-    return finish(node, done, Math.min(timeout, MAX_TIMEOUT), () => reportPending(context))
+    for (const event of /** @type {const} */ (['provisional', 'commit', 'presence']))
+      context.listeners[event].clear()
+    const real = /** @type {N & AnyNode} */ (node)
+    const done = logouts === jobs().logouts ? drain(real) : Promise.resolve()
+    return finish(real, done, Math.min(timeout, MAX_TIMEOUT), () => reportPending(context))
   }
   return [node, release]
 }

@@ -13,6 +13,8 @@ import {
   readJournals,
 } from '../storage/unsent.js'
 
+/** @import { Conflux, Context } from '../api/context.js' */
+/** @import { Core } from '../types/asks.js' */
 /** @import * as api from '../types/background.js' */
 
 /** Tells this page's nodes of a new login, and closes its background nodes. */
@@ -95,14 +97,17 @@ export const closeInBackground = async (node, options) => {
 
 /** @type {typeof api.pendingInBackground} */
 export const pendingInBackground = () =>
-  [...jobs()].reduce((sum, { node }) => sum + contextOf(node).tickets.performs.size, 0)
+  [...jobs()].reduce(
+    (sum, { node }) => sum + /** @type {Context} */ (contextOf(node)).tickets.performs.size,
+    0,
+  )
 
 /** @type {(name: string, expected: string, value: unknown) => Error} */
 const badArgument = (name, expected, value) =>
   fail('INVALID_ARGUMENT', `\`${name}\` must be ${expected}, and is ${describe(value)}`)
 
 /**
- * @param {Function} conflux
+ * @param {Conflux} conflux
  * @param {Partial<api.Owner>} [owner]
  */
 const findUnsent = async (conflux, { url, user } = {}) => {
@@ -124,7 +129,8 @@ const findUnsent = async (conflux, { url, user } = {}) => {
   })
   // `left` returns three values per perform.
   /** @param {Uint8Array[]} journal */
-  const count = ([log, tail]) => contextOf(decoder).core.left(log, tail).length / 3
+  const count = ([log, tail]) =>
+    /** @type {Context & { core: Core }} */ (contextOf(decoder)).core.left(log, tail).length / 3
   try {
     const found = []
     for (const { name, room } of await queueDatabases(url, user)) {
@@ -154,7 +160,7 @@ export const sendUnsent = async (conflux, settings) => {
     if (logouts !== jobs().logouts) break
     const [node, release] = acquire(() => settings.open(room), settings)
     const { offline, channel } = contextOf(node)?.options ?? {}
-    if (offline !== settings.user || channel.url !== settings.url || channel.room !== room) {
+    if (offline !== settings.user || channel?.url !== settings.url || channel.room !== room) {
       await node?.close?.()
       throw fail(
         'INVALID_ARGUMENT',

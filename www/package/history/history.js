@@ -9,6 +9,9 @@ import { TabHistory } from './tabhistory.js'
 
 export { timeline } from './timeline.js'
 
+/** @import { AnyNode, Callback, Context, TabContext } from '../api/context.js' */
+/** @import { PerformOptions, Status, WebsocketChannel } from '../types/index.js' */
+/** @import * as api from '../types/history.js' */
 /** @import { Place, Source } from './replay.js' */
 
 const MAX_BYTES = 50_000_000
@@ -32,16 +35,17 @@ const contextFor = (method, node) => {
 }
 
 /**
- * @param {any} node
+ * @param {AnyNode} node
  * @param {{ maxBytes?: number }} [options]
  */
 export const recordHistory = (node, { maxBytes = MAX_BYTES } = {}) => {
   const context = contextFor('recordHistory', node)
   if (!(maxBytes > 0)) throw badArgument('recordHistory', '`maxBytes` to be above 0', maxBytes)
-  if (context.tabs && !recorders.has(node)) recorders.set(node, new Recorder(context, maxBytes))
+  if (context.tabs && !recorders.has(node))
+    recorders.set(node, new Recorder(/** @type {TabContext} */ (context), maxBytes))
 }
 
-/** @param {any} node */
+/** @param {AnyNode} node */
 export const openHistory = async (node) => {
   const context = contextFor('openHistory', node)
   const hasRelay = context.options.kind === 'room' && context.channelOptions.name === 'websocket'
@@ -49,13 +53,14 @@ export const openHistory = async (node) => {
     throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
   await node.ready
   const source = hasRelay
-    ? new RoomHistory(context.channelOptions)
-    : new TabHistory(context, () => recorders.get(node)?.flush())
+    ? new RoomHistory(/** @type {WebsocketChannel} */ (context.channelOptions))
+    : new TabHistory(/** @type {TabContext} */ (context), () => recorders.get(node)?.flush())
   const history = new History(context, source)
   await history.goTo(Infinity)
   return history
 }
 
+/** @implements {api.History<any, any>} */
 class History {
   #context
   #source
@@ -74,6 +79,7 @@ class History {
    * @type {object | undefined}
    */
   #jump
+  /** @type {Status} */
   #status
   ready = Promise.resolve()
   presence = { all: () => NOBODY, set() {} }
@@ -81,7 +87,7 @@ class History {
   __v_skip = true
 
   /**
-   * @param {any} context
+   * @param {Context} context
    * @param {Source} source
    */
   constructor(context, source) {
@@ -121,6 +127,7 @@ class History {
   async entries({ before = Infinity, limit = 100 } = {}) {
     if (typeof before !== 'number' || !(limit >= 0))
       throw badArgument('entries', '`before` and `limit` to be numbers', { before, limit })
+    /** @type {api.Entry[]} */
     const entries = []
     while (entries.length < limit) {
       const page = await this.#source.actions({
@@ -137,7 +144,7 @@ class History {
 
   async range() {
     const { states, last } = await this.#replay.refresh()
-    if (states.length === 0) return null
+    if (states.length === 0 || !last) return null
     const gaps = states
       .slice(1)
       .filter(({ gapAfter }) => gapAfter > 0)
@@ -179,7 +186,7 @@ class History {
   /**
    * Only the state ever changes.
    * @param {string} event
-   * @param {(state: unknown) => void} callback
+   * @param {Callback} callback
    */
   on(event, callback) {
     return event === 'provisional' ? this.subscribe(() => callback(this.getState())) : () => {}
@@ -190,8 +197,22 @@ class History {
   }
 
   /**
+   * @overload
+   * @param {string} name
+   * @param {unknown[]} [args]
+   * @param {number | PerformOptions} [options]
+   * @returns {Promise<any>}
+   */
+  /**
+   * @overload
+   * @param {string} name
+   * @param {...unknown[]} rest The last one is a callback.
+   * @returns {void}
+   */
+  /**
    * @param {string} name
    * @param {unknown[]} rest
+   * @returns {Promise<unknown> | void}
    */
   perform(name, ...rest) {
     const error = withApplied(

@@ -3,6 +3,8 @@ import { deleteDatabase, historyName } from '../storage/database.js'
 import { Replay } from './replay.js'
 import { TabHistory } from './tabhistory.js'
 
+/** @import { TabContext } from '../api/context.js' */
+/** @import { Performer } from '../types/index.js' */
 /** @import { Stamp } from './replay.js' */
 /** @import { About, Written } from './tabhistory.js' */
 /** @typedef {Stamp & { state: unknown }} Seen */
@@ -47,7 +49,7 @@ export class Recorder {
   #isDestroyed = false
 
   /**
-   * @param {any} context
+   * @param {TabContext} context
    * @param {number} maxBytes
    */
   constructor(context, maxBytes) {
@@ -62,15 +64,15 @@ export class Recorder {
       version: options.version ?? 1,
       state: context.core.state(),
     }
-    node.on('commit', (/** @type {any} */ commit) => this.#note(commit))
+    node.on('commit', (commit) => this.#note(commit))
     const flush = () => this.flush()
     addEventListener('pagehide', flush)
-    node.on('error', (/** @type {any} */ { code, message }) => {
+    node.on('error', ({ code, message }) => {
       if (code === 'DESTROYED') this.#destroy()
       // A node without listeners logs its errors.
       if (context.listeners.error.size === 1) console.warn(`conflux: ${message} (${code})`)
     })
-    node.on('status', (/** @type {any} */ { phase }) => {
+    node.on('status', ({ phase }) => {
       if (phase !== 'closed') return
       removeEventListener('pagehide', flush)
       if (context.destroying) this.#destroy()
@@ -78,7 +80,7 @@ export class Recorder {
     })
   }
 
-  /** @param {{ index: number, performer: object | null, action?: unknown }} commit */
+  /** @param {{ index: number, performer: Performer | null, action?: unknown }} commit */
   #note({ index, performer, action }) {
     const { version } = this.#seen
     if (index <= this.#seen.index) return

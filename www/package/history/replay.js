@@ -5,9 +5,12 @@
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 
+/** @import { Context } from '../api/context.js' */
+/** @import { Performer } from '../types/index.js' */
+
 /** @typedef {{ index: number, time: number, version: number }} Stamp */
 /**
- * @typedef {Stamp & { previous: number, performer: object | null, action: unknown, isExact?: boolean }} Row
+ * @typedef {Stamp & { previous: number, performer: Performer | null, action: unknown, isExact?: boolean }} Row
  *   An action. It applies to the state at `previous`.
  */
 /**
@@ -62,7 +65,7 @@ export class Replay {
   #pages = new Set()
 
   /**
-   * @param {any} context
+   * @param {Context} context
    * @param {Source} source
    */
   constructor({ machine, options }, source) {

@@ -5,6 +5,7 @@
 import { fail } from '../common/errors.js'
 import { Database, describe, historyName } from '../storage/database.js'
 
+/** @import { TabContext } from '../api/context.js' */
 /** @import { Place, Row, Stamp } from './replay.js' */
 /**
  * @typedef {Stamp & { gapAfter: number, total: number }} Saved `total` is the history's at that
@@ -34,7 +35,7 @@ export class TabHistory {
   #flush
 
   /**
-   * @param {any} context
+   * @param {TabContext} context
    * @param {() => unknown} [flush] Writes what this tab has not written yet.
    */
   constructor(context, flush) {
@@ -191,8 +192,8 @@ export class TabHistory {
         return { index: row.index, time, version: row.version }
       }
       // What was before the first state has been forgotten.
-      for (const state of later.filter(
-        (/** @type {Saved} */ { index, gapAfter }) => index > first && gapAfter >= from.index,
+      for (const state of /** @type {Saved[]} */ (later).filter(
+        ({ index, gapAfter }) => index > first && gapAfter >= from.index,
       )) {
         for (const row of rows)
           if (row.index > state.gapAfter && row.index <= state.index)
@@ -266,10 +267,10 @@ export class TabHistory {
       'readwrite',
       ([, , states]) => [states.getAll()],
       (about, [states], [, ...stores]) => {
+        /** @type {Saved[]} */
+        const saved = states
         const first =
-          about &&
-          (states.find((/** @type {Saved} */ state) => about.total - state.total <= maxBytes) ??
-            states.at(-1))
+          about && (saved.find((state) => about.total - state.total <= maxBytes) ?? saved.at(-1))
         if (first)
           for (const store of stores) store.delete(IDBKeyRange.upperBound(first.index, true))
       },
@@ -289,7 +290,7 @@ export class TabHistory {
       ([, , states]) => [states.getAll()],
       (about, [saved], [, ...stores]) => {
         const [, states, contents] = stores
-        const earlier = saved.findLast((/** @type {Saved} */ state) => state.index < before)
+        const earlier = /** @type {Saved[]} */ (saved).findLast((state) => state.index < before)
         if (!about || !earlier) return
         for (const store of stores) store.delete(IDBKeyRange.upperBound(before, true))
         // If everything goes, the history begins again with the last state.

@@ -65,7 +65,7 @@ export class Announcements {
     const { url, WebSocket, hello } = this.#settings
     const address = new URL(url)
     address.pathname += '/judges'
-    const socket = (this.#socket = new WebSocket(address.href))
+    const socket = (this.#socket = /** @type {WebSocket} */ (new WebSocket(address.href)))
     let unanswered = 0
     this.#timer = setInterval(
       () =>

@@ -2,6 +2,8 @@
 // after a failure.
 import { backoff, runHook } from './runhook.js'
 
+/** @import { AnyNode } from '../api/context.js' */
+
 export class Mirror {
   #settings
   #room
@@ -16,14 +18,22 @@ export class Mirror {
   #failures = 0
   /** What the room's earlier logs add to an index. */
   #offset = 0
-  /** The index that was mirrored before this node joined, until it has been compared. @type {number | undefined} */ #mirrored
+  /**
+   * The index that was mirrored before this node joined, until it has been compared.
+   * @type {number | undefined}
+   */
+  #mirrored
   #isStopped = false
-  /** What the last call has received. @type {unknown} */ #state
+  /**
+   * What the last call has received.
+   * @type {unknown}
+   */
+  #state
 
   /**
    * @param {import('./settings.js').Settings} settings
    * @param {string} room
-   * @param {any} node
+   * @param {AnyNode} node
    */
   constructor(settings, room, node) {
     this.#settings = settings

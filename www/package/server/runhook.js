@@ -27,7 +27,10 @@ export const runHook = async (settings, name, context) => {
     settings.hookTimeout,
   )
   try {
-    return await Promise.race([settings[name]?.call(undefined, { ...context, signal }), aborted])
+    return await Promise.race([
+      /** @type {Function | undefined} */ (settings[name])?.call(undefined, { ...context, signal }),
+      aborted,
+    ])
   } catch (/** @type {any} */ cause) {
     throw Object.assign(fail('HOOK_FAILED', `\`${name}\` failed: ${cause?.message ?? cause}`), {
       cause,

@@ -25,7 +25,11 @@ export class ServedRoom {
   #needsSeed
   #stop = new AbortController()
   /** @type {Visit | undefined} */ #visit
-  /** Why the last attempt has failed, until the next one begins. @type {any} */ #failure
+  /**
+   * Why the last attempt has failed, until the next one begins.
+   * @type {any}
+   */
+  #failure
   #isReleasing = false
   /** When the relay has last asked for a judge. */
   announcedAt = -Infinity

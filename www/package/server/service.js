@@ -5,6 +5,9 @@ import { runHook } from './runhook.js'
 import { ServedRoom } from './servedroom.js'
 import { readSettings } from './settings.js'
 
+/** @import { Conflux } from '../api/context.js' */
+/** @import { ServeOptions } from './settings.js' */
+
 /**
  * So many rooms without users are worked on at once, so that failing or slow hooks leave
  * connections and memory to users.
@@ -45,8 +48,8 @@ export class Service {
   #outage = ''
 
   /**
-   * @param {(options: any) => any} conflux
-   * @param {unknown} options
+   * @param {Conflux} conflux
+   * @param {ServeOptions} options
    */
   constructor(conflux, options) {
     this.#settings = readSettings(conflux, options)

@@ -6,10 +6,17 @@ import { signToken } from './sign.js'
 import { throttle } from './throttle.js'
 import { Watchdog } from './watchdog.js'
 
+/** @import { ConfluxError } from '../types/index.js' */
+/** @import { AppOptions } from '../common/options.js' */
+/** @import { AnyNode, Conflux } from '../api/context.js' */
+/** @import { Greeting } from '../common/channel.js' */
+/** @import { ServiceOptions } from '../types/server.js' */
+
 /** @typedef {ReturnType<typeof readSettings>} Settings */
+/** @typedef {ServiceOptions<any, any> & Omit<AppOptions, 'channel'>} ServeOptions */
 
 /** The options that each room's node gets. */
-const NODE_OPTIONS = [
+const NODE_OPTIONS = /** @type {const} */ ([
   'methods',
   'reduce',
   'version',
@@ -19,7 +26,7 @@ const NODE_OPTIONS = [
   'serialize',
   'deserialize',
   'maxActionBytes',
-]
+])
 const HOOKS = ['seed', 'mirror', 'onOpen', 'onDelete', 'onError']
 /** Defaults, in ms. */
 const TIMES = {
@@ -42,9 +49,9 @@ const KNOWN = [
   ...Object.keys(TIMES),
 ]
 
-/** @param {any} options */
+/** @param {ServeOptions} options */
 const check = (options) => {
-  for (const name of ['url', 'key', 'rooms', 'methods', 'reduce']) {
+  for (const name of /** @type {const} */ (['url', 'key', 'rooms', 'methods', 'reduce'])) {
     if (isMissing(options?.[name])) throw invalid(`\`${name}\` is required`)
   }
   for (const [name, value] of Object.entries(options).filter(([, value]) => value !== undefined)) {
@@ -74,8 +81,8 @@ const log = (error, room) =>
   )
 
 /**
- * @param {(options: any) => any} conflux
- * @param {any} options
+ * @param {Conflux} conflux
+ * @param {ServeOptions} options
  */
 export const readSettings = (conflux, options) => {
   check(options)
@@ -99,7 +106,12 @@ export const readSettings = (conflux, options) => {
     )
   }
   const times = /** @type {typeof TIMES} */ (
-    Object.fromEntries(Object.entries(TIMES).map(([name, ms]) => [name, options[name] ?? ms]))
+    Object.fromEntries(
+      Object.entries(TIMES).map(([name, ms]) => [
+        name,
+        options[/** @type {keyof typeof TIMES} */ (name)] ?? ms,
+      ]),
+    )
   )
   const prefix = rooms.endsWith('*') ? rooms.slice(0, -1) : undefined
   const scope = prefix === undefined ? { room: rooms } : { roomPrefix: prefix }
@@ -113,13 +125,15 @@ export const readSettings = (conflux, options) => {
       role: 'judge',
       ...scope,
     })
-  const app = Object.fromEntries(NODE_OPTIONS.map((name) => [name, options[name]]))
+  const app = /** @type {Pick<AppOptions, (typeof NODE_OPTIONS)[number]>} */ (
+    Object.fromEntries(NODE_OPTIONS.map((name) => [name, options[name]]))
+  )
   // A bad key or reducer fails here instead of in the first room.
   token()
   conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
   /** @type {typeof log} */
   const report = (error, room) =>
-    void (async () => onError(error, room))().catch((cause) =>
+    void (async () => onError(/** @type {ConfluxError} */ (error), room))().catch((cause) =>
       log(new Error(`onError failed on: ${error.message}`, { cause }), room),
     )
   const [watchdog, reportBug] = [new Watchdog(times.methodTimeout), throttle(report)]
@@ -147,16 +161,22 @@ export const readSettings = (conflux, options) => {
     },
     /**
      * Creates a room's node. `found` supplies the first state of a room that has none.
-     * @type {(room: string, hooks: { found(): unknown, greeted(greeting: object): void, taint(error?: Error): void }) => any}
+     * @type {(room: string, hooks: { found(): unknown, greeted(greeting: Greeting): void, taint(error?: Error): void }) => AnyNode}
      */
     join: (room, { taint, ...hooks }) =>
       conflux({
         ...app,
-        ...watchdog.wrap(/** @type {any} */ (app), {
+        ...watchdog.wrap(app, {
           taint,
           report: (error) => queueMicrotask(() => reportBug(error, room)),
         }),
-        channel: { name: 'websocket', url: url.href, room, token, WebSocket },
+        channel: {
+          name: 'websocket',
+          url: url.href,
+          room,
+          token,
+          WebSocket: /** @type {new (url: string) => object} */ (WebSocket),
+        },
         [Symbol.for('conflux.hooks')]: hooks,
       }),
   }

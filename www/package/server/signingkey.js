@@ -64,7 +64,9 @@ const parseJson = (text) => {
  */
 const fromJwk = (jwk, kid) => {
   if (Array.isArray(jwk.keys)) {
-    const found = jwk.keys.filter((/** @type {any} */ key) => kid === undefined || key.kid === kid)
+    const found = /** @type {{ kid?: string }[]} */ (jwk.keys).filter(
+      (key) => kid === undefined || key.kid === kid,
+    )
     if (found.length !== 1) throw new Error('it is a JWKS, so `kid` must name one of its keys')
     return fromJwk(found[0])
   }

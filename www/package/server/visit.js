@@ -5,6 +5,8 @@ import { contextOf } from '../common/finishing.js'
 import { Mirror } from './mirror.js'
 import { runHook } from './runhook.js'
 
+/** @import { AnyNode, Context } from '../api/context.js' */
+/** @import { Status } from '../types/index.js' */
 /** @import { Runner } from '../common/finishing.js' */
 /**
  * What the relay learns when a service leaves (relay/src/services/reports.rs).
@@ -37,15 +39,15 @@ const within = async (promise, ms) => {
 
 /**
  * In a new room, a judge is ready before it has committed the first state.
- * @param {any} node
+ * @param {AnyNode} node
  */
 const whenLoaded = async (node) => {
   await node.ready
-  /** @param {any} status */
+  /** @param {Status} status */
   const isLoaded = ({ hasState, leaderId }) => hasState && leaderId !== null
   if (!isLoaded(node.status()))
     await new Promise((resolve) =>
-      node.on('status', (/** @type {any} */ status) => isLoaded(status) && resolve(undefined)),
+      node.on('status', (status) => isLoaded(status) && resolve(undefined)),
     )
 }
 
@@ -83,7 +85,6 @@ export class Visit {
     const node = (this.node = settings.join(room, {
       found,
       taint,
-      /** @param {any} greeting */
       greeted: (greeting) => this.#mirror?.resume(greeting.room),
     }))
     this.#settings = settings
@@ -92,17 +93,17 @@ export class Visit {
     this.#mirror = settings.mirror && new Mirror(settings, room, node)
     this.ended = new Promise((resolve, reject) => {
       end = (error) => (error ? reject(error) : resolve())
-      node.on('outdated', (/** @type {number} */ version) =>
+      node.on('outdated', (version) =>
         reject(fail('OUTDATED', `the room has app version ${version}: update this service`)),
       )
-      node.on('error', (/** @type {any} */ error) => {
+      node.on('error', (error) => {
         // Another service has failed, and tells the guests.
         if (node.status().phase === 'member' && error.message.startsWith(NO_JUDGE)) return
         if (TRANSIENT.includes(error.code)) report(error)
         else reject(error)
       })
     })
-    node.on('divergence', (/** @type {any} */ { code, message }) => report(fail(code, message)))
+    node.on('divergence', ({ code, message }) => report(fail(code, message)))
     const open = () =>
       runHook(settings, 'onOpen', { room, node }).then(() => (this.#hasOpened = true), report)
     this.#opened = whenLoaded(node).then(open, () => {})
@@ -113,7 +114,7 @@ export class Visit {
    * @returns {Runner[]}
    */
   get #runners() {
-    return [...contextOf(this.node).effects]
+    return [.../** @type {Context} */ (contextOf(this.node)).effects]
   }
 
   /**

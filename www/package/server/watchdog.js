@@ -7,6 +7,8 @@
 import vm from 'node:vm'
 import { fail } from '../common/errors.js'
 
+/** @import { Judge } from '../api/context.js' */
+
 /** Errors that come from a bug. Methods throw others to reject a perform. */
 const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError, URIError]
 /** So many performs are remembered that have been interrupted. */
@@ -90,7 +92,11 @@ export class Watchdog {
     /** @param {[string, Function]} entry */
     const wrapMethod = ([name, method]) => [
       name,
-      /** @this {any} @param {unknown[]} args */ function (...args) {
+      /**
+       * @this {Judge}
+       * @param {unknown[]} args
+       */
+      function (...args) {
         const self = isolate(this)
         judged = undefined
         const action = guarded(`the method \`${name}\``, 'METHOD_FAILED', self.performId, () =>
@@ -128,7 +134,7 @@ export class Watchdog {
 
 /**
  * A method's `this`. Calls that need the core run once the method has returned.
- * @param {any} node
+ * @param {Judge} node
  */
 const isolate = (node) => {
   const { performer, performId, now } = node
@@ -142,12 +148,13 @@ const isolate = (node) => {
     getProvisionalState: () => provisional,
     status: () => status,
   }
-  /** @param {any} name */
+  /** @param {string | symbol} name */
   const ofNode = (name) => {
-    if (typeof node[name] !== 'function') return node[name]
-    return SAFE.includes(name)
-      ? node[name].bind(node)
-      : (/** @type {unknown[]} */ ...args) => Promise.resolve().then(() => node[name](...args))
+    const member = Reflect.get(node, name)
+    if (typeof member !== 'function') return member
+    if (SAFE.includes(String(name))) return member.bind(node)
+    /** @param {unknown[]} args */
+    return (...args) => Promise.resolve().then(() => member.apply(node, args))
   }
   return new Proxy(values, {
     get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)),

@@ -4,6 +4,7 @@ import { ENDED, readLogin } from '../common/login.js'
 import { requestLock } from '../common/weblock.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
+/** @import { PlainOptions } from '../common/options.js' */
 /** @import { Core } from '../types/asks.js' */
 /** @import { Journals } from './journals.js' */
 
@@ -34,9 +35,9 @@ export class RoomCopy {
   #label
 
   /**
-   * @param {{ channel: { url: string, room: string }, durability?: 'strict' | 'relaxed' }} options
+   * @param {PlainOptions} options
    * @param {Core} core
-   * @param {() => boolean} isConnected
+   * @param {() => boolean | undefined} isConnected
    * @param {Journals} [journals]
    */
   constructor({ channel: { url, room }, durability }, core, isConnected, journals) {
@@ -54,7 +55,7 @@ export class RoomCopy {
 
   /**
    * @param {string} name
-   * @param {() => boolean} isConnected
+   * @param {() => boolean | undefined} isConnected
    */
   async #begin(name, isConnected) {
     // Without the queued performs, a field would show older text, and the next keystroke would
@@ -63,7 +64,8 @@ export class RoomCopy {
     const { signal } = this.#end
     /** @type {ReturnType<typeof setInterval> | undefined} */
     let look
-    const late = new Promise((/** @type {(value?: undefined) => void} */ resolve) => {
+    /** @type {Promise<void>} */
+    const late = new Promise((resolve) => {
       look = setInterval(() => (signal.aborted || isConnected()) && resolve(), LONGEST_READ)
     })
     // What cannot be read is of no use, and the relay has it.
@@ -72,9 +74,10 @@ export class RoomCopy {
       late,
     ])
     clearInterval(look)
-    this.#core.restored(file)
+    this.#core.restored(/** @type {Uint8Array | undefined} */ (file))
+    /** @returns {Promise<void>} */
     const hold = () =>
-      new Promise((/** @type {(value?: undefined) => void} */ resolve) => {
+      new Promise((resolve) => {
         this.#release = resolve
         // The second call says that this page may write.
         this.#core.restored()

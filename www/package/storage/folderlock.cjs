@@ -28,8 +28,10 @@ const [FIRST_PAUSE, LONGEST_PAUSE] = [10, 500]
 const listen = (address) =>
   new Promise((resolve, reject) => {
     const server = net.createServer((socket) => socket.destroy())
-    server.once('error', (/** @type {NodeJS.ErrnoException} */ error) =>
-      error.code === 'EADDRINUSE' ? resolve(undefined) : reject(error),
+    server.once('error', (error) =>
+      /** @type {NodeJS.ErrnoException} */ (error).code === 'EADDRINUSE'
+        ? resolve(undefined)
+        : reject(error),
     )
     // Without `exclusive`, the workers of `node:cluster` would share the socket. It must not keep
     // the process running.
@@ -49,9 +51,9 @@ const isStale = (address) =>
     })
     // EAGAIN: the owner is too busy to accept. ENOENT: it has just left, and the next file may be
     // its successor's.
-    socket.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) =>
-      resolve(code !== 'EAGAIN' && code !== 'ENOENT'),
-    )
+    /** @param {NodeJS.ErrnoException} error */
+    const onError = ({ code }) => resolve(code !== 'EAGAIN' && code !== 'ENOENT')
+    socket.on('error', onError)
   })
 
 /** @param {string} address */

@@ -12,6 +12,9 @@ import { Journal } from './journal.js'
 import { keysWith, tailPrefix } from './tails.js'
 import { User } from './user.js'
 
+/** @import { AppOptions } from '../common/options.js' */
+/** @import { AnyNode } from '../api/context.js' */
+/** @import { Tickets } from '../api/tickets.js' */
 /** @import { Core, Report } from '../types/asks.js' */
 /** @typedef {import('./offline.js').Recovery} Recovery Loaded on demand. */
 /** @typedef {{ name: string, args: unknown[], version: number }} Call */
@@ -19,9 +22,9 @@ import { User } from './user.js'
  * What the journals need of their node.
  * @typedef {object} Host
  * @property {() => Core} core
- * @property {any} node
- * @property {any} options The options as the app has passed them.
- * @property {any} tickets The node's `Tickets`.
+ * @property {AnyNode} node
+ * @property {AppOptions} options The options as the app has passed them.
+ * @property {Tickets} tickets
  * @property {{ connected?: boolean, reconnect?: () => void }} channel
  * @property {boolean} isRoom
  * @property {Report} report

@@ -1,11 +1,13 @@
 // Converts the performs that an older version of the app has stored.
 import { fail } from '../common/errors.js'
 
+/** @import { AppOptions } from '../common/options.js' */
+
 /** @typedef {[name: string, args: unknown[]]} Call */
 
 /**
  * Returns the call to make instead, or `null` to drop the perform. Throws `MIGRATION_FAILED`.
- * @param {{ version?: number, migratePerform?: (name: string, args: unknown[], from: number) => any }} options
+ * @param {Pick<AppOptions, 'version' | 'migratePerform'>} options
  * @param {{ name: string, args: unknown[], version: number }} stored
  * @returns {Call | null}
  */

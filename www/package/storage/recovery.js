@@ -431,8 +431,8 @@ export class Recovery {
    */
   #addTicket(call, reports) {
     const { tickets, refuse } = this.#host
-    const [ticket] = tickets.add((/** @type {any} */ error) => {
-      if (WAITS_ON.includes(error?.code)) this.stop()
+    const [ticket] = tickets.add((error) => {
+      if (WAITS_ON.includes(error?.code ?? '')) this.stop()
       else if (error && reports) refuse({ ...call, error })
     })
     tickets.performs.set(ticket, { ...call, isStored: true })

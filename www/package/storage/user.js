@@ -5,6 +5,8 @@
 // seen since `logout()`.
 import { ENDED, readLogin, subjectOf, writeUsers } from '../common/login.js'
 
+/** @import { AppOptions } from '../common/options.js' */
+
 /**
  * What is stored with a journal or a room's copy.
  * @typedef {object} Stamp
@@ -45,11 +47,12 @@ export class User {
   #hasWarned = false
 
   /**
-   * @param {{ offline?: boolean | string, channel: { url: string, token?: unknown } }} options
+   * @param {Pick<AppOptions, 'offline' | 'channel'>} options
    * @param {import('../common/channel.js').Report} report
    */
   constructor(options, report) {
-    this.#options = options
+    // Only a channel with a URL has tokens, whose subjects are stored under it.
+    this.#options = /** @type {typeof options & { channel: { url: string } }} */ (options)
     this.#report = report
     const { token } = options.channel
     if (!token) [this.#subject, this.#certainty] = ['', 'confirmed']

@@ -1,5 +1,6 @@
 // What the core asks of a browser, and what it is answered. The same list in Rust is
 // `src/host/web/asks.rs`.
+import type { Status } from './index.js'
 
 /** A question, and the value that comes with it. */
 export interface Asks {
@@ -97,13 +98,71 @@ export interface Core {
   follow(journal: number): void
   postpone(journal: number): void
   discard(journal: number): void
-  status(): { term: number }
+  status(): Omit<Status, 'access' | 'reason'>
   hold(isHeld: boolean): void
   nextJournal(): number
   connectAs(journal: number): void
   forget(): void
   /** Replaces a pending perform's method and arguments. Empty `args` drop it. */
   amend(ticket: number, name: string, args: string): void
+}
+
+/** The whole core of a node: see `src/js/node.rs`. Arguments, actions and claims are JSON. */
+export interface CoreNode extends Core {
+  state(): unknown
+  provisional(): unknown
+  /** Returns the ticket of the perform that this one replaces, or 0. */
+  perform(
+    ticket: number,
+    name: string,
+    args: string,
+    timeout?: number,
+    optimistic?: boolean,
+    key?: number,
+  ): number
+  replaceable(key?: number): string | undefined
+  isNearLimit(): boolean
+  performer():
+    [id: string, name: string, claims: string, performId: string, optimistic: boolean] | undefined
+  read(ticket: number): void
+  present(json: string): void
+  receive(frame: Uint8Array): void
+  changed(): void
+  limit(max: number): void
+  watch(isWatched: boolean): void
+  simulate(paused: boolean, isolated: boolean): void
+  meetsUndefined(): boolean
+  /** Only a stopped core uses the ticket, to reject it. */
+  destroy(ticket: number): void
+  close(): void
+  free(): void
+}
+
+/** A core, or the stub that replaces it when its node stops. The stub lacks most methods. */
+export type CoreOrStub = Partial<Omit<CoreNode, 'perform'>> &
+  Pick<CoreNode, 'state' | 'provisional' | 'status' | 'read' | 'destroy' | 'close'> & {
+    perform(...args: Parameters<CoreNode['perform']>): number | void
+  }
+
+/** What the nodes of one WebAssembly instance share. */
+export interface Instance {
+  /** Stops each node after a crash. */
+  ends: Map<object, (error?: Error & { code: string }) => void>
+  /** What was thrown when the instance crashed. */
+  cause?: unknown
+}
+
+/** The class that the WebAssembly bindings export. */
+export interface CoreClass {
+  new (
+    options: object,
+    channel: object | undefined,
+    hooks: object,
+    initial: unknown,
+    hidden: boolean,
+  ): CoreNode
+  connection(hasTokens: boolean): { free(): void }
+  instance?: Instance
 }
 
 /** Tells the user of an error. */

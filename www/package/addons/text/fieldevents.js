@@ -49,8 +49,13 @@ const isRestored = ({ isTrusted, inputType }, field) =>
  * @param {AbortSignal} signal
  */
 export const listen = (field, { input, compose, remember, repair, reverse }, signal) => {
-  /** @type {(type: string, listener: (event: any) => void) => void} */
-  const on = (type, listener) => field.addEventListener(type, listener, { signal })
+  /**
+   * @template {keyof HTMLElementEventMap} Type
+   * @param {Type} type
+   * @param {(event: HTMLElementEventMap[Type]) => void} listener
+   */
+  const on = (type, listener) =>
+    field.addEventListener(type, /** @type {EventListener} */ (listener), { signal })
   /** @type {(event: Event, isRedo: boolean) => void} */
   const reverseInstead = (event, isRedo) => {
     if (event.defaultPrevented || field.readOnly) return
@@ -58,7 +63,7 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
     reverse(isRedo)
   }
 
-  on('keydown', (/** @type {KeyboardEvent} */ event) => {
+  on('keydown', (event) => {
     const isRedo = shortcutOf(event)
     if (isRedo === undefined) return
     // The app's own shortcut goes first, wherever it listens. A listener that is added now runs
@@ -67,12 +72,12 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
     const last = (same) => same === event && reverseInstead(event, isRedo)
     field.ownerDocument.defaultView?.addEventListener('keydown', last, { once: true })
   })
-  on('beforeinput', (/** @type {InputEvent} */ event) => {
+  on('beforeinput', (event) => {
     repair()
     const isRedo = HISTORY_INPUTS[event.inputType]
     if (isRedo !== undefined && event.cancelable) reverseInstead(event, isRedo)
   })
-  on('input', (/** @type {InputEvent} */ event) => {
+  on('input', (event) => {
     const isRedo = HISTORY_INPUTS[event.inputType]
     if (isRedo === undefined && !isRestored(event, field)) return input(event.inputType ?? '')
     repair()

@@ -7,11 +7,12 @@ import {
 import { call } from '../../common/errors.js'
 import { fromBase64, toBase64 } from './base64.js'
 
+/** @import { AnyNode } from '../../api/context.js' */
 /** @import { Awareness } from 'y-protocols/awareness' */
 
 /**
  * Returns a function that stops it.
- * @param {any} node
+ * @param {AnyNode} node
  * @param {Awareness} awareness
  * @param {string} key The field of the presence value, which the app and other documents share.
  */

@@ -13,7 +13,10 @@ import { shareAwareness } from './awareness.js'
 import { fromBase64, toBase64 } from './base64.js'
 import { load, logOf, prepareUpdate, storeUpdate, toDoc } from './stored.js'
 
-/** @import { StoredDoc, YjsEdit } from '../../types/yjs.js' */
+/** @import { AnyNode, Conflux, Judge } from '../../api/context.js' */
+/** @import { ConfluxError, Methods, Options, PerformOptions } from '../../types/index.js' */
+/** @import { ConfluxProvider as Declared, ProviderEvents } from '../../types/yjs.js' */
+/** @import { FieldOptions, ProviderOptions, StoredDoc, YjsChange, YjsEdit } from '../../types/yjs.js' */
 /** @import { Log } from './stored.js' */
 
 /** A larger update travels in parts, in characters. */
@@ -30,7 +33,8 @@ const CLOSE_DELAY = 10_000
 
 /**
  * The options of a node whose whole state is one document.
- * @param {Record<string, any>} [options]
+ * @template {object} Given
+ * @param {Given & { methods?: Methods }} [options]
  */
 export const yjsOptions = (options) => ({
   // Version 1 is the recipe that the docs once had. Its state and actions are valid here, but its
@@ -38,10 +42,10 @@ export const yjsOptions = (options) => ({
   version: 2,
   /** @param {StoredDoc} stored */
   migrate: (stored) => stored,
-  ...options,
+  .../** @type {Given} */ (options),
   methods: {
     /**
-     * @this {any}
+     * @this {Judge}
      * @param {YjsEdit} edit
      */
     edit(edit) {
@@ -51,19 +55,22 @@ export const yjsOptions = (options) => ({
   },
   /**
    * @param {StoredDoc} stored
-   * @param {any} change
+   * @param {YjsChange | null} change
    */
   reduce: (stored = '', change) => (change ? storeUpdate(stored, change) : stored),
 })
 
+/** @implements {Declared<any, any>} */
 export class ConfluxProvider {
   /** The document has had everything that the room or cluster had when the provider started. */
   synced = false
   /**
    * Why the document has changes that others cannot get. Nothing is sent until `retry()`.
-   * @type {Error | null}
+   * @type {ConfluxError | null}
    */
   error = null
+  /** @type {AnyNode} */
+  node
   #select
   #method
   #args
@@ -91,20 +98,14 @@ export class ConfluxProvider {
   #destroyed
 
   /**
-   * @param {any} source The function `conflux`, or a node.
+   * @param {Conflux | AnyNode} source The function `conflux`, or a node.
    * @param {Y.Doc} doc
-   * @param {Record<string, any>} options
+   * @param {Partial<ProviderOptions & FieldOptions<any, any>>} options
    */
   constructor(
     source,
     doc,
-    {
-      select = (/** @type {unknown} */ state) => state,
-      method = 'edit',
-      args = [],
-      awareness,
-      ...options
-    } = {},
+    { select = (state) => state, method = 'edit', args = [], awareness, ...options } = {},
   ) {
     if (!(doc instanceof Y.Doc))
       throw fail(
@@ -112,7 +113,10 @@ export class ConfluxProvider {
         'ConfluxProvider expects a Y.Doc as its second argument. If it is one, the app has two copies of yjs',
       )
     this.#ownsNode = typeof source === 'function'
-    const node = (this.node = this.#ownsNode ? source(yjsOptions(options)) : source)
+    const node = (this.node =
+      typeof source === 'function'
+        ? source(/** @type {Options<any, any>} */ (yjsOptions(options)))
+        : source)
     if (typeof node?.perform !== 'function')
       throw fail(
         'INVALID_ARGUMENT',
@@ -144,15 +148,12 @@ export class ConfluxProvider {
       () => doc.off('destroy', destroy),
       stopPreview,
       node.subscribe(() => this.#receive(node.getState())),
-      node.on('status', (/** @type {any} */ { connected }) => {
+      node.on('status', ({ connected }) => {
         if (connected === isConnected) return
         isConnected = connected
         this.#emit('status', { status: connected ? 'connected' : 'disconnected' })
       }),
-      node.on(
-        'refused',
-        (/** @type {any} */ { name, error }) => name === method && this.#handleLoss(error),
-      ),
+      node.on('refused', ({ name, error }) => name === method && this.#handleLoss(error)),
       shareAwareness(node, this.awareness, `yjs:${JSON.stringify([method, ...args])}`),
       () => awareness ?? this.awareness.destroy(),
     ]
@@ -173,7 +174,7 @@ export class ConfluxProvider {
 
   /**
    * An earlier page's update is not stored. That matters only if the document has shown it.
-   * @param {Error} error
+   * @param {ConfluxError} error
    */
   #handleLoss(error) {
     if (!this.#destroyed && !this.#isAhead && this.#unsent()) this.#stop(error)
@@ -229,12 +230,12 @@ export class ConfluxProvider {
     const [args, attempt, update] = [this.#args, this.#attempt, toBase64(bytes)]
     /**
      * @param {YjsEdit} edit
-     * @param {object} options
+     * @param {PerformOptions} options
      */
     const perform = (edit, options = {}) =>
       (this.#sending = this.node
         .perform(this.#method, [...args, edit], { optimistic: true, ...options })
-        .catch((/** @type {Error} */ error) => attempt === this.#attempt && this.#stop(error)))
+        .catch((error) => attempt === this.#attempt && this.#stop(error)))
     const size = Math.min(MAX_PART, Math.floor(maxActionBytes(this.node) / 2))
     if (update.length > MAX_UPDATE) {
       this.#stop(
@@ -253,7 +254,7 @@ export class ConfluxProvider {
           data: update.slice(at, at + size),
         })
     } else {
-      /** @param {string[]} earlier */
+      /** @param {any[]} earlier */
       const combine = (earlier) => {
         const unsent = earlier[args.length]
         return unsent.length + update.length > Math.min(MAX_MERGED, size)
@@ -264,7 +265,7 @@ export class ConfluxProvider {
     }
   }
 
-  /** @param {Error} error */
+  /** @param {ConfluxError} error */
   #stop(error) {
     if (this.error || this.#destroyed) return
     this.error = error
@@ -286,7 +287,7 @@ export class ConfluxProvider {
   }
 
   /**
-   * @param {string} event
+   * @param {keyof ProviderEvents} event
    * @param {(...args: any[]) => void} listener
    */
   on(event, listener) {
@@ -294,7 +295,7 @@ export class ConfluxProvider {
   }
 
   /**
-   * @param {string} event
+   * @param {keyof ProviderEvents} event
    * @param {(...args: any[]) => void} listener
    */
   off(event, listener) {
@@ -302,7 +303,7 @@ export class ConfluxProvider {
   }
 
   /**
-   * @param {string} event
+   * @param {keyof ProviderEvents} event
    * @param {(...args: any[]) => void} listener
    */
   once(event, listener) {
@@ -315,7 +316,7 @@ export class ConfluxProvider {
   }
 
   /**
-   * @param {string} event
+   * @param {keyof ProviderEvents} event
    * @param {unknown} value
    */
   #emit(event, value) {

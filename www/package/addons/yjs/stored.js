@@ -9,6 +9,7 @@ import { call, fail } from '../../common/errors.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { fromBase64, toBase64 } from './base64.js'
 
+/** @import { Judge } from '../../api/context.js' */
 /** @import { StoredDoc, YjsChange, YjsEdit } from '../../types/yjs.js' */
 /** @typedef {Exclude<StoredDoc, string>} Log */
 /** @typedef {Record<string, number>} Clocks How much of each Yjs client's work is stored. */
@@ -107,7 +108,7 @@ const advance = (update, stored, isPreview) => {
   return clocks
 }
 
-/** @type {(node: any, log: Log, room: number) => YjsChange['compact']} */
+/** @type {(node: Judge, log: Log, room: number) => YjsChange['compact']} */
 const compact = (node, { updates, uploads }, room) => {
   const isSmall = sizeOf(updates.slice(-RECENT)) < MIN_TAIL / 2
   const count = isSmall ? Math.max(1, updates.length - RECENT) : updates.length
@@ -119,8 +120,9 @@ const compact = (node, { updates, uploads }, room) => {
     : { count: 0, size: sizeOf(updates), expired }
 }
 
-/** @type {(node: any, stored: StoredDoc | undefined, edit: YjsEdit) => YjsChange} */
-export const prepareUpdate = (node, stored, edit) => {
+/** @type {(self: object, stored: StoredDoc | undefined, edit: YjsEdit) => YjsChange} */
+export const prepareUpdate = (self, stored, edit) => {
+  const node = /** @type {Judge} */ (self)
   const log = logOf(stored)
   /** @type {YjsChange} */
   const change = {}

@@ -18,7 +18,11 @@ import { IMPORT, META, decodeAction, nodeOptions } from './slices.js'
 import { CHANGE, readParts } from './sync.js'
 import { isContainer, pick } from './values.js'
 
-/** @import { Action, Model, Slices } from './slices.js' */
+/** @import { StoreNode } from '../../types/stores.js' */
+/** @import { AnyNode, Conflux } from '../../api/context.js' */
+/** @import { Guard } from './patch.js' */
+/** @import { Undo } from '../../types/undo.js' */
+/** @import { Action, Model, Slices, StoreOptions } from './slices.js' */
 /** @import { Part } from './sync.js' */
 /**
  * @typedef {object} Host
@@ -42,7 +46,7 @@ const RECHECKS = 10_000
 /**
  * The node's own objects, which `reconcile` copies. The public method would make a frozen copy
  * first.
- * @param {any} node
+ * @param {AnyNode} node
  */
 const provisionalOf = (node) => {
   const context = contextOf(node)
@@ -54,14 +58,14 @@ const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], 
 
 export class Connection {
   #host
-  /** @type {any} */
+  /** @type {StoreNode<any> | undefined} */
   node
   /**
    * The node's undo history, with the option `undo`.
-   * @type {any}
+   * @type {Undo<any> | undefined}
    */
   undo
-  /** @type {Record<string, any>} */
+  /** @type {Partial<StoreOptions>} */
   #options = {}
   /** @type {Scheduler | undefined} */
   #scheduler
@@ -126,10 +130,11 @@ export class Connection {
   }
 
   /**
-   * @param {Function} conflux
-   * @param {Record<string, any>} options
+   * @param {Conflux} conflux
+   * @param {StoreOptions} options
    */
   open(conflux, { undo, ...options }) {
+    /** @type {StoreNode<any>} */
     const node = (this.node = conflux(nodeOptions(this.model, options)))
     this.#options = options
     this.#logouts = jobs().logouts
@@ -142,13 +147,11 @@ export class Connection {
     // At once, so that the store has the state when the app's `await node.ready` continues.
     node.ready.then(receive, () => {})
     const scheduler = (this.#scheduler = new Scheduler(node, () => this.update(), receive))
-    node.on('commit', (/** @type {any} */ { isOwn, action, performer, perform }) => {
+    node.on('commit', ({ isOwn, action, performer, perform }) => {
       this.#onlyOwn = scheduler.commit(perform) && this.#onlyOwn !== null ? action : null
       if (action && !isOwn) this.#commits.push({ action: decodeAction(action), performer })
     })
-    node.on('refused', (/** @type {any} */ { args, error }) =>
-      this.#reject(decodeAction(args[0]), error),
-    )
+    node.on('refused', ({ args, error }) => this.#reject(decodeAction(args[0]), error))
     this.#drain()
   }
 
@@ -232,7 +235,7 @@ export class Connection {
     if (
       !action ||
       this.#options.deserialize ||
-      provisionalOf(this.node) !== contextOf(this.node)?.state
+      provisionalOf(/** @type {AnyNode} */ (this.node)) !== contextOf(this.node)?.state
     )
       return
     this.#host.warn(
@@ -319,9 +322,8 @@ export class Connection {
     }
     // An object or array that was computed from the page's own value must not overwrite data that
     // the page has never seen.
-    const guard = this.hasState
-      ? undefined
-      : (/** @type {unknown[]} */ ...values) => values.some(isContainer)
+    /** @type {Guard | undefined} */
+    const guard = this.hasState ? undefined : (...values) => values.some(isContainer)
     const isSent = this.#sendChange({ label, ...(guard && { isEarly: true }) }, () => {
       const patches = changed.flatMap(({ name, scope, isSynced }) => {
         const patch = isSynced && diff(before[name], after[name], scope, guard)
@@ -362,7 +364,9 @@ export class Connection {
    */
   send(action) {
     const isStored =
-      this.#options.offline && !this.closed && /forming|member/.test(this.node.status().phase)
+      this.#options.offline &&
+      !this.closed &&
+      /forming|member/.test(this.node?.status().phase ?? '')
     this.#perform(action, true).catch((error) => {
       // What is stored stays visible and is sent by the next page.
       if (isStored && ['CLOSED', 'CRASHED', 'OUTDATED'].includes(error.code))
@@ -415,7 +419,9 @@ export class Connection {
   #start(encoded, optimistic) {
     // A node on a server never gets a state, and a comparison would undo the action.
     if (this.hasState) this.#scheduler?.pause()
-    const performer = (encoded.type === CHANGE && !encoded.isLoad && this.undo) || this.node
+    const performer =
+      (encoded.type === CHANGE && !encoded.isLoad && this.undo) ||
+      /** @type {AnyNode} */ (this.node)
     const promise = performer.perform('dispatch', [encoded], { optimistic })
     if (optimistic) this.#scheduler?.track(promise)
     return promise

@@ -9,19 +9,37 @@ import { isEqual } from './scope.js'
 import { readParts, writeParts } from './sync.js'
 import { getIn, isPlain, pick } from './values.js'
 
+/** @import { Conflux } from '../../api/context.js' */
+/** @import { Store } from 'redux' */
+/** @import { Controls } from '../../types/stores.js' */
+/** @import { EnhancerAction, SharedOptions } from '../../types/redux.js' */
 /** @import { Action, Slices } from './slices.js' */
 /** @typedef {(state: any, action: Action) => Slices} Reducer */
+/** @typedef {(reducer: Reducer, preloaded?: Slices) => Store} CreateStore */
+/**
+ * @typedef {(createStore: CreateStore) => (...args: Parameters<CreateStore>) =>
+ *   Store & Controls<any, SharedOptions<any>, false>} Enhancer
+ */
 
 /**
  * An action creator like those of Redux Toolkit.
- * @param {string} type
+ * @template {string} Type
+ * @param {Type} type
+ * @returns {EnhancerAction<Type, any>}
  */
 const creator = (type) =>
-  Object.assign((/** @type {unknown} */ payload) => ({ type, payload }), {
-    type,
-    /** @param {any} action */
-    match: (action) => action?.type === type,
-  })
+  Object.assign(
+    /** @param {unknown} payload */
+    (payload) => ({ type, payload }),
+    {
+      type,
+      /**
+       * @param {any} action
+       * @returns {action is { type: Type, payload: any }}
+       */
+      match: (action) => action?.type === type,
+    },
+  )
 
 export const sharedChanged = /* @__PURE__ */ creator('@@conflux/changed')
 export const actionRejected = /* @__PURE__ */ creator('@@conflux/rejected')
@@ -33,7 +51,7 @@ const REHYDRATE = 'persist/REHYDRATE'
 const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
- * @type {(conflux: Function, options: Record<string, any>) => (createStore: Function) => (reducer: Reducer, preloaded?: Slices) => object}
+ * @type {(conflux: Conflux, options: SharedOptions<any>) => Enhancer}
  */
 export const confluxEnhancer = (conflux, options) => (createStore) => (rootReducer, preloaded) => {
   const [isLoad, isLogout] = [matcher('load', options.load), matcher('logout', options.logout)]
@@ -206,7 +224,7 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     isReplay = false
     for (let next; (next = unsent.shift());) share(next.action, read(next.before), read(next.after))
   }
-  /** @param {Action} action */
+  /** @type {Store['dispatch']} */
   const dispatch = (action) => {
     if (unsent.length > 0) flush()
     if (sharedChanged.match(action) || actionRejected.match(action))

@@ -2,6 +2,8 @@
 // slice ignores its actions when it replays the log, and its state can become the cluster's.
 import { fail } from '../../common/errors.js'
 
+/** @import { AnyNode } from '../../api/context.js' */
+
 /** @param {(state?: any, action?: any) => any} reduce */
 export const guardLateSlices = (reduce) => {
   const slices = () => Object.keys(Object(reduce()))
@@ -11,7 +13,7 @@ export const guardLateSlices = (reduce) => {
    */
   const known = new WeakMap()
   return {
-    /** @param {any} node */
+    /** @param {AnyNode} node */
     start: (node) =>
       node.ready.then(
         () => known.set(node, slices()),
@@ -19,7 +21,7 @@ export const guardLateSlices = (reduce) => {
       ),
     /**
      * Runs on the dispatching node and on the leader, because either may be the one with the slice.
-     * @type {(node: any, name: string, args: any[]) => void}
+     * @type {(node: AnyNode, name: string, args: any[]) => void}
      */
     call(node, name, [action]) {
       const early = known.get(node)

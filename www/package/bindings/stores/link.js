@@ -7,17 +7,20 @@ import { isEqual } from './scope.js'
 import { readParts } from './sync.js'
 import { isContainer } from './values.js'
 
+/** @import { StoreNode } from '../../types/stores.js' */
+/** @import { Conflux } from '../../api/context.js' */
+/** @import { ChannelOptions } from '../../common/options.js' */
 /** @import { Host } from './connection.js' */
-/** @import { Action, Model, Slices } from './slices.js' */
+/** @import { Action, Model, Slices, StoreOptions } from './slices.js' */
 
 /** @param {Model} model */
 const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
 
 /**
  * Links a store to a cluster or room, and to others later. Call `start` once the store exists.
- * @param {Function} conflux
- * @param {Record<string, any>} options
- * @param {(options: Record<string, any>) => [Model, Record<string, any>]} split Returns the model
+ * @param {Conflux} conflux
+ * @param {StoreOptions & { autoConnect?: boolean }} options
+ * @param {(options: StoreOptions) => [Model, StoreOptions]} split Returns the model
  *   and the node's options.
  * @param {Omit<Host, 'warn'>} store
  */
@@ -84,7 +87,7 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     controls: {
       node: undefined,
       undo: undefined,
-      /** @param {Record<string, any>} [changes] */
+      /** @param {Partial<StoreOptions & { channel: ChannelOptions }>} [changes] */
       connect(changes = {}) {
         const old = link.connection
         // A room has no `cluster`.
@@ -108,7 +111,7 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
           link.controls.disconnect()
           link.connection = next
         }
-        return next.node
+        return /** @type {StoreNode<any>} */ (next.node)
       },
       disconnect() {
         const closed = link.connection.close()

@@ -5,7 +5,8 @@ import { META, nodeOptions } from './slices.js'
 import { partsOf } from './sync.js'
 import { encode, isPlain, map } from './values.js'
 
-/** @import { Action, Model } from './slices.js' */
+/** @import { SharedOptions } from '../../types/redux.js' */
+/** @import { Action, Model, StoreOptions } from './slices.js' */
 
 export const INIT = { type: '@@conflux/INIT' }
 
@@ -59,7 +60,7 @@ const encodeAction = ({ meta, ...rest }) => {
 
 /**
  * Returns the model and the node's options.
- * @type {(options: Record<string, any>) => [Model, Record<string, any>]}
+ * @type {(options: SharedOptions<any>) => [Model, StoreOptions]}
  */
 export const split = ({
   sync,
@@ -111,5 +112,5 @@ export const split = ({
   return [model, { ...options, allowImport: options.allowImport ?? load !== undefined }]
 }
 
-/** @param {Record<string, any>} options */
+/** @param {SharedOptions<any>} options */
 export const sharedOptions = (options) => nodeOptions(...split(options))

@@ -6,6 +6,8 @@
 // until commits stall.
 import { withoutState } from '../../common/listeners.js'
 
+/** @import { AnyNode } from '../../api/context.js' */
+
 /**
  * How long a remote action that is not committed yet waits for its commit, which names its author,
  * in ms.
@@ -35,7 +37,7 @@ export class Scheduler {
   #isQueued = false
 
   /**
-   * @param {any} node
+   * @param {AnyNode} node
    * @param {() => void} compare
    * @param {() => void} compareCommitted Called once for all commits of a turn.
    */
@@ -57,10 +59,10 @@ export class Scheduler {
 
   /**
    * Returns whether a commit is one of the store's own actions.
-   * @param {Promise<unknown>} perform
+   * @param {Promise<unknown> | undefined} perform
    */
   commit(perform) {
-    const isOwn = this.pending.delete(perform)
+    const isOwn = perform !== undefined && this.pending.delete(perform)
     this.#isSuperseded = isOwn && this.pending.size > 0
     return isOwn
   }

@@ -3,6 +3,10 @@ import { fail } from '../../common/errors.js'
 import { CHANGE, applyChange, checkChange, pathsBetween } from './sync.js'
 import { clone, decode, getIn, pick } from './values.js'
 
+/** @import { Options } from '../../types/index.js' */
+/** @import { Judge } from '../../api/context.js' */
+/** @import { NodeOptions, SharingOptions } from '../../types/stores.js' */
+
 /**
  * The key under which the state has its bookkeeping:
  * - `keys` and `sync`: the slices and paths that this version of the app shares. `sync` is absent
@@ -31,6 +35,8 @@ export const IMPORT = '@@conflux/import'
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
  */
 
+/** @typedef {NodeOptions<any> & SharingOptions<any>} StoreOptions */
+
 /**
  * An action from the log, as the app knows it. A change is JSON already.
  * @type {(encoded: any) => any}
@@ -53,10 +59,10 @@ const refusal = (verdict, name) => {
 /**
  * The node's `dispatch` method. A page decides what it sends, so the judge checks again.
  * @param {Model} model
- * @param {Record<string, any>} options
+ * @param {SharingOptions<Slices>} options
  */
 const judge = (model, { validate, allowImport }) => {
-  /** @type {(node: any, encoded: Action) => unknown} */
+  /** @type {(node: Judge, encoded: Action) => unknown} */
   const judgeAction = (node, encoded) => {
     const action = decode(encoded)
     const isImport = action.type === IMPORT
@@ -65,7 +71,8 @@ const judge = (model, { validate, allowImport }) => {
     // Reading the state copies it.
     const { [META]: meta, ...slices } = (validate || isImport) && node.getProvisionalState()
     const refused =
-      !node.optimistic && refusal(validate?.(clone(action), slices, node.performer), action.type)
+      !node.optimistic &&
+      refusal(validate?.(clone(action), slices, node.performer, undefined), action.type)
     if (refused || !isImport) return refused || encoded
     return {
       type: IMPORT,
@@ -75,7 +82,7 @@ const judge = (model, { validate, allowImport }) => {
       ),
     }
   }
-  /** @type {(node: any, action: Action) => unknown} */
+  /** @type {(node: Judge, action: Action) => unknown} */
   const judgeChange = (node, action) => {
     const change = checkChange(action, model.parts)
     const validates = validate && !node.optimistic
@@ -97,7 +104,7 @@ const judge = (model, { validate, allowImport }) => {
     return refusal(validate(summary, before, node.performer, after), change.label) || change
   }
   /**
-   * @this {any}
+   * @this {Judge}
    * @param {Action} action
    */
   return function dispatch(action) {
@@ -107,7 +114,8 @@ const judge = (model, { validate, allowImport }) => {
 
 /**
  * @param {Model} model
- * @param {Record<string, any>} options
+ * @param {StoreOptions} options
+ * @returns {Options<any, any>}
  */
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }) => {
   // The store shows `model.initial`, where the app could mutate it.
@@ -156,9 +164,9 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     return missed.reduce(apply, withMeta({ ...initial, ...slices }, unused, []))
   }
 
-  for (const name of ['serialize', 'deserialize']) {
-    const convert = options[name]
-    /** @param {Slices} state */
+  for (const name of /** @type {const} */ (['serialize', 'deserialize'])) {
+    const convert = /** @type {(slices: Slices) => Slices} */ (options[name])
+    /** @param {any} state */
     options[name] &&= ({ [META]: meta, ...slices }) => ({
       ...convert(slices),
       [META]: meta,
@@ -169,7 +177,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     methods: { ...options.methods, dispatch: judge(model, { validate, allowImport }) },
     /**
      * @param {Slices} state
-     * @param {Action | null} action
+     * @param {any} action
      */
     reduce: (state, action) => (action ? apply(state, action) : complete({})),
     /**

@@ -167,7 +167,7 @@ export const pathsBetween = (change, before, after) =>
 /**
  * `invert` for `createUndo`. The inverse is rejected if somebody else has changed one of the values
  * since.
- * @type {(action: any, before: Record<string, any>) => [string, [Change]] | null}
+ * @type {(action: any, before: Record<string, any>) => ['dispatch', [Change]] | null}
  */
 export const invertSync = (action, before) => {
   if (action?.type !== CHANGE || action.isLoad) return null

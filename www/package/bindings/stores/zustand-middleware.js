@@ -1,5 +1,15 @@
 // What `shared` has to know about Zustand's own middleware: `devtools` and `persist`.
 
+/** @import { StoreApi } from 'zustand/vanilla' */
+/** @import { SharedApi } from '../../types/zustand.js' */
+/**
+ * A store while its middleware is applied. `devtools` adds a parameter to `setState`.
+ * @typedef {Omit<StoreApi<any>, 'setState'> & Partial<SharedApi<any, false>> & {
+ *   setState(...args: unknown[]): unknown,
+ *   persist?: any,
+ * }} Api
+ */
+
 /** The Redux DevTools extension, if it is installed. */
 export const extension = () => /** @type {any} */ (globalThis).window?.__REDUX_DEVTOOLS_EXTENSION__
 
@@ -36,20 +46,25 @@ export const createWatchingDevtools = (create) => {
 export const namedAfterCaller = (set) => {
   const frames = new Error().stack?.split('\n').filter((line) => /^\s+at |@/.test(line)) ?? []
   const [, v8, other] = /^\s+at (?:new |async )?(.+?) \(|^([^@]+)@/.exec(frames[2] ?? '') ?? []
-  return Object.defineProperty((/** @type {unknown[]} */ ...args) => set(...args), 'name', {
-    value: v8 ?? other ?? '',
-  })
+  return Object.defineProperty(
+    /** @param {unknown[]} args */
+    (...args) => set(...args),
+    'name',
+    {
+      value: v8 ?? other ?? '',
+    },
+  )
 }
 
 /**
  * Whether `persist` has not read its storage yet.
- * @param {any} api
+ * @param {Api} api
  */
 export const isHydrating = (api) => api.persist?.hasHydrated() === false
 
 /**
  * Runs `update` without letting `persist` overwrite a stored state that it has not read yet.
- * @param {any} api
+ * @param {Api} api
  * @param {() => void} update
  */
 export const sparingStorage = (api, update) => {

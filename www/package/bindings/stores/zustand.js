@@ -16,6 +16,8 @@ import {
 
 export { invertSync } from './sync.js'
 
+/** @import { Api } from './zustand-middleware.js' */
+/** @import { SharedOptions } from '../../types/zustand.js' */
 /** @import { Action, Model, Slices } from './slices.js' */
 /**
  * - `set`: the app has called `set`. `isUpdater` says whether with a function.
@@ -65,7 +67,7 @@ const actionsOf = (keys, operation) => ({
 })
 
 /**
- * @type {(creator: Function, options: Record<string, any>) => (set: Function, get: () => Slices, api: any) => Slices}
+ * @type {(creator: Function, options: SharedOptions<any, boolean>) => (set: Function, get: () => Slices, api: Api) => any}
  */
 export const shared =
   (creator, { conflux, sync, local, keys = sync && [], onRejected, ...options }) =>
@@ -171,7 +173,7 @@ export const shared =
       connection.diverge(!extension())
     }
     // The first subscriber, so that a change is sent before any that other subscribers make.
-    api.subscribe((/** @type {Slices} */ state, /** @type {Slices | undefined} */ previous) => {
+    api.subscribe((state, previous) => {
       const why =
         cause ?? (isHydrating(api) ? { kind: /** @type {const} */ ('hydration') } : undefined)
       cause = undefined
@@ -180,7 +182,7 @@ export const shared =
 
     /** @param {Function} reducer */
     api.operation = (reducer) => {
-      /** @param {unknown[]} args */
+      /** @param {any[]} args */
       const run = (...args) => {
         // Other nodes find the reducer by this name.
         const type = Object.keys(initial).find((key) => initial[key] === run)
@@ -189,16 +191,14 @@ export const shared =
         // `onClick={increment}` passes an event.
         const action = {
           type,
-          payload: args.filter(
-            (/** @type {any} */ arg) => typeof arg?.preventDefault !== 'function',
-          ),
+          payload: args.filter((arg) => typeof arg?.preventDefault !== 'function'),
         }
         write(actions.reduce(get(), action), wrapping ?? { kind: 'operation', action }, action)
       }
       reducers.set(run, reducer)
       return run
     }
-    /** @type {(name: string, why: Cause, run: any, prepare?: () => void) => unknown} */
+    /** @type {(name: string, why: Cause, run: any, prepare?: () => void) => any} */
     const wrap = (name, why, run, prepare) => {
       if (typeof run !== 'function' || run[Symbol.toStringTag] === 'AsyncFunction') {
         throw fail(
@@ -215,9 +215,7 @@ export const shared =
         wrapping = outside
       }
     }
-    /** @param {unknown} run */
     api.load = (run) => wrap('load', { kind: 'load' }, run)
-    /** @param {unknown} run */
     api.logout = (run) => wrap('logout', { kind: 'ignored' }, run, () => link.controls.disconnect())
 
     api.setState = watch(api.setState)
