@@ -191,6 +191,38 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     )
   })
 
+  it('can be used like its node, and leaves that node alone', async (t) => {
+    const node = world(t).enter(await relay(t, HISTORY))
+    await node.perform('append', [{ id: 1 }])
+    const history = await openHistory(node)
+    const members = [node, Object.getPrototypeOf(node)].flatMap(Object.getOwnPropertyNames)
+    assert.deepEqual(
+      members.filter((name) => !(name in history)),
+      [],
+    )
+    const { room, performer, performId, optimistic, now } = history
+    assert.deepEqual(
+      [room, performer, performId, optimistic, now()],
+      ['doc-1', null, null, false, history.moment.time],
+    )
+
+    history.presence.update({ card: 'a' })
+    history.simulate({ isolated: true })
+    assert.throws(() => history.destroy(), { code: 'UNSUPPORTED' })
+    for (const method of ['read', 'close']) {
+      const calls = []
+      assert.equal(
+        history[method]((...args) => calls.push(args)),
+        undefined,
+      )
+      assert.deepEqual(calls, [])
+      await history[method]()
+      assert.deepEqual(calls, [[null]])
+    }
+    const { phase, isolated } = node.status()
+    assert.deepEqual([phase, isolated, node.presence.all()], ['member', false, []])
+  })
+
   it('forgets its oldest part at its limit or on request, is in backups, and goes with its room', async (t) => {
     const [server, room] = [await start(t, [...HISTORY, '--max-history', '800000']), world(t)]
     const node = room.enter(server)

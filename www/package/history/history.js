@@ -82,7 +82,11 @@ class History {
   /** @type {Status} */
   #status
   ready = Promise.resolve()
-  presence = { all: () => NOBODY, set() {} }
+  presence = { all: () => NOBODY, set() {}, update() {} }
+  /** This and the next two have other values only inside a method, and a history runs none. */
+  performer = null
+  performId = null
+  optimistic = false
   /** Vue must not wrap it. */
   __v_skip = true
 
@@ -93,6 +97,7 @@ class History {
   constructor(context, source) {
     this.#context = context
     this.#source = source
+    this.room = context.node.room
     this.#replay = new Replay(context, source)
     this.#place = { state: context.core.state() }
     this.#status = { ...context.node.status(), pending: 0, access: 'read' }
@@ -227,8 +232,23 @@ class History {
       : Promise.reject(error)
   }
 
-  read() {
-    return this.ready
+  /**
+   * @overload
+   * @returns {Promise<void>}
+   */
+  /**
+   * @overload
+   * @param {Callback} callback
+   * @returns {void}
+   */
+  /** @param {Callback} [callback] */
+  read(callback) {
+    return this.#succeed(callback)
+  }
+
+  /** @param {Callback} [callback] */
+  #succeed(callback) {
+    return typeof callback === 'function' ? queueMicrotask(() => call(callback, null)) : this.ready
   }
 
   settled() {
@@ -236,13 +256,38 @@ class History {
   }
 
   /** A component that shows "5 minutes ago" counts from the moment. */
-  now() {
-    return this.moment?.time ?? Date.now()
+  now = () => this.moment?.time ?? Date.now()
+
+  /**
+   * A history has no connection to disturb.
+   * @param {object} _faults
+   */
+  simulate(_faults) {}
+
+  /** @returns {never} */
+  destroy() {
+    throw fail(
+      'UNSUPPORTED',
+      'destroy() was called on a history, which is read-only: call it on the node',
+    )
   }
 
-  /** The node stays open. */
-  async close() {
+  /**
+   * @overload
+   * @returns {Promise<void>}
+   */
+  /**
+   * @overload
+   * @param {Callback} callback
+   * @returns {void}
+   */
+  /**
+   * The node stays open.
+   * @param {Callback} [callback]
+   */
+  close(callback) {
     this.#jump = undefined
     this.#listeners.clear()
+    return this.#succeed(callback)
   }
 }
