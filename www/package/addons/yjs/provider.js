@@ -6,7 +6,7 @@
 import { Awareness } from 'y-protocols/awareness'
 import * as Y from 'yjs'
 import { drawSecret } from '../../common/channel.js'
-import { call, fail, report } from '../../common/errors.js'
+import { call, fail, report, withApplied } from '../../common/errors.js'
 import { finish } from '../../common/finishing.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { shareAwareness } from './awareness.js'
@@ -174,7 +174,7 @@ export class ConfluxProvider {
 
   /**
    * An earlier page's update is not stored. That matters only if the document has shown it.
-   * @param {ConfluxError} error
+   * @param {Error & { code: string }} error
    */
   #handleLoss(error) {
     if (!this.#destroyed && !this.#isAhead && this.#unsent()) this.#stop(error)
@@ -265,10 +265,10 @@ export class ConfluxProvider {
     }
   }
 
-  /** @param {ConfluxError} error */
+  /** @param {Error & { code: string }} error */
   #stop(error) {
     if (this.error || this.#destroyed) return
-    this.error = error
+    this.error = /** @type {ConfluxError} */ (withApplied(error))
     this.#isAhead = true
     // Not inside the editor's own transaction.
     queueMicrotask(() =>
