@@ -30,7 +30,12 @@ const wait = (ms, signal) =>
 
 /**
  * @param {Node<any, any>} node
- * @param {{ outbox: (state: any) => Iterable<Item>, run: (item: any, signal: AbortSignal) => unknown, done: string, due?: (item: any) => number | undefined }} options
+ * @param {{
+ *   outbox: (state: any) => Iterable<Item>,
+ *   run: (item: any, signal: AbortSignal) => unknown,
+ *   done: string,
+ *   due?: (item: any) => number | undefined,
+ * }} options
  */
 export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
   checkFunction('outbox', outbox)

@@ -13,7 +13,15 @@ import { checkFunction, describe, invalid } from '../common/options.js'
  * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has
  * settled. `redos` are the steps that can no longer be redone once it has an effect. `timeout` is
  * its error if it has timed out, and may still commit.
- * @typedef {{ optimistic?: boolean, prediction?: Prediction, inverse?: Inverse | null, pending?: Promise<void>, redos?: Step[], isReplaced?: boolean, timeout?: Error }} Entry
+ * @typedef {{
+ *   optimistic?: boolean,
+ *   prediction?: Prediction,
+ *   inverse?: Inverse | null,
+ *   pending?: Promise<void>,
+ *   redos?: Step[],
+ *   isReplaced?: boolean,
+ *   timeout?: Error,
+ * }} Entry
  */
 /** @typedef {Set<Entry>} Step What one key press undoes. */
 
@@ -114,7 +122,13 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
 
   /**
    * Performs, and records that in a step.
-   * @type {(step: Step, name: string, args: unknown[] | undefined, options: PerformOptions, redos?: Step[]) => Promise<unknown>}
+   * @type {(
+   *   step: Step,
+   *   name: string,
+   *   args: unknown[] | undefined,
+   *   options: PerformOptions,
+   *   redos?: Step[],
+   * ) => Promise<unknown>}
    */
   const record = (step, name, args, options, redos) => {
     /** @type {Entry} */

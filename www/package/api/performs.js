@@ -12,7 +12,13 @@ const DEPENDENT = 2 ** 32 - 1
 
 /**
  * Submits a validated perform. Throws if `combine` does, or if the arguments are not JSON.
- * @type {(context: Context, ticket: number, name: string, args: unknown[], options: PerformOptions) => void}
+ * @type {(
+ *   context: Context,
+ *   ticket: number,
+ *   name: string,
+ *   args: unknown[],
+ *   options: PerformOptions,
+ * ) => void}
  */
 export const submit = (
   context,

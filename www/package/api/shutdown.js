@@ -50,7 +50,12 @@ export const stop = (context, error, status) => {
 /**
  * Stops a node whose core has crashed: releases its resources so that others take over, and emits
  * the error.
- * @type {(context: Context, hooks: object, channel: object | undefined, reason?: Error & { code: string }) => void}
+ * @type {(
+ *   context: Context,
+ *   hooks: object,
+ *   channel: object | undefined,
+ *   reason?: Error & { code: string },
+ * ) => void}
  */
 export const crash = (context, hooks, channel, reason) => {
   if (context.error) return

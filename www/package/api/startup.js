@@ -181,7 +181,11 @@ const startDenied = (context) => {
 
 /**
  * Creates the guarded core. In an elastic cluster, it replaces this page's previous node.
- * @type {(context: Context, checked: PlainOptions, transport: Channel | undefined) => asserts context is Context & { core: CoreNode }}
+ * @type {(
+ *   context: Context,
+ *   checked: PlainOptions,
+ *   transport: Channel | undefined,
+ * ) => asserts context is Context & { core: CoreNode }}
  */
 const startCore = (context, checked, transport) => {
   const elastic = checked.kind === 'elastic'

@@ -6,7 +6,11 @@ import { call, withApplied } from '../common/errors.js'
 /**
  * The performs of one method and `latest` key. `key` is their number in the core (a ticket, to be
  * unique), and `error` the last one's rejection.
- * @typedef {{ key: number, error?: Error & { code?: string } | null, isNearLimit?: boolean }} Series
+ * @typedef {{
+ *   key: number,
+ *   error?: Error & { code?: string } | null,
+ *   isNearLimit?: boolean,
+ * }} Series
  */
 
 export class Tickets {

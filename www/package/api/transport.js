@@ -28,7 +28,12 @@ const createConnection = (context, hasTokens) => {
 
 /**
  * Creates the channel that carries the node's frames.
- * @type {(context: Context, options: ChannelOptions, isRoom: boolean, isDeferred: boolean) => Channel | undefined}
+ * @type {(
+ *   context: Context,
+ *   options: ChannelOptions,
+ *   isRoom: boolean,
+ *   isDeferred: boolean,
+ * ) => Channel | undefined}
  */
 export const createTransport = (context, options, isRoom, isDeferred) => {
   // The core reports a missing or unknown name.

@@ -126,14 +126,27 @@ export const steady = (isEqual = Object.is, last = undefined) => {
  * A framework's reactive view of a source, or of what `selector` selects from it. It shows
  * `without` while there is no node.
  * @template N
- * @typedef {(node: N, source: Source, selector?: Selector, isEqual?: Equality, without?: unknown) => unknown} UseSource
+ * @typedef {(
+ *   node: N,
+ *   source: Source,
+ *   selector?: Selector,
+ *   isEqual?: Equality,
+ *   without?: unknown,
+ * ) => unknown} UseSource
  */
 
-/** @typedef {`use${'Status' | 'Presence' | 'Pending' | 'Undo' | 'Conflux' | 'Provisional'}`} HookName */
+/**
+ * @typedef {'useStatus' | 'usePresence' | 'usePending' | 'useUndo' | 'useConflux'
+ *   | 'useProvisional'} HookName
+ */
 
 /**
  * The hooks that every framework exports.
- * @type {<N>(useSource: UseSource<N>) => Record<HookName, (node: N, selector?: Selector, isEqual?: Equality) => unknown>}
+ * @type {<N>(useSource: UseSource<N>) => Record<HookName, (
+ *   node: N,
+ *   selector?: Selector,
+ *   isEqual?: Equality,
+ * ) => unknown>}
  */
 export const hooksFor = (useSource) => ({
   useStatus: (node) => useSource(node, status),

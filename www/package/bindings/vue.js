@@ -14,7 +14,8 @@ import { acquire, hooksFor, steady } from './bindings.js'
 /** @import { Ref, ShallowRef } from 'vue' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /**
- * @typedef {AnyNode | null | undefined | Ref<AnyNode | null | undefined> | (() => AnyNode | null | undefined)} MaybeNode
+ * @typedef {AnyNode | null | undefined | Ref<AnyNode | null | undefined>
+ *   | (() => AnyNode | null | undefined)} MaybeNode
  */
 
 /**

@@ -27,7 +27,12 @@ export class Locks {
 
   /**
    * @param {string} cluster
-   * @param {(what: keyof Answers, generation: number, node: string, value?: unknown) => void} answer
+   * @param {(
+   *   what: keyof Answers,
+   *   generation: number,
+   *   node: string,
+   *   value?: unknown,
+   * ) => void} answer
    */
   constructor(cluster, answer) {
     this.#cluster = cluster

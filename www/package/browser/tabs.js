@@ -78,7 +78,12 @@ export class Tabs {
   })
 
   /**
-   * @param {{ cluster: string, durability?: 'strict' | 'relaxed', persistentStorage?: boolean, app?: App }} options
+   * @param {{
+   *   cluster: string,
+   *   durability?: 'strict' | 'relaxed',
+   *   persistentStorage?: boolean,
+   *   app?: App,
+   * }} options
    * @param {Core} core
    * @param {Report} report
    */

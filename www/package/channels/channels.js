@@ -6,7 +6,9 @@ import { afterOthers } from '../common/schedule.js'
 import { socketIo } from './io.js'
 import { websocket } from './websocket.js'
 
-/** @import { Channel, CreateChannel, Platform, Receive, Relation, Report } from '../common/channel.js' */
+/**
+ * @import { Channel, CreateChannel, Platform, Receive, Report } from '../common/channel.js'
+ */
 
 /**
  * @typedef {{ id?: string, receive?: Receive, leave?: () => void }} Member A node of this process.
@@ -99,7 +101,12 @@ const ASK = 1
  */
 const broadcast = (_options, platform) => {
   /**
-   * @typedef {{ port: MessagePort, ids: Set<unknown>, silentSince?: number, isAsked?: boolean }} Page
+   * @typedef {{
+   *   port: MessagePort,
+   *   ids: Set<unknown>,
+   *   silentSince?: number,
+   *   isAsked?: boolean,
+   * }} Page
    */
   /** @type {string} */
   let name

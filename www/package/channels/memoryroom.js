@@ -4,7 +4,16 @@ import { describe, invalid } from '../common/options.js'
 
 /** @import { Channel, Receive, Relation } from '../common/channel.js' */
 /**
- * @typedef {{ id: number, role: string, name: string, claims: string, receive: Receive, changed: () => void, admitted: () => void, socket?: number }} Guest
+ * @typedef {{
+ *   id: number,
+ *   role: string,
+ *   name: string,
+ *   claims: string,
+ *   receive: Receive,
+ *   changed: () => void,
+ *   admitted: () => void,
+ *   socket?: number,
+ * }} Guest
  */
 
 /** @type {Map<string, Room>} */
@@ -99,7 +108,11 @@ const identify = (claims) => {
 
 /**
  * Connects a node to an in-memory room, which is deleted when its last node closes.
- * @type {(options: { room: unknown, role?: 'read' | 'write' | 'judge', claims?: unknown }, CoreRoom: any, core: Relation) => Channel}
+ * @type {(
+ *   options: { room: unknown, role?: 'read' | 'write' | 'judge', claims?: unknown },
+ *   CoreRoom: any,
+ *   core: Relation,
+ * ) => Channel}
  */
 export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, core) => {
   if (typeof name !== 'string' || name === '')

@@ -7,7 +7,9 @@ import { RelayClock } from './clock.js'
 import { Tokens } from './tokens.js'
 
 /** @import { Status } from '../types/index.js' */
-/** @import { Channel, Greeting, Platform, Receive, Relation, Report } from '../common/channel.js' */
+/**
+ * @import { Channel, Greeting, Platform, Receive, Relation, Report } from '../common/channel.js'
+ */
 
 /** The relay's close code for a connection that gave way to another client with the same id. */
 const REPLACED = 4409
@@ -95,7 +97,11 @@ const askWhy = async (address) => {
  * In a room (`isRoom`) the relay itself is the other end. It says who a guest is, so the guest
  * begins with its secret and its token. Frames must not be lost there while the connection lasts.
  *
- * @param {{ url: string, token?: string | (() => string | Promise<string>), WebSocket?: any }} options
+ * @param {{
+ *   url: string,
+ *   token?: string | (() => string | Promise<string>),
+ *   WebSocket?: any,
+ * }} options
  * @param {Platform} platform
  * @param {Report} report
  * @param {boolean} isRoom
@@ -339,7 +345,13 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   /**
    * The relay says something in text.
-   * @param {Greeting & { max?: number, pieces?: number, now?: number, renew?: boolean, access?: Status['access'] }} notice
+   * @param {Greeting & {
+   *   max?: number,
+   *   pieces?: number,
+   *   now?: number,
+   *   renew?: boolean,
+   *   access?: Status['access'],
+   * }} notice
    */
   const heed = (notice) => {
     const { max, pieces: count, now, renew, access } = notice

@@ -10,18 +10,28 @@ import { afterOthers } from '../common/schedule.js'
 
 /** @typedef {{ index: number, time: number, version: number }} Stamp */
 /**
- * @typedef {Stamp & { previous: number, performer: Performer | null, action: unknown, isExact?: boolean }} Row
+ * @typedef {Stamp & {
+ *   previous: number,
+ *   performer: Performer | null,
+ *   action: unknown,
+ *   isExact?: boolean,
+ * }} Row
  *   An action. It applies to the state at `previous`.
  */
 /**
- * @typedef {{ states: (Stamp & { gapAfter: number })[], last: { index: number, time: number } | null }} Outline
+ * @typedef {{
+ *   states: (Stamp & { gapAfter: number })[],
+ *   last: { index: number, time: number } | null,
+ * }} Outline
  */
 /** @typedef {{ index: number, time: number, state: unknown, isMigrated: boolean }} Place */
 /**
  * @typedef {object} Source
  * @property {(time?: number) => Promise<Outline>} outline The saved states, and the last moment up
  *   to a time.
- * @property {(window: { after?: number, before?: number, limit: number }) => Promise<Row[]>} actions
+ * @property {(
+ *   window: { after?: number, before?: number, limit: number },
+ * ) => Promise<Row[]>} actions
  *   Oldest first: the first ones `after`, or the last ones.
  * @property {(index: number) => Promise<string | undefined>} state The JSON of a saved state,
  *   unless it has been deleted.

@@ -16,7 +16,11 @@ export class RoomHistory {
 
   /**
    * Resolves with the body, or with `undefined` for a state that is gone.
-   * @type {(path: string, query: Record<string, unknown>, method?: string) => Promise<string | undefined>}
+   * @type {(
+   *   path: string,
+   *   query: Record<string, unknown>,
+   *   method?: string,
+   * ) => Promise<string | undefined>}
    */
   async #request(path, query, method = 'get') {
     const { url, room, token } = this.#channel

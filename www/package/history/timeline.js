@@ -2,7 +2,14 @@
 
 /** @import { Entry, History, Range, TimelineOptions } from '../types/history.js' */
 /**
- * @typedef {{ name: string, color: string, first: Entry, last: Entry, count: number, runs: number[][] }} Group
+ * @typedef {{
+ *   name: string,
+ *   color: string,
+ *   first: Entry,
+ *   last: Entry,
+ *   count: number,
+ *   runs: number[][],
+ * }} Group
  *   `runs` are the ranges of indexes in which nobody else has changed anything.
  */
 
@@ -43,7 +50,11 @@ const STYLE = `
 `
 
 /**
- * @type {<T extends keyof HTMLElementTagNameMap>(tag: T, properties?: Record<string, unknown>, ...children: (string | Node)[]) => HTMLElementTagNameMap[T]}
+ * @type {<T extends keyof HTMLElementTagNameMap>(
+ *   tag: T,
+ *   properties?: Record<string, unknown>,
+ *   ...children: (string | Node)[]
+ * ) => HTMLElementTagNameMap[T]}
  */
 const make = (tag, properties = {}, ...children) => {
   const element = Object.assign(document.createElement(tag), properties)

@@ -5,7 +5,12 @@ import { fail } from '../common/errors.js'
 
 /** @import { Settings } from './settings.js' */
 /**
- * @typedef {{ join?: { room: string, isNew: boolean }, leave?: { room: string }, wake?: { room: string }, deleted?: { room: string, index: number } }} Announcement
+ * @typedef {{
+ *   join?: { room: string, isNew: boolean },
+ *   leave?: { room: string },
+ *   wake?: { room: string },
+ *   deleted?: { room: string, index: number },
+ * }} Announcement
  */
 
 /** Times are in ms. */
@@ -32,7 +37,10 @@ export class Announcements {
 
   /**
    * @param {Settings} settings
-   * @param {{ message(announcement: Announcement): void, lost(error: Error & { code: string }): void }} listener
+   * @param {{
+   *   message(announcement: Announcement): void,
+   *   lost(error: Error & { code: string }): void,
+   * }} listener
    */
   constructor(settings, listener) {
     this.#settings = settings

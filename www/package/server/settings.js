@@ -161,7 +161,10 @@ export const readSettings = (conflux, options) => {
     },
     /**
      * Creates a room's node. `found` supplies the first state of a room that has none.
-     * @type {(room: string, hooks: { found(): unknown, greeted(greeting: Greeting): void, taint(error?: Error): void }) => AnyNode}
+     * @type {(
+     *   room: string,
+     *   hooks: { found(): unknown, greeted(greeting: Greeting): void, taint(error?: Error): void },
+     * ) => AnyNode}
      */
     join: (room, { taint, ...hooks }) =>
       conflux({

@@ -10,7 +10,14 @@ import { runHook } from './runhook.js'
 /** @import { Runner } from '../common/finishing.js' */
 /**
  * What the relay learns when a service leaves (relay/src/services/reports.rs).
- * @typedef {{ index: number, epoch: number, isMirrored: boolean, hasRunEffects: boolean, wake?: number, hasFailed: boolean }} Outcome
+ * @typedef {{
+ *   index: number,
+ *   epoch: number,
+ *   isMirrored: boolean,
+ *   hasRunEffects: boolean,
+ *   wake?: number,
+ *   hasFailed: boolean,
+ * }} Outcome
  */
 
 /** How long a service waits for the relay before it leaves a room, in ms. */

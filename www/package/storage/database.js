@@ -162,7 +162,10 @@ export class Database {
    * gets the results, may write, and returns the final result.
    * @param {IDBTransactionMode} mode
    * @param {(stores: IDBObjectStore[]) => IDBRequest | IDBRequest[] | void} body
-   * @param {{ update?: (results: any[], stores: IDBObjectStore[]) => unknown, tries?: number }} options
+   * @param {{
+   *   update?: (results: any[], stores: IDBObjectStore[]) => unknown,
+   *   tries?: number,
+   * }} options
    * @returns {Promise<any>}
    */
   run(mode, body, { update, tries } = {}) {
@@ -205,7 +208,11 @@ export class Database {
   /**
    * Makes changes atomically. Each deletes the group `clear` (everything if `true`) and stores a
    * record. Both are optional.
-   * @param {{ clear?: string | IDBValidKey[] | boolean, key?: IDBValidKey, value?: Uint8Array }[]} changes
+   * @param {{
+   *   clear?: string | IDBValidKey[] | boolean,
+   *   key?: IDBValidKey,
+   *   value?: Uint8Array,
+   * }[]} changes
    */
   write(...changes) {
     return this.run('readwrite', ([store]) => {

@@ -14,7 +14,13 @@ import { readAll, removeTail, toBytes } from './tails.js'
  * @property {string | null} user
  * @property {number} version
  * @property {boolean} [isSent]
- * @property {{ name: string, json: string, time: number, expires: number, latest?: string | number }[]} performs
+ * @property {{
+ *   name: string,
+ *   json: string,
+ *   time: number,
+ *   expires: number,
+ *   latest?: string | number,
+ * }[]} performs
  */
 
 /**

@@ -5,7 +5,14 @@ import { Database, done, within } from './database.js'
 
 /** @import { StoredNode } from '../types/asks.js' */
 /**
- * @typedef {{ generation: number, epoch: number, seq: number, hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch
+ * @typedef {{
+ *   generation: number,
+ *   epoch: number,
+ *   seq: number,
+ *   hard?: Uint8Array,
+ *   snapshot?: Uint8Array,
+ *   entries?: Uint8Array,
+ * }} Batch
  */
 
 /**

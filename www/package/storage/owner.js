@@ -6,7 +6,13 @@
  * What is known of an application: the names of its methods, the version of its state, and what its
  * first state looks like: the kind of the state, and of each of its parts. Older releases neither
  * write nor read `fields`.
- * @typedef {{ methods: string[], version: number, kind: string, parts: Record<string, string>, fields?: Fields }} App
+ * @typedef {{
+ *   methods: string[],
+ *   version: number,
+ *   kind: string,
+ *   parts: Record<string, string>,
+ *   fields?: Fields,
+ * }} App
  */
 
 /** @param {unknown} value */

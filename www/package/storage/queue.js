@@ -8,7 +8,12 @@ import { drawSecret, joined } from '../common/channel.js'
 import { Database, OVER } from './database.js'
 
 /**
- * @typedef {Partial<import('./user.js').Stamp> & { created?: number, epoch?: number, holder?: string, isLeft?: boolean }} Header
+ * @typedef {Partial<import('./user.js').Stamp> & {
+ *   created?: number,
+ *   epoch?: number,
+ *   holder?: string,
+ *   isLeft?: boolean,
+ * }} Header
  *   Empty in an earlier release's log. `isLeft`: another page has taken it from its creator.
  */
 

@@ -24,7 +24,13 @@ import { keysWith, readTails, removeTail, toBytes, toText, writeTail } from './t
  *   journal. `database` has its log.
  */
 /**
- * @typedef {Found & { unlock?: () => Promise<unknown>, tickets: number[], hasMerged: boolean, log?: Log, writing?: Promise<unknown> }} Taken
+ * @typedef {Found & {
+ *   unlock?: () => Promise<unknown>,
+ *   tickets: number[],
+ *   hasMerged: boolean,
+ *   log?: Log,
+ *   writing?: Promise<unknown>,
+ * }} Taken
  *   Without `unlock` it is followed.
  */
 

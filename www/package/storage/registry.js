@@ -6,7 +6,13 @@ import { compare } from './owner.js'
 /** @import { App } from './owner.js' */
 /** @typedef {{ incarnation: string, nodes: string[] }} Cluster */
 /**
- * @typedef {{ cluster?: Cluster, empty?: number, app?: App, left?: string[], destroyed?: true }} Stored
+ * @typedef {{
+ *   cluster?: Cluster,
+ *   empty?: number,
+ *   app?: App,
+ *   left?: string[],
+ *   destroyed?: true,
+ * }} Stored
  */
 
 const KEYS = /** @type {const} */ (['cluster', 'empty', 'app', 'left', 'destroyed'])

@@ -18,7 +18,12 @@ import { drawSecret } from '../common/channel.js'
  * @property {boolean} [hasLog] The page had written to that database.
  */
 /**
- * @typedef {Fields & import('./user.js').Stamp & { key: string, time: number, text: string, replaces?: string }} Tail
+ * @typedef {Fields & import('./user.js').Stamp & {
+ *   key: string,
+ *   time: number,
+ *   text: string,
+ *   replaces?: string,
+ * }} Tail
  */
 
 export const TAIL_PREFIX = 'conflux:journal:'

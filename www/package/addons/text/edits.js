@@ -150,7 +150,11 @@ export const withBase = (edit, result) => {
 /**
  * Places steps by comparing the text that their author saw with the current one. Returns the
  * result, its steps, and the given steps from the first that was made for another text.
- * @type {(shared: TextHistory, base: string, given: EditStep[]) => [TextHistory, Step[], EditStep[]]}
+ * @type {(
+ *   shared: TextHistory,
+ *   base: string,
+ *   given: EditStep[],
+ * ) => [TextHistory, Step[], EditStep[]]}
  */
 const placeByBase = (shared, base, given) => {
   /** @type {Step[]} */

@@ -14,7 +14,13 @@ import { revise, splice, withHistory } from './spans.js'
 /** @import { View } from './spans.js' */
 /** @typedef {TextFieldOptions<any, any, any>} Options */
 /**
- * @typedef {{ start: number | null, end: number | null, direction?: 'forward' | 'backward' | 'none', top: number, left: number }} Place
+ * @typedef {{
+ *   start: number | null,
+ *   end: number | null,
+ *   direction?: 'forward' | 'backward' | 'none',
+ *   top: number,
+ *   left: number,
+ * }} Place
  */
 
 /** @type {View} */

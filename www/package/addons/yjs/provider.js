@@ -16,7 +16,10 @@ import { load, logOf, prepareUpdate, storeUpdate, toDoc } from './stored.js'
 /** @import { AnyNode, Conflux, Judge } from '../../api/context.js' */
 /** @import { ConfluxError, Methods, Options, PerformOptions } from '../../types/index.js' */
 /** @import { ConfluxProvider as Declared, ProviderEvents } from '../../types/yjs.js' */
-/** @import { FieldOptions, ProviderOptions, StoredDoc, YjsChange, YjsEdit } from '../../types/yjs.js' */
+/**
+ * @import { FieldOptions, ProviderOptions, StoredDoc, YjsChange, YjsEdit }
+ *   from '../../types/yjs.js'
+ */
 /** @import { Log } from './stored.js' */
 
 /** A larger update travels in parts, in characters. */

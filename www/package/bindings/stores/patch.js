@@ -13,7 +13,13 @@ import { isPlain, isSameKind, own } from './values.js'
  * One of three forms. `fields` changes an object. `items` and `places` change an array. Otherwise
  * it sets `value`, or without one deletes. With `expects`, which has the previous value or is
  * empty, it fails if that value has changed.
- * @typedef {{ fields?: Record<string, Patch>, items?: [Id, Patch][], places?: Place[], value?: any, expects?: unknown[] }} Patch
+ * @typedef {{
+ *   fields?: Record<string, Patch>,
+ *   items?: [Id, Patch][],
+ *   places?: Place[],
+ *   value?: any,
+ *   expects?: unknown[],
+ * }} Patch
  */
 /**
  * @typedef {{ ids: Id[], after?: Id, before?: Id }} Place Consecutive items that are new or have
@@ -57,7 +63,12 @@ export const replacement = (value, scope) =>
   value === undefined ? {} : { value: toShared(value, scope) }
 
 /**
- * @type {(before: Record<string, any>, after: Record<string, any>, scope: Scope, guard?: Guard) => Patch | undefined}
+ * @type {(
+ *   before: Record<string, any>,
+ *   after: Record<string, any>,
+ *   scope: Scope,
+ *   guard?: Guard,
+ * ) => Patch | undefined}
  */
 const diffObjects = (before, after, scope, guard) => {
   const changed = Object.keys(after).filter((key) => after[key] !== before[key])
@@ -74,7 +85,12 @@ const diffObjects = (before, after, scope, guard) => {
 }
 
 /**
- * @type {(before: Map<Id, any>, after: Map<Id, any>, scope: Scope, guard?: Guard) => Patch | undefined}
+ * @type {(
+ *   before: Map<Id, any>,
+ *   after: Map<Id, any>,
+ *   scope: Scope,
+ *   guard?: Guard,
+ * ) => Patch | undefined}
  */
 const diffLists = (before, after, scope, guard) => {
   const ids = [...after.keys()]
@@ -177,7 +193,12 @@ const replace = (current, { value, expects }, scope) => {
 }
 
 /**
- * @type {(object: Record<string, any>, fields: Record<string, Patch>, scope: Scope, isStrict?: boolean) => any}
+ * @type {(
+ *   object: Record<string, any>,
+ *   fields: Record<string, Patch>,
+ *   scope: Scope,
+ *   isStrict?: boolean,
+ * ) => any}
  */
 const patchObject = (object, fields, scope, isStrict) => {
   const next = { ...object }

@@ -78,7 +78,12 @@ const reconcileList = (old, next, scope, pass) => {
 }
 
 /**
- * @type {(old: Record<string, any> | undefined, next: Record<string, any>, scope: Scope, pass: Pass) => Record<string, any>}
+ * @type {(
+ *   old: Record<string, any> | undefined,
+ *   next: Record<string, any>,
+ *   scope: Scope,
+ *   pass: Pass,
+ * ) => Record<string, any>}
  */
 const reconcileObject = (old, next, scope, pass) => {
   const keys = sharedKeys(next, scope)

@@ -25,7 +25,12 @@ export { invertSync } from './sync.js'
  * - `load`: the app has called `set` inside `load`.
  * - `hydration`: `persist` has read its storage.
  * - `ignored`: the write comes from the cluster, or resets the store after a logout.
- * @typedef {{ kind: 'set' | 'operation' | 'load' | 'hydration' | 'ignored', label?: string, isUpdater?: boolean, action?: Action }} Cause
+ * @typedef {{
+ *   kind: 'set' | 'operation' | 'load' | 'hydration' | 'ignored',
+ *   label?: string,
+ *   isUpdater?: boolean,
+ *   action?: Action,
+ * }} Cause
  */
 
 /** The action of a plain `set`. Its payload has the new values. */
@@ -67,7 +72,10 @@ const actionsOf = (keys, operation) => ({
 })
 
 /**
- * @type {(creator: Function, options: SharedOptions<any, boolean>) => (set: Function, get: () => Slices, api: Api) => any}
+ * @type {(
+ *   creator: Function,
+ *   options: SharedOptions<any, boolean>,
+ * ) => (set: Function, get: () => Slices, api: Api) => any}
  */
 export const shared =
   (creator, { conflux, sync, local, keys = sync && [], onRejected, ...options }) =>
