@@ -77,7 +77,7 @@ export const NAMED = [
     name: 'destroy-leaves-databases',
     why: 'what the user wanted to be deleted is still there',
     file: 'tabs.js',
-    from: '      await store.erase()\n      store.database.remove()\n      return node',
+    from: '      await store.erase()\n        store.database.remove()\n        return node',
     to: '      return node',
   },
   {
@@ -128,8 +128,8 @@ export const NAMED = [
     name: 'destroy-never-ends',
     why: 'whoever waits for destroy() waits for ever if storage refuses',
     file: 'tabs.js',
-    from: 'this.#notDestroyed(fail(',
-    to: 'void (fail(',
+    from: 'this.#notDestroyed(',
+    to: 'Boolean(',
   },
   {
     name: 'channels-of-peers-stay-open',

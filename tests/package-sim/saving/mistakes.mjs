@@ -54,8 +54,8 @@ export const MISTAKES = [
     failure: /another user/,
     conditions: { isRoom: true, users: 'switch', offline: 'named', isPrivate: true },
     file: 'copy.js',
-    from: 'Promise.race([this.#storage.read((label) => this.#mayShow(label))',
-    to: 'Promise.race([this.#storage.read()',
+    from: 'this.#storage.read((label) => this.#mayShow(label)).catch(',
+    to: 'this.#storage.read().catch(',
   },
   {
     name: 'random-order',
