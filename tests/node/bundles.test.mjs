@@ -109,7 +109,7 @@ it('source folders import only lower layers', () => {
 
 it('only four source files use the IndexedDB API, apart from feature detection', () => {
   const sources = new URL('../../www/package/', import.meta.url)
-  const detection = /typeof indexedDB|!globalThis\.indexedDB.*/g
+  const detection = /typeof indexedDB|!globalThis\.indexedDB.*\s+throw .*/g
   // `Database.run` hands out object stores, and `done` takes a request.
   const api =
     /\bindexedDB\b|\bIDB[A-Z]|[oO]bjectStore|\.run\('read(only|write)'|\bdone\b.*database\.js/
