@@ -7,6 +7,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { after, afterEach, before, describe, it } from 'node:test'
 import { WebSocket } from 'ws'
+import { needs } from '../needs.mjs'
 import { startRedis, startSocketIo } from './servers.mjs'
 import { closeAll, freePort, imported as conflux, leaderOf, methods, packageDir, reduce, startRelay, until } from './support.mjs'
 
@@ -15,6 +16,7 @@ const { enhanceServerForSocketIOChannel } = require('conflux-wasm/socket.io')
 
 const kinds = {
   redis: {
+    skip: needs('redis'),
     start: startRedis,
     channel: (port, name) => ({ name: 'redis', channelName: name, connectionString: `redis://127.0.0.1:${port}` }),
     down: 'REDIS',
@@ -26,21 +28,22 @@ const kinds = {
   },
 }
 
-for (const [kind, { start, channel, down }] of Object.entries(kinds)) {
+for (const [kind, { skip, start, channel, down }] of Object.entries(kinds)) {
   describe(`the channel ${kind}`, () => {
     let port, stop
     before(async () => {
+      if (skip) return
       port = await freePort()
       stop = await start(port)
     })
-    after(() => stop())
+    after(() => stop?.())
 
     const cluster = (name, more = {}) =>
       ['a', 'b', 'c'].map((id) =>
         conflux({ id, clusterSize: 3, channel: channel(port, name), methods, reduce, ...more }),
       )
 
-    it('carries a cluster, and keeps channels apart', async () => {
+    it('carries a cluster, and keeps channels apart', { skip }, async () => {
       const [one, other] = [cluster('one'), cluster('other')]
       await Promise.all([one, other].map(async (nodes, nth) => {
         await Promise.all(nodes.map((node) => node.perform('append', [`${nth}-${node.status().id}`])))
@@ -58,7 +61,7 @@ for (const [kind, { start, channel, down }] of Object.entries(kinds)) {
       await closeAll([...one, ...other])
     })
 
-    it('loses nothing that was acknowledged when its server is killed and restarted, under load', async () => {
+    it('loses nothing that was acknowledged when its server is killed and restarted, under load', { skip }, async () => {
       const nodes = cluster('restart', { electionTimeout: { min: 300, max: 500 } })
       await Promise.all(nodes.map((node) => node.perform('append', [`first-${node.status().id}`])))
       const known = ['first-a', 'first-b', 'first-c']
@@ -92,7 +95,7 @@ for (const [kind, { start, channel, down }] of Object.entries(kinds)) {
       await closeAll(nodes)
     })
 
-    it('connects to a server that starts later', async () => {
+    it('connects to a server that starts later', { skip }, async () => {
       const late = await freePort()
       const nodes = ['a', 'b', 'c'].map((id) =>
         conflux({ id, clusterSize: 3, channel: channel(late, 'late'), methods, reduce }),
@@ -222,7 +225,7 @@ describe('wrong options of a channel', () => {
 })
 
 describe('a Redis server', () => {
-  it('that refuses what a node needs is named without its password, and asked again until it allows it', async () => {
+  it('that refuses what a node needs is named without its password, and asked again until it allows it', { skip: needs('redis') }, async () => {
     const port = await freePort()
     const stop = await startRedis(port)
     const admin = await require('redis').createClient({ url: `redis://127.0.0.1:${port}` }).connect()

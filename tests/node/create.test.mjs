@@ -15,6 +15,7 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { it } from 'node:test'
+import { needs, needsLinux, needsUnix } from '../needs.mjs'
 
 const program = path.resolve('www/create/index.js')
 const FLAGS = ['--framework', 'vue', '--share', 'devices']
@@ -32,7 +33,7 @@ const sandbox = (t) => {
 
 it(
   'asks for the name, the framework and what to share',
-  { skip: process.platform !== 'linux' },
+  { skip: needsLinux || needs('script') },
   async (t) => {
     const { cwd, read } = sandbox(t)
     // `script` gives the program a terminal.
@@ -76,21 +77,17 @@ it('derives a safe name from any folder, and writes beside other files', (t) => 
   }
 })
 
-it(
-  'prints a `cd` that a shell can run, and ignores secrets',
-  { skip: process.platform === 'win32' },
-  (t) => {
-    const { cwd, at, read, create } = sandbox(t)
-    for (const folder of ['cost$HOME', 'a`echo b`', "it's"]) {
-      const [cd] = /cd .*/.exec(create(folder, ...FLAGS).stdout)
-      assert.equal(
-        spawnSync('sh', ['-c', `${cd} && pwd`], { cwd, encoding: 'utf8' }).stdout.trim(),
-        realpathSync(at(folder)),
-      )
-      assert.match(read(`${folder}/.gitignore`), /^\*\.local\n\*\.key$/m)
-    }
-  },
-)
+it('prints a `cd` that a shell can run, and ignores secrets', { skip: needsUnix }, (t) => {
+  const { cwd, at, read, create } = sandbox(t)
+  for (const folder of ['cost$HOME', 'a`echo b`', "it's"]) {
+    const [cd] = /cd .*/.exec(create(folder, ...FLAGS).stdout)
+    assert.equal(
+      spawnSync('sh', ['-c', `${cd} && pwd`], { cwd, encoding: 'utf8' }).stdout.trim(),
+      realpathSync(at(folder)),
+    )
+    assert.match(read(`${folder}/.gitignore`), /^\*\.local\n\*\.key$/m)
+  }
+})
 
 it('understands the values that npm passes when the separator is missing', (t) => {
   const { read, create } = sandbox(t)

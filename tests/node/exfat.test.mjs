@@ -5,9 +5,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { it } from 'node:test'
+import { needs, needsLinux } from '../needs.mjs'
 import { closeAll, imported as conflux, methods, reduce } from './support.mjs'
 
-it('a folder on exFAT keeps the state, and is for one node at a time', async (t) => {
+const skip = needs('exfat') || needsLinux || (process.getuid() !== 0 && 'needs root')
+
+it('a folder on exFAT keeps the state, and is for one node at a time', { skip }, async (t) => {
   const root = mkdtempSync(path.join(os.tmpdir(), 'conflux-exfat-'))
   t.after(() => rmSync(root, { recursive: true }))
   const [image, disk] = [path.join(root, 'image'), path.join(root, 'disk')]
@@ -19,8 +22,10 @@ it('a folder on exFAT keeps the state, and is for one node at a time', async (t)
     image,
     disk,
   ])
-  if (mounted.status !== 0)
-    return t.skip(`needs root, exfatprogs and exfat-fuse: ${mounted.stderr}`)
+  if (mounted.status !== 0) {
+    t.diagnostic(String(mounted.stderr))
+    return t.skip('needs FUSE and a loop device')
+  }
   const start = () =>
     conflux({
       id: 'a',

@@ -9,6 +9,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { after, before, beforeEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { needsLinux } from '../needs.mjs'
 import { closeAll, imported as conflux, leaderOf, methods, reduce, until } from './support.mjs'
 import { modulesDir } from '../modules.mjs'
 
@@ -356,14 +357,14 @@ describe('a folder', () => {
     }
   })
 
-  it('with no room left waits for space, and nothing acknowledged is lost', async (test) => {
+  it('with no room left waits for space, and nothing acknowledged is lost', { skip: needsLinux }, async (test) => {
     const small = path.join(root, 'small')
     await mkdir(small)
     const mount = `mount -t tmpfs -o size=200k none ${small}`
     try {
       execFileSync('unshare', ['-m', 'sh', '-c', mount])
     } catch {
-      return test.skip('a small file system takes root')
+      return test.skip('needs root')
     }
     // The child writes until the small file system is full. Then its folder is copied, and a node starts on the copy.
     const child = `${process.execPath} tests/node/files-child.mjs ${small}/a`

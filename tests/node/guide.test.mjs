@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { execFile, spawn } from 'node:child_process'
 import WebSocket from 'ws'
+import { needs } from '../needs.mjs'
 import { docSnippets, imported as conflux, packageDir, reduce, snippets, startRelay } from './support.mjs'
 
 const all = await docSnippets(['concepts', 'choosing-a-cluster', 'authentication', 'testing', 'frameworks', 'bundlers'])
@@ -86,7 +87,7 @@ describe('the guide', () => {
     await relay.stop()
   })
 
-  it('shows a judge whom pages cannot cheat', async () => {
+  it('shows a judge whom pages cannot cheat', { skip: needs('openssl') }, async () => {
     const [{ code: commands }] = await snippets('docs/authentication.md', 'sh')
     const [make, start] = commands.trim().split('\n')
     await promisify(execFile)('sh', ['-c', make], { cwd: folder })

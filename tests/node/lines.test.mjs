@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import net from 'node:net'
 import { after, before, describe, it } from 'node:test'
 import WebSocket, { WebSocketServer } from 'ws'
+import { needs } from '../needs.mjs'
 import { startRedis, startSocketIo } from './servers.mjs'
 import {
   closeAll,
@@ -143,20 +144,24 @@ describe('a line', () => {
     ],
   }
   for (const [name, [start, channel]] of Object.entries(others))
-    it(`that falls silent is noticed on the channel ${name}, too`, async () => {
-      const port = await freePort()
-      const stop = await start(port)
-      const proxy = await lines(port)
-      const join = (id, at) =>
-        conflux({ id, clusterSize: 3, channel: channel(at), methods, reduce })
-      const nodes = [join('a', proxy.port), join('b', port), join('c', port)]
-      await Promise.all(nodes.map((node) => node.perform('append', ['before'])))
-      proxy.mute()
-      await nodes[0].perform('append', ['behind'])
-      await closeAll(nodes)
-      proxy.stop()
-      await stop()
-    })
+    it(
+      `that falls silent is noticed on the channel ${name}, too`,
+      { skip: name === 'redis' && needs('redis') },
+      async () => {
+        const port = await freePort()
+        const stop = await start(port)
+        const proxy = await lines(port)
+        const join = (id, at) =>
+          conflux({ id, clusterSize: 3, channel: channel(at), methods, reduce })
+        const nodes = [join('a', proxy.port), join('b', port), join('c', port)]
+        await Promise.all(nodes.map((node) => node.perform('append', ['before'])))
+        proxy.mute()
+        await nodes[0].perform('append', ['behind'])
+        await closeAll(nodes)
+        proxy.stop()
+        await stop()
+      },
+    )
 
   it('that carries no message of more than 128 KB carries a state of 600 KB to a newcomer, and large actions', async () => {
     const proxy = await narrow(relay.port, 128_000)

@@ -9,6 +9,7 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify } from 'node:util'
 import { once } from 'node:events'
+import { needs } from '../needs.mjs'
 import { closeAll, packageDir, required as conflux, until } from './support.mjs'
 
 const run = promisify(execFile)
@@ -82,7 +83,7 @@ describe('the original’s own tests', () => {
 })
 
 describe('the examples of its README', () => {
-  it('the quick example, over a real Redis', async () => {
+  it('the quick example, over a real Redis', { skip: needs('redis') }, async () => {
     // The example uses Redis's default address. If a server runs there already, this one ends, and that one is used.
     const server = spawn(process.env.REDIS_SERVER ?? 'redis-server', ['--port', '6379', '--bind', '127.0.0.1', '--save', ''])
     const ended = once(server, 'exit')

@@ -7,6 +7,7 @@ import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createClient } from 'redis'
+import { needs } from '../needs.mjs'
 import { release } from '../releases.mjs'
 import { startRedis } from './servers.mjs'
 import {
@@ -85,20 +86,24 @@ const roll = async (nodes, replacement) => {
 
 describe('Redis databases', { timeout: 300_000 }, () => {
   for (const [name, conflux] of Object.entries({ current, released })) {
-    it(`separate staging from a production cluster of ${name} nodes`, async (t) => {
-      const { start, errors } = await setUp(t)
-      const clusters = []
-      for (const [database, build] of [conflux, current, current].entries()) {
-        clusters.push(IDS.map((id) => start(build, database, id)))
-        await clusters[database][0].perform('append', [`on ${database}`])
-      }
-      for (const [database, nodes] of clusters.entries())
-        await assertStates(nodes, [`on ${database}`])
-      assert.deepEqual(errors, [])
-    })
+    it(
+      `separate staging from a production cluster of ${name} nodes`,
+      { skip: needs('redis') },
+      async (t) => {
+        const { start, errors } = await setUp(t)
+        const clusters = []
+        for (const [database, build] of [conflux, current, current].entries()) {
+          clusters.push(IDS.map((id) => start(build, database, id)))
+          await clusters[database][0].perform('append', [`on ${database}`])
+        }
+        for (const [database, nodes] of clusters.entries())
+          await assertStates(nodes, [`on ${database}`])
+        assert.deepEqual(errors, [])
+      },
+    )
   }
 
-  it('allow a rolling upgrade on database 0', async (t) => {
+  it('allow a rolling upgrade on database 0', { skip: needs('redis') }, async (t) => {
     const { start } = await setUp(t)
     await roll(
       IDS.map((id) => start(released, 0, id)),
@@ -106,28 +111,36 @@ describe('Redis databases', { timeout: 300_000 }, () => {
     )
   })
 
-  it('allow a rolling upgrade on database 1, which then leaves the names of database 0', async (t) => {
-    const { start, admin } = await setUp(t)
-    const staging = IDS.map((id) => start(released, 1, id))
-    await roll(staging, (id) => start(current, 1, id))
-    while ((await admin.pubSubChannels('conflux:app')).length > 0) await sleep(50)
-    await assertStates(
-      IDS.map((id) => start(current, 0, id)),
-      [],
-    )
-    await assertStates(staging, ['before', ...IDS])
-  })
+  it(
+    'allow a rolling upgrade on database 1, which then leaves the names of database 0',
+    { skip: needs('redis') },
+    async (t) => {
+      const { start, admin } = await setUp(t)
+      const staging = IDS.map((id) => start(released, 1, id))
+      await roll(staging, (id) => start(current, 1, id))
+      while ((await admin.pubSubChannels('conflux:app')).length > 0) await sleep(50)
+      await assertStates(
+        IDS.map((id) => start(current, 0, id)),
+        [],
+      )
+      await assertStates(staging, ['before', ...IDS])
+    },
+  )
 
-  it('allow a rolling upgrade if CLIENT LIST is forbidden, and the nodes report that they are not separate yet', async (t) => {
-    const { start, admin, errors } = await setUp(t)
-    await admin.aclSetUser('default', ['-@dangerous'])
-    await roll(
-      IDS.map((id) => start(released, 1, id)),
-      (id) => start(current, 1, id),
-    )
-    assert.match(
-      errors.find(({ code }) => code === 'REDIS').message,
-      /NOPERM.*allow its user PUBSUB NUMSUB and CLIENT LIST/,
-    )
-  })
+  it(
+    'allow a rolling upgrade if CLIENT LIST is forbidden, and the nodes report that they are not separate yet',
+    { skip: needs('redis') },
+    async (t) => {
+      const { start, admin, errors } = await setUp(t)
+      await admin.aclSetUser('default', ['-@dangerous'])
+      await roll(
+        IDS.map((id) => start(released, 1, id)),
+        (id) => start(current, 1, id),
+      )
+      assert.match(
+        errors.find(({ code }) => code === 'REDIS').message,
+        /NOPERM.*allow its user PUBSUB NUMSUB and CLIENT LIST/,
+      )
+    },
+  )
 })

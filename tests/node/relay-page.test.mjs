@@ -1,6 +1,6 @@
 // Runs the commands and the settings of docs/relay*.md as they are written, and the files to which the pages refer.
 import assert from 'node:assert/strict'
-import { execFile, execFileSync, spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { cp, mkdir, mkdtemp, readFile, readdir, rm, symlink, writeFile } from 'node:fs/promises'
 import net from 'node:net'
@@ -9,6 +9,7 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify } from 'node:util'
 import WebSocket from 'ws'
+import { needs } from '../needs.mjs'
 import { imported as conflux, freePort, methods, reduce, snippets, startRelay, until } from './support.mjs'
 
 const run = promisify(execFile)
@@ -17,16 +18,6 @@ const text = (await Promise.all(pages.map((page) => readFile(page, 'utf8')))).jo
 const all = (await Promise.all(pages.map((page) => snippets(page, 'sh|Caddyfile|nginx')))).flat()
 const block = (name) => all.find((one) => one.name === name).code
 const program = path.resolve(process.env.CONFLUX_RELAY ?? 'target/debug/conflux-relay')
-
-/** Test options that skip a test where a program is not installed. */
-const needs = (name) => {
-  try {
-    execFileSync('sh', ['-c', `command -v ${name}`])
-    return {}
-  } catch {
-    return { skip: `${name} is not installed` }
-  }
-}
 
 describe('docs/relay*.md', () => {
   let folder
@@ -123,7 +114,7 @@ describe('docs/relay*.md', () => {
     await once(server, 'exit')
   }
 
-  it('has settings for Caddy', needs('caddy'), async () => {
+  it('has settings for Caddy', { skip: needs('caddy', 'curl') }, async () => {
     const relay = await startRelay({ args: ['--memory', '--max-per-address', '1'] })
     const port = await freePort()
     const settings = block('TLS').replace('example.org {', `https://localhost:${port} {\n\ttls internal`)
@@ -135,7 +126,7 @@ describe('docs/relay*.md', () => {
     await relay.stop()
   })
 
-  it('has a unit that systemd accepts', needs('systemd-analyze'), async () => {
+  it('has a unit that systemd accepts', { skip: needs('systemd-analyze') }, async () => {
     const [, installed] = /(\S+\.service) /.exec(block('systemd'))
     const unit = (await readFile(installed, 'utf8')).replace('/usr/local/bin/conflux-relay', program)
     const file = path.join(folder, 'conflux-relay.service')
@@ -197,7 +188,7 @@ describe('docs/relay*.md', () => {
     await relay.stop()
   })
 
-  it('has commands for programs without Conflux', async () => {
+  it('has commands for programs without Conflux', { skip: needs('curl') }, async () => {
     const relay = await startRelay({ args: ['--memory'] })
     const node = join(`ws://${relay.address}/ws`)
     await node.ready

@@ -6,6 +6,7 @@ import { readFile, readdir, symlink, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify, stripVTControlCharacters } from 'node:util'
+import { needs } from '../needs.mjs'
 import { launch, openPage } from '../browser/support.mjs'
 import { freePort, startRelay } from '../node/support.mjs'
 import { startRedis } from '../node/servers.mjs'
@@ -263,7 +264,7 @@ describe('examples', () => {
     await quick.stop()
   })
 
-  it('node-redis: each of twelve jobs is done once, although a worker is killed', async () => {
+  it('node-redis: each of twelve jobs is done once, although a worker is killed', { skip: needs('redis') }, async () => {
     const port = await freePort()
     const stopRedis = await startRedis(port)
     running.add(stopRedis)

@@ -4,9 +4,10 @@ import { mkdirSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import WebSocket from 'ws'
+import { needs } from '../needs.mjs'
 import { freePort, imported as conflux, packageDir, snippets } from '../node/support.mjs'
 import { call, judgeToken, secured, sign } from './backend.mjs'
-import { postgres } from './servers.mjs'
+import { needsPostgres, postgres } from './servers.mjs'
 import { eventually, folderWith, join, relay, run, secret, start } from './support.mjs'
 
 const methods = { add: (text) => text }
@@ -29,7 +30,7 @@ const project = (files) => {
 
 it(
   'docs/production.md gives each user exactly their documents',
-  { timeout: 120_000 },
+  { skip: needs('caddy', 'openssl'), timeout: 120_000 },
   async (t) => {
     const [[commands], [server, page, deleting], [caddyfile]] = await Promise.all(
       ['sh', 'js', 'Caddyfile'].map((language) => blocks('production', language)),
@@ -112,7 +113,7 @@ it(
 
 it(
   'docs/backend.md seeds rooms from PostgreSQL, and mirrors them until it is stopped',
-  { timeout: 120_000 },
+  { skip: needsPostgres(), timeout: 120_000 },
   async (t) => {
     const [[table], [code]] = await Promise.all(
       ['sql', 'js'].map((language) => blocks('backend', language)),

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import WebSocket from 'ws'
+import { needs } from '../needs.mjs'
 import { methods, until } from '../node/support.mjs'
-import { postgres, redis } from './servers.mjs'
+import { needsPostgres, postgres, redis } from './servers.mjs'
 import { eventually, join, numbers, relay, run, visit } from './support.mjs'
 
 const order = (server, key, timeout = 60_000) =>
@@ -49,46 +50,58 @@ it('answers a retry with the outcome that came after the timeout', async (t) => 
   assert.deepEqual(await visit(t, server), ['a'])
 })
 
-it('runs a retry once when the first attempt was lost with the relay and the judge', async (t) => {
-  const first = await relay(t)
-  const judge = await stallingJudge(t, first)
-  for (const key of 'ab') assert.deepEqual(await order(first, key, 50), [504, 'TIMEOUT'])
-  await eventually(() => judge.runs.length === 2)
-  await first.stop()
-  const second = await relay(t, [], { cwd: first.cwd })
-  assert.deepEqual(await order(second, 'a', 50), [504, 'TIMEOUT'], 'without a judge, it stays open')
-  const node = join(t, second)
-  assert.deepEqual(await order(second, 'a'), [200, 'a'])
-  // Snapshots replace the part of the log in which the first session was closed.
-  await eventually(async () => {
-    await node.perform('append', ['x'.repeat(200_000)])
-    return (await sql(second, 'SELECT start_index FROM conflux_rooms')) > 0
-  })
-  for (const key of 'bab') assert.deepEqual(await order(second, key), [200, key])
-  await node.read()
-  assert.deepEqual(
-    node.getState().filter(({ length }) => length === 1),
-    ['a', 'b'],
-  )
-})
+it(
+  'runs a retry once when the first attempt was lost with the relay and the judge',
+  { skip: needs('sqlite3') },
+  async (t) => {
+    const first = await relay(t)
+    const judge = await stallingJudge(t, first)
+    for (const key of 'ab') assert.deepEqual(await order(first, key, 50), [504, 'TIMEOUT'])
+    await eventually(() => judge.runs.length === 2)
+    await first.stop()
+    const second = await relay(t, [], { cwd: first.cwd })
+    assert.deepEqual(
+      await order(second, 'a', 50),
+      [504, 'TIMEOUT'],
+      'without a judge, it stays open',
+    )
+    const node = join(t, second)
+    assert.deepEqual(await order(second, 'a'), [200, 'a'])
+    // Snapshots replace the part of the log in which the first session was closed.
+    await eventually(async () => {
+      await node.perform('append', ['x'.repeat(200_000)])
+      return (await sql(second, 'SELECT start_index FROM conflux_rooms')) > 0
+    })
+    for (const key of 'bab') assert.deepEqual(await order(second, key), [200, key])
+    await node.read()
+    assert.deepEqual(
+      node.getState().filter(({ length }) => length === 1),
+      ['a', 'b'],
+    )
+  },
+)
 
-it('finds an action that was committed just before the relay was killed', async (t) => {
-  const first = await relay(t)
-  const node = join(t, first)
-  assert.equal((await first.perform({ method: 'noop' }))[0], 200)
-  await sql(
-    first,
-    "CREATE TRIGGER stop BEFORE UPDATE ON conflux_requests BEGIN SELECT raise(ABORT, 'no answer is stored'); END",
-  )
-  assert.deepEqual(await order(first, 'a', 50), [504, 'TIMEOUT'])
-  await until([node], () => node.getState().length)
-  await first.stop()
-  await node.close()
-  await sql(first, 'DROP TRIGGER stop')
-  const second = await relay(t, [], { cwd: first.cwd })
-  assert.deepEqual(await order(second, 'a'), [200, 'a'], 'this needs no judge')
-  assert.deepEqual(await visit(t, second), ['a'])
-})
+it(
+  'finds an action that was committed just before the relay was killed',
+  { skip: needs('sqlite3') },
+  async (t) => {
+    const first = await relay(t)
+    const node = join(t, first)
+    assert.equal((await first.perform({ method: 'noop' }))[0], 200)
+    await sql(
+      first,
+      "CREATE TRIGGER stop BEFORE UPDATE ON conflux_requests BEGIN SELECT raise(ABORT, 'no answer is stored'); END",
+    )
+    assert.deepEqual(await order(first, 'a', 50), [504, 'TIMEOUT'])
+    await until([node], () => node.getState().length)
+    await first.stop()
+    await node.close()
+    await sql(first, 'DROP TRIGGER stop')
+    const second = await relay(t, [], { cwd: first.cwd })
+    assert.deepEqual(await order(second, 'a'), [200, 'a'], 'this needs no judge')
+    assert.deepEqual(await visit(t, second), ['a'])
+  },
+)
 
 it('runs a retry whose first attempt never ran, and keeps a rejection', async (t) => {
   const server = await relay(t)
@@ -114,7 +127,7 @@ it('rejects the same key with another method or other arguments', async (t) => {
   assert.deepEqual(await send('once', { a: 1, b: 2 }), [422, 'IDEMPOTENCY_KEY_REUSED'])
 })
 
-it('reads what released relays have stored', async (t) => {
+it('reads what released relays have stored', { skip: needs('sqlite3') }, async (t) => {
   const server = await relay(t)
   await join(t, server).ready
   await order(server, 'a')
@@ -134,48 +147,62 @@ it('reads what released relays have stored', async (t) => {
   assert.deepEqual(await visit(t, server), ['a', 'a'])
 })
 
-it('performs once when two relays get the same requests at the same time', async (t) => {
-  const args = [
-    '--database',
-    (await (await postgres(t)).database()).url,
-    '--bus',
-    (await redis(t)).url,
-  ]
-  const relays = [await relay(t, args), await relay(t, args)]
-  await join(t, relays[0]).ready
-  const keys = numbers(10, 39).map(String)
-  await Promise.all(
-    keys.flatMap((key) =>
-      relays.map(async (each) => assert.deepEqual(await order(each, key), [200, key])),
-    ),
-  )
-  assert.deepEqual((await visit(t, relays[1])).toSorted(), keys)
-})
+it(
+  'performs once when two relays get the same requests at the same time',
+  { skip: needsPostgres('redis') },
+  async (t) => {
+    const args = [
+      '--database',
+      (await (await postgres(t)).database()).url,
+      '--bus',
+      (await redis(t)).url,
+    ]
+    const relays = [await relay(t, args), await relay(t, args)]
+    await join(t, relays[0]).ready
+    const keys = numbers(10, 39).map(String)
+    await Promise.all(
+      keys.flatMap((key) =>
+        relays.map(async (each) => assert.deepEqual(await order(each, key), [200, key])),
+      ),
+    )
+    assert.deepEqual((await visit(t, relays[1])).toSorted(), keys)
+  },
+)
 
-it('deletes no room and no key because the clock is wrong at boot', async (t) => {
-  const LD_PRELOAD = await run('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD'])
-  let server
-  for (const [boot, FAKETIME] of ['@1970-01-02 00:00:00', '+0', '+100d', '-100d', '+0'].entries()) {
-    // The sweep reaches this room last, and deletes it unless the clock is in 1970.
-    if (server)
-      await sql(
-        server,
-        "INSERT INTO conflux_rooms VALUES ('zz', 0, 0, 0, 0, unixepoch('2025-01-02'))",
-      )
-    if (boot === 1)
-      await sql(server, "UPDATE conflux_about SET value = unixepoch() WHERE what = 'clock'")
-    server = await relay(t, ['--forget-after', '90'], {
-      cwd: server?.cwd,
-      env: { LD_PRELOAD, FAKETIME, FAKETIME_DONT_FAKE_MONOTONIC: '1' },
-    })
-    if (boot) await server.logged(/forgotten.*"zz"/)
-    const node = join(t, server)
-    assert.deepEqual(await order(server, 'a'), [200, 'a'])
-    await node.read()
-    assert.deepEqual(node.getState(), ['a'], FAKETIME)
-    await visit(t, server, [1], `boot${boot}`)
-    await node.close()
-    await server.stop()
-  }
-  assert.equal(await sql(server, 'SELECT count(*) FROM conflux_rooms'), '6')
-})
+it(
+  'deletes no room and no key because the clock is wrong at boot',
+  { skip: needs('faketime', 'sqlite3') },
+  async (t) => {
+    const LD_PRELOAD = await run('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD'])
+    let server
+    for (const [boot, FAKETIME] of [
+      '@1970-01-02 00:00:00',
+      '+0',
+      '+100d',
+      '-100d',
+      '+0',
+    ].entries()) {
+      // The sweep reaches this room last, and deletes it unless the clock is in 1970.
+      if (server)
+        await sql(
+          server,
+          "INSERT INTO conflux_rooms VALUES ('zz', 0, 0, 0, 0, unixepoch('2025-01-02'))",
+        )
+      if (boot === 1)
+        await sql(server, "UPDATE conflux_about SET value = unixepoch() WHERE what = 'clock'")
+      server = await relay(t, ['--forget-after', '90'], {
+        cwd: server?.cwd,
+        env: { LD_PRELOAD, FAKETIME, FAKETIME_DONT_FAKE_MONOTONIC: '1' },
+      })
+      if (boot) await server.logged(/forgotten.*"zz"/)
+      const node = join(t, server)
+      assert.deepEqual(await order(server, 'a'), [200, 'a'])
+      await node.read()
+      assert.deepEqual(node.getState(), ['a'], FAKETIME)
+      await visit(t, server, [1], `boot${boot}`)
+      await node.close()
+      await server.stop()
+    }
+    assert.equal(await sql(server, 'SELECT count(*) FROM conflux_rooms'), '6')
+  },
+)

@@ -5,7 +5,7 @@ import { describe, it } from 'node:test'
 import { until } from '../node/support.mjs'
 import { release } from '../releases.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
-import { postgres, redis } from './servers.mjs'
+import { needsPostgres, postgres, redis } from './servers.mjs'
 import { app, idle, serve, serveInChild, serveRooms, timers, user } from './service.mjs'
 import { eventually, join, relay, secret, visit } from './support.mjs'
 
@@ -35,52 +35,56 @@ const twoRelays = async (t) => {
 }
 
 describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
-  it('stops its guests at every relay, and is refused until it is created again', async (t) => {
-    const [servers, calls] = [await twoRelays(t), []]
-    const service = await serve(t, servers[0], {
-      seed: () => ['seed'],
-      mirror: ({ index }) => calls.push(index),
-      onDelete: ({ index }) => calls.push(-index),
-    })
-    const nodes = servers.map((server) => user(t, server))
-    for (const node of nodes) await node.perform('append', ['old'])
-    const failures = Promise.all(nodes.map(failure))
-    const {
-      body: { index },
-    } = await change(servers[1], 'DELETE')
-    assert.deepEqual(await failures, ['ROOM_DELETED', 'ROOM_DELETED'])
-    await eventually(() => calls.includes(-index))
-    for (const server of servers) {
-      await assert.rejects(user(t, server).perform('append', ['late']), { code: 'ROOM_DELETED' })
-      assert.deepEqual(
-        await server.perform(
-          { method: 'append', args: [1] },
-          { room: 'doc-1', token: judgeToken() },
-        ),
-        [410, 'ROOM_DELETED'],
-      )
-      for (const route of ['', '/info', '/state'])
-        assert.equal(
-          (await call(server, `GET /api/rooms/{room}${route}`, { token: judgeToken() })).code,
-          'ROOM_DELETED',
+  it(
+    'stops its guests at every relay, and is refused until it is created again',
+    { skip: needsPostgres('redis') },
+    async (t) => {
+      const [servers, calls] = [await twoRelays(t), []]
+      const service = await serve(t, servers[0], {
+        seed: () => ['seed'],
+        mirror: ({ index }) => calls.push(index),
+        onDelete: ({ index }) => calls.push(-index),
+      })
+      const nodes = servers.map((server) => user(t, server))
+      for (const node of nodes) await node.perform('append', ['old'])
+      const failures = Promise.all(nodes.map(failure))
+      const {
+        body: { index },
+      } = await change(servers[1], 'DELETE')
+      assert.deepEqual(await failures, ['ROOM_DELETED', 'ROOM_DELETED'])
+      await eventually(() => calls.includes(-index))
+      for (const server of servers) {
+        await assert.rejects(user(t, server).perform('append', ['late']), { code: 'ROOM_DELETED' })
+        assert.deepEqual(
+          await server.perform(
+            { method: 'append', args: [1] },
+            { room: 'doc-1', token: judgeToken() },
+          ),
+          [410, 'ROOM_DELETED'],
         )
+        for (const route of ['', '/info', '/state'])
+          assert.equal(
+            (await call(server, `GET /api/rooms/{room}${route}`, { token: judgeToken() })).code,
+            'ROOM_DELETED',
+          )
+        assert.deepEqual(
+          (await call(server, 'GET /api/rooms', { token: judgeToken() })).body.rooms,
+          [],
+        )
+      }
+      assert.deepEqual((await change(servers[0], 'DELETE')).body, { index })
+      assert.ok(Math.max(...calls) < index)
+
+      assert.deepEqual((await change(servers[0], 'PUT')).body, { wasDeleted: true })
+      await leave(t, servers[0], 'append', ['new'])
+      assert.deepEqual(await state(servers[1]), ['seed', 'new'])
+      await eventually(() => calls.at(-1) > index)
       assert.deepEqual(
-        (await call(server, 'GET /api/rooms', { token: judgeToken() })).body.rooms,
+        service.errors.filter(([code]) => code !== 'RELAY'),
         [],
       )
-    }
-    assert.deepEqual((await change(servers[0], 'DELETE')).body, { index })
-    assert.ok(Math.max(...calls) < index)
-
-    assert.deepEqual((await change(servers[0], 'PUT')).body, { wasDeleted: true })
-    await leave(t, servers[0], 'append', ['new'])
-    assert.deepEqual(await state(servers[1]), ['seed', 'new'])
-    await eventually(() => calls.at(-1) > index)
-    assert.deepEqual(
-      service.errors.filter(([code]) => code !== 'RELAY'),
-      [],
-    )
-  })
+    },
+  )
 
   it('rejects the work of a guest that was away, also once the name is used again', async (t) => {
     const server = await secured(t)
@@ -97,22 +101,26 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     assert.deepEqual(await state(server), ['new'])
   })
 
-  it('answers a request for its state that was waiting for a judge while it was replaced', async (t) => {
-    const servers = await twoRelays(t)
-    const service = await serve(t, servers[0])
-    await leave(t, servers[0], 'append', ['kept'])
-    await service.close()
-    await servers[0].command('room', 'export', ...servers.database, 'doc-1', 'backup')
-    const waiting = Promise.all(servers.map((server) => state(server)))
-    const guest = user(t, servers[1])
-    await until([guest], () => guest.status().connected)
-    await Promise.all([
-      until([guest], () => !guest.status().connected),
-      servers[0].command('room', 'import', ...servers.database, '--replace', 'backup'),
-    ])
-    await serve(t, servers[0])
-    assert.deepEqual(await waiting, [['kept'], ['kept']])
-  })
+  it(
+    'answers a request for its state that was waiting for a judge while it was replaced',
+    { skip: needsPostgres('redis') },
+    async (t) => {
+      const servers = await twoRelays(t)
+      const service = await serve(t, servers[0])
+      await leave(t, servers[0], 'append', ['kept'])
+      await service.close()
+      await servers[0].command('room', 'export', ...servers.database, 'doc-1', 'backup')
+      const waiting = Promise.all(servers.map((server) => state(server)))
+      const guest = user(t, servers[1])
+      await until([guest], () => guest.status().connected)
+      await Promise.all([
+        until([guest], () => !guest.status().connected),
+        servers[0].command('room', 'import', ...servers.database, '--replace', 'backup'),
+      ])
+      await serve(t, servers[0])
+      assert.deepEqual(await waiting, [['kept'], ['kept']])
+    },
+  )
 
   it('reaches `onDelete` of a service that starts later, until that succeeds', async (t) => {
     const server = await secured(t)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { call, judge, revoke, secured, sign } from './backend.mjs'
-import { postgres } from './servers.mjs'
+import { needsPostgres, postgres } from './servers.mjs'
 
 // In byte order, with the wildcards of SQL and of globs.
 const DOCS = ['doc-', 'doc-%', 'doc-*', 'doc-1', 'doc-10', 'doc-B', 'doc-a/b &+', 'doc-é', 'doc-😀']
@@ -21,7 +21,7 @@ const storages = {
 }
 
 for (const [storage, start] of Object.entries(storages)) {
-  it(`rooms in ${storage}`, async (t) => {
+  it(`rooms in ${storage}`, { skip: storage === 'PostgreSQL' && needsPostgres() }, async (t) => {
     const server = await start(t)
     await Promise.all(
       ROOMS.toReversed().map(async (room) => (await judge(t, server, room)).close()),

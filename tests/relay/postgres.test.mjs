@@ -1,8 +1,9 @@
 // PostgreSQL as operators configure it.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { needs } from '../needs.mjs'
 import { RELEASES } from '../releases.mjs'
-import { pgDump, postgres, psql } from './servers.mjs'
+import { needsPostgres, pgDump, postgres, psql } from './servers.mjs'
 import { eventually, join, numbers, relay, visit } from './support.mjs'
 
 const on = (t, url, args = [], options) =>
@@ -10,7 +11,7 @@ const on = (t, url, args = [], options) =>
 const connections = (name) =>
   `FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE application_name = '${name}' AND datname = current_database()`
 
-it('a relay on PostgreSQL', async (t) => {
+it('a relay on PostgreSQL', { skip: needsPostgres() }, async (t) => {
   const server = await postgres(t)
   const test = (name, body) => t.test(name, async (t) => body(t, await server.database()))
 
@@ -126,7 +127,8 @@ it('a relay on PostgreSQL', async (t) => {
     assert.equal(running.log.match(/vacuum within/g).length, 1)
   })
 
-  await test('leaves no setting behind in PgBouncer', async (t, db) => {
+  await t.test('leaves no setting behind in PgBouncer', { skip: needs('pgbouncer') }, async (t) => {
+    const db = await server.database()
     await db.sql(`ALTER DATABASE ${db.name} SET synchronous_commit = off`, 'CREATE SCHEMA rooms')
     const url = await server.pooler(t, db)
     const settings = () =>

@@ -4,10 +4,11 @@ import { once } from 'node:events'
 import http from 'node:http'
 import { createRequire } from 'node:module'
 import { it } from 'node:test'
+import { needs } from '../needs.mjs'
 import { packageDir, snippets, until } from '../node/support.mjs'
 import { RELEASES } from '../releases.mjs'
 import { call, enter, judge, judgeToken, revoke, secured, sign } from './backend.mjs'
-import { pgDump, postgres, redis } from './servers.mjs'
+import { needsPostgres, pgDump, postgres, redis } from './servers.mjs'
 import { eventually, join, numbers, run, secret } from './support.mjs'
 
 const { signToken } = createRequire(`${packageDir}/package.json`)('conflux-wasm/server')
@@ -191,25 +192,29 @@ it('a revocation', async (t) => {
     },
   )
 
-  await t.test('with the documented command demotes a connected page', async (t) => {
-    const { code } = (await snippets('docs/keys.md', 'sh')).find(
-      ({ name }) => name === 'Revoking access',
-    )
-    let role = 'write'
-    const page = join(t, server, {
-      room: 'doc-1',
-      token: () => signToken({ key: secret, room: 'doc-1', sub: 'ada', role }),
-    })
-    await Promise.all([judge(t, server, 'doc-1'), page.perform('append', [1])])
-    role = 'read'
-    const env = { PATH: process.env.PATH, JUDGE_TOKEN: judgeToken() }
-    await Promise.all([
-      nextError(page),
-      run('sh', ['-c', code.replace('localhost:8080', server.address)], { env }),
-    ])
-    await page.read()
-    await assert.rejects(page.perform('append', [2]), { code: 'FORBIDDEN' })
-  })
+  await t.test(
+    'with the documented command demotes a connected page',
+    { skip: needs('curl') },
+    async (t) => {
+      const { code } = (await snippets('docs/keys.md', 'sh')).find(
+        ({ name }) => name === 'Revoking access',
+      )
+      let role = 'write'
+      const page = join(t, server, {
+        room: 'doc-1',
+        token: () => signToken({ key: secret, room: 'doc-1', sub: 'ada', role }),
+      })
+      await Promise.all([judge(t, server, 'doc-1'), page.perform('append', [1])])
+      role = 'read'
+      const env = { PATH: process.env.PATH, JUDGE_TOKEN: judgeToken() }
+      await Promise.all([
+        nextError(page),
+        run('sh', ['-c', code.replace('localhost:8080', server.address)], { env }),
+      ])
+      await page.read()
+      await assert.rejects(page.perform('append', [2]), { code: 'FORBIDDEN' })
+    },
+  )
 
   await t.test('of the judge hands the room to another one', async (t) => {
     const first = join(t, server, { room: 'judges', token: judgeToken({ sub: 'leaked' }) })
@@ -241,7 +246,7 @@ it('a revocation in SQLite survives a crash, a backup and the deletion of its ro
   }
 })
 
-it('a revocation in PostgreSQL', async (t) => {
+it('a revocation in PostgreSQL', { skip: needsPostgres('redis') }, async (t) => {
   const [db, bus] = await Promise.all([postgres(t).then((server) => server.database()), redis(t)])
   const start = (t, binary) => secured(t, ['--database', db.url, '--bus', bus.url], { binary })
   await judge(t, await start(t), 'doc-1')
@@ -294,7 +299,7 @@ it('a revocation in PostgreSQL', async (t) => {
 for (const { name, skip, relay } of RELEASES) {
   it(
     `a revocation does not disturb a relay of ${name} that has created the tables and owns the room`,
-    { skip },
+    { skip: skip || needsPostgres('redis') },
     async (t) => {
       const [db, bus] = await Promise.all([
         postgres(t).then((server) => server.database()),

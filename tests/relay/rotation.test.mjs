@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
+import { needs } from '../needs.mjs'
 import { snippets } from '../node/support.mjs'
 import { jwk, jwks, newPair, newSecret, pairs, pem, relayWithKeys, token } from './signing.mjs'
 import { eventually, folderWith, join, numbers, relay, run, secret } from './support.mjs'
@@ -138,7 +139,7 @@ describe('keys', { concurrency: true }, () => {
     await node.close()
   })
 
-  it("the docs' commands create a key pair that works", async (t) => {
+  it("the docs' commands create a key pair that works", { skip: needs('openssl') }, async (t) => {
     const [{ code }] = await snippets('docs/keys.md', 'sh')
     const [commands, flags] = code.trim().split('\nconflux-relay ')
     const cwd = folderWith()

@@ -1,16 +1,18 @@
 // The real servers that a relay works with.
-import { chmodSync, copyFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { needs } from '../needs.mjs'
+import { postgresBin } from '../node/postgres.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, folderWith, run, start } from './support.mjs'
 
 const isRoot = process.getuid?.() === 0
-const bin =
-  process.env.POSTGRES_BIN ??
-  `/usr/lib/postgresql/${Math.max(...readdirSync('/usr/lib/postgresql'))}/bin`
 // Debian installs nginx and PgBouncer there.
-process.env.PATH += ':/usr/sbin'
+if (process.platform === 'linux') process.env.PATH += ':/usr/sbin'
+
+/** The `skip` option of a test that calls `postgres`, and perhaps runs more programs. */
+export const needsPostgres = (...more) => needs('postgres', 'openssl', ...more)
 
 /** PostgreSQL and PgBouncer refuse to run as root. */
 const unprivileged = (command, args) =>
@@ -40,7 +42,7 @@ export const certificate = async () => {
 }
 
 export const psql = (url, ...statements) =>
-  run(path.join(bin, 'psql'), [
+  run(path.join(postgresBin(), 'psql'), [
     url,
     '-XqAt',
     '-v',
@@ -48,7 +50,7 @@ export const psql = (url, ...statements) =>
     ...statements.flatMap((statement) => ['-c', statement]),
   ])
 
-export const pgDump = (...args) => run(path.join(bin, 'pg_dump'), args)
+export const pgDump = (...args) => run(path.join(postgresBin(), 'pg_dump'), args)
 
 /** Starts PostgreSQL, with TLS on offer. */
 export const postgres = async (t) => {
@@ -62,7 +64,7 @@ export const postgres = async (t) => {
   chmodSync(path.join(cwd, 'key'), 0o600)
   if (isRoot) await run('chown', ['-R', 'postgres', cwd])
   await run(
-    ...unprivileged(path.join(bin, 'initdb'), [
+    ...unprivileged(path.join(postgresBin(), 'initdb'), [
       '--auth=trust',
       '-U',
       'admin',
@@ -100,7 +102,7 @@ export const postgres = async (t) => {
     /** SIGQUIT ends all its processes without a checkpoint. */
     crash: () => server.stop(),
     async start() {
-      server = start(t, ...unprivileged(path.join(bin, 'postgres'), args), {
+      server = start(t, ...unprivileged(path.join(postgresBin(), 'postgres'), args), {
         cwd,
         killSignal: 'SIGQUIT',
       })

@@ -4,7 +4,7 @@ import { describe, it } from 'node:test'
 import WebSocket from 'ws'
 import { until } from '../node/support.mjs'
 import { call, judge, secured, sign } from './backend.mjs'
-import { postgres, redis } from './servers.mjs'
+import { needsPostgres, postgres, redis } from './servers.mjs'
 import { app, idle, serve, serveInChild, serveRooms, user } from './service.mjs'
 import { eventually, join, numbers, relay, secret as key } from './support.mjs'
 
@@ -92,41 +92,49 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     }
   })
 
-  it('shares rooms between services and relays, and takes over from a killed one', async (t) => {
-    const args = [
-      '--database',
-      (await (await postgres(t)).database()).url,
-      '--bus',
-      (await redis(t)).url,
-    ]
-    const servers = [await secured(t, args), await secured(t, args)]
-    const children = [
-      await serveInChild(t, servers[0], { debounce: 1e6, maxDebounce: 1e6 }),
-      await serveInChild(t, servers[1], { idleTimeout: 0 }),
-    ]
-    const users = []
-    // Until each relay has given rooms to each service.
-    for (const pairs = new Set(); pairs.size < 4;) {
-      users.push(user(t, servers[users.length % 2], `doc-${users.length}`))
-      pairs.add(`${users.length % 2} ${await users.at(-1).perform('pid')}`)
-    }
-    const abandoned = users.findIndex((node) => node.getState()[0] === children[0].child.pid)
-    await users.splice(abandoned, 1)[0].close()
-    const performs = users.flatMap((node) => numbers(1, 20).map((n) => node.perform('append', [n])))
-    await Promise.race(performs)
-    await children[0].stop()
-    await Promise.all(performs)
-    for (const node of users) {
-      await node.perform('pid')
-      assert.deepEqual(node.getState().slice(1), [...numbers(1, 20), children[1].child.pid])
-    }
-    await children[1].logged(new RegExp(`mirrored doc-${abandoned} \\[${children[0].child.pid}\\]`))
-    for (const server of servers)
-      assert.deepEqual((await get(server, 'state', `doc-${abandoned}`)).state, [
-        children[0].child.pid,
-      ])
-    for (const server of servers) assert.doesNotMatch(server.log, /mirror/)
-  })
+  it(
+    'shares rooms between services and relays, and takes over from a killed one',
+    { skip: needsPostgres('redis') },
+    async (t) => {
+      const args = [
+        '--database',
+        (await (await postgres(t)).database()).url,
+        '--bus',
+        (await redis(t)).url,
+      ]
+      const servers = [await secured(t, args), await secured(t, args)]
+      const children = [
+        await serveInChild(t, servers[0], { debounce: 1e6, maxDebounce: 1e6 }),
+        await serveInChild(t, servers[1], { idleTimeout: 0 }),
+      ]
+      const users = []
+      // Until each relay has given rooms to each service.
+      for (const pairs = new Set(); pairs.size < 4;) {
+        users.push(user(t, servers[users.length % 2], `doc-${users.length}`))
+        pairs.add(`${users.length % 2} ${await users.at(-1).perform('pid')}`)
+      }
+      const abandoned = users.findIndex((node) => node.getState()[0] === children[0].child.pid)
+      await users.splice(abandoned, 1)[0].close()
+      const performs = users.flatMap((node) =>
+        numbers(1, 20).map((n) => node.perform('append', [n])),
+      )
+      await Promise.race(performs)
+      await children[0].stop()
+      await Promise.all(performs)
+      for (const node of users) {
+        await node.perform('pid')
+        assert.deepEqual(node.getState().slice(1), [...numbers(1, 20), children[1].child.pid])
+      }
+      await children[1].logged(
+        new RegExp(`mirrored doc-${abandoned} \\[${children[0].child.pid}\\]`),
+      )
+      for (const server of servers)
+        assert.deepEqual((await get(server, 'state', `doc-${abandoned}`)).state, [
+          children[0].child.pid,
+        ])
+      for (const server of servers) assert.doesNotMatch(server.log, /mirror/)
+    },
+  )
 
   it('tells users of a frozen judge, and replaces it or continues when it wakes', async (t) => {
     const server = await secured(t)

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { existsSync, linkSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
+import { needs } from '../needs.mjs'
 import { RELEASES } from '../releases.mjs'
 import { join, numbers, relay, run, start, visit } from './support.mjs'
 
@@ -20,19 +21,21 @@ const survives = async (t, disturb, options) => {
   assert.deepEqual(await visit(t, await relay(t, [], { cwd: first.cwd })), numbers(1, 20))
 }
 
-it('loses nothing when sqlite3 reads the database', (t) =>
+it('loses nothing when sqlite3 reads the database', { skip: needs('sqlite3') }, (t) =>
   survives(t, async (server) =>
     assert.equal(await sql(server, 'SELECT name FROM conflux_rooms'), 'r'),
-  ))
+  ),
+)
 
-it('keeps its locks when the database is requested over HTTP', (t) =>
+it('keeps its locks when the database is requested over HTTP', { skip: needs('sqlite3') }, (t) =>
   survives(t, async (server) => {
     linkSync(path.join(server.cwd, file), path.join(server.cwd, 'hard.txt'))
     symlinkSync(file, path.join(server.cwd, 'soft.txt'))
     for (const name of [file, `${file}-shm`, 'hard.txt', 'soft.txt'])
       assert.equal(await server.status(`/${name}`), 404)
     await sql(server, 'SELECT name FROM conflux_rooms')
-  }))
+  }),
+)
 
 const commands = [
   'backup copy',
@@ -66,43 +69,51 @@ it('has no command that removes the WAL of a relay without locks', async (t) => 
   }
 })
 
-it('lists, exports and backs up rooms without the write lock', async (t) => {
-  const server = await relay(t)
-  await visit(t, server, [1])
-  const other = start(t, 'sqlite3', [file], { cwd: server.cwd })
-  other.child.stdin.write(".timeout 10000\nBEGIN IMMEDIATE; SELECT 'locked';\n")
-  await other.logged(/^locked/)
-  for (const command of commands.slice(0, 3)) await server.command(...command.split(' '))
-  assert.match(await server.command('room', 'list', '--data', 'copy'), /\tr$/)
-})
+it(
+  'lists, exports and backs up rooms without the write lock',
+  { skip: needs('sqlite3') },
+  async (t) => {
+    const server = await relay(t)
+    await visit(t, server, [1])
+    const other = start(t, 'sqlite3', [file], { cwd: server.cwd })
+    other.child.stdin.write(".timeout 10000\nBEGIN IMMEDIATE; SELECT 'locked';\n")
+    await other.logged(/^locked/)
+    for (const command of commands.slice(0, 3)) await server.command(...command.split(' '))
+    assert.match(await server.command('room', 'list', '--data', 'copy'), /\tr$/)
+  },
+)
 
-it('deletes a large room in several transactions, and finishes after an interruption', async (t) => {
-  const server = await relay(t)
-  await visit(t, server, [1])
-  await sql(
-    server,
-    `
+it(
+  'deletes a large room in several transactions, and finishes after an interruption',
+  { skip: needs('sqlite3') },
+  async (t) => {
+    const server = await relay(t)
+    await visit(t, server, [1])
+    await sql(
+      server,
+      `
     INSERT INTO conflux_rooms VALUES ('large', 0, 0, 200, 1, 0);
     INSERT INTO conflux_records SELECT 'large', value, zeroblob(100000) FROM generate_series(1, 200);
     CREATE TRIGGER interrupt BEFORE DELETE ON conflux_records WHEN old.first = 150 BEGIN SELECT raise(ABORT, 'interrupted'); END`,
-  )
-  await assert.rejects(server.command('room', 'delete', 'large'), /interrupted/)
-  const left = Number(
-    await sql(
-      server,
-      "DROP TRIGGER interrupt; SELECT count(*) FROM conflux_records WHERE room = 'large'",
-    ),
-  )
-  assert.ok(left > 50 && left < 200, `${left} records are left`)
-  await server.command('room', 'export', 'r', 'r.room')
-  await assert.rejects(
-    server.command('room', 'import', 'r.room', '--name', 'large'),
-    /being deleted/,
-  )
-  await server.command('room', 'delete', 'large')
-  assert.ok(statSync(path.join(server.cwd, file)).size < 1e6)
-  assert.deepEqual(await visit(t, server, [2], 'large'), [2])
-})
+    )
+    await assert.rejects(server.command('room', 'delete', 'large'), /interrupted/)
+    const left = Number(
+      await sql(
+        server,
+        "DROP TRIGGER interrupt; SELECT count(*) FROM conflux_records WHERE room = 'large'",
+      ),
+    )
+    assert.ok(left > 50 && left < 200, `${left} records are left`)
+    await server.command('room', 'export', 'r', 'r.room')
+    await assert.rejects(
+      server.command('room', 'import', 'r.room', '--name', 'large'),
+      /being deleted/,
+    )
+    await server.command('room', 'delete', 'large')
+    assert.ok(statSync(path.join(server.cwd, file)).size < 1e6)
+    assert.deepEqual(await visit(t, server, [2], 'large'), [2])
+  },
+)
 
 it('acknowledges nothing after its WAL was deleted', async (t) => {
   const server = await relay(t)
