@@ -6,6 +6,20 @@ import { Random } from '../package-sim/random.mjs'
 import { serve } from './static.mjs'
 import { ROUNDS, leftOut, openSite } from './support.mjs'
 
+const MAC_CHORDS = {
+  'Control+y': 'Meta+Shift+z',
+  'Control+Home': 'Meta+ArrowUp',
+  'Control+End': 'Meta+ArrowDown',
+  'Control+ArrowLeft': 'Alt+ArrowLeft',
+  'Control+Shift+ArrowRight': 'Alt+Shift+ArrowRight',
+  'Control+Backspace': 'Alt+Backspace',
+  Home: 'Meta+ArrowLeft',
+  End: 'Meta+ArrowRight',
+  'Shift+Home': 'Meta+Shift+ArrowLeft',
+}
+const forPlatform = (chord) =>
+  process.platform === 'darwin' ? (MAC_CHORDS[chord] ?? chord.replace('Control', 'Meta')) : chord
+
 const { site, browser } = await openSite()
 let clusters = 0
 
@@ -100,7 +114,7 @@ const open = async (t, tag, text, hasUndo = false) => {
     [tag, text, hasUndo, `fields-${++clusters}`],
   )
   const press = async (...chords) => {
-    for (const chord of chords) await page.keyboard.press(chord)
+    for (const chord of chords) await page.keyboard.press(forPlatform(chord))
   }
   const select = (start, end = start) =>
     page.evaluate(`bound.focus(), bound.setSelectionRange(${start}, ${end})`)

@@ -45,7 +45,7 @@ const picture = (page) => page.locator('#stage').screenshot()
 const pasted = async (page) => {
   await page.evaluate(() => document.body.append(Object.assign(document.createElement('textarea'), { id: 'paste' })))
   await page.focus('#paste')
-  await page.keyboard.press('Control+V')
+  await page.keyboard.press(process.platform === 'darwin' ? 'Meta+V' : 'Control+V')
   return page.inputValue('#paste')
 }
 

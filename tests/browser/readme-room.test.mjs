@@ -2,17 +2,17 @@
 // two browser profiles. Only the address differs: the relay listens on 127.0.0.1, on a free port.
 // CONFLUX_SHOTS names a folder for screenshots.
 import assert from 'node:assert/strict'
-import { execFile, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { copyFile, lstat, mkdir, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
-import { promisify } from 'node:util'
+import { runCommand } from '../command.mjs'
 import { packageDir } from '../node/support.mjs'
 import { launchPlain, openPage } from './support.mjs'
 
-const run = promisify(execFile)
+const isWindows = process.platform === 'win32'
 const readme = await readFile('README.md', 'utf8')
 const [, firstPage] = /```html\n([\s\S]*?)```/.exec(readme)
 const [, channel] = /```js\n(channel: .*\n)```/.exec(readme)
@@ -33,7 +33,12 @@ const shows = (tab, count) => tab.waitForSelector(`button:text-is("${count}")`)
 /** Runs the README's command while `use` runs, then stops it as Ctrl-C does. */
 const withRelay = async (cwd, use) => {
   const line = `${command.replace('0.0.0.0', '127.0.0.1')} --port 0`
-  const relay = spawn(line, { cwd, shell: true, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
+  const relay = spawn(line, {
+    cwd,
+    shell: true,
+    detached: !isWindows,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   let log = ''
   relay.stderr.on('data', (text) => (log += text))
   const closed = once(relay, 'close')
@@ -44,7 +49,9 @@ const withRelay = async (cwd, use) => {
   try {
     await use(`http://localhost:${/:(\d+)\//.exec(greeting)[1]}/`)
   } finally {
-    process.kill(-relay.pid, 'SIGINT')
+    // Windows has no process groups to signal.
+    if (isWindows) spawn('taskkill', ['/pid', String(relay.pid), '/t', '/f'], { stdio: 'ignore' })
+    else process.kill(-relay.pid, 'SIGINT')
     await closed
   }
 }
@@ -54,25 +61,26 @@ describe('the README’s room example', () => {
   const profiles = []
   before(async () => {
     root = await mkdtemp(path.join(os.tmpdir(), 'conflux-readme-'))
-    const program = path.join(root, 'conflux-relay')
-    await copyFile(process.env.CONFLUX_RELAY ?? 'target/debug/conflux-relay', program)
-    // A debug build with its symbols takes long to compress.
-    await run('strip', [program])
-    await run(process.execPath, ['xtask/pack-relay.mjs', program, '0.0.0', root])
+    const file = isWindows ? 'conflux-relay.exe' : 'conflux-relay'
+    const program = path.join(root, file)
+    await copyFile(process.env.CONFLUX_RELAY ?? `target/debug/${file}`, program)
+    // A debug build with its symbols takes long to compress. Only Linux has them in the binary.
+    if (process.platform === 'linux') await runCommand('strip', [program])
+    await runCommand(process.execPath, ['xtask/pack-relay.mjs', program, '0.0.0', root])
     tarballs = [...(await tarballsIn(path.dirname(packageDir))), ...(await tarballsIn(root))]
     while (profiles.length < 2) profiles.push(await launchPlain(['--headless']))
   })
   after(async () => {
     await Promise.all(profiles.map((profile) => profile.close()))
-    await rm(root, { recursive: true })
+    await rm(root, { recursive: true, maxRetries: 20 })
   })
 
   for (const [name, [installer, ...args]] of Object.entries(INSTALLERS)) {
     it(`installed with ${name}, shares its counter between two profiles and keeps it over a restart`, async () => {
       const cwd = path.join(root, name)
       await mkdir(cwd)
-      await run('npm', ['init', '-y'], { cwd })
-      await run(installer, [...args, ...tarballs], { cwd })
+      await runCommand('npm', ['init', '-y'], { cwd })
+      await runCommand(installer, [...args, ...tarballs], { cwd })
       assert.equal(
         (await lstat(path.join(cwd, 'node_modules/conflux-wasm'))).isSymbolicLink(),
         name === 'pnpm',

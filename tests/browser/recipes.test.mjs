@@ -9,6 +9,7 @@ import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
 import * as esbuild from 'esbuild'
+import { needsUnix } from '../needs.mjs'
 import { docSnippets, packageDir, snippets, startRelay } from '../node/support.mjs'
 import { launch, openPage, startSite } from './support.mjs'
 
@@ -350,7 +351,7 @@ describe('recipes for servers', () => {
     assert.equal(await other.line(), 'milk')
   })
 
-  it('a rolling update keeps the state, although every process is replaced', async () => {
+  it('a rolling update keeps the state, although every process is replaced', { skip: needsUnix }, async () => {
     // A seat that was not handed over would stay taken.
     const code = recipe('Node ids, 2', address(), ['10_000', '3_600_000'], ['board', 'rolling'])
     await writeFile(path.join(folder, 'rolling.mjs'), code + recipe('Deployments') + use)

@@ -1,16 +1,15 @@
 // Follows docs/tutorial.md as it is written, in an empty folder, with only the package's tarball.
 import assert from 'node:assert/strict'
-import { execFile, spawn } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
-import { promisify } from 'node:util'
+import { runCommand } from '../command.mjs'
 import { packageDir } from '../node/support.mjs'
 import { launch, openPage } from './support.mjs'
 
-const run = promisify(execFile)
 const text = await readFile('docs/tutorial.md', 'utf8')
 
 /** The contents of the file that the tutorial shows under this name. */
@@ -26,8 +25,8 @@ describe('the tutorial', () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-tutorial-'))
     const npm = path.dirname(packageDir)
     const tarball = path.join(npm, (await readdir(npm)).find((name) => name.endsWith('.tgz')))
-    await run('npm', ['init', '-y'], { cwd: folder })
-    await run('npm', ['install', '--offline', '--no-audit', '--no-fund', tarball], { cwd: folder })
+    await runCommand('npm', ['init', '-y'], { cwd: folder })
+    await runCommand('npm', ['install', '--offline', '--no-audit', '--no-fund', tarball], { cwd: folder })
     for (const name of ['index.html', 'app.js', 'serve.mjs']) await writeFile(path.join(folder, name), file(name))
     server = spawn(process.execPath, ['serve.mjs'], { cwd: folder, env: { ...process.env, PORT: '0' } })
     const [line] = await once(server.stdout, 'data')

@@ -22,7 +22,7 @@ const { applyMiddleware, combineReducers } = await import('redux')
 // Install the package next to React, as an application does, so that the package finds the same React as the test.
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-bindings-'))
 await cp(packageDir, path.join(folder, 'node_modules/conflux-wasm'), { recursive: true })
-await symlink(path.resolve('node_modules/react'), path.join(folder, 'node_modules/react'))
+await symlink(path.resolve('node_modules/react'), path.join(folder, 'node_modules/react'), 'junction')
 const require = createRequire(path.join(folder, 'index.js'))
 const module = (name) => import(pathToFileURL(path.join(folder, 'node_modules/conflux-wasm', `${name}.js`)).href)
 const { useConflux, useNode } = await module('react')

@@ -66,7 +66,8 @@ it(
 it('derives a safe name from any folder, and writes beside other files', (t) => {
   const { at, read, create } = sandbox(t)
   for (const [folder, name] of [
-    ["Zoë's <App> $&", 'zoe-s-app'],
+    // Windows allows no angle brackets in a file name.
+    [process.platform === 'win32' ? "Zoë's App $&" : "Zoë's <App> $&", 'zoe-s-app'],
     ['a/b/日本', 'conflux-app'],
     ['existing', 'existing'],
   ]) {
@@ -102,7 +103,7 @@ it('writes nothing if a file exists', (t) => {
   const { at, read, create } = sandbox(t)
   for (const name of ['one/src', 'two', 'three']) mkdirSync(at(name), { recursive: true })
   for (const name of ['one/src/store.ts', 'two/src', 'file']) writeFileSync(at(name), 'mine')
-  symlinkSync(at('elsewhere'), at('three/index.html'))
+  symlinkSync(at('elsewhere'), at('three/index.html'), 'junction')
   const before = readdirSync(at('.'), { recursive: true })
   for (const [folder, named] of [
     ['one', 'store.ts'],

@@ -12,6 +12,7 @@ import path from 'node:path'
 import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
+import { needsUnix } from '../needs.mjs'
 import { packageDir } from './support.mjs'
 import { modulesDir } from '../modules.mjs'
 
@@ -74,6 +75,8 @@ const begun = async (options) => {
 
 const file = (number, kind) => path.join(folder, `${String(number).padStart(8, '0')}.${kind}`)
 const left = async () => (await fs.readdir(folder)).sort()
+/** On Windows the lock is a named pipe, and a folder cannot be synced. */
+const [LOCK, FOLDER_SYNC] = process.platform === 'win32' ? [[], []] : [['lock'], ['folder']]
 const text = (number) => fs.readFile(file(number, 'log'), 'utf8')
 const failing = (code) => Object.assign(new Error('the disk errs'), { code })
 
@@ -109,7 +112,7 @@ describe('records', () => {
     for (const seq of [2, 4, 5, 6]) assert.deepEqual(await first.heard(), ['recorded', seq])
     assert.deepEqual(writes, ['two', '-three-four', 'five', '-six'])
     assert.equal(await text(3), 'five-six')
-    assert.deepEqual(await left(), ['00000003.log', '00000003.own', 'lock'], 'older files are gone')
+    assert.deepEqual(await left(), ['00000003.log', '00000003.own', ...LOCK], 'older files are gone')
     first.write(7, false, '-seven')
     assert.deepEqual(await first.heard(), ['recorded', 7])
     await first.files.close()
@@ -129,7 +132,7 @@ describe('records', () => {
     await files.close()
   })
 
-  for (const [durability, expected] of [['strict', ['data', 'folder', 'data']], ['relaxed', []]]) {
+  for (const [durability, expected] of [['strict', ['data', ...FOLDER_SYNC, 'data']], ['relaxed', []]]) {
     it(`are ${durability === 'strict' ? '' : 'not '}forced onto the disk with the durability ${durability}`, async () => {
       const synced = []
       wrapFiles(({ datasync, sync }, name) => ({
@@ -252,7 +255,7 @@ describe('a folder', () => {
     assert.deepEqual(await heard(), ['restored', '00000002.log'])
     write(1, true, 'one')
     assert.deepEqual(await heard(), ['recorded', 1])
-    assert.deepEqual(await left(), ['00000005.log', '00000005.own', '00000007.tmp', '3.log', 'lock', 'notes.txt'])
+    assert.deepEqual(await left(), ['00000005.log', '00000005.own', '00000007.tmp', '3.log', ...LOCK, 'notes.txt'])
     await files.close()
   })
 
@@ -287,9 +290,9 @@ describe('a folder', () => {
   })
 
   for (const [what, when, kept] of [
-    ['between two writes', 'append', ['00000001.log', '00000001.own', '00000002.own', 'lock']],
-    ['before a new file is begun', 'begin', ['00000001.log', '00000001.own', '00000002.own', '00000003.own', 'lock']],
-    ['while a new file is begun', 'rename', ['00000001.log', '00000001.own', '00000002.log', '00000002.own', '00000003.own', 'lock']],
+    ['between two writes', 'append', ['00000001.log', '00000001.own', '00000002.own', ...LOCK]],
+    ['before a new file is begun', 'begin', ['00000001.log', '00000001.own', '00000002.own', '00000003.own', ...LOCK]],
+    ['while a new file is begun', 'rename', ['00000001.log', '00000001.own', '00000002.log', '00000002.own', '00000003.own', ...LOCK]],
   ]) {
     it(`that another process takes over ${what} is not changed any more`, async () => {
       const { files, told, heard, write } = await begun()
@@ -335,7 +338,7 @@ describe('a folder', () => {
 })
 
 describe('the lock of a folder', () => {
-  it('makes a second opener wait, is in the folder, and is gone when the folder is closed', async () => {
+  it('makes a second opener wait, is in the folder, and is gone when the folder is closed', { skip: needsUnix }, async () => {
     const first = await begun()
     assert.ok((await fs.stat(path.join(folder, 'lock'))).isSocket())
     const second = open()
@@ -350,7 +353,7 @@ describe('the lock of a folder', () => {
     await third.files.close()
   })
 
-  it('is elsewhere if the path is too long for a socket', async () => {
+  it('is elsewhere if the path is too long for a socket', { skip: needsUnix }, async () => {
     for (const [length, isInside] of [[99, true], [100, false], [130, false]]) {
       const real = await fs.realpath(root)
       folder = path.join(root, 'x'.repeat(length - path.join(real, 'lock').length - 1))
@@ -380,7 +383,7 @@ describe('the lock of a folder', () => {
     })
   }
 
-  it('is a named pipe on Windows', async () => {
+  it('is a named pipe on Windows', { skip: needsUnix }, async () => {
     const platform = Object.getOwnPropertyDescriptor(process, 'platform')
     const before = process.cwd()
     await fs.mkdir(folder, { recursive: true })
@@ -409,13 +412,13 @@ describe('the lock of a folder', () => {
     assert.ok(existsSync(path.join(folder, 'lock')))
   }
 
-  it('of a process that was killed is no obstacle', async () => {
+  it('of a process that was killed is no obstacle', { skip: needsUnix }, async () => {
     await leaveLock()
     const { files } = await begun()
     await files.close()
   })
 
-  it('that cannot be removed is an obstacle in the end', async () => {
+  it('that cannot be removed is an obstacle in the end', { skip: needsUnix }, async () => {
     await leaveLock()
     let tries = 0
     fs.rm = async () => {
@@ -436,7 +439,7 @@ describe('the lock of a folder', () => {
     await files.close()
   })
 
-  it('for which there is no place stops the node, with the reason', async () => {
+  it('for which there is no place stops the node, with the reason', { skip: needsUnix }, async () => {
     folder = path.join(root, 'y'.repeat(120))
     const before = process.env.TMPDIR
     process.env.TMPDIR = path.join(root, 'nowhere')

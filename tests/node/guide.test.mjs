@@ -18,7 +18,7 @@ const snippet = (name) => [...all, ...others].find((one) => one.name === name).c
 
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-guide-'))
 await cp(packageDir, path.join(folder, 'node_modules/conflux-wasm'), { recursive: true })
-for (const name of ['react', 'react-dom', 'redux']) await symlink(path.resolve('node_modules', name), path.join(folder, 'node_modules', name))
+for (const name of ['react', 'react-dom', 'redux']) await symlink(path.resolve('node_modules', name), path.join(folder, 'node_modules', name), 'junction')
 after(() => rm(folder, { recursive: true }))
 
 /** Runs a module in a folder in which the package is installed; returns what it prints. */

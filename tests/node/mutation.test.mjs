@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import { configureStore, createSlice } from '@reduxjs/toolkit'
 import { Window } from 'happy-dom'
 import { combineReducers, legacy_createStore } from 'redux'
@@ -178,7 +179,7 @@ it("does not let Vue's v-model write into the state", async (t) => {
   for (const name of ['window', 'document', 'Document', 'ShadowRoot', 'Element', 'SVGElement'])
     globalThis[name] = window[name]
   const { createApp } = await import('vue')
-  const { useConflux } = await import(`${packageDir}/vue.js`)
+  const { useConflux } = await import(pathToFileURL(`${packageDir}/vue.js`))
   const { body } = window.document
   createApp({
     setup: () => ({ items: useConflux(node) }),

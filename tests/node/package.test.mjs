@@ -6,6 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify } from 'node:util'
+import { runCommand } from '../command.mjs'
 import { packageDir } from './support.mjs'
 
 const run = promisify(execFile)
@@ -32,7 +33,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
     before(async () => {
       folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-install-'))
       await writeFile(path.join(folder, 'package.json'), '{"private": true}')
-      await run('npm', ['install', '--offline', '--no-audit', '--no-fund', await source()], { cwd: folder })
+      await runCommand('npm', ['install', '--offline', '--no-audit', '--no-fund', await source()], { cwd: folder })
     })
     after(() => rm(folder, { recursive: true }))
 
@@ -138,7 +139,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
 
     it('names the version of redis that the channel needs if an older one is installed', async () => {
       const [modules, old] = [path.join(folder, 'node_modules'), path.resolve('node_modules/gaggle/node_modules/redis')]
-      await symlink(old, path.join(modules, 'redis'))
+      await symlink(old, path.join(modules, 'redis'), 'junction')
       const out = await node('old.mjs', `
         import conflux from 'conflux-wasm'
         try {

@@ -31,7 +31,7 @@ before(async () => {
   // Install this package under the original's name, next to the packages that the original's tests use.
   await cp(packageDir, path.join(modules, 'conflux'), { recursive: true })
   for (const name of ['async', 'bluebird', 'lodash', 'redis', 'uuid']) {
-    await symlink(path.resolve('node_modules', name), path.join(modules, name))
+    await symlink(path.resolve('node_modules', name), path.join(modules, name), 'junction')
   }
   await mkdir(path.join(modules, 'tap'))
   await writeFile(path.join(modules, 'tap/index.js'), TAP)

@@ -9,7 +9,7 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { promisify } from 'node:util'
 import WebSocket from 'ws'
-import { needs } from '../needs.mjs'
+import { needs, needsUnix } from '../needs.mjs'
 import { imported as conflux, freePort, methods, reduce, snippets, startRelay, until } from './support.mjs'
 
 const run = promisify(execFile)
@@ -23,8 +23,6 @@ describe('docs/relay*.md', () => {
   let folder
   before(async () => {
     folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-relay-page-'))
-    await mkdir(path.join(folder, 'bin'))
-    await symlink(program, path.join(folder, 'bin/conflux-relay'))
   })
   after(() => rm(folder, { recursive: true }))
 
@@ -59,7 +57,7 @@ describe('docs/relay*.md', () => {
   it('starts a relay that serves the pages, and lets the pages of the named origin connect', async () => {
     await mkdir(path.join(folder, 'dist'))
     await writeFile(path.join(folder, 'dist/index.html'), 'the app')
-    const [name, ...args] = block('Usage').trim().replace(' dist ', ` ${path.join(folder, 'dist')} `).split(' ')
+    const [name, ...args] = block('Usage').trim().split(' ').map((arg) => (arg === 'dist' ? path.join(folder, arg) : arg))
     assert.equal(name, 'conflux-relay')
     const relay = await startRelay({ args: [...args, '--memory'] })
     assert.equal(await (await fetch(`http://${relay.address}/`)).text(), 'the app')
@@ -164,8 +162,10 @@ describe('docs/relay*.md', () => {
     await relay.stop()
   })
 
-  it('brings a room back while the relay runs: guests are told, and go on with the restored state', async () => {
+  it('brings a room back while the relay runs: guests are told, and go on with the restored state', { skip: needsUnix }, async () => {
     const relay = await startRelay({ args: ['--data', path.join(folder, 'conflux-data')] })
+    await mkdir(path.join(folder, 'bin'))
+    await symlink(program, path.join(folder, 'bin/conflux-relay'))
     const [backup, list, save, remove, restore] = block('Backups').trim().split('\n')
     const env = { ...process.env, PATH: `${path.join(folder, 'bin')}:${process.env.PATH}` }
     const sh = async (command) => (await run('sh', ['-c', command], { cwd: folder, env })).stdout

@@ -22,9 +22,13 @@ const project = (files) => {
     ...files,
   })
   mkdirSync(path.join(cwd, 'node_modules'))
-  symlinkSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'))
+  symlinkSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'), 'junction')
   for (const name of ['express', 'pg', 'ws'])
-    symlinkSync(path.resolve('node_modules', name), path.join(cwd, 'node_modules', name))
+    symlinkSync(
+      path.resolve('node_modules', name),
+      path.join(cwd, 'node_modules', name),
+      'junction',
+    )
   return cwd
 }
 

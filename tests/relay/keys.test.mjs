@@ -120,7 +120,9 @@ it('accepts tokens that another library signs with the secret file as it is', as
 
 it('refuses a key file that is too large, or in the format of OpenSSH', async (t) => {
   await assert.rejects(
-    relay(t, ['--memory', '--auth-key', '/dev/zero']),
+    process.platform === 'win32'
+      ? withKey(t, 'k'.repeat(2 ** 20 + 1))
+      : relay(t, ['--memory', '--auth-key', '/dev/zero']),
     /too large for a key file/,
   )
   assert.throws(() => token('k'.repeat(2 ** 20 + 1)), /too large for a key file/)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import { until } from '../node/support.mjs'
 import { release } from '../releases.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
@@ -285,7 +286,11 @@ describe(`beside ${old.name}`, { skip: old.skip, concurrency: 3, timeout: 180_00
   }
 
   it('its service works with this relay', async (t) =>
-    mirrors(t, await secured(t), (await import(path.join(old.packageDir, 'server.js'))).serveRooms))
+    mirrors(
+      t,
+      await secured(t),
+      (await import(pathToFileURL(path.join(old.packageDir, 'server.js')))).serveRooms,
+    ))
   it('this service works with its relay', async (t) =>
     mirrors(t, await secured(t, [], { binary: old.relay }), serveRooms))
 

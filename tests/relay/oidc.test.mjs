@@ -40,8 +40,8 @@ const setUp = async (t, check) => {
       .replaceAll('https://login.example.org', iss)
       .replace('relay.key', path.join(folderWith({ key: `${secret}\n` }), 'key')),
   })
-  symlinkSync(packageDir, path.join(app, 'node_modules/conflux-wasm'))
-  symlinkSync(path.resolve('node_modules/jose'), path.join(app, 'node_modules/jose'))
+  symlinkSync(packageDir, path.join(app, 'node_modules/conflux-wasm'), 'junction')
+  symlinkSync(path.resolve('node_modules/jose'), path.join(app, 'node_modules/jose'), 'junction')
   const { exchange } = await import(pathToFileURL(path.join(app, 'exchange.js')).href)
   const request = async (bearer, query = 'room=r') =>
     exchange(

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, rmSync } from 'node:fs'
 import { it } from 'node:test'
 import { Validator } from '@seriousme/openapi-schema-validator'
+import { needsUnix } from '../needs.mjs'
 import { call, conforms, judge, judgeToken, openapi, schemas, secured } from './backend.mjs'
 
 const PERFORM = 'POST /api/rooms/{room}/perform'
@@ -46,20 +47,23 @@ it('describes the outcomes of a perform, events and storage failures', async (t)
   for await (const chunk of stream.body.body) if (action.test((events += Buffer.from(chunk)))) break
   conforms(schemas.Action, JSON.parse(action.exec(events)[1]))
 
-  rmSync(`${server.cwd}/conflux-data/rooms.sqlite`)
-  for (const path of [
-    '/healthz',
-    '/readyz',
-    '/api/rooms',
-    '/api/rooms/{room}',
-    '/api/rooms/{room}/info',
-    '/api/rooms/{room}/state',
-    '/api/rooms/{room}/actions',
-  ]) {
-    assert.equal((await call(server, `GET ${path}`, { token })).status, 503, path)
-  }
-  assert.equal(
-    (await call(server, 'POST /api/revocations', { token, body: { sub: 'ada' } })).code,
-    'STORAGE_FAILED',
-  )
+  // Windows cannot delete a database that is open.
+  await t.test('after the database was deleted', { skip: needsUnix }, async () => {
+    rmSync(`${server.cwd}/conflux-data/rooms.sqlite`)
+    for (const path of [
+      '/healthz',
+      '/readyz',
+      '/api/rooms',
+      '/api/rooms/{room}',
+      '/api/rooms/{room}/info',
+      '/api/rooms/{room}/state',
+      '/api/rooms/{room}/actions',
+    ]) {
+      assert.equal((await call(server, `GET ${path}`, { token })).status, 503, path)
+    }
+    assert.equal(
+      (await call(server, 'POST /api/revocations', { token, body: { sub: 'ada' } })).code,
+      'STORAGE_FAILED',
+    )
+  })
 })

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
-import { needs } from '../needs.mjs'
+import { needs, needsUnix } from '../needs.mjs'
 import { snippets } from '../node/support.mjs'
 import { jwk, jwks, newPair, newSecret, pairs, pem, relayWithKeys, token } from './signing.mjs'
 import { eventually, folderWith, join, numbers, relay, run, secret } from './support.mjs'
@@ -60,7 +60,7 @@ describe('keys', { concurrency: true }, () => {
     const message = 'upstream connect error or disconnect/reset before headers'
     const cases = [
       ['', /this has 0/],
-      [rmSync, /No such file/],
+      [rmSync, process.platform === 'win32' ? /os error 2\b/ : /No such file/],
       [setOf('ES256').slice(0, -9), /not valid JSON/],
       [jwks(), /has no key/],
       ['{"error": "not found"}', /no `kty`/],
@@ -107,26 +107,30 @@ describe('keys', { concurrency: true }, () => {
     )
   })
 
-  it('follows a replaced link, and serves no copy of an old or new key', async (t) => {
-    const [old, next] = [newSecret(), newSecret()]
-    const server = await relayWithKeys(t, { first: secret, second: old }, ['--static-dir', '.'])
-    for (const [name, content] of Object.entries({ old, next, copy: next, page: 'hello' }))
-      writeFileSync(path.join(server.cwd, name), content)
-    const node = join(t, server, { token: token(old) })
-    await node.ready
-    await server.change('second', (file) => {
-      symlinkSync('next', `${file}.tmp`)
-      renameSync(`${file}.tmp`, file)
-    })
-    assert.deepEqual(
-      await Promise.all([secret, next, old].map((key) => server.statusOf(token(key)))),
-      [200, 200, 401],
-    )
-    for (const name of ['first', 'second', 'old', 'next', 'copy', 'page'])
-      assert.equal(await server.status(`/${name}`), name === 'page' ? 200 : 404, name)
-    assert.equal(await node.perform('append', ['still connected']), 'still connected')
-    await node.close()
-  })
+  it(
+    'follows a replaced link, and serves no copy of an old or new key',
+    { skip: needsUnix },
+    async (t) => {
+      const [old, next] = [newSecret(), newSecret()]
+      const server = await relayWithKeys(t, { first: secret, second: old }, ['--static-dir', '.'])
+      for (const [name, content] of Object.entries({ old, next, copy: next, page: 'hello' }))
+        writeFileSync(path.join(server.cwd, name), content)
+      const node = join(t, server, { token: token(old) })
+      await node.ready
+      await server.change('second', (file) => {
+        symlinkSync('next', `${file}.tmp`)
+        renameSync(`${file}.tmp`, file)
+      })
+      assert.deepEqual(
+        await Promise.all([secret, next, old].map((key) => server.statusOf(token(key)))),
+        [200, 200, 401],
+      )
+      for (const name of ['first', 'second', 'old', 'next', 'copy', 'page'])
+        assert.equal(await server.status(`/${name}`), name === 'page' ? 200 : 404, name)
+      assert.equal(await node.perform('append', ['still connected']), 'still connected')
+      await node.close()
+    },
+  )
 
   it('a client retries its cached token until the relay has the key', async (t) => {
     const server = await relayWithKeys(t, { key: newSecret() })

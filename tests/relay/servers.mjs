@@ -104,6 +104,8 @@ export const postgres = async (t) => {
     async start() {
       server = start(t, ...unprivileged(path.join(postgresBin(), 'postgres'), args), {
         cwd,
+        // On macOS the server refuses to start without a valid locale.
+        env: { ...process.env, LC_ALL: 'C' },
         killSignal: 'SIGQUIT',
       })
       await server.logged(/ready to accept connections/)

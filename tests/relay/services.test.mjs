@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
+import { needsUnix } from '../needs.mjs'
 import { until } from '../node/support.mjs'
 import { call, judge, secured, sign } from './backend.mjs'
 import { needsPostgres, postgres, redis } from './servers.mjs'
@@ -136,27 +137,31 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
     },
   )
 
-  it('tells users of a frozen judge, and replaces it or continues when it wakes', async (t) => {
-    const server = await secured(t)
-    const { child } = await serveInChild(t, server)
-    const nodes = [user(t, server), user(t, server, 'doc-2')]
-    for (const node of nodes) await node.perform('pid')
-    child.kill('SIGSTOP')
-    const performs = nodes.map((node) => node.perform('pid'))
-    await Promise.all(nodes.map(waiting))
-    await serve(t, server, { rooms: 'doc-1' })
-    assert.equal(await performs[0], process.pid)
-    child.kill('SIGCONT')
-    assert.equal(await performs[1], child.pid)
-    for (const node of nodes) await node.read()
-    assert.deepEqual(
-      nodes.map((node) => node.getState()),
-      [
-        [child.pid, process.pid],
-        [child.pid, child.pid],
-      ],
-    )
-  })
+  it(
+    'tells users of a frozen judge, and replaces it or continues when it wakes',
+    { skip: needsUnix },
+    async (t) => {
+      const server = await secured(t)
+      const { child } = await serveInChild(t, server)
+      const nodes = [user(t, server), user(t, server, 'doc-2')]
+      for (const node of nodes) await node.perform('pid')
+      child.kill('SIGSTOP')
+      const performs = nodes.map((node) => node.perform('pid'))
+      await Promise.all(nodes.map(waiting))
+      await serve(t, server, { rooms: 'doc-1' })
+      assert.equal(await performs[0], process.pid)
+      child.kill('SIGCONT')
+      assert.equal(await performs[1], child.pid)
+      for (const node of nodes) await node.read()
+      assert.deepEqual(
+        nodes.map((node) => node.getState()),
+        [
+          [child.pid, process.pid],
+          [child.pid, child.pid],
+        ],
+      )
+    },
+  )
 
   it('takes a room whose judge has become unfit, and prefers the newest app version', async (t) => {
     const [server, v2] = [await secured(t), { version: 2, migrate: (state) => [...state, 'v2'] }]

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { existsSync, linkSync, readdirSync, rmSync, statSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
-import { needs } from '../needs.mjs'
+import { needs, needsUnix } from '../needs.mjs'
 import { RELEASES } from '../releases.mjs'
 import { join, numbers, relay, run, start, visit } from './support.mjs'
 
@@ -115,7 +115,7 @@ it(
   },
 )
 
-it('acknowledges nothing after its WAL was deleted', async (t) => {
+it('acknowledges nothing after its WAL was deleted', { skip: needsUnix }, async (t) => {
   const server = await relay(t)
   const node = join(t, server)
   await node.perform('append', [1])
