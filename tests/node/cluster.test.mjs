@@ -456,7 +456,10 @@ describe('websocket', () => {
     await alone.close()
   })
 
-  it('throws if there is no WebSocket class', { skip: typeof globalThis.WebSocket === 'function' && 'this Node.js has one' }, () => {
+  it('throws if there is no WebSocket class', (t) => {
+    const builtIn = globalThis.WebSocket
+    globalThis.WebSocket = undefined
+    t.after(() => (globalThis.WebSocket = builtIn))
     const { WebSocket: _, ...bare } = channel('none')
     assert.throws(() => node('a', 1, bare), { code: 'UNSUPPORTED', message: /channel.WebSocket/ })
   })
