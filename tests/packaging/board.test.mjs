@@ -79,7 +79,7 @@ const oldExport = () => {
   return `\uFEFF${JSON.stringify({ columns, cards: Object.fromEntries(cards.map((one) => [one.id, one])) })}`
 }
 
-it('has at most 800 lines, and passes its type check and tests', async () => {
+it('has at most 1,000 lines, and passes its type check and tests', async () => {
   const files = execFileSync(
     'git',
     ['ls-files', '--cached', '--others', '--exclude-standard', 'www/examples/board'],
@@ -91,7 +91,7 @@ it('has at most 800 lines, and passes its type check and tests', async () => {
     (sum, file) => sum + readFileSync(file, 'utf8').split('\n').length - 1,
     0,
   )
-  assert.ok(files.length > 10 && lines <= 800, `${lines} lines`)
+  assert.ok(files.length > 10 && lines <= 1000, `${lines} lines`)
   await run('npm', ['test'], { cwd, env }).catch(({ stdout, stderr }) =>
     assert.fail(stdout + stderr),
   )

@@ -97,19 +97,19 @@ conflux({
 conflux({ channel: { ...room, token: 'x.y.z' }, methods: {}, reduce })
 // @ts-expect-error a token is text
 conflux({ channel: { ...room, token: 7 }, methods: {}, reduce })
-// @ts-expect-error only a websocket has tokens
 conflux({
   id: 'a',
   clusterSize: 1,
+  // @ts-expect-error only a websocket has tokens
   channel: { name: 'memory', token: 'x.y.z' },
   methods: {},
   reduce,
 })
 
-// @ts-expect-error a websocket needs a room
 conflux({
   id: 'a',
   clusterSize: 1,
+  // @ts-expect-error a websocket needs a room
   channel: { name: 'websocket', url: 'ws://x' },
   methods: {},
   reduce: () => 0,
