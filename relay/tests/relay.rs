@@ -9,6 +9,7 @@ use std::time::Duration;
 use conflux::wire::relay::{MAX_ENVELOPE, seal};
 use futures_util::future::join_all;
 use futures_util::{SinkExt as _, StreamExt as _};
+#[cfg(unix)]
 use tokio::net::TcpStream;
 use tokio_tungstenite::connect_async;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest as _;
