@@ -19,8 +19,10 @@ import { openPage, unlocked } from './support.mjs'
 /** Like `open`, with an earlier release's package. */
 const openOld = async ({ packageDir }, context, options, script = 'start().ready') => {
   const page = await openPage(context, blank)
+  let isServed = false
   await page.route('**/conflux-wasm/*', (route) => {
     const name = route.request().url().split('/').pop()
+    isServed ||= name === 'conflux_bg.wasm'
     // 1d45822 has no such entry.
     return route.fulfill(
       name === 'background.js'
@@ -30,7 +32,7 @@ const openOld = async ({ packageDir }, context, options, script = 'start().ready
   })
   await prepare(page, options)
   await page.evaluate(script)
-  assert.equal(await page.evaluate("node[Symbol.for('conflux.context')]?.journals"), undefined)
+  assert.ok(isServed, 'the page runs the earlier release')
   return page
 }
 
@@ -59,33 +61,41 @@ for (const old of RELEASES) {
   )
 }
 
-const last = release('65ffa68')
-describe('beside tabs of 65ffa68', { skip: last.skip }, () => {
-  const outbox =
-    "Object.keys(localStorage).filter((key) => key.startsWith('conflux:outbox:')).length"
+const outbox = "Object.keys(localStorage).filter((key) => key.startsWith('conflux:outbox:')).length"
 
+for (const old of ['65ffa68', 'd5a1734'].map(release)) {
   for (const kind of ['elastic', 'room', 'offline']) {
     for (const isOldFirst of [true, false]) {
-      it(`${kind}: the last clicks of both releases arrive once, with ${isOldFirst ? 'an old' : 'a new'} tab leading`, async (t) => {
-        const [context, options] = [await newContext(t), KINDS[kind](`mixed-${kind}-${isOldFirst}`)]
-        const openers = [
-          (...more) => openOld(last, context, options, ...more),
-          (...more) => open(context, options, ...more),
-        ]
-        const pages = []
-        for (const opener of isOldFirst ? openers : openers.toReversed())
-          pages.push(await opener("start().perform('append', ['open'])"))
-        const words = ['open', 'open']
-        for (const opener of openers) {
-          words.push(`left-${words.length}`)
-          await (await opener(`${PAUSED}; ${append(words.at(-1))}`)).close()
-          for (const page of pages) await expectState(page, words)
-        }
-        await pages[0].waitForFunction(`${outbox} === 0`)
-      })
+      it(
+        `${kind}: the last clicks of ${old.name} and this build arrive once, with ${isOldFirst ? 'an old' : 'a new'} tab leading`,
+        { skip: old.skip },
+        async (t) => {
+          const [context, options] = [
+            await newContext(t),
+            KINDS[kind](`mixed-${old.name}-${kind}-${isOldFirst}`),
+          ]
+          const openers = [
+            (...more) => openOld(old, context, options, ...more),
+            (...more) => open(context, options, ...more),
+          ]
+          const pages = []
+          for (const opener of isOldFirst ? openers : openers.toReversed())
+            pages.push(await opener("start().perform('append', ['open'])"))
+          const words = ['open', 'open']
+          for (const opener of openers) {
+            words.push(`left-${words.length}`)
+            await (await opener(`${PAUSED}; ${append(words.at(-1))}`)).close()
+            for (const page of pages) await expectState(page, words)
+          }
+          await pages[0].waitForFunction(`${outbox} === 0`)
+        },
+      )
     }
   }
+}
 
+const last = release('65ffa68')
+describe('beside tabs of 65ffa68', { skip: last.skip }, () => {
   it('a new tab alone sends the outbox of a closed one', async (t) => {
     const context = await newContext(t)
     await (
