@@ -157,7 +157,7 @@ describe('docs/errors.md', () => {
     for (const [code, where] of Object.values(PROVOKED).flatMap(Object.entries)) {
       const [, file, name] = /^(tests\/\S+): (.*)/.exec(where) ?? []
       if (!file) continue
-      const tests = (await readFile(file, 'utf8')).split(/^ *(?:it\(|#\[test\]\n *fn )/m).slice(1)
+      const tests = (await readFile(file, 'utf8')).split(/^ *(?:it\(\s*|#\[test\]\n *fn )/m).slice(1)
       const provokes = (test) => test.split('\n')[0].includes(name) && test.includes(code)
       assert.ok(tests.some(provokes), `${file} has no test "${name}" with ${code}`)
     }

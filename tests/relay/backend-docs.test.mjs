@@ -7,7 +7,7 @@ import WebSocket from 'ws'
 import { needs } from '../needs.mjs'
 import { freePort, imported as conflux, packageDir, snippets } from '../node/support.mjs'
 import { call, judgeToken, secured, sign } from './backend.mjs'
-import { needsPostgres, postgres } from './servers.mjs'
+import { postgres } from './servers.mjs'
 import { eventually, folderWith, join, relay, run, secret, start } from './support.mjs'
 
 const methods = { add: (text) => text }
@@ -117,7 +117,7 @@ it(
 
 it(
   'docs/backend.md seeds rooms from PostgreSQL, and mirrors them until it is stopped',
-  { skip: needsPostgres(), timeout: 120_000 },
+  { skip: needs('postgres', 'openssl'), timeout: 120_000 },
   async (t) => {
     const [[table], [code]] = await Promise.all(
       ['sql', 'js'].map((language) => blocks('backend', language)),

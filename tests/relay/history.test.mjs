@@ -6,6 +6,7 @@ import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { configureStore, createSlice } from '@reduxjs/toolkit'
 import WebSocket from 'ws'
+import { needs } from '../needs.mjs'
 import { imported as conflux, packageDir, snippets } from '../node/support.mjs'
 import { Random } from '../package-sim/random.mjs'
 import { redux } from '../node/stores.mjs'
@@ -71,75 +72,79 @@ const upTo = (last, first = 1) => Array.from({ length: last - first + 1 }, (_, i
 
 describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
   for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 2); seed++) {
-    it(`has the state that the nodes had at any moment (seed ${seed}, ${seed % 2 ? 'SQLite' : 'two relays with PostgreSQL'})`, async (t) => {
-      const [random, room, cwd] = [new Random(seed), world(t), folderWith()]
-      const storage = seed % 2 ? [] : ['--database', (await (await postgres(t)).database()).url]
-      const args = [...HISTORY, ...storage, ...(seed % 2 ? [] : ['--bus', (await redis(t)).url])]
-      const servers = [await start(t, args, { cwd })]
-      if (storage.length > 0) servers.push(await start(t, args, { cwd }))
-      let node = room.enter(servers[0])
-      /** Times, with the state then and its app version. */
-      const moments = []
-      const reenter = async (meanwhile) => {
-        await node.close()
-        await meanwhile?.()
-        await (node = room.enter(random.pick(servers))).ready
-      }
-      const steps = {
-        leave: () => reenter(),
-        read: async () => (await openHistory(node)).close(),
-        kill: () =>
-          reenter(async () => {
-            await servers[0].stop()
-            servers[0] = await start(t, args, { cwd })
-          }),
-        upgrade: () => reenter(() => room.version++),
-        async restore() {
-          const [{ time, state }, file] = [
-            random.pick(moments.filter(({ version }) => version === room.version)),
-            `${room.id}.room`,
-          ]
-          await servers[0].command(
-            'room',
-            'export',
-            ...storage,
-            '--at',
-            time.toISOString(),
-            'doc-1',
-            file,
-          )
-          await reenter(() => servers[0].command('room', 'import', ...storage, '--replace', file))
-          assert.deepEqual(node.getState(), state)
-        },
-      }
-      const deck = [...Object.keys(steps), 'restore', 'leave', 'read']
-      while (true) {
-        await room.add(node, 1 + random.below(250))
-        moments.push({ time: await between(), state: node.getState(), version: room.version })
-        if (deck.length === 0) break
-        await steps[deck.splice(random.below(deck.length), 1)[0]]()
-      }
+    it(
+      `has the state that the nodes had at any moment (seed ${seed}, ${seed % 2 ? 'SQLite' : 'two relays with PostgreSQL'})`,
+      { skip: seed % 2 === 0 && needs('postgres', 'openssl', 'redis') },
+      async (t) => {
+        const [random, room, cwd] = [new Random(seed), world(t), folderWith()]
+        const storage = seed % 2 ? [] : ['--database', (await (await postgres(t)).database()).url]
+        const args = [...HISTORY, ...storage, ...(seed % 2 ? [] : ['--bus', (await redis(t)).url])]
+        const servers = [await start(t, args, { cwd })]
+        if (storage.length > 0) servers.push(await start(t, args, { cwd }))
+        let node = room.enter(servers[0])
+        /** Times, with the state then and its app version. */
+        const moments = []
+        const reenter = async (meanwhile) => {
+          await node.close()
+          await meanwhile?.()
+          await (node = room.enter(random.pick(servers))).ready
+        }
+        const steps = {
+          leave: () => reenter(),
+          read: async () => (await openHistory(node)).close(),
+          kill: () =>
+            reenter(async () => {
+              await servers[0].stop()
+              servers[0] = await start(t, args, { cwd })
+            }),
+          upgrade: () => reenter(() => room.version++),
+          async restore() {
+            const [{ time, state }, file] = [
+              random.pick(moments.filter(({ version }) => version === room.version)),
+              `${room.id}.room`,
+            ]
+            await servers[0].command(
+              'room',
+              'export',
+              ...storage,
+              '--at',
+              time.toISOString(),
+              'doc-1',
+              file,
+            )
+            await reenter(() => servers[0].command('room', 'import', ...storage, '--replace', file))
+            assert.deepEqual(node.getState(), state)
+          },
+        }
+        const deck = [...Object.keys(steps), 'restore', 'leave', 'read']
+        while (true) {
+          await room.add(node, 1 + random.below(250))
+          moments.push({ time: await between(), state: node.getState(), version: room.version })
+          if (deck.length === 0) break
+          await steps[deck.splice(random.below(deck.length), 1)[0]]()
+        }
 
-      const history = await openHistory(node)
-      const entries = (await all(history)).filter(({ performer }) => performer.name === 'Ann')
-      assert.deepEqual(
-        [entries.map(({ action }) => action.id), (await history.range()).gaps],
-        [upTo(room.id), []],
-      )
-      const isCurrent = ({ action }) => room.truth.get(action.id).migrated
-      await room.check(
-        history,
-        Array.from({ length: 40 }, () => random.pick(entries.filter(isCurrent))),
-      )
-      for (const { time, state, version } of moments) {
-        await history.goTo(time)
-        assert.equal(history.moment.isMigrated, version < room.version)
-        const saved = [reduce(), ...room.truth.values()].find(
-          ({ hash }) => hash === history.getState().hash,
+        const history = await openHistory(node)
+        const entries = (await all(history)).filter(({ performer }) => performer.name === 'Ann')
+        assert.deepEqual(
+          [entries.map(({ action }) => action.id), (await history.range()).gaps],
+          [upTo(room.id), []],
         )
-        assert.deepEqual(history.getState(), version < room.version ? migrate(saved) : state)
-      }
-    })
+        const isCurrent = ({ action }) => room.truth.get(action.id).migrated
+        await room.check(
+          history,
+          Array.from({ length: 40 }, () => random.pick(entries.filter(isCurrent))),
+        )
+        for (const { time, state, version } of moments) {
+          await history.goTo(time)
+          assert.equal(history.moment.isMigrated, version < room.version)
+          const saved = [reduce(), ...room.truth.values()].find(
+            ({ hash }) => hash === history.getState().hash,
+          )
+          assert.deepEqual(history.getState(), version < room.version ? migrate(saved) : state)
+        }
+      },
+    )
   }
 
   it('is read-only, and needs its claim and a relay that keeps it', async (t) => {

@@ -4,7 +4,7 @@ import { it } from 'node:test'
 import WebSocket from 'ws'
 import { needs } from '../needs.mjs'
 import { methods, until } from '../node/support.mjs'
-import { needsPostgres, postgres, redis } from './servers.mjs'
+import { postgres, redis } from './servers.mjs'
 import { eventually, join, numbers, relay, run, visit } from './support.mjs'
 
 const order = (server, key, timeout = 60_000) =>
@@ -149,7 +149,7 @@ it('reads what released relays have stored', { skip: needs('sqlite3') }, async (
 
 it(
   'performs once when two relays get the same requests at the same time',
-  { skip: needsPostgres('redis') },
+  { skip: needs('postgres', 'openssl', 'redis') },
   async (t) => {
     const args = [
       '--database',

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { needs } from '../needs.mjs'
 import { until } from '../node/support.mjs'
 import { release } from '../releases.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
-import { needsPostgres, postgres, redis } from './servers.mjs'
+import { postgres, redis } from './servers.mjs'
 import { app, idle, serve, serveInChild, serveRooms, timers, user } from './service.mjs'
 import { eventually, join, relay, secret, visit } from './support.mjs'
 
@@ -38,7 +39,7 @@ const twoRelays = async (t) => {
 describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
   it(
     'stops its guests at every relay, and is refused until it is created again',
-    { skip: needsPostgres('redis') },
+    { skip: needs('postgres', 'openssl', 'redis') },
     async (t) => {
       const [servers, calls] = [await twoRelays(t), []]
       const service = await serve(t, servers[0], {
@@ -104,7 +105,7 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
 
   it(
     'answers a request for its state that was waiting for a judge while it was replaced',
-    { skip: needsPostgres('redis') },
+    { skip: needs('postgres', 'openssl', 'redis') },
     async (t) => {
       const servers = await twoRelays(t)
       const service = await serve(t, servers[0])

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { needs } from '../needs.mjs'
 import { RELEASES } from '../releases.mjs'
-import { needsPostgres, pgDump, postgres, psql } from './servers.mjs'
+import { pgDump, postgres, psql } from './servers.mjs'
 import { eventually, join, numbers, relay, visit } from './support.mjs'
 
 const on = (t, url, args = [], options) =>
@@ -11,7 +11,7 @@ const on = (t, url, args = [], options) =>
 const connections = (name) =>
   `FROM pg_stat_activity JOIN pg_stat_ssl USING (pid) WHERE application_name = '${name}' AND datname = current_database()`
 
-it('a relay on PostgreSQL', { skip: needsPostgres() }, async (t) => {
+it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) => {
   const server = await postgres(t)
   const test = (name, body) => t.test(name, async (t) => body(t, await server.database()))
 

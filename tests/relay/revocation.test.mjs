@@ -8,7 +8,7 @@ import { needs } from '../needs.mjs'
 import { packageDir, snippets, until } from '../node/support.mjs'
 import { RELEASES } from '../releases.mjs'
 import { call, enter, judge, judgeToken, revoke, secured, sign } from './backend.mjs'
-import { needsPostgres, pgDump, postgres, redis } from './servers.mjs'
+import { pgDump, postgres, redis } from './servers.mjs'
 import { eventually, join, numbers, run, secret } from './support.mjs'
 
 const { signToken } = createRequire(`${packageDir}/package.json`)('conflux-wasm/server')
@@ -246,7 +246,7 @@ it('a revocation in SQLite survives a crash, a backup and the deletion of its ro
   }
 })
 
-it('a revocation in PostgreSQL', { skip: needsPostgres('redis') }, async (t) => {
+it('a revocation in PostgreSQL', { skip: needs('postgres', 'openssl', 'redis') }, async (t) => {
   const [db, bus] = await Promise.all([postgres(t).then((server) => server.database()), redis(t)])
   const start = (t, binary) => secured(t, ['--database', db.url, '--bus', bus.url], { binary })
   await judge(t, await start(t), 'doc-1')
@@ -299,7 +299,7 @@ it('a revocation in PostgreSQL', { skip: needsPostgres('redis') }, async (t) => 
 for (const { name, skip, relay } of RELEASES) {
   it(
     `a revocation does not disturb a relay of ${name} that has created the tables and owns the room`,
-    { skip: skip || needsPostgres('redis') },
+    { skip: skip || needs('postgres', 'openssl', 'redis') },
     async (t) => {
       const [db, bus] = await Promise.all([
         postgres(t).then((server) => server.database()),

@@ -2,7 +2,6 @@
 import { chmodSync, copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { needs } from '../needs.mjs'
 import { postgresBin } from '../node/postgres.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, folderWith, run, start } from './support.mjs'
@@ -10,9 +9,6 @@ import { eventually, folderWith, run, start } from './support.mjs'
 const isRoot = process.getuid?.() === 0
 // Debian installs nginx and PgBouncer there.
 if (process.platform === 'linux') process.env.PATH += ':/usr/sbin'
-
-/** The `skip` option of a test that calls `postgres`, and perhaps runs more programs. */
-export const needsPostgres = (...more) => needs('postgres', 'openssl', ...more)
 
 /** PostgreSQL and PgBouncer refuse to run as root. */
 const unprivileged = (command, args) =>
@@ -52,7 +48,7 @@ export const psql = (url, ...statements) =>
 
 export const pgDump = (...args) => run(path.join(postgresBin(), 'pg_dump'), args)
 
-/** Starts PostgreSQL, with TLS on offer. */
+/** Starts PostgreSQL, with TLS on offer. Needs `postgres` and `openssl`. */
 export const postgres = async (t) => {
   const [cwd, port, tls] = [
     mkdtempSync(path.join(os.tmpdir(), 'conflux-postgres-')),

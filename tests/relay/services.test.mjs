@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
-import { needsUnix } from '../needs.mjs'
+import { needs, needsUnix } from '../needs.mjs'
 import { until } from '../node/support.mjs'
 import { call, judge, secured, sign } from './backend.mjs'
-import { needsPostgres, postgres, redis } from './servers.mjs'
+import { postgres, redis } from './servers.mjs'
 import { app, idle, serve, serveInChild, serveRooms, user } from './service.mjs'
 import { eventually, join, numbers, relay, secret as key } from './support.mjs'
 
@@ -95,7 +95,7 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
 
   it(
     'shares rooms between services and relays, and takes over from a killed one',
-    { skip: needsPostgres('redis') },
+    { skip: needs('postgres', 'openssl', 'redis') },
     async (t) => {
       const args = [
         '--database',

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { needs } from '../needs.mjs'
 import { freePort } from '../node/support.mjs'
-import { certificate, needsPostgres, nginx, postgres, redis, redisCluster } from './servers.mjs'
+import { certificate, nginx, postgres, redis, redisCluster } from './servers.mjs'
 import { eventually, join, relay, visit } from './support.mjs'
 
 const BUS_UP = 'dependency_up{dependency="bus"}'
 
-it('relays that share a database', { skip: needsPostgres() }, async (t) => {
+it('relays that share a database', { skip: needs('postgres', 'openssl') }, async (t) => {
   const server = await postgres(t)
   const test = (name, options, body) =>
     t.test(name, options, async (t) => {
