@@ -1,8 +1,9 @@
 //! Adopting the nodes of dead hosts, losing nodes to other hosts, and deleting nodes that were
 //! removed from the cluster.
 
+use super::backoff::FIRST_PAUSE;
 use super::types::{Body, Effect, Record, StopReason, View};
-use super::{Elastic, FIRST_PAUSE, LockState, Phase};
+use super::{Elastic, LockState, Phase};
 use crate::mistakes::{Mistake, made};
 use crate::raft::{NodeId, Position, Raft, Saved};
 

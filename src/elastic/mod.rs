@@ -65,6 +65,7 @@
 //! Files, lower ones first:
 //!
 //! - `types`: messages between hosts, inputs and effects of a host
+//! - `backoff`: the pause after a storage failure
 //! - this file: the state of one host, and the dispatch of inputs
 //! - `registry`: founding, locks, and a host's own node
 //! - `adoption`: taking over, losing and deleting nodes
@@ -72,6 +73,7 @@
 //! - `controller`: the membership controller, and what to do about silent hosts
 
 mod adoption;
+mod backoff;
 mod controller;
 mod hosts;
 mod registry;
@@ -80,6 +82,7 @@ mod types;
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
+use self::backoff::Backoff;
 pub use self::types::{Body, Effect, Input, Message, Record, Registry, StopReason, View};
 use crate::raft::{Change, Index, NodeId, Raft, Time};
 use crate::sorted::{SortedMap, SortedSet};
@@ -96,10 +99,6 @@ pub(super) const QUERY_AFTER: Time = 2_500;
 pub(super) const STEAL_AFTER: Time = 5_000;
 /// A host that is called this much later than its deadline takes itself to have been frozen, in ms.
 pub(super) const FROZEN_AFTER: Time = 1_500;
-/// How long a host waits after storage has failed before it starts again, in ms: at first, and at
-/// most. The pause doubles each time.
-const FIRST_PAUSE: Time = 500;
-const LONGEST_PAUSE: Time = 60_000;
 /// The last 16 bits of a host's number say that its states are what JSON gives back, without
 /// properties that are `undefined`. Earlier releases have random bits there.
 const SAYS_AS_JSON: u64 = 0x4a53;
@@ -192,9 +191,10 @@ pub struct Elastic {
     next_start: Option<Time>,
     /// When this host queues again for the nodes that rest.
     next_try: Option<Time>,
-    /// When it started last for that reason, and how long it waits after the next failure.
-    restarted: Time,
-    pause: Time,
+    /// The pauses before `next_start`. The first failure of a series is reported.
+    start_backoff: Backoff,
+    /// The pauses before `next_try`. These failures are not reported, because the host keeps working.
+    try_backoff: Backoff,
     /// The user can see this tab.
     pub(super) visible: bool,
     /// Every node that this host runs or whose lock it wants.
@@ -239,8 +239,8 @@ impl Elastic {
             home: 0,
             next_start: None,
             next_try: None,
-            restarted: 0,
-            pause: FIRST_PAUSE,
+            start_backoff: Backoff::default(),
+            try_backoff: Backoff::default(),
             visible,
             version: 1,
             locks: SortedMap::new(),

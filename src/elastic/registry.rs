@@ -3,8 +3,9 @@
 
 use rand::{Rng, RngExt};
 
+use super::backoff::FIRST_PAUSE;
 use super::types::{Effect, Registry, StopReason, View};
-use super::{Elastic, FIRST_PAUSE, LONGEST_PAUSE, LockState, Phase, draw_number};
+use super::{Elastic, LockState, Phase, draw_number};
 use crate::mistakes::{Mistake, made};
 use crate::raft::{Entry, HardState, Member, Members, NodeId, Payload, Position, Saved, Time};
 
@@ -26,24 +27,19 @@ impl Elastic {
         if self.phase == Phase::Idle {
             return;
         }
-        // Who has worked for as long as the longest pause has recovered.
-        if self.now > self.restarted + LONGEST_PAUSE {
-            self.pause = FIRST_PAUSE;
-        }
-        let is_first = self.pause == FIRST_PAUSE;
-        self.restarted = self.now + self.pause;
-        self.pause = (self.pause * 2).min(LONGEST_PAUSE);
         if self.own == Some(node) || self.new_node == Some(node) || !self.locks.contains_key(&node)
         {
             self.release_all();
-            self.next_start = Some(self.restarted);
-            if is_first {
+            let pause = self.start_backoff.fail(self.now);
+            self.next_start = Some(self.now + pause);
+            if pause == FIRST_PAUSE {
                 self.out.push(Effect::Troubled(why));
             }
             return;
         }
         // The storage of a node that this host has adopted, or would adopt: the others go on.
-        self.let_rest(node, self.restarted);
+        let pause = self.try_backoff.fail(self.now);
+        self.let_rest(node, self.now + pause);
     }
 
     /// Lets go of a node, and queues for it again at this time.

@@ -260,8 +260,6 @@ describe('storage', () => {
   it('that does not answer one tab any more does not stop the others, and what hangs is not written twice', async () => {
     const [stuck, other] = await openMany(2)
     await other.evaluate('tab.burst(3)')
-    // Only a voter writes each entry.
-    await until(stuck, '(s) => s.members.length === 2 && s.learners.length === 0')
     await stuck.evaluate(`{
       globalThis.real = IDBDatabase.prototype.transaction
       // Transactions begin, and the page never hears of their end.

@@ -445,6 +445,32 @@ fn a_host_whose_adopted_node_has_no_working_storage_lets_go_of_that_node_alone()
 }
 
 #[test]
+fn a_host_reports_its_own_storage_failure_after_that_of_an_adopted_node() {
+    let mut rig = Rig::settled(&[2, 5]);
+    rig.give(trouble(5));
+    let effects = shown(&rig.give(trouble(2)));
+    assert_eq!(effects, ["Stop(2)", "UnlockAll", "Troubled(\"UnknownError\")"]);
+    assert_eq!(rig.elastic.deadline(), Some(500));
+}
+
+#[test]
+fn a_host_that_founds_too_late_reports_storage_that_fails_while_it_deletes_its_first_node() {
+    let mut rig = Rig::new(1);
+    rig.give(Input::Start);
+    let asked = rig.give(Input::Registry(None));
+    let [Effect::TryLock(first)] = asked[..] else { panic!("{asked:?}") };
+    rig.granted(first);
+    rig.give(Input::Created(first));
+    rig.give(Input::Registry(Some(Registry { incarnation: 9, nodes: vec![4] })));
+    let asked = rig.give(Input::Lock { node: 4, granted: false });
+    let [_, Effect::TryLock(second)] = asked[..] else { panic!("{asked:?}") };
+    rig.granted(second);
+    rig.give(trouble(first));
+    let effects = rig.give(trouble(second));
+    assert!(matches!(effects.last(), Some(Effect::Troubled(_))), "{effects:?}");
+}
+
+#[test]
 fn a_host_waits_longer_and_longer_for_storage_that_fails_and_others_have_its_nodes_meanwhile() {
     let mut rig = Rig::settled(&[2]);
     let fail = |rig: &mut Rig| {
