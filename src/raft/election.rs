@@ -18,6 +18,13 @@ use crate::sorted::SortedSet;
 const QUICK_ELECTIONS: u8 = 3;
 /// How often the timeout doubles after those.
 const MAX_DOUBLINGS: u8 = 3;
+/// A term is stable once it has lasted for this many of the longest election timeout.
+const STABLE_TIMEOUTS: Time = 60;
+
+/// What a timeout grows to after this many elections in a row.
+fn backed_off(timeout: Time, elections: u8) -> Time {
+    timeout << elections.saturating_sub(QUICK_ELECTIONS).min(MAX_DOUBLINGS)
+}
 
 impl Raft {
     /// Draws the next election timeout. Every attempt draws a new one, so that two candidates that
@@ -31,8 +38,29 @@ impl Raft {
             false => self.rng.random_range(min..=max),
             true => self.rng.clone().random_range(min..=max),
         };
-        let doublings = self.votes_cast.saturating_sub(QUICK_ELECTIONS).min(MAX_DOUBLINGS);
-        self.election_deadline = self.now + (timeout << doublings);
+        self.election_deadline = self.now + backed_off(timeout, self.elections);
+    }
+
+    /// How long a leader waits for replies from a majority before it steps down, in ms.
+    ///
+    /// It grows while terms are short. On an overloaded machine, replies are as slow as the votes
+    /// were, so each new leader would otherwise step down before its first commit. Failover is no
+    /// slower for it, because followers do not wait for the old leader to step down.
+    pub(super) fn quorum_timeout(&self) -> Time {
+        backed_off(self.config.election_timeout.1, self.recent_terms)
+    }
+
+    /// Moves to a newer term.
+    fn enter_term(&mut self, term: Term, vote: Option<NodeId>) {
+        let stable_at = self.term_entered + self.config.election_timeout.1 * STABLE_TIMEOUTS;
+        if self.now >= stable_at {
+            self.recent_terms = 0;
+        }
+        self.recent_terms = self.recent_terms.saturating_add(1);
+        self.term_entered = self.now;
+        self.hard = HardState { term, vote };
+        self.unsaved.hard = true;
+        self.set_leader(None);
     }
 
     /// Whether this node leads, or has heard from its leader within the shortest election timeout
@@ -55,9 +83,7 @@ impl Raft {
         if term > self.hard.term {
             (self.round_seen, self.incoming) = (0, None);
             let vote = self.hard.vote.filter(|_| made(Mistake::VoteNotReset));
-            self.hard = HardState { term, vote };
-            self.unsaved.hard = true;
-            self.set_leader(None);
+            self.enter_term(term, vote);
         } else if was_follower {
             return;
         }
@@ -80,7 +106,7 @@ impl Raft {
     pub(super) fn set_leader(&mut self, leader: Option<NodeId>) {
         (self.leader, self.quiesced) = (leader, false);
         if leader.is_some() {
-            self.votes_cast = 0;
+            self.elections = 0;
         }
         self.out.events.retain(|event| !matches!(event, Event::Leader { .. }));
         self.out.events.push(Event::Leader { term: self.hard.term, leader });
@@ -128,6 +154,9 @@ impl Raft {
         if !self.can_campaign() {
             self.become_follower(self.hard.term);
             if self.must_wake_others() {
+                // Learners back off too. They can far outnumber the voters, and at a fixed rate
+                // their PreVotes would queue up ahead of the votes on an overloaded machine.
+                self.elections = self.elections.saturating_add(1);
                 self.send_pre_votes();
             }
             return;
@@ -161,11 +190,9 @@ impl Raft {
     /// Becomes a candidate in a new term (paper §5.2). `transfer`: because the leader asked it to.
     fn become_candidate(&mut self, transfer: bool) {
         debug_assert!(!self.role.is_leader(), "a leader does not stand again");
-        self.hard = HardState { term: self.hard.term + 1, vote: Some(self.config.id) };
-        self.votes_cast = self.votes_cast.saturating_add(1);
+        self.enter_term(self.hard.term + 1, Some(self.config.id));
+        self.elections = self.elections.saturating_add(1);
         self.incoming = None;
-        self.unsaved.hard = true;
-        self.set_leader(None);
         self.reset_election_timeout();
         self.role = Role::Candidate(Votes {
             own_vote: Some(self.persist_seq + 1), // The write that `finish` will ask for.
@@ -235,7 +262,7 @@ impl Raft {
             self.become_follower(self.hard.term);
             if self.hard.vote.is_none() {
                 self.hard.vote = Some(from);
-                self.votes_cast = self.votes_cast.saturating_add(1);
+                self.elections = self.elections.saturating_add(1);
                 self.unsaved.hard |= !made(Mistake::VoteNotPersisted);
             }
             self.reset_election_timeout();

@@ -1,8 +1,9 @@
 //! A hash of everything that decides a node's future, by which a model checker tells states apart.
 //!
 //! Absolute times, numbers of writes and the random generator are left out, because two nodes that
-//! differ only in them behave alike. The time since an event is included, up to the longest
-//! election timeout; beyond that it makes no difference.
+//! differ only in them behave alike. The time since an event is included, up to the quorum
+//! timeout; beyond that it makes no difference. Of the recent terms, only their present effect on
+//! that timeout is included: the age of a term would make nearly every state distinct.
 
 use std::hash::{Hash, Hasher};
 
@@ -23,9 +24,9 @@ impl Raft {
         for (write, end) in &self.writes {
             (seq - write, end).hash(hasher);
         }
-        let cap = self.config.election_timeout.1 + 1;
+        let cap = self.quorum_timeout() + 1;
         let age = |at: Time| (self.now - at.min(self.now)).min(cap);
-        (&self.incoming, self.votes_cast).hash(hasher);
+        (&self.incoming, self.elections, cap).hash(hasher);
         (self.quiesced, self.heard.map(age), self.election_deadline.saturating_sub(self.now))
             .hash(hasher);
         std::mem::discriminant(&self.role).hash(hasher);

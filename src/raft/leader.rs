@@ -253,7 +253,7 @@ impl Raft {
         }
     }
 
-    /// CheckQuorum: steps down when no majority has replied within the longest election timeout
+    /// CheckQuorum: steps down when no majority has replied within [`Self::quorum_timeout`]
     /// (dissertation §6.2).
     pub(super) fn check_quorum(&mut self) {
         if self.role.is_leader() && self.now >= self.quorum_expiry {
@@ -266,7 +266,7 @@ impl Raft {
     /// not lead.
     pub(super) fn quorum_expires(&self) -> Time {
         let heard = self.reached_by_majority(Time::MAX, Progress::active_at).unwrap_or(Time::MAX);
-        heard.saturating_add(self.config.election_timeout.1 + 1)
+        heard.saturating_add(self.quorum_timeout() + 1)
     }
 
     /// The largest number that a majority of the voters has reached, where `own` is this node's

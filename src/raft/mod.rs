@@ -178,8 +178,13 @@ pub struct Raft {
     quiesced: bool,
     /// When this node becomes a candidate unless it leads, in ms.
     election_deadline: Time,
-    /// In how many elections this node has voted since it last knew a leader.
-    votes_cast: u8,
+    /// How many elections this node has voted in, or asked for as a learner, since it last knew a
+    /// leader.
+    elections: u8,
+    /// How many terms this node has entered since the last stable one.
+    recent_terms: u8,
+    /// When this node entered its current term or started, in ms.
+    term_entered: Time,
 
     /// The number of the last write that was asked for.
     persist_seq: PersistSeq,
@@ -238,7 +243,9 @@ impl Raft {
             heard: None,
             quiesced: false,
             election_deadline: 0,
-            votes_cast: 0,
+            elections: 0,
+            recent_terms: 0,
+            term_entered: now,
             persist_seq: 0,
             writes: VecDeque::new(),
             durable: log.last().index,

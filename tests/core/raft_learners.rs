@@ -152,3 +152,20 @@ fn a_learner_that_has_forgotten_everything_is_sent_everything() {
     let [Body::Append { prev, entries, .. }] = sent.as_slice() else { panic!("{sent:?}") };
     assert_eq!((*prev, entries.len()), (Position::default(), 1));
 }
+
+#[test]
+fn a_learner_without_a_leader_backs_off_until_it_hears_one() {
+    let config =
+        Config { quiesce_interval: Some(10_000), election_timeout: (400, 400), ..config() };
+    let mut raft = Raft::new(config, Saved::default(), 0, 4);
+    let _ = append(&mut raft, 0, 1, vec![entry(1, Payload::Members(members(3)))]);
+    for _ in 0..2 {
+        let pauses = [(); 8].map(|()| {
+            let now = raft.deadline();
+            assert_eq!(raft.handle(now, Input::Tick).messages.len(), 3, "a PreVote for each voter");
+            raft.deadline() - now
+        });
+        assert_eq!(pauses, [400, 400, 400, 400, 800, 1_600, 3_200, 3_200]);
+        let _ = append(&mut raft, 1, 1, Vec::new());
+    }
+}
