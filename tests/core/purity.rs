@@ -413,6 +413,8 @@ fn no_two_scripts_of_the_package_import_each_other() {
             paths.extend(entries.map(|entry| entry.expect("an entry").path()));
         } else if path.to_string_lossy().ends_with("js") {
             let text = fs::read_to_string(&path).expect("a script");
+            // JSDoc's `@import` only names a type, and loads nothing.
+            let text: String = text.lines().filter(|line| !line.contains("@import")).collect();
             let imports = text.split("from '.").skip(1).filter_map(|rest| rest.split('\'').next());
             let scripts = imports.filter(|path| !path.contains("/types/")).map(Path::new);
             edges.insert(name(&path), scripts.map(name).collect::<BTreeSet<_>>());
