@@ -208,14 +208,14 @@ export const acknowledged = (page) => page.evaluate('tab.acknowledged')
 
 /** Waits for a leader; returns its tab. */
 export const leader = async (pages) => {
-  const handles = pages.map(async (page) => {
-    await page.waitForFunction("tab.status().role === 'leader'", null, { timeout: 30_000, polling: 50 })
-    return page
-  })
-  const first = await Promise.any(handles)
-  // The other waits fail when their pages close.
-  handles.forEach((handle) => handle.catch(() => {}))
-  return first
+  // Not a poll in each page, which would keep running in the followers and slow them down.
+  const deadline = Date.now() + 30_000
+  for (;;) {
+    const roles = await Promise.all(pages.map((page) => page.evaluate('tab.status().role')))
+    if (roles.includes('leader')) return pages[roles.indexOf('leader')]
+    assert.ok(Date.now() < deadline, `no leader after 30 s: ${roles}`)
+    await sleep(50)
+  }
 }
 
 /** Checks that all tabs have the same state, with every acknowledged value in it and no value twice. Returns it. */
