@@ -88,13 +88,7 @@ fn bindings(build: Build, kinds: &[&str]) -> Result<PathBuf> {
     let folder = tools::target().join("bindings").join(format!("{build:?}"));
     for kind in kinds {
         step(&format!("building the core for WebAssembly ({kind})"));
-        let (mut compile, profile) = match build {
-            Build::Quick => (cargo(["rustc", "--config", FAST[0], "--config", FAST[1]]), "page"),
-            Build::Tested => (cargo(["rustc"]), "page"),
-            Build::Small if *kind == "nodejs" => (cargo(["rustc"]), "release"),
-            Build::Small => (small()?, "wasm"),
-        };
-        compile.args(["--features", if profile == "wasm" { "js" } else { "memory-room" }]);
+        let (compile, profile) = core(build, kind)?;
         let module = compile_module(compile, "conflux-wasm", profile)?;
         let name = if *kind == "nodejs" { "conflux_node" } else { "conflux" };
         let kind_folder = folder.join(kind);
@@ -117,17 +111,34 @@ fn bindings(build: Build, kinds: &[&str]) -> Result<PathBuf> {
     Ok(folder)
 }
 
+/// The `cargo rustc` for one kind of bindings of the core, and its profile.
+pub(crate) fn core(build: Build, kind: &str) -> Result<(Command, &'static str)> {
+    let (mut compile, profile) = match build {
+        Build::Quick => (cargo(["rustc", "--config", FAST[0], "--config", FAST[1]]), "page"),
+        Build::Tested => (cargo(["rustc"]), "page"),
+        Build::Small if kind == "nodejs" => (cargo(["rustc"]), "release"),
+        Build::Small => (small()?, "wasm"),
+    };
+    compile.args(["--features", if profile == "wasm" { "js" } else { "memory-room" }]);
+    Ok((compile, profile))
+}
+
 /// Compiles a crate for WebAssembly with this `cargo rustc`, and meanwhile the program that writes its
 /// bindings. Returns the module.
-pub(crate) fn compile_module(mut compile: Command, name: &str, profile: &str) -> Result<PathBuf> {
+pub(crate) fn compile_module(compile: Command, name: &str, profile: &str) -> Result<PathBuf> {
     let bindgen = Process::start(tools::build_program("conflux-bindgen"))?;
-    tools::ensure_target(tools::WASM)?;
-    compile.args(["--package", name, "--lib", "--crate-type", "cdylib"]);
-    compile.args(["--target", tools::WASM, "--profile", profile]);
-    run(compile)?;
+    compile_wasm(compile, name, profile)?;
     bindgen.finish()?;
     let file = if name == "conflux-wasm" { "conflux".into() } else { name.replace('-', "_") };
     Ok(tools::target().join(tools::WASM).join(profile).join(file).with_extension("wasm"))
+}
+
+/// Only compiles it.
+pub(crate) fn compile_wasm(mut compile: Command, name: &str, profile: &str) -> Result<()> {
+    tools::ensure_target(tools::WASM)?;
+    compile.args(["--package", name, "--lib", "--crate-type", "cdylib"]);
+    compile.args(["--target", tools::WASM, "--profile", profile]);
+    run(compile)
 }
 
 /// Writes the scripts that load a module, with the module beside them.

@@ -4,6 +4,7 @@ use std::process::Command;
 
 use anyhow::Result;
 
+use crate::build::{self, Build};
 use crate::process::Process;
 use crate::tools::{self, cargo, command, native, node_tool, run, step};
 use crate::website;
@@ -21,10 +22,10 @@ fn with_clippy(mut command: Command) -> Command {
     command
 }
 
-/// Checks the formatting, and runs Clippy on the native code, and ESLint and tsc on the JavaScript.
+/// Checks the formatting, and runs Clippy on the Rust, and ESLint and tsc on the JavaScript.
 pub(crate) fn lint() -> Result<()> {
     tools::check_node()?;
-    step("formatters and linters, while Clippy builds the native code");
+    step("formatters and linters, while Clippy compiles");
     run(cargo(["fmt", "--all", "--check"]))?;
     let clippy =
         Process::start(with_clippy(native(&["build", "--tests", "--bins", "--bench", "*"])))?;
@@ -33,6 +34,10 @@ pub(crate) fn lint() -> Result<()> {
     run(command("node", ["xtask/format.mjs", "--check"]))?;
     run(node_tool("eslint/bin/eslint.js", ["--max-warnings=0", "."]))?;
     run(command("node", ["xtask/check-types.mjs"]))?;
+    let (core, profile) = build::core(Build::Tested, "web")?;
+    build::compile_wasm(with_clippy(core), "conflux-wasm", profile)?;
+    let lab = ["check", "--package", "conflux-lab", "--target", tools::WASM, "--profile", profile];
+    run(with_clippy(cargo(lab)))?;
     clippy.finish()?;
     step("the linters have passed");
     Ok(())

@@ -38,7 +38,15 @@ pub(crate) fn command<I: AsRef<OsStr>>(
 
 /// Makes a command that runs the same Cargo that runs this program.
 pub(crate) fn cargo<I: AsRef<OsStr>>(args: impl IntoIterator<Item = I>) -> Command {
-    command(env::var("CARGO").unwrap_or_else(|_| "cargo".into()), args)
+    let mut cargo = command(env::var("CARGO").unwrap_or_else(|_| "cargo".into()), args);
+    // `cargo run` has set these for the xtask. `ring` watches them, and would be rebuilt with the
+    // relay whenever you switch between `cargo xtask` and plain Cargo.
+    for name in env::vars_os().filter_map(|(name, _)| name.into_string().ok()) {
+        if name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_") {
+            cargo.env_remove(name);
+        }
+    }
+    cargo
 }
 
 /// Makes such a command for all that runs natively; the lab is a page. Always for the same packages: which

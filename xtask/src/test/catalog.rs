@@ -50,6 +50,10 @@ impl Test {
         }
     }
 
+    pub(super) fn uses_browser(&self) -> bool {
+        self.engine.is_some() || self.uses("chromium")
+    }
+
     /// Whether some test in this file needs a program.
     pub(super) fn uses(&self, program: &str) -> bool {
         let mut calls = self.source.split("needs(").skip(1).flat_map(|it| it.split(')').next());

@@ -24,14 +24,18 @@ pub(super) fn run(
     is_verbose: bool,
     report: &mut Report,
 ) -> Result<()> {
-    // One more than there are cores, because many tests wait for timers.
-    let slots = thread::available_parallelism()?.get() + 1;
+    // Most files spend much of their time waiting for timers, but a browser keeps a core busy.
+    let cores = thread::available_parallelism()?.get();
+    let slots = 2 * cores;
     step(&format!("{}: {} to run, up to {slots} at once", stage.name, stage.tests.len()));
-    let (mut waiting, mut running) = (stage.tests.iter(), Vec::new());
+    let mut waiting: Vec<_> = stage.tests.iter().collect();
+    let mut running: Vec<Job> = Vec::new();
     loop {
-        while running.len() < slots
-            && let Some(test) = waiting.next()
-        {
+        while running.len() < slots {
+            let wants_browser = running.iter().filter(|job| job.uses_browser).count() < cores;
+            let next = waiting.iter().position(|test| wants_browser && test.uses_browser());
+            let next = next.or_else(|| waiting.iter().position(|test| !test.uses_browser()));
+            let Some(test) = next.map(|index| waiting.remove(index)) else { break };
             match setup.lacks(test).as_slice() {
                 [] => running.push(Job::start(stage, test, setup)?),
                 programs => report.skip_file(&test.path, programs),
@@ -53,6 +57,7 @@ pub(super) fn run(
 struct Job {
     stage: &'static str,
     path: String,
+    uses_browser: bool,
     process: Process,
     started: Instant,
     log: File,
@@ -70,6 +75,7 @@ impl Job {
         Ok(Self {
             stage: stage.name,
             path: test.path.clone(),
+            uses_browser: test.uses_browser(),
             process: Process::start(command)?,
             started: Instant::now(),
             log: File::open(path)?,

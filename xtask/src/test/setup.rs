@@ -73,9 +73,8 @@ impl Setup {
             run(size)?;
         }
         if scripts.iter().any(|test| test.uses_demo()) {
-            step("building the lab");
-            run(tools::build_program("conflux-lab"))?;
-            site::build(&demo_folder(), &package, Some(&lab::build()?))?;
+            let lab = has(&["browser/lab."]).then(build_lab).transpose()?;
+            site::build(&demo_folder(), &package, lab.as_deref())?;
         }
         if has(&["tests/site/"]) && !self.has_website {
             website::build(&package, &lab::build()?)?;
@@ -109,7 +108,7 @@ impl Setup {
     fn native(&self, test: &Test) -> Command {
         let Executable { program, folder } = &self.executables[&tools::root().join(&test.path)];
         let mut command = Command::new(program);
-        command.current_dir(folder);
+        command.current_dir(folder).arg("--quiet");
         if test.uses("postgres") && self.missing.contains(&"postgres") {
             command.args(["--skip", "postgres"]);
         }
@@ -144,6 +143,13 @@ fn native_tests() -> Result<BTreeMap<PathBuf, Executable>> {
         }
     }
     Ok(executables)
+}
+
+/// Builds the lab's page, and the native program that it is compared with. Returns the page's folder.
+fn build_lab() -> Result<PathBuf> {
+    step("building the lab");
+    run(tools::build_program("conflux-lab"))?;
+    lab::build()
 }
 
 /// Not the folder of `cargo xtask demo`, which may be running.

@@ -13,18 +13,29 @@ use crate::releases;
 const RELEASES: &[&str] = &["released/api.", "browser/mixed-releases.", "node/room-releases."];
 pub(super) const BUNDLERS: &[&str] =
     &["tests/packaging/", "engines/angular.", "engines/sveltekit."];
-const SITE: &[&str] = &["tests/site/", "tests/demo/"];
-const OPERATORS: &[&str] = &["tests/operations/"];
-const INJECTED_BUGS: &[&str] =
-    &["sim/tests/mistakes.", "/package-sim.test.", "package-sim/saving."];
+const SITE: &[&str] = &["tests/site/", "tests/demo/", "browser/lab."];
+const OPERATORS: &[&str] = &["tests/operations/", "relay/tests/several."];
+const SEARCHES: &[&str] = &[
+    "sim/tests/model.",
+    "sim/tests/mistakes.",
+    "node/text-random.",
+    "/package-sim.test.",
+    "package-sim/saving.",
+];
+/// Slow files about features that other files in the gate cover.
+const SLOW: &[&str] =
+    &["browser/last-click.", "browser/recipe-faults.", "browser/recipes.", "browser/readme-room."];
 const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
+const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 5] = [
+const SEEDS: [(&str, &str); 7] = [
     ("tests/core/", "1000"),
     ("sim/tests/sim/", "2000"),
     ("package-sim/seeds.", "300"),
-    ("-random.", "50"),
+    ("sync-random.", "50"),
+    ("enhancer-random.", "50"),
+    ("text-random.", "10"),
     ("node/yjs.", "50"),
 ];
 const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
@@ -34,7 +45,15 @@ const IN_FIREFOX: &[&str] =
     &["browser/lab.", "browser/restrictions.", "packaging/board.", "site/site."];
 
 /// These start first, so that no long file runs alone at the end.
-const LONGEST: &[&str] = &["released/", "engines/chromium.", "browser/elastic.", "mistakes."];
+const LONGEST: &[&str] = &[
+    "released/",
+    "engines/chromium.",
+    "browser/elastic.",
+    "sim/tests/",
+    "package-sim/",
+    "tests/types/",
+    "tests/relay/",
+];
 
 /// Tests that share one set-up.
 #[derive(Default)]
@@ -68,7 +87,7 @@ impl Stage {
 }
 
 fn is_in_gate(test: &Test) -> bool {
-    !test.matches(&[RELEASES, BUNDLERS, SITE, OPERATORS, INJECTED_BUGS, WINDOWED].concat())
+    !test.matches(&OUTSIDE_GATE.concat())
 }
 
 /// What every change must pass.
@@ -114,14 +133,16 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
     let beside = |releases| Stage { releases, ..Stage::new(name, all, Test::uses_releases) };
     let browser = |lists| files(lists).in_engine(name).with("", "CONFLUX_ROUNDS", "20");
     Ok(match name {
-        "optimized" => Stage::new(name, all, |test| is_in_gate(test) && !test.is_native()),
+        "optimized" => Stage::new(name, all, |test| {
+            test.matches(SLOW) || (is_in_gate(test) && !test.is_native())
+        }),
         "previous-release" => beside(&[releases::LAST]),
         "older-releases" => beside(&releases::OLDER),
         "bundlers" => files(&[BUNDLERS]),
         "site" => files(&[SITE]),
         "operators" => files(&[OPERATORS]),
         "seeds" => {
-            let stage = files(&[INJECTED_BUGS, &[".rs"], &SEEDS.map(|(part, _)| part)]);
+            let stage = files(&[SEARCHES, &[".rs"], &SEEDS.map(|(part, _)| part)]);
             SEEDS
                 .iter()
                 .fold(stage, |stage, (part, count)| stage.with(part, "CONFLUX_SEEDS", count))
@@ -151,10 +172,9 @@ mod tests {
     #[test]
     fn every_listed_file_exists() {
         let all = catalog::all().expect("the tests");
-        let once = [RELEASES, BUNDLERS, SITE, OPERATORS, INJECTED_BUGS, WINDOWED];
         let repeated =
             [&SEEDS.map(|(part, _)| part), IN_CHROMIUM, IN_ALL_ENGINES, IN_FIREFOX, LONGEST];
-        for part in once.concat().into_iter().chain(repeated.concat()) {
+        for part in OUTSIDE_GATE.concat().into_iter().chain(repeated.concat()) {
             assert!(all.iter().any(|test| test.matches(&[part])), "no file matches {part}");
         }
     }
