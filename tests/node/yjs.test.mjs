@@ -300,6 +300,7 @@ it('docs: a server judges, seeds and mirrors a document', async (t) => {
     (resolve) => (globalThis.mirrored = (text) => text.endsWith('!') && resolve(text)),
   )
   const { service } = await example(t, 4, (code) => code, backend)
+  await service.ready
   const ann = open(t, {
     channel: {
       name: 'websocket',

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, rm } from 'node:fs/promises'
+import { cp, readFile, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { it } from 'node:test'
-import { release } from '../releases.mjs'
+import { RELEASES } from '../releases.mjs'
 
-const { name, skip, source } = release('d5a1734')
+const { name, skip, source } = RELEASES.at(-1)
 
 /**
  * Its other files test single modules, the package's layout, the relay's operation or the website.
@@ -69,10 +69,18 @@ const resultsOf = (tap) => ({
   passed: Number(/^# pass (\d+)/m.exec(tap)?.[1]),
 })
 
+/** One of its tests expects a seeded room without waiting for the service, and then hangs. */
+const fixRace = async () => {
+  const file = path.join(source, 'tests/node/yjs.test.mjs')
+  const code = await readFile(file, 'utf8')
+  await writeFile(file, code.replace(/, backend\)$/m, '$&; await service.ready'))
+}
+
 it(`passes the API tests of ${name}`, { skip }, async (t) => {
   const files = Object.entries(FILES).flatMap(([folder, names]) =>
     names.map((file) => `tests/${folder}/${file}.test.mjs`),
   )
+  await fixRace()
   // The package must find the same copy of React as the release's tests.
   const copy = path.join(source, 'target/npm/conflux-wasm')
   await rm(copy, { recursive: true, force: true })
