@@ -18,7 +18,8 @@ jobs:
     # As root on Debian, the build installs the browser and the servers that the tests need.
     container:
       image: rust:bookworm
-      options: --init --shm-size=1g
+      # Privileged, for the tests that mount a small disk.
+      options: --init --shm-size=1g --privileged
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -48,5 +49,5 @@ jobs:
       - uses: Swatinem/rust-cache@v2
       - run: cargo xtask test
       - name: Run cargo xtask demo and cargo xtask example
-        run: cargo xtask test tests/demo
+        run: cargo xtask test --strict tests/demo
       - run: cargo xtask build --relay

@@ -34,7 +34,7 @@ const xtask = (t, args, env) => {
 
 const startDemo = async (t) => {
   const port = await freePort()
-  const demo = xtask(t, ['demo', '--no-open', '--port', String(port)])
+  const demo = xtask(t, ['demo', '--no-open', '--port', String(port)], { CONFLUX_RELAY: undefined })
   await demo.says(`the demo is at http://localhost:${port}/`)
   return { ...demo, url: `http://127.0.0.1:${port}/` }
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, readFile, readdir, rm, symlink, writeFile } from 'node:fs/promises'
 import net from 'node:net'
 import os from 'node:os'
@@ -137,7 +138,7 @@ describe('docs/relay*.md', () => {
     }
   })
 
-  it('builds the container from files in which Cargo finds all members of the workspace', async () => {
+  it('builds the container from files in which Cargo finds all members of the workspace', { skip: !existsSync('.git') && 'needs a git clone' }, async () => {
     const [build] = (await readFile('relay/Dockerfile', 'utf8')).split(/^FROM debian/m)
     const sources = [...build.matchAll(/^COPY (.*) \S+$/gm)].flatMap(([, names]) => names.split(' '))
     // .dockerignore has the same patterns as .gitignore.

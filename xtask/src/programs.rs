@@ -192,6 +192,9 @@ pub(crate) fn require(names: &[&str]) -> Result<()> {
 
 /// How to get these programs on this system.
 pub(crate) fn advice(names: &[&str]) -> String {
+    if cfg!(windows) && names.contains(&"chromium") {
+        return "To install a browser: winget install Google.Chrome".into();
+    }
     if cfg!(windows) {
         return "To run these tests, use Linux in WSL: wsl --install Debian".into();
     }
@@ -200,10 +203,16 @@ pub(crate) fn advice(names: &[&str]) -> String {
         return format!("Install these with your package manager: {}", names.join(", "));
     };
     let packages: Vec<_> = names.iter().filter_map(|name| package(name, manager)).collect();
-    if packages.is_empty() {
-        return "These tests run on Debian.".into();
+    let mut others = names.to_vec();
+    others.retain(|name| package(name, manager).is_none());
+    let mut lines = Vec::new();
+    if !others.is_empty() {
+        lines.push(format!("The tests of {} need Debian or Ubuntu.", others.join(", ")));
     }
-    format!("To install what is missing: {install} {}", packages.join(" "))
+    if !packages.is_empty() {
+        lines.push(format!("To install what is missing: {install} {}", packages.join(" ")));
+    }
+    lines.join("\n")
 }
 
 /// The environment variables that tell a test where the programs are.

@@ -14,7 +14,7 @@ mod stages;
 
 use anyhow::{Result, ensure};
 
-use self::report::Report;
+use self::report::{Outcome, Report};
 use self::setup::Setup;
 use self::stages::Stage;
 use crate::build::Build;
@@ -38,7 +38,11 @@ pub(crate) fn test(options: &options::Test) -> Result<()> {
     let missing = report.time("install", |_| install(&stages, options.strict))?;
     let mut setup = Setup::new(if options.full { Build::Small } else { Build::Tested }, missing);
     for stage in &stages {
-        report.time(&format!("{}: build", stage.name), |_| setup.prepare(stage))?;
+        if let Err(error) = report.time(&format!("{}: build", stage.name), |_| setup.prepare(stage))
+        {
+            report.add(Outcome::failed_build(stage.name, &error));
+            continue;
+        }
         report.time(&format!("{}: test", stage.name), |report| {
             pool::run(stage, &setup, is_verbose, report)
         })?;

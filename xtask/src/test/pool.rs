@@ -98,7 +98,9 @@ impl Job {
         if status.is_none() {
             output.push_str(&format!("\nstopped after {} s\n", time.as_secs()));
         }
-        let has_passed = status.is_some_and(|status| status.success());
+        // Some versions of Node.js exit with 0 when the body of a `describe` throws.
+        let has_passed =
+            status.is_some_and(|it| it.success()) && !output.contains("✖ failing tests:");
         Ok(Some(Outcome { stage: self.stage, path: self.path.clone(), time, has_passed, output }))
     }
 }

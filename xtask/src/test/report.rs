@@ -18,6 +18,11 @@ pub(super) struct Outcome {
 }
 
 impl Outcome {
+    pub(super) fn failed_build(stage: &'static str, error: &anyhow::Error) -> Self {
+        let (path, output) = ("the build".into(), format!("{error:#}"));
+        Self { stage, path, time: Duration::ZERO, has_passed: false, output }
+    }
+
     /// The number in a line such as `ℹ pass 12`.
     fn node_count(&self, label: &str) -> Option<usize> {
         let prefix = format!("ℹ {label} ");

@@ -57,6 +57,10 @@ impl Setup {
         if !natives.is_empty() {
             self.executables = native_tests()?;
         }
+        if stage.name == "seeds" {
+            // Doctests compile as they run, so they stay out of the pool.
+            run(native(&["test", "--quiet", "--doc"]))?;
+        }
         if scripts.is_empty() {
             return Ok(());
         }

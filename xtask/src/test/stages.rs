@@ -107,7 +107,9 @@ pub(super) fn matching(all: &[Test], names: &[String]) -> Result<Stage> {
     }
     let mut stage = Stage::new("files", all, |test| test.matches(&names));
     // Building a release takes minutes, which a search for a whole folder should not cause.
-    if stage.tests.iter().all(|test| test.matches(RELEASES)) {
+    let names_a_release_test =
+        |name| all.iter().filter(|test| test.matches(&[name])).all(|test| test.matches(RELEASES));
+    if names.into_iter().any(names_a_release_test) {
         stage.releases = &[releases::LAST];
     }
     Ok(match env::var("CONFLUX_ENGINE").as_deref() {
@@ -177,6 +179,13 @@ mod tests {
         for part in OUTSIDE_GATE.concat().into_iter().chain(repeated.concat()) {
             assert!(all.iter().any(|test| test.matches(&[part])), "no file matches {part}");
         }
+    }
+
+    #[test]
+    fn tests_name_the_releases_that_are_built() {
+        let (older, last) = (releases::OLDER.join("', '"), releases::LAST);
+        let list = include_str!("../../../tests/releases.mjs");
+        assert!(list.contains(&format!("['{older}', '{last}']")));
     }
 
     #[test]
