@@ -73,7 +73,7 @@ const resultsOf = (tap) => ({
 const fixRace = async () => {
   const file = path.join(source, 'tests/node/yjs.test.mjs')
   const code = await readFile(file, 'utf8')
-  await writeFile(file, code.replace(/, backend\)$/m, '$&; await service.ready'))
+  await writeFile(file, code.replace(/=> code, backend\)$/m, '$&; await service.ready'))
 }
 
 it(`passes the API tests of ${name}`, { skip }, async (t) => {
