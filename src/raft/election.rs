@@ -43,9 +43,9 @@ impl Raft {
 
     /// How long a leader waits for replies from a majority before it steps down, in ms.
     ///
-    /// It grows while terms are short. On an overloaded machine, replies are as slow as the votes
-    /// were, so each new leader would otherwise step down before its first commit. Failover is no
-    /// slower for it, because followers do not wait for the old leader to step down.
+    /// It is longer in a term that follows several short ones. On an overloaded machine, replies
+    /// are as slow as the votes were, so each new leader would otherwise step down before its first
+    /// commit. This delays failover only from a leader that can send but not receive.
     pub(super) fn quorum_timeout(&self) -> Time {
         backed_off(self.config.election_timeout.1, self.recent_terms)
     }
