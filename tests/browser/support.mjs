@@ -150,7 +150,9 @@ export const openSite = async () => {
 /** Opens a page. An uncaught error in the page fails the test. */
 export const openPage = async (context, address) => {
   const page = await context.newPage()
-  page.on('pageerror', (error) => assert.fail(`the page threw: ${error.stack || error}`))
+  // Firefox logs this when a navigation closes a WebSocket, and its driver reports it as an exception.
+  const isNotice = ({ message }) => engine === 'firefox' && message.endsWith('was interrupted while the page was loading.')
+  page.on('pageerror', (error) => assert.ok(isNotice(error), `the page threw: ${error.stack || error}`))
   await page.goto(address)
   return page
 }
