@@ -1,9 +1,7 @@
-// `node xtask/flatten.mjs FOLDER`: copies the package's sources into one folder and adjusts their
-// imports. The demo's first page runs the result unbundled, so this script must not need anything
-// from npm.
+// Copies the package's sources into one folder and adjusts their imports.
 import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileURLToPath } from 'node:url'
 
 const sources = fileURLToPath(new URL('../www/package', import.meta.url))
 
@@ -30,5 +28,3 @@ export const flatten = (folder) => {
     )
   }
 }
-
-if (import.meta.url === pathToFileURL(process.argv[1]).href) flatten(process.argv[2])

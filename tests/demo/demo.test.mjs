@@ -32,9 +32,9 @@ const xtask = (t, args, env) => {
   return { says, stop }
 }
 
-const startDemo = async (t) => {
+const startDemo = async (t, env) => {
   const port = await freePort()
-  const demo = xtask(t, ['demo', '--no-open', '--port', String(port)], { CONFLUX_RELAY: undefined })
+  const demo = xtask(t, ['demo', '--no-open', '--port', String(port)], env)
   await demo.says(`the demo is at http://localhost:${port}/`)
   return { ...demo, url: `http://127.0.0.1:${port}/` }
 }
@@ -47,7 +47,7 @@ const openTwoTabs = async (t, url) => {
 }
 
 it('the demo serves two tabs that share a drawing', async (t) => {
-  const { url, says } = await startDemo(t)
+  const { url, says } = await startDemo(t, { CONFLUX_RELAY: undefined })
   await says('the lab is ready')
   const [first, second] = await openTwoTabs(t, url)
   await first.waitForSelector('#empty h1:has-text("Draw something.")')

@@ -4,6 +4,7 @@ use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
 use anyhow::{Context as _, Result};
 
@@ -35,12 +36,13 @@ pub(crate) fn folder() -> PathBuf {
 
 /// Builds and packs the package. Returns its folder.
 pub(crate) fn package(build: Build) -> Result<PathBuf> {
-    package_in(folder(), build)
+    package_as(folder(), build, &["--between-releases"])
 }
 
-/// The same in another folder, whose parent is emptied first.
-pub(crate) fn package_in(package: PathBuf, build: Build) -> Result<PathBuf> {
-    package_as(package, build, &["--between-releases"])
+/// An unoptimized package for the demo and the examples. It leaves the one in [`folder`] alone.
+pub(crate) fn preview() -> Result<PathBuf> {
+    let package = tools::target().join("preview").join("conflux-wasm");
+    package_as(package, Build::Quick, &["--between-releases"])
 }
 
 /// The same under the number of a release.
@@ -49,8 +51,13 @@ pub(crate) fn release() -> Result<PathBuf> {
 }
 
 fn package_as(package: PathBuf, build: Build, options: &[&str]) -> Result<PathBuf> {
-    tools::ensure_node()?;
-    let bindings = bindings(build, &["web", "nodejs"])?;
+    tools::check_node()?;
+    // npm mostly waits for the network, so the core compiles meanwhile.
+    let bindings = thread::scope(|scope| {
+        let npm = scope.spawn(tools::ensure_node);
+        let bindings = bindings(build);
+        npm.join().expect("installing does not panic").and(bindings)
+    })?;
     step("packing");
     files::remove(package.parent().context("it lies in a folder")?)?;
     for folder in ["web", "nodejs"] {
@@ -74,23 +81,15 @@ pub(crate) fn tarball(package: &Path) -> Result<PathBuf> {
     files.find(|file| file.extension().is_some_and(|end| end == "tgz")).context("a tarball")
 }
 
-/// Writes what a page needs of the package into a folder: no bundler, and nothing from npm.
-pub(crate) fn for_pages(folder: &Path) -> Result<()> {
-    files::copy(&bindings(Build::Quick, &["web"])?.join("web"), folder)?;
-    let mut flatten = command("node", ["xtask/flatten.mjs"]);
-    flatten.arg(folder);
-    run(flatten)
-}
-
 /// Builds the core, and the scripts that load it: `web` is for browsers and `nodejs` for Node.js.
 /// Returns the folder in which each has a folder.
-fn bindings(build: Build, kinds: &[&str]) -> Result<PathBuf> {
+fn bindings(build: Build) -> Result<PathBuf> {
     let folder = tools::target().join("bindings").join(format!("{build:?}"));
-    for kind in kinds {
+    for kind in ["web", "nodejs"] {
         step(&format!("building the core for WebAssembly ({kind})"));
         let (compile, profile) = core(build, kind)?;
         let module = compile_module(compile, "conflux-wasm", profile)?;
-        let name = if *kind == "nodejs" { "conflux_node" } else { "conflux" };
+        let name = if kind == "nodejs" { "conflux_node" } else { "conflux" };
         let kind_folder = folder.join(kind);
         let written = tools::modified(&kind_folder.join(format!("{name}_bg.wasm")));
         // The xtask decides how, so it counts as one of the sources.
@@ -99,12 +98,12 @@ fn bindings(build: Build, kinds: &[&str]) -> Result<PathBuf> {
         }
         files::remove(&kind_folder)?;
         bindgen(&module, name, kind, &kind_folder)?;
-        if build == Build::Small && *kind == "web" {
+        if build == Build::Small && kind == "web" {
             let shrunk = shrink(&kind_folder.join("conflux_bg.wasm"));
             // What is half done must not pass for done the next time.
             shrunk.inspect_err(|_| drop(files::remove(&kind_folder)))?;
         }
-        if *kind == "nodejs" {
+        if kind == "nodejs" {
             fs::rename(kind_folder.join("conflux_node.js"), kind_folder.join("conflux.cjs"))?;
         }
     }
@@ -152,6 +151,7 @@ pub(crate) fn bindgen(module: &Path, name: &str, kind: &str, folder: &Path) -> R
 /// computed twice stays: without these passes it has more bytes, of which gzip leaves fewer. The lowest
 /// kilobyte of the memory is the end of the stack, where nothing lies: so sums may become offsets.
 fn shrink(module: &Path) -> Result<()> {
+    tools::ensure_node()?;
     let passes = ["--flatten", "--rereloop", "-Oz", "-Oz", "--strip-target-features"];
     let without = ["inlining-optimizing", "local-cse", "coalesce-locals"]
         .map(|it| format!("--skip-pass={it}"));

@@ -4,7 +4,7 @@
 use std::env::{self, consts::OS};
 use std::io::{BufRead as _, BufReader, stdin};
 use std::net::{IpAddr, Ipv4Addr, UdpSocket};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::thread;
@@ -34,8 +34,7 @@ pub(crate) fn demo(options: &Demo) -> Result<()> {
     tools::check_node()?;
     let host = if options.lan { address()? } else { Ipv4Addr::LOCALHOST.into() };
     let site = site::folder();
-    site::page(&site)?;
-    build::for_pages(&site.join("conflux-wasm"))?;
+    site::build(&site, &build::preview()?, None)?;
     let (events, happens) = mpsc::channel();
     build_the_rest(site.clone(), events.clone());
     thread::spawn(move || {
@@ -76,15 +75,11 @@ enum Event {
 
 /// Builds what the page can do without for a while.
 fn build_the_rest(site: PathBuf, events: Sender<Event>) {
-    let rooms = |site: &Path| {
-        if env::var_os("CONFLUX_RELAY").is_none() {
-            run(tools::build_program("conflux-relay"))?;
-        }
-        tools::ensure_node()?;
-        site::qr(site)
-    };
     thread::spawn(move || {
-        let rooms = rooms(&site);
+        let rooms = match env::var_os("CONFLUX_RELAY") {
+            Some(_) => Ok(()),
+            None => run(tools::build_program("conflux-relay")),
+        };
         // Nobody listens any more if the demo has ended.
         let _ = events.send(Event::Rooms(rooms));
         let lab = lab::build().and_then(|lab| files::copy(&lab, &site.join("lab")));

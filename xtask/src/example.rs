@@ -4,9 +4,8 @@ use std::fs;
 
 use anyhow::{Result, bail};
 
-use crate::build::{self, Build};
-use crate::files;
 use crate::tools::{self, run, step};
+use crate::{build, files};
 
 /// Builds the package, installs it in a copy of an example, and runs the copy until interrupted.
 pub(crate) fn example(name: &str) -> Result<()> {
@@ -21,11 +20,7 @@ pub(crate) fn example(name: &str) -> Result<()> {
         names.sort();
         bail!("there is no example `{name}`: there are {}", names.join(", "));
     }
-    // Not in target/npm, whose optimized package may be in use.
-    let package = build::package_in(
-        tools::target().join("example-package").join("conflux-wasm"),
-        Build::Quick,
-    )?;
+    let package = build::preview()?;
     step("building the relay");
     run(tools::build_program("conflux-relay"))?;
     let folder = tools::target().join("examples").join(name);

@@ -15,7 +15,8 @@ pub(crate) fn folder() -> PathBuf {
 
 /// Makes the whole site in this folder, with this package and, if it is given, this lab.
 pub(crate) fn build(site: &Path, package: &Path, lab: Option<&Path>) -> Result<()> {
-    page(site)?;
+    files::remove(site)?;
+    files::copy(&tools::root().join("www/demo"), site)?;
     files::copy(package, &site.join("conflux-wasm"))?;
     qr(site)?;
     if let Some(lab) = lab {
@@ -24,14 +25,8 @@ pub(crate) fn build(site: &Path, package: &Path, lab: Option<&Path>) -> Result<(
     Parts { rooms: State::Ready, lab: State::Ready }.write(site)
 }
 
-/// Begins with the demo's own files. Its page needs the package besides, in `conflux-wasm`.
-pub(crate) fn page(site: &Path) -> Result<()> {
-    files::remove(site)?;
-    files::copy(&tools::root().join("www/demo"), site)
-}
-
 /// Adds the script that draws QR codes, with the npm package that it needs.
-pub(crate) fn qr(site: &Path) -> Result<()> {
+fn qr(site: &Path) -> Result<()> {
     let mut bundle = npm(["exec", "--", "esbuild", "www/demo/qr.js", "--bundle", "--format=esm"]);
     bundle.args(["--minify", "--log-level=warning", "--allow-overwrite"]);
     bundle.arg(format!("--outfile={}", site.join("qr.js").display()));

@@ -151,6 +151,8 @@ pub(crate) fn ensure_node() -> Result<()> {
 
 /// Installs the npm packages of a folder's lock file if they are missing or outdated.
 pub(crate) fn ensure_packages(folder: &Path) -> Result<()> {
+    static NPM: Mutex<()> = Mutex::new(());
+    let _alone = NPM.lock();
     let installed = modified(&folder.join("node_modules/.package-lock.json"));
     if installed < modified(&folder.join("package-lock.json")) {
         step("installing tools from the npm registry");

@@ -86,7 +86,7 @@ impl Setup {
         }
         if has(&["tests/demo/"]) {
             // So that `cargo xtask demo` and `example` have nothing to compile while other tests run.
-            build::for_pages(&site::folder().join("conflux-wasm"))?;
+            build::preview()?;
             lab::build()?;
         }
         if has(BUNDLERS) {
