@@ -114,11 +114,15 @@ it('shares a guest between the tokens of a user, and counts it apart from users'
 
 it('counts the rooms of requests apart from those of users, and closes them soon', async (t) => {
   const server = await relay(t, ['--memory', '--max-rooms', '2', '--idle-timeout', '3'])
-  for (const room of 'abc')
-    assert.deepEqual(await server.perform({ method: 'noop', timeout: 1 }, { room }), [
-      503,
-      'NO_JUDGE',
-    ])
+  const request = async (room) => {
+    const answer = await server.perform({ method: 'noop', timeout: 1 }, { room })
+    assert.deepEqual(answer, [503, 'NO_JUDGE'])
+    return server.metric('rooms')
+  }
+  // A request opens no room if its millisecond has passed before the relay gets to it.
+  await eventually(async () => (await request('a')) === 1)
+  await eventually(async () => (await request('b')) === 2)
+  assert.equal(await request('c'), 2)
   for (const room of 'ax') assert.deepEqual(await visit(t, server, [1], room), [1])
   assert.equal(await server.metric('closed_total{code="4503"}'), 0)
   await eventually(async () => (await server.metric('rooms')) === 1)
