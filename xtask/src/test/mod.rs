@@ -36,6 +36,7 @@ pub(crate) fn test(options: &options::Test) -> Result<()> {
     let is_verbose = !options.full && !names.is_empty();
     let mut report = Report::default();
     let missing = report.time("install", |_| install(&stages, options.strict))?;
+    report.not_installed = missing.iter().copied().filter(|name| uses(&stages, name)).collect();
     let mut setup = Setup::new(if options.full { Build::Small } else { Build::Tested }, missing);
     for stage in &stages {
         if let Err(error) = report.time(&format!("{}: build", stage.name), |_| setup.prepare(stage))
@@ -54,11 +55,14 @@ pub(crate) fn test(options: &options::Test) -> Result<()> {
     Ok(())
 }
 
+fn uses(stages: &[Stage], program: &str) -> bool {
+    stages.iter().flat_map(|stage| &stage.tests).any(|test| test.uses(program))
+}
+
 /// Installs the programs of these stages where possible. Returns all that are still missing.
 fn install(stages: &[Stage], is_strict: bool) -> Result<Vec<&'static str>> {
     tools::ensure_node()?;
-    let tests = || stages.iter().flat_map(|stage| &stage.tests);
-    let used: Vec<_> = programs::all().filter(|name| tests().any(|test| test.uses(name))).collect();
+    let used: Vec<_> = programs::all().filter(|name| uses(stages, name)).collect();
     if is_strict {
         programs::require(&used)?;
     } else {

@@ -68,6 +68,8 @@ pub(super) struct Report {
     stages: Vec<(String, Duration)>,
     outcomes: Vec<Outcome>,
     skipped: BTreeMap<String, Skipped>,
+    /// Missing programs that the tests use. No skip names those that only a skipped test's subtests need.
+    pub(super) not_installed: Vec<&'static str>,
 }
 
 impl Report {
@@ -108,7 +110,9 @@ impl Report {
     pub(super) fn missing_programs(&self) -> Vec<&'static str> {
         let lists = self.skipped.keys().filter_map(|reason| reason.strip_prefix("needs "));
         let needed: Vec<_> = lists.flat_map(|list| list.split(", ")).collect();
-        programs::all().filter(|name| needed.contains(name)).collect()
+        programs::all()
+            .filter(|name| needed.contains(name) || self.not_installed.contains(name))
+            .collect()
     }
 
     fn write_times(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
