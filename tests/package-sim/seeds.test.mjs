@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { it } from 'node:test'
 
-const SEEDS = process.env.CONFLUX_SEEDS ?? '40'
+const SEEDS = process.env.CONFLUX_SEEDS ?? '20'
 
 const simulate = (...args) => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [

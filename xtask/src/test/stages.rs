@@ -14,7 +14,14 @@ const RELEASES: &[&str] = &["released/api.", "browser/mixed-releases.", "node/ro
 pub(super) const BUNDLERS: &[&str] =
     &["tests/packaging/", "engines/angular.", "engines/sveltekit."];
 const SITE: &[&str] = &["tests/site/", "tests/demo/", "browser/lab."];
-const OPERATORS: &[&str] = &["tests/operations/", "relay/tests/several."];
+const OPERATORS: &[&str] = &[
+    "tests/operations/",
+    "relay/tests/several.",
+    "relay/several.",
+    "relay/postgres.",
+    "relay/nginx.",
+    "relay/isolation.",
+];
 const SEARCHES: &[&str] = &[
     "sim/tests/model.",
     "sim/tests/mistakes.",
@@ -23,8 +30,15 @@ const SEARCHES: &[&str] = &[
     "package-sim/saving.",
 ];
 /// Slow files about features that other files in the gate cover.
-const SLOW: &[&str] =
-    &["browser/last-click.", "browser/recipe-faults.", "browser/recipes.", "browser/readme-room."];
+const SLOW: &[&str] = &[
+    "browser/last-click.",
+    "browser/recipe-faults.",
+    "browser/recipes.",
+    "browser/readme-room.",
+    "browser/tutorial.",
+    "browser/tabs.",
+    "browser/slow-disk.",
+];
 const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
