@@ -8,7 +8,7 @@
 // printed, unless unnoticed.mjs says why.
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -194,7 +194,9 @@ if (options.list) {
 
 const hash = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest('hex').slice(0, 16)
 const contents = (folder) =>
-  readdirSync(folder).filter((name) => name !== 'unnoticed.mjs').map((name) => readFileSync(path.join(folder, name)))
+  readdirSync(folder, { recursive: true })
+    .filter((name) => name !== 'unnoticed.mjs' && statSync(path.join(folder, name)).isFile())
+    .map((name) => readFileSync(path.join(folder, name)))
 const checks = hash(...contents(path.join(root, 'tests/node')), ...contents(here), options.seeds)
 mkdirSync(work, { recursive: true })
 if (options.fresh) rmSync(memory, { force: true })
