@@ -30,6 +30,7 @@ pub mod mistakes;
 #[cfg(not(target_family = "wasm"))]
 pub mod model;
 pub mod parallel;
+pub mod pipe;
 pub mod plan;
 pub mod rooms;
 pub mod schedule;

@@ -74,6 +74,14 @@ impl Plan {
         self.seed >= Self::LIFE_CYCLE
     }
 
+    /// From this seed on, the links of rooms and fixed clusters have a bandwidth.
+    pub const BANDWIDTH: u64 = 30_000_000;
+
+    /// See [`Self::BANDWIDTH`].
+    pub fn has_bandwidth(&self) -> bool {
+        self.seed >= Self::BANDWIDTH
+    }
+
     /// The `latest` key of a perform. Runs of consecutive tickets share one of two keys, or have none.
     pub fn key(&self, ticket: u64) -> conflux::client::Key {
         if self.has_current_clients() { (ticket / 16 % 3) as u32 } else { 0 }
