@@ -8,6 +8,7 @@
 //! - [`elastic`], clusters of tabs: which host runs which node, and which nodes are members
 //! - [`formation`], fixed clusters: how the nodes agree on their members
 //! - [`room`], what guests of a room and their relay say to each other
+//! - [`flow`], priorities, windows and compression on a guest's connection
 //! - [`presence`], what nodes say about themselves and nobody keeps
 //! - [`node`], one node: Raft, the store, and the order of their effects
 //! - [`client`], what the user asks for, and the session in which it is done
@@ -27,6 +28,7 @@ pub mod client;
 pub mod connection;
 pub mod elastic;
 pub mod encode;
+pub mod flow;
 pub mod formation;
 pub mod host;
 #[cfg(all(target_arch = "wasm32", target_os = "unknown", feature = "js"))]

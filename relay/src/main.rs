@@ -17,6 +17,7 @@ mod bus;
 mod cluster_leases;
 mod commands;
 mod folder;
+mod framing;
 mod guests;
 mod health;
 mod http;

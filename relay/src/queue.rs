@@ -1,47 +1,49 @@
 //! The frames that wait for a socket.
 
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use axum::body::Bytes;
+use conflux::flow::{Frame, Lane, Queue, Side};
 pub(crate) use conflux::room::service::CloseReason;
 use tokio::sync::{Notify, mpsc};
 
-/// Roughly how much memory a waiting frame takes besides its content, in bytes.
-const OVERHEAD: usize = 128;
+/// What a client understands. Each includes the ones before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Protocol {
+    /// Whole frames only.
+    Frames,
+    /// See [`crate::socket`].
+    Notices,
+    /// See [`conflux::flow`].
+    Flow,
+}
 
 /// What an entry and the task of its socket share.
-#[derive(Default)]
 pub(crate) struct OutQueue {
-    /// The size of the frames in the queue, in bytes, each with [`OVERHEAD`].
-    waiting: AtomicUsize,
+    pub(crate) protocol: Protocol,
+    waiting: Mutex<Waiting>,
     /// Why the socket is to be closed, once it is.
     reason: Mutex<Option<CloseReason>>,
     /// Wakes the socket's task when `reason` is set.
     closed: Notify,
-    /// Wakes whoever waits in [`OutQueue::drained`].
-    written: Notify,
+    /// Wakes whoever waits in [`Outbox::drained`].
+    popped: Notify,
 }
 
+struct Waiting {
+    frames: Queue,
+    /// The size of the largest frame so far, in bytes.
+    largest: usize,
+}
+
+/// Receives a message when an empty lane gets a frame. Closes when the last [`Outbox`] is dropped.
+pub(crate) type Wakeups = mpsc::Receiver<()>;
+
 impl OutQueue {
-    /// Call before a frame of this size, in bytes, is put into the queue. Returns how many bytes
-    /// wait then.
-    pub(crate) fn add(&self, bytes: usize) -> usize {
-        let size = bytes + OVERHEAD;
-        self.waiting.fetch_add(size, Ordering::Relaxed) + size
-    }
-
-    /// Call when a frame of this size, in bytes, was written to the socket.
-    pub(crate) fn written(&self, bytes: usize) {
-        self.waiting.fetch_sub(bytes + OVERHEAD, Ordering::Relaxed);
-        self.written.notify_one();
-    }
-
-    /// Waits until at most so many bytes wait for the socket. Only one task may do so at a time.
-    pub(crate) async fn drained(&self, bytes: usize) {
-        while self.waiting.load(Ordering::Relaxed) > bytes {
-            self.written.notified().await;
-        }
+    /// Removes the next frame of a lane.
+    pub(crate) fn pop(&self, lane: Lane) -> Option<Frame> {
+        let frame = lock(&self.waiting).frames.pop(lane)?;
+        self.popped.notify_one();
+        Some(frame)
     }
 
     /// Waits until the socket is to be closed; returns the reason.
@@ -69,21 +71,22 @@ impl OutQueue {
 /// The end of a socket's queue into which frames are put.
 #[derive(Clone)]
 pub(crate) struct Outbox {
-    frames: mpsc::UnboundedSender<Bytes>,
+    wake: mpsc::Sender<()>,
     queue: Arc<OutQueue>,
     /// How many bytes may wait besides the largest frame.
     max: usize,
-    /// The size of the largest frame so far, in bytes.
-    largest: Arc<AtomicUsize>,
     /// Higher for each later request to connect.
     pub(crate) serial: usize,
 }
 
 impl Outbox {
-    /// An empty queue for the socket of the request with this number, and the queue's other end.
-    pub(crate) fn new(max: usize, serial: usize) -> (Self, mpsc::UnboundedReceiver<Bytes>) {
-        let (frames, receiver) = mpsc::unbounded_channel();
-        (Self { frames, queue: Arc::default(), max, largest: Arc::default(), serial }, receiver)
+    /// An empty queue for the socket of the request with this number.
+    pub(crate) fn new(max: usize, serial: usize, protocol: Protocol) -> (Self, Wakeups) {
+        let (wake, wakeups) = mpsc::channel(1);
+        let waiting = Mutex::new(Waiting { frames: Queue::new(Side::Relay), largest: 0 });
+        let (reason, closed, popped) = Default::default();
+        let queue = Arc::new(OutQueue { protocol, waiting, reason, closed, popped });
+        (Self { wake, queue, max, serial }, wakeups)
     }
 
     /// Whether this connection was requested later. Of two of one client that one stays: usually the
@@ -99,19 +102,31 @@ impl Outbox {
 
     /// Sends a frame, or closes the socket if too much waits for it. A single frame can be larger
     /// than the limit. So the largest one does not count.
-    pub(crate) fn send(&self, frame: Bytes) {
-        let length = frame.len();
-        let largest = self.largest.fetch_max(length, Ordering::Relaxed).max(length);
-        if self.queue.add(length) > self.max.saturating_add(largest) {
+    pub(crate) fn send(&self, frame: Frame) {
+        if self.wake.is_closed() {
+            return;
+        }
+        let mut waiting = lock(&self.queue.waiting);
+        waiting.largest = waiting.largest.max(frame.bytes().len());
+        let was_empty = match self.queue.protocol {
+            Protocol::Flow => waiting.frames.push(frame),
+            Protocol::Frames | Protocol::Notices => waiting.frames.push_ordered(frame),
+        };
+        if waiting.frames.bytes() > self.max.saturating_add(waiting.largest) {
             self.queue.close(CloseReason::TooSlow);
         }
-        // Fails if the socket has just closed: the frame is lost.
-        let _ = self.frames.send(frame);
+        drop(waiting);
+        if was_empty {
+            // Fails if a wake-up is pending already.
+            let _ = self.wake.try_send(());
+        }
     }
 
-    /// Waits until less than half of the allowed bytes wait.
+    /// Waits until less than half of the allowed bytes wait. Only one task may do so at a time.
     pub(crate) async fn drained(&self) {
-        self.queue.drained(self.max / 2).await;
+        while lock(&self.queue.waiting).frames.bytes() > self.max / 2 {
+            self.queue.popped.notified().await;
+        }
     }
 
     /// What this shares with the socket's task.

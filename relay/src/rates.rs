@@ -7,8 +7,9 @@ use governor::{DefaultDirectRateLimiter, Quota, RateLimiter};
 use crate::options::Limits;
 
 /// How many messages to all guests of a room a guest may send per second. Each costs as many as there
-/// are guests. Nodes say at most every 33 ms what is new about them.
-const TO_ALL: NonZeroU32 = NonZeroU32::new(60).expect("it is not 0");
+/// are guests. Nodes send their presence at most every 16 ms, which must stay below this limit: a
+/// throttled guest's performs wait too.
+const TO_ALL: NonZeroU32 = NonZeroU32::new(70).expect("it is not 0");
 
 /// The rates of one connection. A guest that sends faster is not disconnected: the relay reads its
 /// messages later. So nothing is lost when a guest comes back with much to say.

@@ -6,12 +6,12 @@ use std::sync::{Arc, Mutex};
 
 use axum::body::Bytes;
 use axum::extract::ws::WebSocket;
+use conflux::flow::Frame;
 use conflux::wire::relay::{self as envelope, EnvelopeError, MAX_ENVELOPE};
-use tokio::sync::mpsc;
 
 use crate::Relay;
 use crate::addresses::Place;
-use crate::queue::{CloseReason, Outbox, lock};
+use crate::queue::{CloseReason, Outbox, Protocol, Wakeups, lock};
 use crate::socket::{self, Visit};
 
 /// A node that connects, as its request says.
@@ -49,7 +49,6 @@ pub(crate) struct Connection {
     room: String,
     id: String,
     outbox: Outbox,
-    notices: bool,
 }
 
 /// Serves a node's socket until the node closes it or the relay has a reason to.
@@ -57,17 +56,17 @@ pub(crate) async fn serve(
     relay: Arc<Relay>,
     permit: Permit,
     socket: WebSocket,
-    (connection, frames): (Connection, mpsc::UnboundedReceiver<Bytes>),
+    (connection, wakeups): (Connection, Wakeups),
 ) {
     let (room, id) = (connection.room.clone(), connection.id.clone());
     tracing::info!(room, id, "in");
-    let (queue, notices) = (connection.outbox.queue().clone(), connection.notices);
+    let queue = connection.outbox.queue().clone();
     let lease = relay.leases.of(&room, &relay.registry);
     let (socket, end) = if lease.is_elsewhere().await {
         (socket, Some(CloseReason::Misdirected))
     } else {
         tokio::select! {
-            end = socket::serve(&relay, socket, &connection, frames, &queue, notices) => end,
+            end = socket::serve(&relay, socket, &connection, wakeups, &queue) => end,
             never = lease.close_when_lost(&queue) => match never {},
         }
     };
@@ -128,18 +127,15 @@ impl Rooms {
     }
 
     /// Adds a connection to a cluster. This happens before the node learns that it is connected, so
-    /// that it receives the answers to whatever it sends first. Also returns the frames for it.
+    /// that it receives the answers to whatever it sends first.
     ///
     /// Of two connections with the same id the newer one stays. But a node that comes back, for
     /// example because a computer was asleep, does not take the place of another one that came in the
     /// meantime: the cluster has taken that one in.
-    pub(crate) fn enter(
-        self: &Arc<Self>,
-        permit: &Permit,
-        node: Node,
-    ) -> (Connection, mpsc::UnboundedReceiver<Bytes>) {
+    pub(crate) fn enter(self: &Arc<Self>, permit: &Permit, node: Node) -> (Connection, Wakeups) {
         let Node { room, id, client, is_back, notices } = node;
-        let (outbox, frames) = Outbox::new(self.max_queue, permit.serial);
+        let protocol = if notices { Protocol::Notices } else { Protocol::Frames };
+        let (outbox, wakeups) = Outbox::new(self.max_queue, permit.serial, protocol);
         let mut rooms = lock(&self.rooms);
         let entries = rooms.entry(room.clone()).or_default();
         let other = entries.get(&id);
@@ -155,13 +151,13 @@ impl Rooms {
             entries.insert(id.clone(), Entry { client, outbox: outbox.clone() });
         }
         drop(rooms);
-        (Connection { rooms: self.clone(), room, id, outbox, notices }, frames)
+        (Connection { rooms: self.clone(), room, id, outbox }, wakeups)
     }
 }
 
 impl Connection {
     /// Passes a frame on to one node of the cluster, or to all others.
-    fn send(&self, to: Option<&str>, frame: &Bytes) {
+    fn send(&self, to: Option<&str>, frame: &Frame) {
         let rooms = lock(&self.rooms.rooms);
         let Some(room) = rooms.get(&self.room) else { return };
         // Of two nodes with one id the others hear only one.
@@ -199,7 +195,7 @@ impl Visit for Connection {
         })?;
         // Copy the frame: a slice would keep the socket's whole buffer in memory until the slowest
         // receiver has read the frame.
-        self.send(to, &Bytes::copy_from_slice(frame));
+        self.send(to, &Frame::opaque(frame.into()));
         Ok(())
     }
 }

@@ -7,6 +7,8 @@
 //! a client asks whether the relay is still there, which answers with the first notice. In a room that notice
 //! also has the relay's clock as `now`, and the guest's role as `access`.
 //! With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
+//! A guest that has offered flow control finds `"flow": true` in the first notice. Both sides then use
+//! segments ([`conflux::flow`]) instead of pieces.
 //!
 //! **The limit comes first.** A guest is told it before it enters, so it makes nothing larger
 //! (`Config::max_frame`), and whoever performs too much learns it before anything is sent.
@@ -20,11 +22,12 @@ use axum::extract::ws::{CloseFrame, Message, WebSocket};
 use futures_util::stream::{SplitSink, SplitStream};
 use futures_util::{SinkExt as _, Stream, StreamExt as _};
 use serde::Deserialize;
-use tokio::sync::{Notify, mpsc, watch};
+use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
 
 use crate::Relay;
-use crate::queue::{CloseReason, OutQueue, lock};
+use crate::framing::{Framing, PIECE};
+use crate::queue::{CloseReason, OutQueue, Protocol, Wakeups, lock};
 
 /// How long to wait for the client's close frame after sending ours.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -33,8 +36,10 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(3);
 const SLOWEST: f64 = 16_384.0;
 /// A socket counts as silent when a ping has had no answer for this long.
 const PONG_TIMEOUT: Duration = Duration::from_secs(3);
-/// The largest piece of a message, in bytes. Messages of this size are large.
-const PIECE: usize = 64 << 10;
+/// Compression takes time. After this long a writer lets its reader and other sockets run.
+const LONGEST_TURN: Duration = Duration::from_millis(1);
+/// How often the progress of a transfer is reported.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(1);
 
 /// What the messages of a socket are for.
 pub(crate) trait Visit: Sync {
@@ -45,9 +50,12 @@ pub(crate) trait Visit: Sync {
     fn handle(&self, message: Bytes) -> impl Future<Output = Result<(), CloseReason>> + Send;
 
     /// The first notice, which also answers the client's `{}`.
-    fn greeting(&self) -> String {
-        format!("{{\"max\":{}}}", self.max())
+    fn greeting(&self) -> serde_json::Value {
+        serde_json::json!({ "max": self.max() })
     }
+
+    /// The client has sent or acknowledged a part of a frame.
+    fn note_progress(&self) {}
 
     /// The socket has become silent, or was heard again.
     fn set_silent(&self, _is_silent: bool) {}
@@ -66,23 +74,24 @@ pub(crate) trait Visit: Sync {
 /// Why serving ended: the relay's reason to close the socket, or none if the client closed it.
 pub(crate) type End = Option<CloseReason>;
 
-/// Passes messages on in both directions until the socket ends or must be closed. `notices` says whether
-/// the client understands them.
+/// Passes messages on in both directions until the socket ends or must be closed.
 pub(crate) async fn serve(
     relay: &Relay,
     socket: WebSocket,
     visit: &impl Visit,
-    frames: mpsc::UnboundedReceiver<Bytes>,
+    wakeups: Wakeups,
     queue: &OutQueue,
-    notices: bool,
 ) -> (WebSocket, End) {
     let (mut sink, mut stream) = socket.split();
     let timeout = relay.options.idle_timeout;
+    let notices = queue.protocol >= Protocol::Notices;
     let line = Line {
         relay,
         queue,
         max: visit.max(),
         notices,
+        framing: Mutex::new(Framing::new(queue.protocol, visit.max())),
+        received: Notify::new(),
         asked: Notify::new(),
         life: Life { timeout, until: Mutex::new(Instant::now() + timeout) },
     };
@@ -95,7 +104,7 @@ pub(crate) async fn serve(
         reason = queue.closed() => Some(reason),
         () = stopped(&mut stopping) => Some(CloseReason::GoingAway),
         end = line.receive(&mut stream, visit) => end.err().flatten(),
-        _ = line.write(&mut sink, frames, visit) => None,
+        _ = line.write(&mut sink, wakeups, visit) => None,
         () = line.life.ended() => Some(CloseReason::Idle),
     };
     // The queue may have been closed after the first line above has looked.
@@ -157,12 +166,6 @@ struct Notice {
     token: Option<String>,
 }
 
-/// A message that comes in pieces.
-struct Pieces {
-    left: usize,
-    bytes: Vec<u8>,
-}
-
 /// What reading from a socket and writing to it have in common.
 struct Line<'a> {
     relay: &'a Relay,
@@ -171,6 +174,9 @@ struct Line<'a> {
     max: usize,
     /// The client understands notices.
     notices: bool,
+    framing: Mutex<Framing>,
+    /// A message has arrived, so an acknowledgement may be due, or the window may have opened.
+    received: Notify,
     /// The client wants to hear something.
     asked: Notify,
     life: Life,
@@ -183,7 +189,7 @@ impl Line<'_> {
         stream: &mut SplitStream<WebSocket>,
         visit: &impl Visit,
     ) -> Result<Infallible, End> {
-        let mut begun: Option<Pieces> = None;
+        let mut next_progress = Instant::now();
         loop {
             let patience = self.relay.options.ping_interval + PONG_TIMEOUT;
             let message = match timeout(patience, next(stream, self.max)).await {
@@ -201,7 +207,7 @@ impl Line<'_> {
                     let notice = self.notices.then(|| serde_json::from_str::<Notice>(&text).ok());
                     let notice = notice.flatten().ok_or(Some(CloseReason::BadFrame(why)))?;
                     match (notice.pieces, notice.token) {
-                        (Some(left), _) => begun = Some(Pieces { left, bytes: Vec::new() }),
+                        (Some(count), _) => lock(&self.framing).expect_pieces(count),
                         (_, Some(token)) => visit.renew(&token).await?,
                         _ => self.asked.notify_one(),
                     }
@@ -209,23 +215,16 @@ impl Line<'_> {
                 }
                 _ => continue,
             };
-            let whole = match &mut begun {
-                None => bytes,
-                Some(pieces) => {
-                    if pieces.bytes.len() + bytes.len() > self.max {
-                        return Err(Some(CloseReason::TooLarge(self.max)));
-                    }
-                    pieces.bytes.extend_from_slice(&bytes);
-                    pieces.left = pieces.left.saturating_sub(1);
-                    if pieces.left > 0 {
-                        continue;
-                    }
-                    begun.take().map(|pieces| pieces.bytes.into()).unwrap_or_default()
-                }
-            };
             self.relay.metrics.received.0.inc();
-            self.relay.metrics.received.1.inc_by(whole.len() as u64);
-            visit.handle(whole).await.map_err(Some)?;
+            self.relay.metrics.received.1.inc_by(bytes.len() as u64);
+            let frame = lock(&self.framing).receive(bytes)?;
+            self.received.notify_one();
+            if let Some(frame) = frame {
+                visit.handle(frame).await?;
+            } else if lock(&self.framing).is_transferring() && Instant::now() >= next_progress {
+                next_progress = Instant::now() + PROGRESS_INTERVAL;
+                visit.note_progress();
+            }
         }
     }
 
@@ -233,66 +232,66 @@ impl Line<'_> {
     async fn write(
         &self,
         sink: &mut SplitSink<WebSocket, Message>,
-        mut frames: mpsc::UnboundedReceiver<Bytes>,
+        mut wakeups: Wakeups,
         visit: &impl Visit,
     ) -> Result<(), axum::Error> {
         let mut pings = interval(self.relay.options.ping_interval);
         pings.set_missed_tick_behavior(MissedTickBehavior::Delay);
         pings.reset();
         loop {
-            let mut next = tokio::select! {
+            let deadline = lock(&self.framing).deadline();
+            tokio::select! {
                 biased;
                 () = self.asked.notified() => {
-                    sink.feed(Message::text(visit.greeting())).await?;
-                    None
+                    let mut greeting = visit.greeting();
+                    if self.queue.protocol == Protocol::Flow {
+                        greeting["flow"] = true.into();
+                    }
+                    sink.feed(Message::text(greeting.to_string())).await?;
                 }
                 () = visit.renewal_due(), if self.notices => {
                     sink.feed(Message::text(r#"{"renew":true}"#)).await?;
-                    None
                 }
-                _ = pings.tick() => {
-                    sink.feed(Message::Ping(Bytes::new())).await?;
-                    None
-                }
-                frame = frames.recv() => match frame {
-                    Some(frame) => Some(frame),
-                    None => return Ok(()),
+                _ = pings.tick() => sink.feed(Message::Ping(Bytes::new())).await?,
+                wakeup = wakeups.recv() => if wakeup.is_none() {
+                    return Ok(());
                 },
-            };
+                () = self.received.notified() => {}
+                () = sleep_until(deadline.unwrap_or_else(Instant::now)), if deadline.is_some() => {}
+            }
             // What waits already is written together.
-            while let Some(frame) = next {
-                self.feed(sink, frame).await?;
-                next = frames.try_recv().ok();
+            let mut flushed_at = Instant::now();
+            while let Some(messages) = self.poll() {
+                for message in messages {
+                    self.feed(sink, message).await?;
+                }
+                if flushed_at.elapsed() >= LONGEST_TURN {
+                    sink.flush().await?;
+                    tokio::task::yield_now().await;
+                    flushed_at = Instant::now();
+                }
             }
             sink.flush().await?;
         }
     }
 
+    fn poll(&self) -> Option<Vec<Message>> {
+        lock(&self.framing).poll(self.queue)
+    }
+
     async fn feed(
         &self,
         sink: &mut SplitSink<WebSocket, Message>,
-        frame: Bytes,
+        message: Message,
     ) -> Result<(), axum::Error> {
-        let length = frame.len();
-        let slow = |bytes: usize| Duration::from_secs_f64(bytes as f64 / SLOWEST);
-        if self.notices && length > PIECE {
-            let count = length.div_ceil(PIECE);
-            sink.feed(Message::text(format!("{{\"pieces\":{count}}}"))).await?;
-            for start in (0..length).step_by(PIECE) {
-                self.life.extend(slow(PIECE));
-                let piece = frame.slice(start..length.min(start + PIECE));
-                sink.feed(Message::Binary(piece)).await?;
+        if let Message::Binary(bytes) = &message {
+            if bytes.len() >= PIECE {
+                self.life.extend(Duration::from_secs_f64(bytes.len() as f64 / SLOWEST));
             }
-        } else {
-            if length >= PIECE {
-                self.life.extend(slow(length));
-            }
-            sink.feed(Message::Binary(frame)).await?;
+            self.relay.metrics.sent.0.inc();
+            self.relay.metrics.sent.1.inc_by(bytes.len() as u64);
         }
-        self.queue.written(length);
-        self.relay.metrics.sent.0.inc();
-        self.relay.metrics.sent.1.inc_by(length as u64);
-        Ok(())
+        sink.feed(message).await
     }
 }
 

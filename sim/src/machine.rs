@@ -148,6 +148,8 @@ pub struct Registers {
     pub version: u32,
     /// What this process adds to each state that it migrates: `migrate` is not deterministic.
     pub salt: u64,
+    /// Appended to each saved state, for its size.
+    pub ballast: Blob,
     /// Whether half of the states count as exact ([`Machine::check`]). In older releases none does.
     pub marks_exact: bool,
     /// What its user sees ([`Registers::look_ahead`]).
@@ -164,6 +166,7 @@ impl Default for Registers {
             fails_on: None,
             version: 1,
             salt: 0,
+            ballast: Blob::default(),
             marks_exact: false,
             preview: Preview::new(State::default()),
         }
@@ -304,7 +307,7 @@ impl Machine for Registers {
     }
 
     fn save(&mut self, state: &State) -> Result<Vec<u8>, Failure> {
-        Ok(postcard::to_allocvec(state.0.as_ref()).expect("it fits in memory"))
+        Ok([encode(state.0.as_ref()).as_slice(), self.ballast.as_slice()].concat())
     }
 
     fn load(&mut self, bytes: &[u8]) -> Result<State, Failure> {

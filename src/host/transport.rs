@@ -3,9 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::types::{Counters, Notice};
+use crate::flow::Lane;
 use crate::node::Packet;
 use crate::sorted::{SortedMap, SortedSet};
-use crate::store::Failure;
+use crate::store::{Body, Failure};
 use crate::wire::{self, FrameWriter, Header, WireError, hash64};
 use crate::{elastic, formation, presence, room};
 
@@ -24,6 +25,17 @@ pub enum Message {
     Relay(room::FromRelay),
     /// What a node says about itself, to every other one.
     Presence(presence::Message),
+}
+
+impl Message {
+    /// The lane in which it travels in a room.
+    pub(super) fn lane(&self) -> Lane {
+        match self {
+            Self::Presence(_) => Lane::Presence,
+            Self::Node(Packet::Store(it)) if matches!(it.body, Body::State { .. }) => Lane::Bulk,
+            _ => Lane::Ordered,
+        }
+    }
 }
 
 /// The receiver and the sender of a frame.
@@ -52,8 +64,8 @@ pub(super) struct Transport {
     pub(super) counters: Counters,
     /// The codes of the errors that were reported. Each is reported once.
     reported: SortedSet<&'static str>,
-    /// The frames that are being filled, by receiver.
-    outbox: SortedMap<Address, FrameWriter>,
+    /// The frames that are being filled, by receiver. Messages of different lanes share no frame.
+    outbox: SortedMap<(Lane, Address), FrameWriter>,
 }
 
 impl Transport {
@@ -141,7 +153,7 @@ impl Transport {
 
     /// Adds a message to the next frame for an address: a [`Message`], or a
     /// [`room::ToRelay`] for the relay of a room.
-    pub(super) fn send(&mut self, address: Address, message: &impl Serialize) {
+    pub(super) fn send(&mut self, address: Address, lane: Lane, message: &impl Serialize) {
         let header = Header {
             cluster: self.cluster,
             set: address.set,
@@ -150,15 +162,16 @@ impl Transport {
             version: self.version,
         };
         let writer = || FrameWriter::new(header).within(self.max_sent);
-        self.outbox.get_or_insert_with(address, writer).push(message);
+        self.outbox.get_or_insert_with((lane, address), writer).push(message);
     }
 
     /// The frames to send, each to the node with this id, or to everyone. All get theirs in turns: on a slow
     /// line the last one would otherwise hear nothing for so long that it takes this node for dead.
     pub(super) fn take_frames(&mut self) -> Vec<(Option<String>, Vec<u8>)> {
         let outbox = std::mem::take(&mut self.outbox).into_iter();
-        let finish =
-            |(address, writer): (Address, FrameWriter)| (address.id, writer.finish().into_iter());
+        let finish = |((_, address), writer): ((Lane, Address), FrameWriter)| {
+            (address.id, writer.finish().into_iter())
+        };
         let mut all: Vec<_> = outbox.map(finish).collect();
         let mut frames = Vec::new();
         while !all.is_empty() {
@@ -184,7 +197,7 @@ mod tests {
         for (to, frames) in [(1, 3), (2, 1), (3, 2)] {
             let address = Address { id: Some(to.to_string()), to, from: 9, set: 0 };
             for _ in 0..frames {
-                transport.send(address.clone(), &"x".repeat(TARGET_FRAME));
+                transport.send(address.clone(), Lane::Ordered, &"x".repeat(TARGET_FRAME));
             }
         }
         let frames = transport.take_frames();

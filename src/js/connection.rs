@@ -1,18 +1,30 @@
-//! The life of a connection, for the channel that has the socket.
+//! A connection's lifecycle and flow control, for the channel that has the socket.
 
+use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 
 use crate::connection::{Action, Connection, End};
+use crate::flow::{Flow, Frame, Queue, Side};
 use crate::raft::Time;
 
-/// See [`Connection`].
+/// See [`Connection`] and [`Flow`].
 #[wasm_bindgen]
-pub struct CoreConnection(Connection);
+pub struct CoreConnection {
+    connection: Connection,
+    flow: Flow,
+    queue: Queue,
+}
+
+fn new_flow() -> (Flow, Queue) {
+    // The log may hold records from a time when the relay had a higher limit.
+    (Flow::new(Side::Guest, usize::MAX), Queue::new(Side::Guest))
+}
 
 impl CoreConnection {
     pub(super) fn new(has_tokens: bool) -> Self {
         let seed = (js_sys::Math::random() * 2_f64.powi(53)) as u64;
-        Self(Connection::new(has_tokens, seed))
+        let (flow, queue) = new_flow();
+        Self { connection: Connection::new(has_tokens, seed), flow, queue }
     }
 }
 
@@ -21,7 +33,7 @@ impl CoreConnection {
     /// Calls the method of [`Connection`] named `event`, with `detail` as its last argument, if it has one.
     /// Returns the names of what the channel is to do, in order.
     pub fn handle(&mut self, event: &str, now: f64, detail: &JsValue) -> Vec<JsValue> {
-        let (it, now, mut actions) = (&mut self.0, now as Time, Vec::new());
+        let (it, now, mut actions) = (&mut self.connection, now as Time, Vec::new());
         match event {
             "heard" => it.heard(now, detail.is_truthy()),
             "said" => it.said(now),
@@ -45,7 +57,29 @@ impl CoreConnection {
 
     /// See [`Connection::deadline`].
     pub fn deadline(&self) -> Option<f64> {
-        self.0.deadline().map(|at| at as f64)
+        self.connection.deadline().map(|at| at as f64)
+    }
+
+    /// Starts the flow of a new socket.
+    pub fn restart(&mut self) {
+        (self.flow, self.queue) = new_flow();
+    }
+
+    /// Queues a frame for [`CoreConnection::poll`].
+    pub fn push(&mut self, frame: &[u8]) {
+        self.queue.push(Frame::new(frame.into(), Side::Guest));
+    }
+
+    /// See [`Flow::poll`].
+    pub fn poll(&mut self, now: f64) -> Option<Uint8Array> {
+        let message = self.flow.poll(now as Time, &mut |lane| self.queue.pop(lane))?;
+        Some(message.as_slice().into())
+    }
+
+    /// See [`Flow::receive`]. Returns nothing for a malformed message.
+    pub fn receive(&mut self, now: f64, message: &[u8]) -> Option<Vec<JsValue>> {
+        let frames = self.flow.receive(now as Time, message).ok()?;
+        Some(frames.iter().map(|frame| Uint8Array::from(frame.as_slice()).into()).collect())
     }
 }
 

@@ -281,7 +281,7 @@ impl Keeper {
                 self.questions.push(Question { connection, number, behind, asked: false });
             }
             ToKeeper::Pong => guest.speed.answered(now),
-            ToKeeper::Unanswered { .. } => {}
+            ToKeeper::Alive { .. } => {}
         }
         self.proceed(now)
     }

@@ -168,10 +168,11 @@ pub enum ToKeeper {
         /// The answer has the same number.
         number: u64,
     },
-    /// Nobody says this any more. It keeps its place, because the encoding counts variants.
-    Unanswered {
-        /// The epoch.
-        epoch: Epoch,
+    /// A sign of life that answers no ping. Older relays know this variant, and ignore its field.
+    Alive {
+        /// Unless it is 0: if the room is still empty, the guest can judge at once, with this
+        /// version of the application.
+        version: u64,
     },
     /// The answer to [`ToGuest::Ping`].
     Pong,

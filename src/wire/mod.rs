@@ -86,10 +86,19 @@ impl FrameWriter {
 
     /// Adds a message.
     pub fn push<M: Serialize>(&mut self, message: &M) {
+        self.write(|frame| *frame = append(message, std::mem::take(frame)));
+    }
+
+    /// Adds the messages of another frame.
+    pub fn push_encoded(&mut self, messages: &[u8]) {
+        self.write(|frame| frame.extend_from_slice(messages));
+    }
+
+    fn write(&mut self, extend: impl FnOnce(&mut Vec<u8>)) {
         if self.frame.is_empty() {
             self.begin();
         }
-        self.frame = append(message, std::mem::take(&mut self.frame));
+        extend(&mut self.frame);
         if self.frame.len() >= self.target {
             self.seal();
         }
@@ -188,6 +197,11 @@ pub fn open(frame: &[u8], max: usize) -> Result<(Header, &[u8]), WireError> {
         return Err(WireError::Malformed);
     }
     postcard::take_from_bytes::<Header>(rest).map_err(|_| WireError::Malformed)
+}
+
+/// Like [`open`], without the checks, for a frame that this process has written.
+pub fn peek(frame: &[u8]) -> Option<(Header, &[u8])> {
+    postcard::take_from_bytes(frame.get(SUM.end..)?).ok()
 }
 
 /// A checksum of 32 bits, computed from eight bytes at a time. Each step is a bijection of the sum

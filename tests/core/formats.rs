@@ -196,7 +196,7 @@ fn to_relay() -> Vec<ToRelay> {
         ToKeeper::Fitness(None),
         ToKeeper::Propose { prev, entries: vec!["c".into()] },
         ToKeeper::Confirm { number: 4 },
-        ToKeeper::Unanswered { epoch: 5 },
+        ToKeeper::Alive { version: 5 },
         ToKeeper::Pong,
     ];
     let others = [ToRelay::Enter { from: prev }, ToRelay::Chunk(chunk())];

@@ -18,7 +18,7 @@ use syn::{Item, UseTree};
 const NOT_PURE: [&str; 2] = ["src/host/web/", "src/js/"];
 
 /// The folders and what each may import, besides itself.
-const LAYERS: [(&str, &[&str]); 18] = [
+const LAYERS: [(&str, &[&str]); 19] = [
     ("lib", &[]),
     ("mistakes", &[]),
     ("encode", &[]),
@@ -34,10 +34,12 @@ const LAYERS: [(&str, &[&str]); 18] = [
     ("elastic", &["raft", "mistakes", "sorted", "encode"]),
     ("room", &["presence", "wire", "order", "raft", "mistakes", "sorted", "encode"]),
     ("presence", &["raft", "sorted"]),
+    ("flow", &["presence", "wire", "raft", "encode"]),
     ("connection", &["raft"]),
     (
         "host",
         &[
+            "flow",
             "order",
             "room",
             "presence",
@@ -56,7 +58,18 @@ const LAYERS: [(&str, &[&str]); 18] = [
     ),
     (
         "js",
-        &["room", "client", "connection", "host", "store", "raft", "storage", "sorted", "encode"],
+        &[
+            "flow",
+            "room",
+            "client",
+            "connection",
+            "host",
+            "store",
+            "raft",
+            "storage",
+            "sorted",
+            "encode",
+        ],
     ),
 ];
 

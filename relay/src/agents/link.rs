@@ -2,16 +2,15 @@
 
 use std::sync::Arc;
 
-use axum::body::Bytes;
+use conflux::flow::Lane;
 use conflux::host::transport::Message;
 use conflux::node::Packet;
 use conflux::presence::EVERYONE;
 use conflux::room::service::{Input, Received, Visitor};
 use conflux::room::{ConnectionId, GuestId, Note, Position, ToRelay};
 use conflux::wire::{self, FrameWriter, Header, hash64};
-use tokio::sync::mpsc;
 
-use crate::queue::{CloseReason, OutQueue, Outbox};
+use crate::queue::{CloseReason, OutQueue, Outbox, Protocol, Wakeups};
 use crate::random;
 use crate::room::{Entrance, Registry};
 use crate::tokens::Access;
@@ -22,7 +21,7 @@ pub(crate) struct Link {
     connection: ConnectionId,
     entrance: Entrance,
     queue: Arc<OutQueue>,
-    frames: mpsc::UnboundedReceiver<Bytes>,
+    wakeups: Wakeups,
 }
 
 impl Link {
@@ -59,14 +58,14 @@ impl Link {
         visitor: Visitor,
         max_queue: usize,
     ) -> Result<Self, CloseReason> {
-        let (outbox, frames) = Outbox::new(max_queue, 0);
+        let (outbox, wakeups) = Outbox::new(max_queue, 0, Protocol::Frames);
         let (guest, connection, queue) =
             (visitor.guest, visitor.connection, outbox.queue().clone());
         let entrance = registry.enter(room, visitor, outbox)?;
         let _ = entrance.events.send(Input::Remembers(connection, 0).into());
         let cluster = hash64(&[room.as_bytes()]);
         let header = Header { cluster, set: 0, from: guest, to: 0, version: 0 };
-        Ok(Self { header, connection, entrance, queue, frames })
+        Ok(Self { header, connection, entrance, queue, wakeups })
     }
 
     pub(super) fn send_to_relay(&self, messages: Vec<ToRelay>) {
@@ -91,13 +90,23 @@ impl Link {
     /// The sender and the messages of the next frame, or why the connection was closed.
     pub(super) async fn receive(&mut self) -> Result<(GuestId, Vec<Message>), CloseReason> {
         loop {
+            let next = async {
+                // A full queue must not keep other tasks from running.
+                tokio::task::consume_budget().await;
+                loop {
+                    match self.queue.pop(Lane::Ordered) {
+                        None => self.wakeups.recv().await?,
+                        frame => return frame,
+                    }
+                }
+            };
             let frame = tokio::select! {
                 biased;
                 reason = self.queue.closed() => return Err(reason),
-                frame = self.frames.recv() => frame.ok_or(CloseReason::Reopened)?,
+                frame = next => frame.ok_or(CloseReason::Reopened)?,
             };
-            self.queue.written(frame.len());
-            if let Ok((header, mut messages)) = wire::read_within(&frame, usize::MAX) {
+            let bytes = frame.bytes().as_slice();
+            if let Ok((header, mut messages)) = wire::read_within(bytes, usize::MAX) {
                 // A guest must not speak for the relay.
                 messages.retain(|it| header.from == 0 || !matches!(it, Message::Relay(_)));
                 return Ok((header.from, messages));

@@ -5,7 +5,7 @@ use conflux::room::{Epoch, GuestId};
 use serde::Deserialize;
 use sha2::{Digest as _, Sha256};
 
-use crate::queue::CloseReason;
+use crate::queue::{CloseReason, Protocol};
 
 /// How long a guest's secret can be, in bytes.
 const SECRET: std::ops::RangeInclusive<usize> = 16..=128;
@@ -19,7 +19,10 @@ pub(super) struct Hello {
     pub(super) token: Option<String>,
     /// The client understands the relay's notices: see [`crate::socket`].
     #[serde(default)]
-    pub(super) notices: bool,
+    notices: bool,
+    /// It also has flow control: see [`conflux::flow`].
+    #[serde(default)]
+    flow: bool,
     /// An epoch of the room that the guest's pending work was meant for, or 0. Earlier releases send
     /// none, and do not understand deletions.
     pub(super) epoch: Option<Epoch>,
@@ -32,6 +35,14 @@ impl Hello {
         let hello = serde_json::from_str(text).ok();
         let is_good = |hello: &Self| SECRET.contains(&hello.secret.len());
         hello.filter(is_good).ok_or(CloseReason::BadFrame(why))
+    }
+
+    pub(super) fn protocol(&self) -> Protocol {
+        match (self.notices, self.flow) {
+            (true, true) => Protocol::Flow,
+            (true, false) => Protocol::Notices,
+            (false, _) => Protocol::Frames,
+        }
     }
 
     /// The guest's id. It stays the same when the guest connects again, and nobody who lacks the

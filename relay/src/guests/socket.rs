@@ -15,8 +15,9 @@ use tokio::time::timeout;
 use super::hello::Hello;
 use crate::Relay;
 use crate::access::{Expiry, Grant, authorize, latest_revoked};
+use crate::framing::UNREADABLE;
 use crate::options::Limits;
-use crate::queue::{CloseReason, Outbox};
+use crate::queue::{CloseReason, Outbox, Protocol};
 use crate::rates::Rates;
 use crate::room::{Entrance, Event};
 use crate::rooms::Permit;
@@ -42,8 +43,7 @@ pub(crate) struct Admission {
 struct Guest {
     visitor: Visitor,
     grant: Grant,
-    /// It understands notices.
-    notices: bool,
+    protocol: Protocol,
     /// See [`Hello::epoch`].
     epoch: Option<Epoch>,
 }
@@ -117,7 +117,7 @@ async fn greet(
     let grant = authorize(relay, hello.token.as_deref(), Some(Scope::Room(room.into()))).await?;
     let is_service = is_service && grant.access.is_judge();
     let visitor = grant.access.visitor(hello.guest(&grant.access.subject), is_service);
-    Ok(Guest { visitor, grant, notices: hello.notices, epoch: hello.epoch })
+    Ok(Guest { visitor, grant, protocol: hello.protocol(), epoch: hello.epoch })
 }
 
 /// A guest that has entered. Tells the room's task when this ends, however that happens.
@@ -155,10 +155,10 @@ async fn take_part(
     permit: &Permit,
     socket: WebSocket,
     room: &str,
-    Guest { visitor, grant, notices, epoch }: Guest,
+    Guest { visitor, grant, protocol, epoch }: Guest,
 ) -> (WebSocket, End) {
     let limits = relay.options.limits;
-    let (outbox, frames) = Outbox::new(limits.max_queue, permit.serial());
+    let (outbox, wakeups) = Outbox::new(limits.max_queue, permit.serial(), protocol);
     let queue = outbox.queue().clone();
     let (connection, guest, is_service) =
         (visitor.connection, visitor.guest, visitor.is_for_requests());
@@ -202,7 +202,7 @@ async fn take_part(
         std::future::pending().await
     };
     let (socket, end) = tokio::select! {
-        end = socket::serve(relay, socket, &it, frames, &queue, notices) => end,
+        end = socket::serve(relay, socket, &it, wakeups, &queue) => end,
         never = expire => never,
         never = revoke => never,
     };
@@ -215,7 +215,7 @@ async fn take_part(
 }
 
 impl Visit for Connection<'_> {
-    fn greeting(&self) -> String {
+    fn greeting(&self) -> serde_json::Value {
         let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs_f64() * 1e3;
         let grant = self.grant.borrow();
         let access = grant.access.role.as_deref().unwrap_or("write");
@@ -223,7 +223,11 @@ impl Visit for Connection<'_> {
         if let Some(Status { life, mirrored, .. }) = self.status {
             greeting["room"] = serde_json::json!({ "offset": life.offset, "mirrored": mirrored });
         }
-        greeting.to_string()
+        greeting
+    }
+
+    fn note_progress(&self) {
+        self.report(Input::Progress(self.connection));
     }
 
     fn set_silent(&self, is_silent: bool) {
@@ -255,9 +259,8 @@ impl Visit for Connection<'_> {
 
     /// Hands everything that the guest sends to its room's task.
     async fn handle(&self, bytes: Bytes) -> Result<(), CloseReason> {
-        let why = "this is not a frame of this version of Conflux: update the page or the relay";
         let what = Received::read(&bytes, self.guest, self.limits.max_message);
-        let what = what.map_err(|_| CloseReason::BadFrame(why))?;
+        let what = what.map_err(|_| UNREADABLE)?;
         self.rates.admit(bytes.len()).await;
         if matches!(what, Received::Frame(EVERYONE, _)) {
             self.rates.admit_to_all().await;

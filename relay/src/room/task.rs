@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::body::Bytes;
+use conflux::flow::{Frame, Side};
 use conflux::room::service::{
     Config, Effect, Input, Life, Reader as _, RelayId, Replay, Request, Response, Service,
     SocketId, StopReason,
@@ -222,7 +222,7 @@ impl Room {
             let room = || self.log.room.to_string();
             match effect {
                 Effect::Send(to, frame) => {
-                    let frame = Bytes::from_owner(frame);
+                    let frame = Frame::new(frame, Side::Relay);
                     let sockets = to.iter().filter_map(|socket| self.sockets.get(socket));
                     sockets.for_each(|(outbox, _)| outbox.send(frame.clone()));
                 }

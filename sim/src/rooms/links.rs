@@ -2,21 +2,13 @@
 //! ends. Then everything is lost from some message on, in either direction, and each side learns of
 //! the end when it does.
 
+use super::bandwidth::Endpoint;
 use super::*;
 
-/// A side of a connection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Side {
-    Guest = 0,
-    Relay = 1,
-}
-
-impl Side {
-    fn other(self) -> Self {
-        match self {
-            Self::Guest => Self::Relay,
-            Self::Relay => Self::Guest,
-        }
+fn opposite(side: Side) -> Side {
+    match side {
+        Side::Guest => Side::Relay,
+        Side::Relay => Side::Guest,
     }
 }
 
@@ -31,6 +23,10 @@ pub(super) enum Frame {
         to: GuestId,
         packet: Packet,
     },
+    /// A guest's cursor.
+    Presence(GuestId, presence::Message),
+    /// A binary message on a link with a bandwidth.
+    Bytes(Blob),
     /// A guest wants to hear something.
     Ask,
     /// The relay's answer.
@@ -51,6 +47,8 @@ pub(super) struct Link {
     pub(super) incarnation: usize,
     /// By side: it does not know yet that the connection has ended.
     pub(super) open: [bool; 2],
+    /// By side; empty if the link has no bandwidth.
+    pub(super) endpoints: Vec<Endpoint>,
     /// By sender: how many frames were sent, how many have arrived, and when the last one arrives.
     sent: [u64; 2],
     arrived: [u64; 2],
@@ -76,8 +74,10 @@ impl World {
         }
         let relay = up[self.rng.random_range(0..up.len())];
         let link = self.links.len();
+        let (user, endpoints) = (it.user.clone(), self.new_endpoints());
         self.links.push(Link {
-            user: it.user.clone(),
+            user,
+            endpoints,
             misses: false,
             page: (page, start),
             relay: (relay, self.relays[relay].start),
@@ -90,38 +90,54 @@ impl World {
             muted: false,
         });
         self.pages[page].link = Some(link);
-        let at = self.arrival(link, Side::Guest);
+        let at = self.arrival(link, Side::Guest, self.now);
         self.schedule(at, Event::Linked { link, side: Side::Relay });
     }
 
-    fn arrival(&mut self, link: usize, from: Side) -> Micros {
+    fn arrival(&mut self, link: usize, from: Side, departure: Micros) -> Micros {
         let (least, more) = self.conditions.latency;
         let takes = least + self.delay(more) + self.slowness(self.links[link].page.0);
         let last = &mut self.links[link].arrival[from as usize];
-        *last = (*last).max(self.now + takes);
+        *last = (*last).max(departure + takes);
         *last
     }
 
     /// One side sends a frame.
     pub(super) fn post(&mut self, link: usize, from: Side, frame: Frame) {
+        match self.plan.has_bandwidth().then(|| frame.encode()).flatten() {
+            Some(bytes) => self.enqueue(link, from, bytes),
+            None => self.transmit(link, from, frame),
+        }
+    }
+
+    /// One side writes to its socket.
+    pub(super) fn transmit(&mut self, link: usize, from: Side, frame: Frame) {
         let side = from as usize;
         if !self.links[link].open[side] {
             return;
         }
         let number = self.links[link].sent[side];
         self.links[link].sent[side] += 1;
-        let at = self.arrival(link, from);
+        let departure = self.departure(link, from, &frame);
+        let at = self.arrival(link, from, departure);
         let sent = self.now;
-        self.schedule(at, Event::Arrive { link, side: from.other(), number, sent, frame });
+        self.schedule(at, Event::Arrive { link, side: opposite(from), number, sent, frame });
     }
 
     pub(super) fn arrive(&mut self, link: usize, side: Side, number: u64, frame: Frame) -> Check {
-        let sender = side.other() as usize;
+        let sender = opposite(side) as usize;
         let it = &mut self.links[link];
         if !it.open[side as usize] || number >= it.lost[sender] {
             return Ok(());
         }
         it.arrived[sender] = number + 1;
+        match frame {
+            Frame::Bytes(message) => self.receive_bytes(link, side, message),
+            frame => self.receive(link, side, frame),
+        }
+    }
+
+    pub(super) fn receive(&mut self, link: usize, side: Side, frame: Frame) -> Check {
         self.tell_frame(link, side, &frame);
         match side {
             Side::Relay => self.receive_at_relay(link, frame),
@@ -176,12 +192,12 @@ impl World {
         it.open[side] = false;
         it.lost[side] = it.lost[side].min(lost);
         if !it.muted {
-            self.tell_end(link, by.other(), 200_000);
+            self.tell_end(link, opposite(by), 200_000);
         }
     }
 
     fn tell_end(&mut self, link: usize, side: Side, most: Micros) {
-        let last = self.links[link].arrival[side.other() as usize].max(self.now);
+        let last = self.links[link].arrival[opposite(side) as usize].max(self.now);
         let at = last + 1 + self.delay(most);
         self.schedule(at, Event::Ended { link, side });
     }

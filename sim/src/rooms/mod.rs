@@ -7,6 +7,7 @@
 //! Several relays may share one log, each with guests of its own: one that meets what the other has appended
 //! begins anew.
 
+mod bandwidth;
 mod clients;
 mod conditions;
 mod faults;
@@ -15,6 +16,7 @@ mod healed;
 mod life;
 mod lines;
 mod links;
+mod load;
 mod pages;
 mod queue;
 mod relay;
@@ -26,9 +28,11 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use conflux::client::{self, Client, Perform, Settled};
 use conflux::connection::{Action, Connection, End};
+use conflux::flow::Side;
 use conflux::mistakes::{Mistake, made};
 use conflux::node::{self, Durability, Node, Packet};
 use conflux::order::Order;
+use conflux::presence::{self, EVERYONE};
 use conflux::raft::{Blob, Entry, Index, NodeId, Payload, Saved, Time};
 use conflux::room::service::{Input, MemoryLog, Response, Service};
 use conflux::room::{
@@ -40,7 +44,7 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 
 use self::conditions::Conditions;
 use self::life::LifeCycle;
-use self::links::{Frame, Link, Side};
+use self::links::{Frame, Link};
 use self::pages::{Page, User};
 use self::queue::Queue;
 use self::relay::{FIRST_SOCKET, Relay};
@@ -107,6 +111,11 @@ enum Event {
         sent: Micros,
         frame: Frame,
     },
+    /// One side may send its next batch of presence.
+    Flush {
+        link: usize,
+        side: Side,
+    },
     /// One side learns that a connection has ended.
     Ended {
         link: usize,
@@ -160,11 +169,22 @@ enum Event {
 
 /// Runs a plan.
 pub fn run(plan: &Plan) -> Report {
-    let mut world = World::new(plan);
-    let failure = failure(|| world.run());
+    if load::is_planned(plan) {
+        return report(World::for_load(plan, 0), World::run_load);
+    }
+    report(World::new(plan), World::run)
+}
+
+/// Fills links that have no flow control, to show that the checks of such a run can fail.
+pub fn run_without_flow_control(plan: &Plan) -> Report {
+    report(World::for_load(plan, 100), World::run_load)
+}
+
+fn report(mut world: World, run: fn(&mut World) -> Check) -> Report {
+    let failure = failure(|| run(&mut world));
     world.stats.time = world.now;
     let (nodes, faults) = (0, Faults::default());
-    Report { plan: plan.clone(), failure, stats: world.stats, nodes, faults, trace: world.trace }
+    Report { plan: world.plan, failure, stats: world.stats, nodes, faults, trace: world.trace }
 }
 
 pub(crate) struct World {
@@ -337,6 +357,10 @@ impl World {
                 self.arrive(link, side, number, frame)
             }
             Event::Ended { link, side } => self.end_link(link, side),
+            Event::Flush { link, side } => {
+                self.flush(link, side);
+                Ok(())
+            }
             Event::Restart { relay } => {
                 self.start_relay(relay);
                 Ok(())

@@ -39,6 +39,8 @@ pub(super) struct Page {
     pub(super) last: Last,
     /// The last committed entry that was checked.
     commit: Index,
+    /// The last move of each cursor that the page has seen.
+    pub(super) cursors: BTreeMap<GuestId, u32>,
     pub(super) visible: bool,
     pub(super) closing: bool,
     /// It has no network.
@@ -62,7 +64,6 @@ impl World {
     fn config(&self, version: u32) -> store::Config {
         let conditions = &self.conditions;
         store::Config {
-            max_action_bytes: 100_000,
             max_message_bytes: conditions.max_message_bytes,
             max_pending_bytes: 1 << 20,
             retry: conditions.retry,
@@ -72,6 +73,16 @@ impl World {
             sends_early: self.plan.has_current_clients(),
             ..store::Config::default()
         }
+    }
+
+    /// What makes states so large that they travel in several segments. The first state is one entry,
+    /// which must fit into a frame.
+    fn ballast(&self) -> Blob {
+        let is_large = self.plan.has_bandwidth() && !self.conditions.small_frames && !self.by_hand;
+        let mut bytes = vec![0; if is_large { self.plan.seed as usize % 5 * 3_000 } else { 0 }];
+        let half = bytes.len() / 2;
+        Xoshiro256PlusPlus::seed_from_u64(self.plan.seed).fill_bytes(&mut bytes[half..]);
+        bytes.into()
     }
 
     /// A page opens, if there is room for one more.
@@ -126,6 +137,7 @@ impl World {
                 fails_on,
                 version,
                 salt: seed,
+                ballast: self.ballast(),
                 marks_exact: self.plan.has_current_clients(),
                 ..Registers::default()
             },
@@ -138,6 +150,7 @@ impl World {
             unnoticed: 0,
             last: Last::default(),
             commit: 0,
+            cursors: BTreeMap::new(),
             visible: true,
             closing: false,
             offline: false,
@@ -247,7 +260,11 @@ impl World {
                 note!(self, "{sender} → {to}: {packet:?}");
                 self.feed(page, node::Input::Receive { from, packet })
             }
-            Frame::ToRelay(_) | Frame::Ask | Frame::Answer => Ok(()),
+            Frame::Presence(from, message) => {
+                self.pages[page].cursors.insert(from, message.count);
+                Ok(())
+            }
+            Frame::ToRelay(_) | Frame::Bytes(_) | Frame::Ask | Frame::Answer => Ok(()),
         }
     }
 

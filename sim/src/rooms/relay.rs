@@ -1,8 +1,6 @@
 //! A relay process: runs the shipped [`Service`] on simulated connections, storage and timers.
 
-use conflux::host::transport;
 use conflux::room::service::{CloseReason, Config, Effect, Received, StopReason, Visitor};
-use conflux::wire::{self, FrameWriter, Header};
 
 use super::*;
 
@@ -119,7 +117,9 @@ impl World {
             match effect {
                 _ if !self.relay_lives(relay) => break,
                 Effect::Send(to, frame) => {
-                    self.deliver(to.into_iter().map(link), &frame, is_appended)
+                    for frame in Frame::decode(&frame, Side::Guest) {
+                        self.deliver(to.iter().copied().map(link), frame, is_appended);
+                    }
                 }
                 Effect::Close(socket, CloseReason::Renewed) => {
                     self.close_link(link(socket), Side::Relay)
@@ -144,14 +144,7 @@ impl World {
     }
 
     /// Sends a frame of the service. `is_live`: it follows an append, and is no part of a replay.
-    fn deliver(&mut self, links: impl Iterator<Item = usize>, bytes: &Blob, is_live: bool) {
-        let (Header { from, to, .. }, mut messages) =
-            wire::read(bytes.as_slice()).expect("a frame");
-        let frame = match messages.remove(0) {
-            transport::Message::Relay(message) => Frame::FromRelay(message),
-            transport::Message::Node(packet) => Frame::Packet { from, to, packet },
-            other => panic!("nobody has sent {other:?}"),
-        };
+    fn deliver(&mut self, links: impl Iterator<Item = usize>, frame: Frame, is_live: bool) {
         if let Frame::FromRelay(FromRelay::Chunk(chunk)) = &frame {
             self.stats.loaded += u64::from(chunk.number + 1 == chunk.count);
         }
@@ -192,11 +185,9 @@ impl World {
                 self.stats.again += u64::from(enters && std::mem::take(&mut it.misses));
                 Received::Messages(vec![message])
             }
-            Frame::Packet { from, to, packet } => {
-                let header = Header { cluster: 0, set: 0, from, to, version: 0 };
-                let mut writer = FrameWriter::new(header);
-                writer.push(&transport::Message::Node(packet));
-                Received::read(&writer.finish()[0], it.user.id, usize::MAX).expect("a frame")
+            Frame::Packet { .. } | Frame::Presence(..) => {
+                let bytes = frame.encode().expect("it is binary");
+                Received::read(bytes.as_slice(), it.user.id, usize::MAX).expect("a frame")
             }
             _ => {
                 self.post(link, Side::Relay, Frame::Answer);

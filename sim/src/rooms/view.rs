@@ -200,6 +200,8 @@ impl World {
             }
             Frame::Packet { packet, .. } => ("other", String::new(), format!("{packet:?}")),
             Frame::ToRelay(message) => self.guest_says(message),
+            Frame::Presence(..) => ("other", String::new(), "my cursor has moved".into()),
+            Frame::Bytes(bytes) => ("other", String::new(), format!("{} bytes", bytes.len())),
             Frame::Ask => ("other", String::new(), "are you there?".into()),
             Frame::Answer => ("other", String::new(), "yes".into()),
             Frame::FromRelay(message) => self.relay_says(message),
@@ -242,7 +244,7 @@ impl World {
             }
             ToRelay::Keeper(ToKeeper::Fitness(Some(_))) => plain("ask", "I can be the judge"),
             ToRelay::Keeper(ToKeeper::Fitness(None)) => plain("no", "I cannot be the judge"),
-            ToRelay::Keeper(ToKeeper::Unanswered { .. }) => plain("no", "I get no response"),
+            ToRelay::Keeper(ToKeeper::Alive { .. }) => plain("other", "I am here"),
             ToRelay::Keeper(ToKeeper::Pong) => plain("accepted", "I am here"),
             ToRelay::Chunk(_) => plain("append", "a part of a snapshot"),
         }

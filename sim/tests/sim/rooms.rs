@@ -2,7 +2,7 @@
 
 use conflux_sim::parallel::quiet_panics;
 use conflux_sim::plan::{Plan, Simulator};
-use conflux_sim::rooms::run;
+use conflux_sim::rooms::{run, run_without_flow_control};
 
 use crate::{pass, seeds};
 
@@ -31,6 +31,21 @@ fn seeds_pass() {
 #[test]
 fn rooms_are_replaced_and_deleted_and_choose_a_fast_judge() {
     pass(Simulator::Rooms, run, (Plan::LIFE_CYCLE..).take(40));
+}
+
+#[test]
+fn links_with_a_bandwidth_carry_bytes_once_and_keep_performs_fast() {
+    pass(Simulator::Rooms, run, seeds(32).map(|seed| Plan::BANDWIDTH + seed));
+}
+
+#[test]
+fn without_flow_control_performs_wait_and_slow_transfers_look_dead() {
+    quiet_panics();
+    for expected in ["a small perform takes", "a slow transfer is taken for"] {
+        let plans = (Plan::BANDWIDTH..).take(40).map(Plan::new);
+        let mut failures = plans.filter_map(|plan| run_without_flow_control(&plan).failure);
+        assert!(failures.any(|failure| failure.contains(expected)), "{expected}");
+    }
 }
 
 #[test]

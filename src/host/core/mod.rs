@@ -468,7 +468,7 @@ impl<S: Clone + PartialEq> Host<S> {
             Action::PeerLeft(peer) => self.tell_of(peer, node::Input::PeerLeft),
             Action::Wake(node) => self.feed(now, node, node::Input::Wake, out),
             Action::Write(node) => self.feed(now, node, node::Input::Write, out),
-            Action::Send(address, message) => self.transport.send(address, &message),
+            Action::Send(address, message) => self.post(address, &message),
             Action::Effect(effect) => out.effects.push(effect),
             Action::Ask(effect) => {
                 // Answers to what was asked before everything is let go of are not heard any more.
@@ -510,6 +510,6 @@ impl<S: Clone + PartialEq> Host<S> {
     /// Sends something about the own node to another one, or to everyone.
     fn say(&mut self, to: NodeId, message: presence::Message) {
         let address = self.cluster.address(self.own.unwrap_or(0), to, None);
-        self.transport.send(address, &Message::Presence(message));
+        self.post(address, &Message::Presence(message));
     }
 }

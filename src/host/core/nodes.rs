@@ -2,6 +2,7 @@
 //! handover when the host closes.
 
 use super::{Handover, Host, HostedNode, Nodes, Work};
+use crate::flow::Lane;
 use crate::host::cluster::Event;
 use crate::host::faults::describe;
 use crate::host::room::GUEST;
@@ -242,7 +243,15 @@ impl<S: Clone + PartialEq> Host<S> {
 
     /// Sends something to the relay of a room.
     fn request(&mut self, request: &ToRelay) {
-        self.transport.send(Address { id: None, to: 0, from: 0, set: 0 }, request);
+        let lane = if matches!(request, ToRelay::Chunk(_)) { Lane::Bulk } else { Lane::Ordered };
+        self.transport.send(Address { id: None, to: 0, from: 0, set: 0 }, lane, request);
+    }
+
+    /// Sends a message to another host. Only rooms have lanes.
+    pub(super) fn post(&mut self, address: Address, message: &Message) {
+        let is_room = matches!(self.settings.kind, Kind::Room { .. });
+        let lane = if is_room { message.lane() } else { Lane::Ordered };
+        self.transport.send(address, lane, message);
     }
 
     fn send(&mut self, from: NodeId, packets: Vec<(NodeId, Packet)>) {
@@ -251,7 +260,7 @@ impl<S: Clone + PartialEq> Host<S> {
                 self.queue.push_back(Work::Node(to, node::Input::Receive { from, packet }));
             } else {
                 let address = self.cluster.address(from, to, self.own().and_then(Node::raft));
-                self.transport.send(address, &Message::Node(packet));
+                self.post(address, &Message::Node(packet));
             }
         }
     }

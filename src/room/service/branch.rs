@@ -116,6 +116,14 @@ impl Branch {
         }
     }
 
+    pub(super) fn handle_progress(&mut self, socket: SocketId) {
+        let connection = self.connection(socket);
+        if self.guests.get(&connection).is_some_and(|it| matches!(it.phase, Phase::Following)) {
+            let message = ToKeeper::Alive { version: 0 };
+            self.to_owner.push(ToRoom::Keeper { connection, message });
+        }
+    }
+
     /// A silent guest leaves presence long before its connection times out, which must tolerate slow
     /// networks. It reappears when it is heard again.
     pub(super) fn handle_silence(&mut self, socket: SocketId, is_silent: bool) {

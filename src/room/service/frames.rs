@@ -32,6 +32,16 @@ impl Frames {
         self.write(EVERYONE, to, &(PRESENCE_MESSAGE, ask))
     }
 
+    /// Merges frames for everyone into a few large ones, which compress well.
+    pub(super) fn merge(self, frames: &[Blob]) -> Vec<Blob> {
+        let header = Header { cluster: self.cluster, set: 0, from: 0, to: 0, version: 0 };
+        let mut writer = FrameWriter::new(header);
+        for (_, messages) in frames.iter().filter_map(|frame| wire::peek(frame.as_slice())) {
+            writer.push_encoded(messages);
+        }
+        writer.finish().into_iter().map(Blob::from).collect()
+    }
+
     fn write(self, from: GuestId, to: GuestId, message: &impl serde::Serialize) -> Blob {
         let header = Header { cluster: self.cluster, set: 0, from, to, version: 0 };
         let mut writer = FrameWriter::new(header);

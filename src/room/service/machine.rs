@@ -86,6 +86,7 @@ impl Service {
             (Input::Connected(visitor, order), _) => branch.handle_connect(visitor, order),
             (Input::Remembers(socket, epoch), _) => branch.handle_memory(socket, epoch),
             (Input::Received(socket, received), _) => branch.handle_received(socket, received),
+            (Input::Progress(socket), _) => branch.handle_progress(socket),
             (Input::Silent(socket, is_silent), _) => branch.handle_silence(socket, is_silent),
             (Input::Renewed(socket, name, claims), _) => {
                 branch.handle_renewal(socket, name, claims)

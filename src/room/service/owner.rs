@@ -21,6 +21,8 @@ use crate::room::protocol::{
 
 /// How long a replay can delay a new snapshot, in ms.
 const MAX_REPLAY: Time = 5 * 60_000;
+/// A guest that lacks more recent records than this receives them merged.
+const MANY_RECORDS: usize = 64;
 
 /// A guest, at any relay.
 #[derive(Debug)]
@@ -275,7 +277,7 @@ impl Owner {
     fn enter(&mut self, connection: ConnectionId, at: Position, has_read: bool) {
         let Some(member) = self.members.get_mut(&connection) else { return };
         let relay = member.relay;
-        let Some(mut frames) = self.recent.behind(at) else {
+        let Some(records) = self.recent.behind(at) else {
             member.replay.get_or_insert((0, self.now + MAX_REPLAY));
             self.send(relay, ToBranch::Behind { connection, known: self.keeper.end().index });
             if has_read {
@@ -286,6 +288,9 @@ impl Owner {
         member.replay = None;
         let Visitor { guest, may_judge, .. } = member.visitor;
         let is_service = member.visitor.is_service();
+        // All guests share the frames of single records, so a few are not worth a copy.
+        let mut frames =
+            if records.len() > MANY_RECORDS { self.frames.merge(&records) } else { records };
         frames.push(self.judge_frame(guest));
         self.send(relay, ToBranch::Follow { connection, frames });
         self.run_keeper(|keeper, now| keeper.handle_connect(now, connection, guest, may_judge));

@@ -7,6 +7,10 @@
 use super::log::Snapshot;
 use crate::room::protocol::{Chunk, ConnectionId, Index, Position};
 
+/// How many chunks may wait for the log. A judge sends one for each acknowledgement. But bulk is slow,
+/// so a guest that judges again may get an extra one, for a chunk from its earlier epoch.
+const MAX_STORING: u32 = 2;
+
 /// A snapshot that the judge is sending.
 #[derive(Debug)]
 struct Upload {
@@ -14,8 +18,8 @@ struct Upload {
     snapshot: Snapshot,
     /// How many chunks are stored.
     stored: u32,
-    /// The next chunk is being stored.
-    is_storing: bool,
+    /// How many have arrived.
+    received: u32,
 }
 
 /// The snapshots of a room.
@@ -41,13 +45,14 @@ impl Snapshots {
         if chunk.number == 0 {
             self.id = self.id.wrapping_add(1);
             let snapshot = Snapshot { id: self.id, at: chunk.at, chunks: chunk.count };
-            self.upload = Some(Upload { connection, snapshot, stored: 0, is_storing: false });
+            self.upload = Some(Upload { connection, snapshot, stored: 0, received: 0 });
         }
         let upload = self.upload.as_mut()?;
         let is_next = (connection, chunk.at, chunk.count, chunk.number)
-            == (upload.connection, upload.snapshot.at, upload.snapshot.chunks, upload.stored);
-        let is_awaited = is_next && chunk.number < chunk.count && !upload.is_storing;
-        upload.is_storing |= is_awaited;
+            == (upload.connection, upload.snapshot.at, upload.snapshot.chunks, upload.received);
+        let has_room = upload.received - upload.stored < MAX_STORING;
+        let is_awaited = is_next && chunk.number < chunk.count && has_room;
+        upload.received += u32::from(is_awaited);
         is_awaited.then_some(upload.snapshot.id)
     }
 
@@ -55,7 +60,6 @@ impl Snapshots {
     /// the last one.
     pub(super) fn handle_stored(&mut self, id: u64) -> Option<(ConnectionId, bool)> {
         let upload = self.upload.as_mut().filter(|upload| upload.snapshot.id == id)?;
-        upload.is_storing = false;
         upload.stored += 1;
         let (connection, is_last) = (upload.connection, upload.stored == upload.snapshot.chunks);
         if is_last {
@@ -107,17 +111,18 @@ mod tests {
     }
 
     #[test]
-    fn chunks_are_stored_in_order_and_one_after_the_other() {
+    fn chunks_are_stored_in_order_and_at_most_two_at_a_time() {
         let mut snapshots = Snapshots::new(None, 1);
-        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 3)), None, "the first one is missing");
-        let id = snapshots.handle_chunk(7, &chunk(5, 0, 3)).expect("the first one");
-        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 3)), None, "the first one is under way");
+        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 4)), None, "the first one is missing");
+        let id = snapshots.handle_chunk(7, &chunk(5, 0, 4)).expect("the first one");
+        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 4)), Some(id));
+        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 2, 4)), None, "two are under way");
         assert_eq!(snapshots.handle_stored(id), Some((7, false)));
-        for wrong in [chunk(5, 2, 3), chunk(6, 1, 3), chunk(5, 1, 2)] {
+        for wrong in [chunk(5, 3, 4), chunk(6, 2, 4), chunk(5, 2, 3)] {
             assert_eq!(snapshots.handle_chunk(7, &wrong), None, "{wrong:?}");
         }
-        assert_eq!(snapshots.handle_chunk(8, &chunk(5, 1, 3)), None, "somebody else's");
-        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 1, 3)), Some(id));
+        assert_eq!(snapshots.handle_chunk(8, &chunk(5, 2, 4)), None, "somebody else's");
+        assert_eq!(snapshots.handle_chunk(7, &chunk(5, 2, 4)), Some(id));
         assert_eq!(snapshots.handle_chunk(7, &chunk(5, 0, 0)), None, "a snapshot without chunks");
     }
 

@@ -75,6 +75,8 @@ pub enum Input {
     Remembers(SocketId, Epoch),
     /// A guest has sent a frame.
     Received(SocketId, Received),
+    /// A transfer from or to a guest is making progress. A ping or its answer may wait behind it.
+    Progress(SocketId),
     /// A socket has become silent (`true`), or was heard again.
     Silent(SocketId, bool),
     /// A guest has renewed its token, and has this name and these claims now.

@@ -4,6 +4,7 @@
 import { bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { RelayClock } from './clock.js'
+import { Framing } from './framing.js'
 import { Tokens } from './tokens.js'
 
 /** @import { Status } from '../types/index.js' */
@@ -39,8 +40,6 @@ const SILENT = [1000, 1001, 1005, 1006]
  * queued.
  */
 const MAX_BUFFERED = 8 << 20
-/** A larger message goes in pieces of this size, in bytes: a proxy may take no larger ones. */
-const PIECE = 64 << 10
 /** How long a server has to say why it lets nobody in, in ms. */
 const LONGEST_ANSWER = 5_000
 
@@ -127,10 +126,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   let wasRefused = false
   /** Tells the relay that this client was connected before. */
   let back = ''
-  /** The relay understands notices. */
-  let understands = false
-  /** A message that arrives in pieces, and how many are still to come. */
-  let [pieces, left] = [/** @type {Uint8Array[]} */ ([]), 0]
+  /** @type {Framing} */
+  let framing
   let isClosed = false
   /**
    * Why there is no connection.
@@ -155,6 +152,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   let stopWatching = () => {}
 
   const isOpen = () => socket?.readyState === 1
+  const understandsNotices = () => framing.protocol !== 'frames'
 
   /**
    * Tells the core what has happened, does what it wants, and sets the timer.
@@ -240,7 +238,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     },
     ask() {
       clock.asked()
-      if (understands) socket.send('{}')
+      if (understandsNotices()) socket.send('{}')
       // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes
       // it for granted.
       else if (!isRoom) socket.send(seal(node, new Uint8Array(1)))
@@ -275,14 +273,13 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     if (performance.now() - worksSince >= STABLE) reported.clear()
     worksSince = Infinity
     reason = why
-    left = 0
     changed()
   }
 
   const open = () => {
     const mine = new WebSocket(address + back)
     socket = mine
-    understands = false
+    framing = new Framing(mine, line)
     mine.binaryType = 'arraybuffer'
     mine.onopen = () => {
       if (isRoom) {
@@ -292,6 +289,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
             secret: core.secret?.() ?? secret,
             ...(pass && { token: pass }),
             notices: true,
+            flow: true,
             epoch: core.epoch?.(),
           }),
         )
@@ -310,13 +308,19 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
       if (notice) return heed(notice)
       tell('heard', false)
-      if (isRoom && understands && clock.isStale) act.ask()
-      const frame = bytes(data)
-      if (left > 0) {
-        pieces.push(frame)
-        if (--left === 0) receive(joined(pieces))
+      if (isRoom && understandsNotices() && clock.isStale) act.ask()
+      const frames = framing.receive(bytes(data))
+      if (!frames) {
+        forget()
+        mine.close()
+        return closed(UNREADABLE, 'a message was damaged on its way: check the proxy')
+      }
+      for (const frame of frames) {
+        // A listener may have closed the node, or replaced the socket.
+        if (isClosed || !mine.onmessage) return
         // One byte is what this node has sent to itself.
-      } else if (frame.length !== 1) receive(frame)
+        if (frame.length !== 1) receive(frame)
+      }
     }
     /** What went wrong. Node.js says it, browsers do not. */
     let error = ''
@@ -347,6 +351,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
    * The relay says something in text.
    * @param {Greeting & {
    *   max?: number,
+   *   flow?: boolean,
    *   pieces?: number,
    *   now?: number,
    *   renew?: boolean,
@@ -354,14 +359,13 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
    * }} notice
    */
   const heed = (notice) => {
-    const { max, pieces: count, now, renew, access } = notice
+    const { max, now, renew, access } = notice
     if (now) clock.answered(now)
     // If this fails, the relay asks again.
     if (renew && tokens.canChange) renewToken(socket).catch(() => {})
     tell('heard', true)
-    understands = true
+    framing.handleNotice(notice)
     if (max && isRoom) core.limit(max)
-    if (count) [pieces, left] = [[], count]
     if (!access) return
     core.access(access)
     core.greeted?.(notice)
@@ -429,11 +433,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   /** @param {Uint8Array} message */
   const post = (message) => {
-    if (understands && message.length > PIECE) {
-      socket.send(JSON.stringify({ pieces: Math.ceil(message.length / PIECE) }))
-      for (let at = 0; at < message.length; at += PIECE)
-        socket.send(message.subarray(at, at + PIECE))
-    } else socket.send(message)
+    framing.send(message)
     tell('said')
   }
 

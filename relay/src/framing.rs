@@ -1,0 +1,96 @@
+//! Converts between frames and WebSocket messages, in the [`Protocol`] that a client understands.
+
+use std::time::Duration;
+
+use axum::body::Bytes;
+use axum::extract::ws::Message;
+use conflux::flow::{Flow, Lane, Side};
+use conflux::raft::Time;
+use conflux::wire::WireError;
+use tokio::time::Instant;
+
+use crate::queue::{CloseReason, OutQueue, Protocol};
+
+/// Without flow control: the largest piece of a frame, in bytes.
+pub(crate) const PIECE: usize = 64 << 10;
+
+/// The reason for closing a socket that sends something unreadable.
+pub(crate) const UNREADABLE: CloseReason = CloseReason::BadFrame(
+    "this is not a frame of this version of Conflux: update the page or the relay",
+);
+
+/// A frame that comes in pieces.
+struct Pieces {
+    left: usize,
+    bytes: Vec<u8>,
+}
+
+pub(crate) struct Framing {
+    /// The largest frame that the client may send, in bytes.
+    max: usize,
+    pieces: Option<Pieces>,
+    flow: Option<Flow>,
+    started: Instant,
+}
+
+impl Framing {
+    pub(crate) fn new(protocol: Protocol, max: usize) -> Self {
+        let flow = (protocol == Protocol::Flow).then(|| Flow::new(Side::Relay, max));
+        Self { max, pieces: None, flow, started: Instant::now() }
+    }
+
+    fn now(&self) -> Time {
+        self.started.elapsed().as_millis() as Time
+    }
+
+    /// The next frame comes in this many pieces.
+    pub(crate) fn expect_pieces(&mut self, count: usize) {
+        self.pieces = Some(Pieces { left: count, bytes: Vec::new() });
+    }
+
+    /// Handles a binary message, and returns the frame that it completes.
+    pub(crate) fn receive(&mut self, message: Bytes) -> Result<Option<Bytes>, CloseReason> {
+        let now = self.now();
+        if let Some(flow) = &mut self.flow {
+            return match flow.receive(now, &message) {
+                // Guests send no batches.
+                Ok(mut frames) => Ok(frames.pop().map(Bytes::from_owner)),
+                Err(WireError::TooLarge) => Err(CloseReason::TooLarge(self.max)),
+                Err(_) => Err(UNREADABLE),
+            };
+        }
+        let Some(pieces) = &mut self.pieces else { return Ok(Some(message)) };
+        if pieces.bytes.len() + message.len() > self.max {
+            return Err(CloseReason::TooLarge(self.max));
+        }
+        pieces.bytes.extend_from_slice(&message);
+        pieces.left = pieces.left.saturating_sub(1);
+        Ok(self.pieces.take_if(|pieces| pieces.left == 0).map(|pieces| pieces.bytes.into()))
+    }
+
+    /// The next messages to write now, if there are any.
+    pub(crate) fn poll(&mut self, queue: &OutQueue) -> Option<Vec<Message>> {
+        let now = self.now();
+        if let Some(flow) = &mut self.flow {
+            let message = flow.poll(now, &mut |lane| queue.pop(lane))?;
+            return Some(vec![Message::Binary(Bytes::from_owner(message))]);
+        }
+        let frame = Bytes::from_owner(queue.pop(Lane::Ordered)?.bytes().clone());
+        if queue.protocol == Protocol::Frames || frame.len() <= PIECE {
+            return Some(vec![Message::Binary(frame)]);
+        }
+        let pieces = frame.chunks(PIECE).map(|piece| Message::Binary(frame.slice_ref(piece)));
+        let notice = Message::text(format!("{{\"pieces\":{}}}", pieces.len()));
+        Some([notice].into_iter().chain(pieces).collect())
+    }
+
+    /// Whether a large frame is on its way, so that a ping would wait.
+    pub(crate) fn is_transferring(&self) -> bool {
+        self.pieces.is_some() || self.flow.as_ref().is_some_and(Flow::is_transferring)
+    }
+
+    /// When to poll even if nothing happens.
+    pub(crate) fn deadline(&self) -> Option<Instant> {
+        Some(self.started + Duration::from_millis(self.flow.as_ref()?.deadline()?))
+    }
+}

@@ -1,0 +1,98 @@
+//! Flow control on the connection between a guest and its relay. Both sides run the same code.
+//!
+//! A WebSocket is one queue, and most of it is hidden in kernels and proxies. Whatever is written to
+//! it delays the next perform. Frames therefore wait in three [`Lane`]s before they are written:
+//!
+//! - **Ordered** frames, such as performs and the log, are written at once. Holding them back would
+//!   gain nothing, and would lose them when a page closes.
+//! - **Presence** and **bulk** frames are written only as fast as the other side acknowledges them.
+//!   While presence waits, newer values replace older ones.
+//!
+//! A small ordered frame is written as it is. Every other frame is cut into segments, so that the
+//! lanes can interleave, and so that both sides see a slow transfer make progress. Nothing is resent:
+//! a connection loses nothing, and the next one starts with a new [`Flow`].
+//!
+//! Files, lower ones first:
+//!
+//! - `segment`: the format
+//! - `codec`: compression, and its limits
+//! - `frame`: which lane a frame belongs to
+//! - `queue`: the frames that wait
+//! - `window`: how much presence and bulk may be in flight
+//! - `sender`, `receiver`: cutting frames into segments, and reassembling them
+
+mod codec;
+mod frame;
+mod queue;
+mod receiver;
+mod segment;
+mod sender;
+mod window;
+
+pub use self::frame::Frame;
+pub use self::queue::Queue;
+use self::receiver::Receiver;
+use self::segment::Segment;
+pub use self::segment::{Lane, Side};
+use self::sender::Sender;
+use crate::encode::encode;
+use crate::raft::{Blob, Time};
+use crate::wire::{MAGIC, WireError};
+
+/// One side of a connection.
+#[derive(Debug)]
+pub struct Flow {
+    sender: Sender,
+    receiver: Receiver,
+    /// The newest segment that waits for this side's acknowledgement.
+    unacknowledged: Option<u64>,
+}
+
+impl Flow {
+    /// `max_frame` limits the size of a reassembled frame, in bytes.
+    pub fn new(side: Side, max_frame: usize) -> Self {
+        let receiver = Receiver::new(side, max_frame);
+        Self { sender: Sender::new(side), receiver, unacknowledged: None }
+    }
+
+    /// Handles a WebSocket message, and returns the frames that it completes. Call [`Flow::poll`]
+    /// afterwards.
+    ///
+    /// # Errors
+    /// When the message is malformed or a frame is too large. The connection must be closed then.
+    pub fn receive(&mut self, now: Time, message: &[u8]) -> Result<Vec<Blob>, WireError> {
+        if message.starts_with(&MAGIC) {
+            return Ok(vec![message.into()]);
+        }
+        match postcard::from_bytes(message).map_err(|_| WireError::Malformed)? {
+            Segment::Ack(number) => {
+                self.sender.window.acknowledge(now, number);
+                Ok(Vec::new())
+            }
+            Segment::Data { number, lane, end, bytes } => {
+                self.unacknowledged = number.or(self.unacknowledged);
+                self.receiver.add(lane, bytes, end)
+            }
+        }
+    }
+
+    /// The next WebSocket message to write now. `pop` is [`Queue::pop`]: the relay shares the queue
+    /// with another thread, which must not wait for compression.
+    #[must_use]
+    pub fn poll(&mut self, now: Time, pop: &mut dyn FnMut(Lane) -> Option<Frame>) -> Option<Blob> {
+        match self.unacknowledged.take() {
+            Some(number) => Some(encode(&Segment::Ack(number)).into()),
+            None => self.sender.poll(now, pop),
+        }
+    }
+
+    /// Whether a large ordered frame is on its way in either direction, so that a ping would wait.
+    pub fn is_transferring(&self) -> bool {
+        self.sender.window.last_ordered.is_some() || self.receiver.has_partial(Lane::Ordered)
+    }
+
+    /// When to poll even if nothing happens. A guest never has a deadline.
+    pub fn deadline(&self) -> Option<Time> {
+        self.sender.next_batch
+    }
+}

@@ -1,0 +1,47 @@
+//! The WebSocket messages of a flow, in postcard's encoding. None starts like a frame.
+
+use serde::{Deserialize, Serialize};
+
+/// A side of the connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Side {
+    /// A page or a process.
+    Guest,
+    /// The relay.
+    Relay,
+}
+
+/// Frames keep their order within a lane. No frame overtakes an ordered one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Lane {
+    /// Performs, the log, and everything else that a user waits for.
+    Ordered,
+    /// Cursors and the like. The relay sends batches: frames, each preceded by its length.
+    Presence,
+    /// The judge's snapshots, and states for other guests.
+    Bulk,
+}
+
+/// A frame consists of blocks, which are compressed separately, and a block consists of segments.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum Segment<'a> {
+    /// All segments up to the one with this number have arrived.
+    Ack(u64),
+    /// The next bytes of a lane.
+    Data {
+        /// Set if the sender wants an acknowledgement.
+        number: Option<u64>,
+        lane: Lane,
+        /// Set on the last segment of a block.
+        end: Option<BlockEnd>,
+        #[serde(with = "serde_bytes")]
+        bytes: &'a [u8],
+    },
+}
+
+/// How to read a complete block.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(super) struct BlockEnd {
+    pub(super) is_compressed: bool,
+    pub(super) ends_frame: bool,
+}
