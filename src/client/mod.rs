@@ -25,6 +25,7 @@ mod requests;
 mod session;
 mod suspicion;
 mod types;
+mod upload;
 
 use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
@@ -82,8 +83,10 @@ pub struct Client {
     term: Term,
     /// The leader, if there is one, and its term.
     leader: Option<(NodeId, Term)>,
-    /// When to send again, if nothing arrives before.
+    /// When to ask again, if nothing arrives before.
     retry_at: Time,
+    /// Since when the leader has been asked without answering.
+    silent_since: Option<Time>,
     /// See [`Client::expect_sealing`].
     may_seal: bool,
     /// See [`Client::hold`].
@@ -126,6 +129,7 @@ impl Client {
             term: 0,
             leader: None,
             retry_at: Time::MAX,
+            silent_since: None,
             may_seal: false,
             is_held: false,
             is_leaving: false,

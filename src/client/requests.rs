@@ -2,13 +2,17 @@
 
 use super::outcomes::outcome_of;
 use super::session::{Phase, Session};
-use super::{Client, Outcome, Perform};
+use super::upload::{Cursor, Limits};
+use super::{Client, Outcome};
 use crate::order::Order;
-use crate::raft::{Blob, Index, Log, NodeId, Position, Time};
-use crate::store::{Body, Failure, Message, Recorded, Request, Seq, SessionRef, Sessions};
+use crate::raft::{BULK_BYTES, Index, Log, NodeId, Position, Time};
+use crate::store::{Body, Failure, Message, Recorded, Seq, Sessions};
 
-/// How many performs may be in flight at once.
-const WINDOW: u64 = 4096;
+/// How many performs may be sent and without an outcome. The leader keeps a result for each.
+const MAX_UNDECIDED: u64 = 4096;
+/// How many bytes may be unacknowledged. A perform of the default maximum size must leave at once,
+/// because its page may close in the same click.
+const WINDOW: usize = 2 << 20;
 
 impl Client {
     /// The leader or its term may have changed. A new one is sent everything whose outcome is not known.
@@ -22,12 +26,14 @@ impl Client {
             for session in &mut self.sessions {
                 if let Some(lost) = self.leader {
                     let seq = session.performs.first_undecided();
-                    session.suspicion.lose(self.now, lost, seq, session.received.0 > seq, patience);
+                    let has_answered = session.upload.received.0 > seq;
+                    session.suspicion.lose(self.now, lost, seq, has_answered, patience);
                 }
                 session.suspicion.excuse();
                 session.rewind();
             }
             (self.leader, self.send_read, self.retry_at) = (leader, 0, 0);
+            self.silent_since = None;
         }
     }
 
@@ -126,24 +132,24 @@ impl Client {
             sender.inspect(|at| self.review_opening(*at, order, applied, can_judge));
             let again = now >= self.retry_at;
             if again {
-                self.retry_at = now + self.config.retry;
+                let silence = now.saturating_sub(*self.silent_since.get_or_insert(now));
+                self.retry_at = now + self.config.retry_after(silence);
             }
             if order.leader_answers_reads() {
                 self.send_read = if again { 0 } else { self.send_read };
                 bodies.extend(self.take_reads().into_iter().map(|id| Body::Read { id }));
             }
             sender.inspect(|at| self.take_bodies(*at, now, again, &mut bodies));
+        } else {
+            self.end_backoff(now);
         }
         let message = |body| (leader, Message { term: order.term(), body });
         bodies.into_iter().map(message).collect()
     }
 
-    /// Adds the messages of the session `at`. `again`: it is time to repeat what is unanswered.
+    /// Adds the messages of the session `at`. `again`: it is time to ask about what is unanswered.
     fn take_bodies(&mut self, at: usize, now: Time, again: bool, out: &mut Vec<Body>) {
         let session = &mut self.sessions[at];
-        if again {
-            session.send_next = session.received.0.max(session.first_needed());
-        }
         let open = Body::Open { nonce: session.nonce };
         match session.phase {
             Phase::Open(_) => {}
@@ -157,61 +163,47 @@ impl Client {
                 out.push(open);
             }
         }
-        if let Some(address) = session.address() {
-            self.take_requests(at, address, again, out);
-            let Session { performs, suspicion, send_next, .. } = &mut self.sessions[at];
-            if *send_next > performs.first_undecided() {
-                suspicion.note_asked(now, performs.first_undecided(), again);
-            }
+        let Some(address) = session.address() else { return };
+        if again {
+            session.upload.acknowledge((session.first_needed(), 0));
         }
+        let (oldest, before) = (session.performs.first_undecided(), session.upload.sent);
+        let probe = again.then(|| session.upload.take_probe(&mut self.next_read)).flatten();
+        let (ack, limits) = (self.ack(at), self.take_limits(at));
+        let session = &mut self.sessions[at];
+        session.upload.take_requests(&session.performs, (address, ack), limits, out);
+        let first = session.upload.sent.0;
+        if first > oldest {
+            session.suspicion.note_asked(now, oldest, before.0 <= oldest);
+        }
+        let has_just_begun = before <= (oldest, 0) && session.upload.sent > before;
+        if again && !has_just_begun && session.has_work() {
+            // The leader repeats its acknowledgement and its verdicts, which may be all that is lost.
+            out.push(Body::Perform { session: address, ack, first, requests: Vec::new() });
+        }
+        out.extend(probe);
     }
 
-    /// Adds the requests that the window allows, in as few messages as their size allows.
-    fn take_requests(&mut self, at: usize, session: SessionRef, again: bool, out: &mut Vec<Body>) {
-        let ack = self.ack(at);
+    /// What the session `at` may send now. For its journal, those performs count as sent.
+    fn take_limits(&mut self, at: usize) -> Limits {
         let mine = &mut self.sessions[at];
-        let next = mine.performs.first_undecided();
+        let (oldest, first) = (mine.performs.first_undecided(), mine.upload.sent.0);
         // One that must not run any more hangs nobody.
-        let runs = mine.performs.get(next).is_some_and(|pending| pending.to_run().is_some());
-        let window = mine.suspicion.window(next).filter(|_| runs).unwrap_or(WINDOW);
-        let (max, end) = (self.config.message_bytes(), next.saturating_add(window));
-        let mut first = mine.send_next;
-        let mut requests = Vec::new();
-        let mut bytes = 0;
-        let end = mine.first_dependent(first, end.min(mine.sendable(self.is_leaving)));
-        let end = mine.queue.as_mut().map_or(end, |queue| queue.send(end)).max(mine.send_next);
+        let runs = mine.performs.get(oldest).is_some_and(|pending| pending.to_run().is_some());
+        let count = mine.suspicion.window(oldest).filter(|_| runs).unwrap_or(MAX_UNDECIDED);
+        let end = oldest.saturating_add(count).min(mine.sendable(self.is_leaving));
+        let end = mine.first_dependent(first, end);
+        let end = mine.queue.as_mut().map_or(end, |queue| queue.send(end)).max(first);
         mine.unsent = mine.unsent.max(end);
-        for seq in mine.send_next..end {
-            // A request without a method takes the number of a perform that must not run any more,
-            // because numbers in a message are consecutive.
-            let perform = mine.performs.get(seq).and_then(|pending| pending.to_run());
-            let size = perform.map_or(0, Perform::size) + 16;
-            if bytes + size > max && !requests.is_empty() {
-                let requests = std::mem::take(&mut requests);
-                out.push(Body::Perform { session, ack, first, requests });
-                bytes = 0;
-            }
-            if let Some(perform) = perform.filter(|_| size > max) {
-                let from = if mine.received.0 == seq { mine.received.1 } else { 0 };
-                push_chunks(session, ack, seq, perform, (from, max), out);
-                continue;
-            }
-            if requests.is_empty() {
-                first = seq;
-            }
-            bytes += size;
-            requests.push(match perform {
-                None => Request { method: None, args: Blob::from("") },
-                Some(perform) => {
-                    Request { method: Some(perform.method.clone()), args: perform.args.clone() }
-                }
-            });
-        }
-        mine.send_next = end;
-        let nothing = out.iter().all(|body| matches!(body, Body::Read { .. }));
-        if !requests.is_empty() || (again && nothing && mine.has_work()) {
-            out.push(Body::Perform { session, ack, first, requests });
-        }
+        let message = self.config.message_bytes().min(BULK_BYTES);
+        let window = if runs && mine.suspicion.has_lost_leader(oldest) { message } else { WINDOW };
+        Limits { end, window, message }
+    }
+
+    /// The leader has answered, or nothing waits for it.
+    fn end_backoff(&mut self, now: Time) {
+        self.silent_since = None;
+        self.retry_at = self.retry_at.min(now + self.config.retry);
     }
 
     /// Takes a message if it is the leader's answer to this client, or returns it. This node has applied
@@ -227,6 +219,10 @@ impl Client {
         let is_current = message.term == order.term() && order.leader() == Some(from);
         let named = match message.body {
             Body::ReadAt { id, index } if is_current => {
+                if self.reads.contains_key(&id) {
+                    self.end_backoff(now);
+                }
+                self.sessions.iter_mut().for_each(|session| session.upload.handle_read_at(id));
                 self.handle_read_at(id, Position::new(index, message.term), applied);
                 return None;
             }
@@ -257,7 +253,7 @@ impl Client {
             Phase::Idle | Phase::Sought { .. } | Phase::Open(_) => false,
         };
         match message.body {
-            Body::Received { next, offset, .. } => self.handle_received(at, now, next, offset),
+            Body::Received { next, offset, .. } => self.handle_received(at, now, (next, offset)),
             Body::Verdicts { verdicts, .. } if mine.id().is_some() => {
                 for (seq, index, verdict) in verdicts {
                     let position = Position::new(index, message.term);
@@ -271,16 +267,22 @@ impl Client {
         None
     }
 
-    /// The leader has received every request of the session `at` before `next`, and `offset` bytes of
-    /// the arguments of `next` itself.
-    fn handle_received(&mut self, at: usize, now: Time, next: Seq, offset: u64) {
-        let session = &mut self.sessions[at];
-        session.suspicion.is_ready |= next > 0;
+    /// The leader has received everything of the session `at` before `cursor`.
+    fn handle_received(&mut self, at: usize, now: Time, cursor: Cursor) {
+        self.end_backoff(now);
+        let Session { performs, upload, suspicion, oldest, .. } = &mut self.sessions[at];
+        suspicion.is_ready |= cursor.0 > 0;
         // A leader cannot have received what was not sent: such a message is ignored.
-        if (next, offset) > session.received && next <= session.send_next {
-            session.received = (next, offset);
+        if cursor <= upload.received || cursor.0 > upload.sent.0 {
+            return;
+        }
+        // Only the oldest perform's progress restarts the timer, or a steady stream of later ones
+        // would hide that its verdict is lost.
+        let before = std::mem::replace(oldest, performs.first_undecided());
+        if before != *oldest || upload.received.0 <= *oldest {
             self.retry_at = now + self.config.retry;
         }
+        upload.acknowledge(cursor);
     }
 
     /// The read with this number is settled when this node has applied everything up to `at`.
@@ -289,32 +291,5 @@ impl Client {
             read.at = Some(at);
             self.settle_applied(applied);
         }
-    }
-}
-
-/// Cuts a request that is larger than a message into chunks of at most `max` bytes, beginning at
-/// byte `from` of its arguments.
-fn push_chunks(
-    session: SessionRef,
-    ack: Seq,
-    seq: Seq,
-    perform: &Perform,
-    (from, max): (u64, usize),
-    out: &mut Vec<Body>,
-) {
-    let bytes = perform.args.as_slice();
-    let mut offset = usize::try_from(from).unwrap_or(0).min(bytes.len());
-    while offset < bytes.len() {
-        let end = (offset + max).min(bytes.len());
-        out.push(Body::Chunk {
-            session,
-            ack,
-            seq,
-            method: perform.method.clone(),
-            total: bytes.len() as u64,
-            offset: offset as u64,
-            data: Blob::from(&bytes[offset..end]),
-        });
-        offset = end;
     }
 }

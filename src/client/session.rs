@@ -9,6 +9,7 @@ use super::performs::Performs;
 use super::queue::{Queue, Record};
 use super::suspicion::Suspicion;
 use super::types::Perform;
+use super::upload::Upload;
 use crate::encode::encode;
 use crate::raft::{Index, Term, Time};
 use crate::store::{Seq, SessionId, SessionRef, session_nonce};
@@ -88,13 +89,11 @@ pub(super) struct Session {
     /// The session was not open yet at this index of the log.
     pub(super) unopened: Index,
     pub(super) performs: Performs,
-    /// The first request that was not sent to this leader, or is to be sent again.
-    pub(super) send_next: Seq,
+    pub(super) upload: Upload,
     /// The first request that no leader was sent. If the session is lost, those before it may have run.
     pub(super) unsent: Seq,
-    /// The first request that this leader has not received completely, and how many bytes of the
-    /// request's arguments it has.
-    pub(super) received: (Seq, u64),
+    /// The first perform that had no outcome at the leader's last acknowledgement.
+    pub(super) oldest: Seq,
     /// The results of this session take so much space that they should be acknowledged.
     pub(super) must_acknowledge: bool,
     pub(super) suspicion: Suspicion,
@@ -115,9 +114,9 @@ impl Session {
             phase: Phase::Idle,
             unopened: 0,
             performs,
-            send_next: first,
+            upload: Upload::new(first),
             unsent: first,
-            received: (first, 0),
+            oldest: first,
             must_acknowledge: false,
             suspicion: Suspicion::default(),
             queue: None,
@@ -168,8 +167,7 @@ impl Session {
 
     /// Sends everything again whose outcome is not known.
     pub(super) fn rewind(&mut self) {
-        self.send_next = self.first_needed();
-        self.received = (self.send_next, 0);
+        self.upload = Upload::new(self.first_needed());
         if matches!(self.phase, Phase::Opening) {
             self.phase = Phase::Idle;
         }

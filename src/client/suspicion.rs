@@ -5,6 +5,9 @@
 //! alone: so neither another perform nor a dead line is taken for it. It must not hang one leader after the
 //! other, so it is given up in the end. But before that, the leaders have time to say that they were only
 //! busy.
+//!
+//! After the first loss, large arguments are sent one chunk at a time. A leader that is lost before
+//! the last chunk cannot have run the method, so a slow upload does not count.
 
 use crate::raft::{NodeId, Term, Time};
 use crate::store::Seq;
@@ -80,6 +83,11 @@ impl Suspicion {
             self.silent.push(leader);
             self.lost = now;
         }
+    }
+
+    /// Whether a leader was lost over this perform.
+    pub(super) fn has_lost_leader(&self, seq: Seq) -> bool {
+        self.suspect.0 == seq && self.suspect.1 > 0
     }
 
     /// How many performs may be in flight now, if the first one without an outcome is suspect.

@@ -3,6 +3,10 @@
 use super::membership::Members;
 use super::types::{NodeId, Time};
 
+/// How many bytes of a large transfer go into one message, unless the connection is known to be fast.
+/// Heartbeats and their replies wait behind such a message.
+pub(crate) const BULK_BYTES: usize = 64 << 10;
+
 /// What a node writes, of all that it must remember after a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keeps {

@@ -132,6 +132,7 @@ use rand::SeedableRng;
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 use self::chunks::IncomingChunks;
+pub(crate) use self::config::BULK_BYTES;
 pub use self::config::{Config, Keeps};
 pub use self::entry::{Entry, HardState, Payload, Saved, Snapshot};
 pub use self::log::Log;

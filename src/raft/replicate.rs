@@ -4,15 +4,12 @@
 use std::cmp::Reverse;
 
 use super::Raft;
+use super::config::BULK_BYTES;
 use super::entry::Payload;
 use super::message::{Body, Chunked, Wants};
 use super::progress::{Activity, Progress, ProgressState};
 use super::role::{Role, Shared};
 use super::types::{Index, NodeId, Position, Time};
-
-/// How many bytes of entries go into a message at most, if they are several: on a slow line the other peers
-/// get theirs in between.
-const MAX_ENTRIES: usize = 64 << 10;
 
 impl Raft {
     /// Sends every peer what it lacks. It runs at the end of every call.
@@ -186,7 +183,7 @@ impl Raft {
             None => return self.send_snapshot(id),
         };
         let mut entries =
-            if last.is_some() { self.log.slice(next, max.min(MAX_ENTRIES)) } else { Vec::new() };
+            if last.is_some() { self.log.slice(next, max.min(BULK_BYTES)) } else { Vec::new() };
         entries.retain(|entry| Some(entry.at.index) <= last);
         if let [entry] = entries.as_slice()
             && entry.payload.size() > max

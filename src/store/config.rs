@@ -17,7 +17,7 @@ pub struct Config {
     pub max_frame: usize,
     /// How many bytes of method names and arguments may be pending on this node.
     pub max_pending_bytes: usize,
-    /// How long to wait for the leader's answer before sending again, in ms.
+    /// How long to wait for the leader's answer before asking again, in ms.
     pub retry: Time,
     /// How long a change waits at most until the nodes compare their states, in ms: a tab that runs other
     /// code than the rest shows something wrong until then.
@@ -57,6 +57,12 @@ impl Default for Config {
 }
 
 impl Config {
+    /// How long to wait before asking a node again that has been silent for `silence` ms. The pause
+    /// grows by half each time, up to a limit.
+    pub(crate) fn retry_after(&self, silence: Time) -> Time {
+        (silence / 2).clamp(self.retry, 16 * self.retry)
+    }
+
     /// How many bytes go into one message. A frame ends with the first message that makes it so long:
     /// see [`crate::wire::FrameWriter`].
     pub(crate) fn message_bytes(&self) -> usize {

@@ -11,6 +11,7 @@
 //! was sent.
 
 use std::collections::VecDeque;
+use std::ops::RangeInclusive;
 
 use super::machine::Failure;
 use super::message::{Body, Request};
@@ -254,7 +255,12 @@ impl Judge {
         };
         let session = session.id;
         // The limit prevents an overflow of numbers that no real client uses.
-        for (seq, request) in (first.min(MAX_SEQ)..).zip(requests) {
+        let first = first.min(MAX_SEQ);
+        let asked = match requests.len() as Seq {
+            0 => 0..=Seq::MAX,
+            count => first..=first + count - 1,
+        };
+        for (seq, request) in (first..).zip(requests) {
             if seq == active.next {
                 active.next += 1;
                 active.partial = None;
@@ -267,7 +273,7 @@ impl Judge {
                 }
             }
         }
-        self.answer(session);
+        self.answer(session, asked);
     }
 
     /// A chunk of a large request arrived. Arguments of more than `max` bytes are refused.
@@ -308,18 +314,20 @@ impl Judge {
                 active.partial = Some(partial);
             }
         }
-        self.answer(session);
+        self.answer(session, chunk.seq..=chunk.seq);
     }
 
-    /// Acknowledges the requests of a session that have arrived, and sends its released verdicts
-    /// again.
-    fn answer(&mut self, id: SessionId) {
+    /// Acknowledges the requests of a session that have arrived, and repeats the released verdicts
+    /// that the client has `asked` for: by repeating their requests, or by a message without any.
+    fn answer(&mut self, id: SessionId, asked: RangeInclusive<Seq>) {
         let Some(active) = self.active_sessions.0.get(&id) else { return };
         let offset = active.partial.as_ref().map_or(0, |partial| partial.data.len() as u64);
         let session = SessionRef { id, nonce: active.nonce };
         let received = Body::Received { session, next: active.next, offset };
         self.out.push((active.client, received));
-        let released = active.verdicts.iter().filter(|(_, pending)| pending.released);
+        let wanted =
+            active.verdicts.iter_from(asked.start()).take_while(|(seq, _)| asked.contains(seq));
+        let released = wanted.filter(|(_, pending)| pending.released);
         let verdicts: Vec<_> =
             released.map(|(seq, pending)| (*seq, pending.index, pending.verdict.clone())).collect();
         let client = active.client;

@@ -270,3 +270,28 @@ fn leaders_that_are_lost_before_the_perform_was_sent_do_not_count() {
     cluster.run(3000);
     assert_eq!(cluster.node(5).outcome(ticket), Some(&Outcome::Action("x".into())));
 }
+
+#[test]
+fn leaders_that_are_lost_during_an_upload_count_only_from_its_last_chunk() {
+    for (fatal_offset, code) in [(100, None), (400, Some("OUTCOME_UNKNOWN"))] {
+        let mut cluster = Cluster::with(5, |cluster| {
+            cluster.timeouts.insert(5, (60_000, 70_000));
+            cluster.config.max_message_bytes = 100;
+        });
+        cluster.append(5, "before");
+        let mut silenced = Vec::new();
+        cluster.loses = Box::new(move |from, to, packet| {
+            if let Packet::Store(Message { body: Body::Chunk { offset, .. }, .. }) = packet
+                && *offset == fatal_offset
+                && silenced.len() < 5
+            {
+                silenced.push(to);
+            }
+            silenced.last().is_some_and(|last| [from, to].contains(last))
+        });
+        let ticket = cluster.perform(5, "append", &"x".repeat(500));
+        cluster.run(30_000);
+        assert!(cluster.node(5).outcome(ticket).is_some());
+        assert_eq!(cluster.node(5).code(ticket), code);
+    }
+}

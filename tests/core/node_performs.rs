@@ -1,5 +1,6 @@
 //! The performs of one node: limits, messages between client and leader, sessions and verdicts.
 
+use crate::common::node_cluster::Cluster;
 use crate::common::node_rig::{Rig, alone, encode};
 use conflux::client::{Outcome, Perform};
 use conflux::node::{Input, Packet};
@@ -43,6 +44,17 @@ fn take_sent(rig: &mut Rig) -> Vec<store::Body> {
 fn receive_from_leader(rig: &mut Rig, body: store::Body) {
     let packet = Packet::Store(Message { term: 1, body });
     rig.handle(Input::Receive { from: 2, packet });
+}
+
+/// The node must have sent nothing but a probe. Returns what it sends once that is answered.
+fn answer_probe(rig: &mut Rig) -> Vec<store::Body> {
+    let sent = take_sent(rig);
+    let [store::Body::Perform { requests, .. }, store::Body::Read { id }] = &sent[..] else {
+        panic!("{sent:?}")
+    };
+    assert_eq!(requests, &[]);
+    receive_from_leader(rig, store::Body::ReadAt { id: *id, index: 1 });
+    take_sent(rig)
 }
 
 /// The leader sends a heartbeat.
@@ -176,7 +188,7 @@ fn performs_are_sent_in_as_few_messages_as_possible() {
 }
 
 #[test]
-fn after_a_silence_only_the_chunks_that_the_leader_lacks_are_sent_again() {
+fn after_a_probe_only_the_chunks_that_the_leader_lacks_are_sent_again() {
     let (mut rig, session) = client(|config| config.max_message_bytes = 60);
     rig.perform(1, "abcd", &"x".repeat(150));
     let offsets = |bodies: Vec<store::Body>| -> Vec<u64> {
@@ -187,8 +199,7 @@ fn after_a_silence_only_the_chunks_that_the_leader_lacks_are_sent_again() {
         bodies.into_iter().map(offset).collect()
     };
     assert_eq!(offsets(take_sent(&mut rig)), [0, 60, 120]);
-    // A part of it arrives. When the leader has been silent for the retry time, only the rest is
-    // sent.
+    // A part of it arrives. When the leader has been silent for the retry time, it is probed.
     rig.wait(200);
     heartbeat(&mut rig);
     receive_from_leader(&mut rig, store::Body::Received { session, next: 2, offset: 60 });
@@ -196,7 +207,7 @@ fn after_a_silence_only_the_chunks_that_the_leader_lacks_are_sent_again() {
     heartbeat(&mut rig);
     assert_eq!(take_sent(&mut rig).len(), 0, "the answer postponed the next attempt");
     rig.wait(100);
-    assert_eq!(offsets(take_sent(&mut rig)), [60, 120]);
+    assert_eq!(offsets(answer_probe(&mut rig)), [60, 120]);
     // Acknowledgements that are old or impossible change nothing.
     for (next, offset) in [(2, 60), (2, 0), (0, 90), (9, 0), (u64::MAX, u64::MAX)] {
         receive_from_leader(&mut rig, store::Body::Received { session, next, offset });
@@ -208,7 +219,7 @@ fn after_a_silence_only_the_chunks_that_the_leader_lacks_are_sent_again() {
     heartbeat(&mut rig);
     assert_eq!(take_sent(&mut rig).len(), 0);
     rig.wait(10);
-    assert_eq!(offsets(take_sent(&mut rig)), [60, 120]);
+    assert_eq!(offsets(answer_probe(&mut rig)), [60, 120]);
     // All of it arrived: now the client only asks for the outcome.
     receive_from_leader(&mut rig, store::Body::Received { session, next: 3, offset: 0 });
     rig.wait(290);
@@ -376,7 +387,7 @@ fn a_client_ignores_messages_with_the_number_of_its_session_and_another_nonce() 
     heartbeat(&mut rig);
     receive_from_leader(&mut rig, received(stranger));
     rig.wait(100);
-    let sent = take_sent(&mut rig);
+    let sent = answer_probe(&mut rig);
     let [store::Body::Perform { requests, .. }] = &sent[..] else { panic!("{sent:?}") };
     assert_eq!(requests.len(), 1);
     heartbeat(&mut rig);
@@ -425,7 +436,7 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
     let open = encode(&Command::Open { nonce, by: Performer::default() });
     rig.append(3, vec![Rig::command(4, &open)]);
     let next = SessionRef { id: 4, nonce };
-    let sent = take_sent(&mut rig);
+    let sent = answer_probe(&mut rig);
     // They keep their numbers.
     let [store::Body::Perform { session: to, ack: 2, first: 2, requests }] = &sent[..] else {
         panic!("{sent:?}")
@@ -447,4 +458,81 @@ fn a_client_whose_session_was_closed_performs_again_in_order_without_what_timed_
     rig.wait(40);
     assert_eq!((rig.code(3), rig.outcome(4)), (Some("TIMEOUT"), Some(&Outcome::Nothing)));
     assert_eq!(rig.settled.len(), 4);
+}
+
+/// The bytes of arguments in these messages.
+fn payload(bodies: &[store::Body]) -> usize {
+    let bytes = |body: &store::Body| match body {
+        store::Body::Chunk { data, .. } => data.len(),
+        store::Body::Perform { requests, .. } => requests.iter().map(|it| it.args.len()).sum(),
+        _ => 0,
+    };
+    bodies.iter().map(bytes).sum()
+}
+
+#[test]
+fn a_silent_leader_gets_only_probes_at_growing_intervals() {
+    let (mut rig, session) = client(|_| ());
+    rig.perform(1, "add", "slow");
+    take_sent(&mut rig);
+    let (mut times, mut probe) = (Vec::new(), 0);
+    for tenths in 1..300 {
+        rig.wait(100);
+        heartbeat(&mut rig);
+        let sent = take_sent(&mut rig);
+        assert_eq!(payload(&sent), 0);
+        if let Some(store::Body::Read { id }) = sent.last() {
+            times.push(tenths);
+            probe = *id;
+        }
+    }
+    let pauses: Vec<_> = times.windows(2).map(|two| two[1] - two[0]).collect();
+    assert!(pauses.is_sorted(), "{pauses:?}");
+    assert_eq!((pauses.first(), pauses.last()), (Some(&3), Some(&48)));
+    // The answer says nothing about what was sent behind the probe.
+    rig.perform(2, "add", "later");
+    receive_from_leader(&mut rig, store::Body::Received { session, next: 3, offset: 0 });
+    receive_from_leader(&mut rig, store::Body::ReadAt { id: probe, index: 1 });
+    assert_eq!(payload(&take_sent(&mut rig)), "later".len());
+}
+
+#[test]
+fn the_window_counts_unacknowledged_bytes() {
+    const SIZE: usize = (1 << 20) - 3;
+    let (mut rig, session) = client(|_| ());
+    let sent = [1, 2, 3, 4].map(|ticket| {
+        rig.perform(ticket, "add", &"x".repeat(SIZE));
+        payload(&take_sent(&mut rig))
+    });
+    assert_eq!(sent, [SIZE, SIZE, 0, 0]);
+    receive_from_leader(&mut rig, store::Body::Received { session, next: 2, offset: 64 << 10 });
+    assert_eq!(payload(&take_sent(&mut rig)), 64 << 10);
+}
+
+#[test]
+fn a_verdict_is_sent_once_unless_it_is_lost() {
+    let mut cluster = Cluster::of(3);
+    cluster.append(2, "before");
+    cluster.loses = Box::new(|_, _, packet| {
+        matches!(packet, Packet::Store(Message { body: store::Body::Verdicts { .. }, .. }))
+    });
+    let lost = cluster.perform(2, "fail", "");
+    cluster.run(20);
+    cluster.lose_nothing();
+    cluster.sent.clear();
+    for _ in 0..10 {
+        cluster.perform(2, "fail", "");
+        cluster.run(20);
+    }
+    let verdicts = cluster.sent.iter().map(|(_, _, body)| match body {
+        store::Body::Verdicts { verdicts, .. } => verdicts.len(),
+        _ => 0,
+    });
+    assert_eq!((verdicts.sum::<usize>(), cluster.node(2).code(lost)), (10, None));
+    // Later performs do not keep the client from asking.
+    for _ in 0..10 {
+        cluster.perform(2, "fail", "");
+        cluster.run(20);
+    }
+    assert_eq!(cluster.node(2).code(lost), Some("METHOD_FAILED"));
 }
