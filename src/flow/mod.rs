@@ -32,7 +32,7 @@ mod window;
 pub use self::frame::Frame;
 pub use self::queue::Queue;
 use self::receiver::Receiver;
-use self::segment::Segment;
+use self::segment::{Ack, Segment};
 pub use self::segment::{Lane, Side};
 use self::sender::Sender;
 use crate::encode::encode;
@@ -44,15 +44,15 @@ use crate::wire::{MAGIC, WireError};
 pub struct Flow {
     sender: Sender,
     receiver: Receiver,
-    /// The newest segment that waits for this side's acknowledgement.
-    unacknowledged: Option<u64>,
+    /// The acknowledgement that is due.
+    ack: Option<Ack>,
 }
 
 impl Flow {
     /// `max_frame` limits the size of a reassembled frame, in bytes.
     pub fn new(side: Side, max_frame: usize) -> Self {
         let receiver = Receiver::new(side, max_frame);
-        Self { sender: Sender::new(side), receiver, unacknowledged: None }
+        Self { sender: Sender::new(side), receiver, ack: None }
     }
 
     /// Handles a WebSocket message, and returns the frames that it completes. Call [`Flow::poll`]
@@ -65,12 +65,12 @@ impl Flow {
             return Ok(vec![message.into()]);
         }
         match postcard::from_bytes(message).map_err(|_| WireError::Malformed)? {
-            Segment::Ack(number) => {
-                self.sender.window.acknowledge(now, number);
+            Segment::Ack(ack) => {
+                self.sender.window.acknowledge(now, ack);
                 Ok(Vec::new())
             }
             Segment::Data { number, lane, end, bytes } => {
-                self.unacknowledged = number.or(self.unacknowledged);
+                self.ack = number.map(|number| Ack { number, time: now }).or(self.ack);
                 self.receiver.add(lane, bytes, end)
             }
         }
@@ -80,15 +80,16 @@ impl Flow {
     /// with another thread, which must not wait for compression.
     #[must_use]
     pub fn poll(&mut self, now: Time, pop: &mut dyn FnMut(Lane) -> Option<Frame>) -> Option<Blob> {
-        match self.unacknowledged.take() {
-            Some(number) => Some(encode(&Segment::Ack(number)).into()),
+        match self.ack.take() {
+            Some(ack) => Some(encode(&Segment::Ack(ack)).into()),
             None => self.sender.poll(now, pop),
         }
     }
 
-    /// Whether a large ordered frame is on its way in either direction, so that a ping would wait.
+    /// Whether a large frame is arriving, or a large ordered one is leaving. Both delay a ping.
     pub fn is_transferring(&self) -> bool {
-        self.sender.window.last_ordered.is_some() || self.receiver.has_partial(Lane::Ordered)
+        self.sender.window.last_ordered.is_some()
+            || [Lane::Ordered, Lane::Bulk].into_iter().any(|lane| self.receiver.has_partial(lane))
     }
 
     /// When to poll even if nothing happens. A guest never has a deadline.

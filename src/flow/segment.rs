@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::raft::Time;
+
 /// A side of the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
@@ -25,8 +27,7 @@ pub enum Lane {
 /// A frame consists of blocks, which are compressed separately, and a block consists of segments.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum Segment<'a> {
-    /// All segments up to the one with this number have arrived.
-    Ack(u64),
+    Ack(Ack),
     /// The next bytes of a lane.
     Data {
         /// Set if the sender wants an acknowledgement.
@@ -37,6 +38,13 @@ pub(super) enum Segment<'a> {
         #[serde(with = "serde_bytes")]
         bytes: &'a [u8],
     },
+}
+
+/// All segments up to the one with this number have arrived, by this time on the receiver's clock.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(super) struct Ack {
+    pub(super) number: u64,
+    pub(super) time: Time,
 }
 
 /// How to read a complete block.

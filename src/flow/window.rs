@@ -4,10 +4,13 @@
 //! window is what that rate delivers in an idle round trip plus [`TARGET_DELAY`]. It therefore grows
 //! until a queue of that length forms, and shrinks when other traffic lengthens the queue, as in
 //! LEDBAT (RFC 6817).
+//!
+//! The queue is measured in one direction, with the receiver's clock. With round trips, each side would
+//! take the other's queue for the idle delay, and they would drive each other up.
 
 use std::collections::VecDeque;
 
-use super::segment::Lane;
+use super::segment::{Ack, Lane};
 use crate::raft::Time;
 
 /// How long presence and bulk should delay other frames, in ms.
@@ -19,6 +22,8 @@ const INITIAL: u64 = 8 << 10;
 const MAX: u64 = 1 << 20;
 /// The window grows at most by this factor in a round trip.
 const MAX_GROWTH: u64 = 4;
+/// The idle delay rises at most so much with one sample, which may have waited behind a perform.
+const MAX_RISE: i64 = 10;
 /// After so long without a measurement the link may have changed, in ms.
 const STALE: Time = 1_000;
 /// A round trip of at most this length means the same machine or local network, in ms.
@@ -48,8 +53,8 @@ pub(super) struct Window {
     /// The number of the last ordered segment, until it has arrived.
     pub(super) last_ordered: Option<u64>,
     samples: VecDeque<Sample>,
-    /// The shortest round trip since the window was last empty, so that it follows a changing link.
-    idle_round_trip: Time,
+    /// The one-way delay without a queue, plus the difference of the clocks.
+    idle_delay: Option<i64>,
     last_round_trip: Time,
     measured_at: Time,
     is_local: bool,
@@ -90,25 +95,28 @@ impl Window {
         Some(self.requests)
     }
 
-    /// All segments up to this number have arrived.
-    pub(super) fn acknowledge(&mut self, now: Time, number: u64) {
+    pub(super) fn acknowledge(&mut self, now: Time, Ack { number, time }: Ack) {
         self.last_ordered.take_if(|last| *last <= number);
         while self.samples.front().is_some_and(|sample| sample.number <= number)
             && let Some(sample) = self.samples.pop_front()
         {
             self.acknowledged = sample.end;
-            self.measure(now, &sample);
+            self.measure(now, time, &sample);
         }
     }
 
-    fn measure(&mut self, now: Time, sample: &Sample) {
+    fn measure(&mut self, now: Time, arrival: Time, sample: &Sample) {
         let round_trip = now.saturating_sub(sample.sent_at).max(1);
         (self.last_round_trip, self.measured_at) = (round_trip, now);
         self.is_local |= round_trip <= LOCAL_ROUND_TRIP;
-        if sample.is_first || round_trip < self.idle_round_trip {
-            self.idle_round_trip = round_trip;
-        }
-        let target = self.idle_round_trip + TARGET_DELAY;
+        let delay = arrival.wrapping_sub(sample.sent_at) as i64;
+        // The link may have become slower, which shows once the window is empty.
+        let rise = if sample.is_first { MAX_RISE } else { 0 };
+        let idle = self.idle_delay.map_or(delay, |idle| idle.saturating_add(rise));
+        // A clock may jump, but no queue is longer than the round trip.
+        let queued = delay.saturating_sub(idle).clamp(0, round_trip as i64);
+        self.idle_delay = Some(delay - queued);
+        let target = round_trip - queued as Time + TARGET_DELAY;
         self.size = (sample.in_flight * target / round_trip).min(sample.in_flight * MAX_GROWTH);
         if round_trip <= target {
             self.size = self.size.max(INITIAL);

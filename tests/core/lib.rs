@@ -14,6 +14,7 @@ mod elastic_controller;
 mod elastic_host;
 mod first_state;
 mod fixed_random;
+mod flow;
 mod formation;
 mod formats;
 mod forming_golden;
