@@ -145,6 +145,11 @@ impl<S: Clone + PartialEq> Node<S> {
             }
             Input::Connected(connected) => {
                 self.feed_guest(&mut out, |guest| guest.connected(connected));
+                let store::Config { version, sends_early, .. } = *self.store.config();
+                let offers = connected && sends_early && !self.closing;
+                if let Some(guest) = self.guest().filter(|_| offers) {
+                    guest.offer_to_found(version);
+                }
             }
             Input::Relay(message) => {
                 match (&message, &mut client) {
@@ -282,7 +287,7 @@ impl<S: Clone + PartialEq> Node<S> {
             let is_current = client.as_ref().is_some_and(|client| client.has_reached(applied));
             let reads = client.into_iter().flat_map(Client::take_reads);
             reads.for_each(|id| guest.read(id));
-            let can_judge = self.store.can_judge(is_current) && !self.closing;
+            let can_judge = self.store.can_judge(is_current || guest.is_founder()) && !self.closing;
             let (sound, version) = (self.store.is_fit(), self.store.version());
             let fitness = Fitness { sound, version, visible: self.visible };
             guest.set_fitness(can_judge.then_some(fitness));

@@ -207,6 +207,19 @@ impl Guest {
         }
     }
 
+    /// Offers to judge if the room is still empty. Right behind [`ToRelay::Enter`], this saves the two
+    /// round trips in which the guest would learn that it has nothing to catch up with.
+    pub fn offer_to_found(&mut self, version: u32) {
+        if self.commit == 0 {
+            self.requests.push(ToRelay::Keeper(ToKeeper::Alive { version: version.into() }));
+        }
+    }
+
+    /// Whether this guest has judged since the room's first record.
+    pub fn is_founder(&self) -> bool {
+        self.judges && self.log.term(1) == Some(self.epoch)
+    }
+
     /// The connection to the relay is there, or has ended.
     pub fn connected(&mut self, connected: bool) -> Output {
         self.restart(connected);

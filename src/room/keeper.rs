@@ -281,7 +281,14 @@ impl Keeper {
                 self.questions.push(Question { connection, number, behind, asked: false });
             }
             ToKeeper::Pong => guest.speed.answered(now),
-            ToKeeper::Alive { .. } => {}
+            ToKeeper::Alive { version: 0 } => guest.speed.discard_samples(),
+            ToKeeper::Alive { .. } => {
+                let may_found = guest.may_judge && (guest.may_seed || !self.lacks_first_state);
+                if may_found && self.proposed_end().index == 0 {
+                    self.appending = self.appoint(connection).map(|record| (self.end, record));
+                    self.out.append = self.appending.clone();
+                }
+            }
         }
         self.proceed(now)
     }
@@ -489,6 +496,11 @@ impl Keeper {
             self.guests.get_mut(&judge)?.speed.was_slow = true;
             Some(faster)
         })?;
+        self.appoint(connection)
+    }
+
+    /// The record that makes this guest the judge.
+    fn appoint(&mut self, connection: ConnectionId) -> Option<Record> {
         let judge = self.guests.get(&connection)?.id;
         let epoch = self.end.epoch.max(self.last_epoch) + self.rng.random_range(1..=MAX_STEP);
         let content = Content::Begin { judge, connection };

@@ -170,8 +170,8 @@ pub enum ToKeeper {
     },
     /// A sign of life that answers no ping. Older relays know this variant, and ignore its field.
     Alive {
-        /// Unless it is 0: if the room is still empty, the guest can judge at once, with this
-        /// version of the application.
+        /// 0 from the relay: a transfer is in progress. Otherwise the guest offers to judge at once,
+        /// with this version of the application, if the room is still empty.
         version: u64,
     },
     /// The answer to [`ToGuest::Ping`].

@@ -38,6 +38,11 @@ impl Speed {
         }
     }
 
+    /// A transfer delays the pings, so they say nothing about the guest.
+    pub(super) fn discard_samples(&mut self) {
+        self.samples.clear();
+    }
+
     /// When to measure again; `None` while a ping is unanswered.
     pub(super) fn due(&self) -> Option<Time> {
         self.pings.is_empty().then_some(self.measured + PAUSE)

@@ -131,7 +131,7 @@ fn explain<S: Numbers>(
     println!("\nsmaller, with {} events: {why}", report.stats.events());
     println!("to repeat it: {} --trace", command(simulator, &plan));
     // The lab has no such runs.
-    if !plan.queues {
+    if !plan.queues && !plan.has_bandwidth() {
         println!("to watch it: {}", Link::to_run(simulator, &plan).how_to_watch());
     }
     println!("its last events:");

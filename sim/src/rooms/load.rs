@@ -38,7 +38,7 @@ impl World {
     pub(super) fn run_load(&mut self) -> Check {
         let count = self.rng.random_range(2..=4);
         for page in 0..count {
-            self.open()?;
+            self.check_opening(page)?;
             self.time_perform(page, false)?;
         }
         let page = self.rng.random_range(0..count);
@@ -57,6 +57,16 @@ impl World {
             return Err(format!("the delay stays at {delay} µs, above its floor of {floor} µs"));
         }
         self.histories.iter().try_for_each(History::check)
+    }
+
+    /// A small room, new or not, opens in two round trips after the upgrade, which takes half of one here.
+    fn check_opening(&mut self, page: usize) -> Check {
+        let deadline = self.now + 5 * self.conditions.latency.0 + 2 * JITTER;
+        self.open()?;
+        while !self.pages[page].asked.is_current() || !self.pages[page].has_state() {
+            self.pass_before(deadline, "opening takes too many round trips")?;
+        }
+        Ok(())
     }
 
     /// A page sends a large perform or a burst, which also causes a snapshot.

@@ -330,6 +330,7 @@ impl Owner {
             ToKeeper::Propose { .. } if self.keeper.queued_bytes() > self.config.max_ahead => {
                 return self.close(connection, CloseReason::TooFast);
             }
+            ToKeeper::Alive { version } if *version > self.config.max_version.into() => return,
             ToKeeper::Fitness(it) => *it = it.filter(|it| it.version <= self.config.max_version),
             _ => {}
         }
