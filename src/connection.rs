@@ -12,7 +12,8 @@
 //! arrived meanwhile may not have been read yet, so silence proves nothing: the relay is asked once more.
 //!
 //! **Pauses** between attempts grow until a connection has been of use. Most of each is random, so that
-//! not all pages come back at the same moment.
+//! not all pages come back at the same moment. A perform or a call of `reconnect()` shortens the pause,
+//! but attempts stay some time apart.
 //!
 //! **Why the relay does not speak up by itself.** Then silence would mean nothing with an earlier
 //! relay, and a page would need a second way to find out. Every relay has an answer for whoever
@@ -43,6 +44,10 @@ const USEFUL: Time = 5_000;
 const PAUSES: (Time, Time) = (400, 5_000);
 /// The same between two questions for a token. A login server that is down must not cost more.
 const TOKEN_PAUSES: (Time, Time) = (1_000, 300_000);
+/// A perform causes an attempt at most so often, in ms.
+const PERFORM_INTERVAL: Time = 3_000;
+/// The same for [`Connection::reconnect`], which an app may call after each error.
+const RECONNECT_INTERVAL: Time = 1_000;
 /// Shorter outages are not explained to the user, in ms: after a restart all are back sooner.
 const LONG_OUTAGE: Time = 10_000;
 
@@ -117,6 +122,10 @@ pub struct Connection {
     attempts: u32,
     /// How often there was no good token since the relay has let this node in.
     refusals: u32,
+    /// When the last attempt began.
+    began: Time,
+    /// The user has acted since then, so the next pause ends by this time.
+    retry_by: Time,
     /// When to explain the present outage, unless it was.
     explain_at: Option<Time>,
 }
@@ -131,6 +140,8 @@ impl Connection {
             state: State::Idle,
             attempts: 0,
             refusals: 0,
+            began: 0,
+            retry_by: Time::MAX,
             explain_at: None,
         }
     }
@@ -142,6 +153,7 @@ impl Connection {
     }
 
     fn begin(&mut self, now: Time) -> Action {
+        (self.began, self.retry_by) = (now, Time::MAX);
         if self.has_tokens {
             self.state = State::GettingToken;
             return Action::GetToken;
@@ -169,9 +181,37 @@ impl Connection {
     fn wait_for_token(&mut self, now: Time) {
         let until = now + self.pause(TOKEN_PAUSES, self.refusals);
         self.refusals += 1;
-        self.state = State::Waiting { until };
+        self.wait(until);
         // The user learns that there is no token.
         self.explain_at = Some(Time::MAX);
+    }
+
+    fn wait(&mut self, until: Time) {
+        self.state = State::Waiting { until: until.min(self.retry_by) };
+    }
+
+    /// The user has performed something while there is no connection.
+    pub fn performed(&mut self) {
+        self.retry_within(PERFORM_INTERVAL);
+    }
+
+    /// The app wants a new connection, with a new token.
+    pub fn reconnect(&mut self, now: Time) -> Vec<Action> {
+        self.retry_within(RECONNECT_INTERVAL);
+        if !matches!(self.state, State::Connecting { .. } | State::Open(_)) {
+            return Vec::new();
+        }
+        self.explain_at.get_or_insert(now + LONG_OUTAGE);
+        self.wait(self.retry_by);
+        vec![Action::Drop]
+    }
+
+    /// Shortens the current pause, or the one after the current attempt.
+    fn retry_within(&mut self, interval: Time) {
+        self.retry_by = self.retry_by.min(self.began + interval);
+        if let State::Waiting { until } = self.state {
+            self.wait(until);
+        }
     }
 
     /// The pause after so many attempts: it doubles with each, and most of it is random.
@@ -200,7 +240,7 @@ impl Connection {
         if let State::Open(open) = &mut self.state {
             (open.is_heard, open.is_asked, open.was_late) = (true, false, false);
             open.until = now + MAX_SILENCE;
-            (self.refusals, self.explain_at) = (0, None);
+            (self.refusals, self.explain_at, self.retry_by) = (0, None, Time::MAX);
         }
     }
 
@@ -251,7 +291,7 @@ impl Connection {
             End::Lost | End::Refused | End::Expired => {
                 let until = now + self.pause(PAUSES, self.attempts);
                 self.attempts += 1;
-                self.state = State::Waiting { until };
+                self.wait(until);
             }
         }
         Vec::new()

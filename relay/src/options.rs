@@ -156,7 +156,7 @@ pub(crate) struct Options {
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_connections: usize,
     /// Maximum number of connections per IP address. Loopback addresses are exempt.
-    #[arg(long, help_heading = "Limits", default_value_t = 200)]
+    #[arg(long, help_heading = "Limits", default_value_t = 500)]
     #[arg(value_parser = at_least::<usize, 1>)]
     pub(crate) max_per_address: usize,
     /// The interval between WebSocket pings.

@@ -37,6 +37,8 @@ impl CoreConnection {
         match event {
             "heard" => it.heard(now, detail.is_truthy()),
             "said" => it.said(now),
+            "performed" => it.performed(),
+            "reconnect" => actions = it.reconnect(now),
             "opened" => it.opened(now),
             "start" => actions = it.start(now),
             "got_token" => actions = it.got_token(now, detail.is_truthy()),

@@ -66,3 +66,47 @@ fn a_connection_that_is_over_does_nothing_more() {
     assert_eq!((connection.deadline(), connection.woke(8)), (None, Vec::new()));
     assert!(connection.got_token(9, true).is_empty());
 }
+
+/// A connection whose token function has just failed for the twentieth time, and the time.
+fn in_long_backoff(seed: u64) -> (Connection, u64) {
+    let (mut connection, mut now) = (Connection::new(true, seed), 0);
+    connection.start(now);
+    connection.got_token(now, false);
+    for _ in 1..20 {
+        now = connection.deadline().expect("it retries");
+        assert_eq!(connection.tick(now), [Action::GetToken]);
+        connection.got_token(now, false);
+    }
+    (connection, now)
+}
+
+#[test]
+fn performs_and_reconnect_end_a_backoff_at_a_limited_rate() {
+    let reconnect: fn(&mut Connection, u64) = |it, now| assert_eq!(it.reconnect(now), []);
+    for (act, attempts_in_a_minute) in [(reconnect, 60), (|it, _| it.performed(), 20)] {
+        for seed in 0..20 {
+            let (mut connection, mut now) = in_long_backoff(seed);
+            assert_eq!(pass(&mut connection, &mut now, 30_000), []);
+            let (start, mut attempts) = (now, Vec::new());
+            while now < start + 59_500 {
+                act(&mut connection, now);
+                attempts.extend(pass(&mut connection, &mut now, 100));
+                connection.got_token(now, false);
+            }
+            assert_eq!(attempts[0], (start, Action::GetToken));
+            assert_eq!(attempts.len(), attempts_in_a_minute);
+        }
+    }
+}
+
+#[test]
+fn a_perform_during_a_failing_attempt_causes_one_more() {
+    let (mut connection, _) = in_long_backoff(1);
+    let mut now = connection.deadline().expect("it retries");
+    connection.tick(now);
+    connection.performed();
+    for expected in [vec![(now + 3_000, Action::GetToken)], Vec::new()] {
+        connection.got_token(now, false);
+        assert_eq!(pass(&mut connection, &mut now, 30_000), expected);
+    }
+}

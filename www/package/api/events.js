@@ -124,8 +124,10 @@ export const emitPending = (context) => {
   context.shownPending = status.pending
 }
 
-/** @type {(context: Context, kind: string, code: string, message: string) => void} */
-export const notice = (context, kind, code, message) => {
+/**
+ * @type {(context: Context, kind: string, code: string, message: string, cause?: unknown) => void}
+ */
+export const notice = (context, kind, code, message, cause) => {
   if (kind === 'named') {
     const news = context.people.name(code, message)
     return void (news && emit(context, 'presence', news))
@@ -134,6 +136,7 @@ export const notice = (context, kind, code, message) => {
     if (code === 'DESTROYED' && context.destroying) return
     if (context.error && code !== context.error.code) return
     const error = context.error ?? fail(code, message)
+    if (cause !== undefined) error.cause = cause
     if (context.listeners.error.size > 0) emit(context, 'error', error)
     else console.warn(`conflux: ${message} (${code})`)
   } else if (kind === 'outdated') {

@@ -63,6 +63,7 @@ export const submit = (
   tickets.performs.set(ticket, { name, args: list })
   if (series) tickets.join(ticket, series, replaced)
   context.journals?.update()
+  context.channel?.performed?.()
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)

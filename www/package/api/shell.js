@@ -282,6 +282,11 @@ class Conflux {
     }
   }
 
+  reconnect() {
+    // The caller may be a listener, which runs while the channel handles a failure.
+    queueMicrotask(() => this.#context.closing || this.#context.channel?.reconnect?.())
+  }
+
   /** @param {{ paused?: boolean, isolated?: boolean, latency?: number }} faults */
   simulate({ paused, isolated, latency } = {}) {
     const now = this.status()

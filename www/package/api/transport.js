@@ -61,8 +61,8 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   const made = make(
     options,
     context.platform,
-    (code, message, ends) => {
-      if (!ends) notice(context, 'error', code, message)
+    (code, message, ends, cause) => {
+      if (!ends) notice(context, 'error', code, message, cause)
       // A page often makes its next node without waiting until this one has closed.
       else if (!context.closing) context.core.broken?.(code, message)
     },

@@ -97,7 +97,7 @@ const ASK = 1
  *
  * @param {unknown} _options
  * @param {Platform} platform
- * @returns {Required<Omit<Channel, 'check' | 'now' | 'connected' | 'reason' | 'reconnect'>>}
+ * @returns {Channel & Required<Pick<Channel, 'listen' | 'unlisten' | 'pause' | 'resume'>>}
  */
 const broadcast = (_options, platform) => {
   /**

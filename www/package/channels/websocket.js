@@ -139,6 +139,8 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
    * @type {Set<string>}
    */
   const reported = new Set()
+  /** The last reported problem with tokens. It is reported again only after another one. */
+  let tokenProblem = ''
   /** Since when the current connection has worked. */
   let worksSince = Infinity
   /** @type {Receive} */
@@ -156,12 +158,13 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
 
   /**
    * Tells the core what has happened, does what it wants, and sets the timer.
-   * @param {'start' | 'got_token' | 'opened' | 'heard' | 'said' | 'woke' | 'ended' | 'tick'} event
+   * @param {'start' | 'got_token' | 'opened' | 'heard' | 'said' | 'woke' | 'ended' | 'tick'
+   *   | 'performed' | 'reconnect'} event
    * @param {boolean | string} [detail]
    */
   const tell = (event, detail) => {
     if (isClosed) return
-    for (const action of line.handle(event, performance.now(), detail) ?? []) act[action]()
+    for (const action of line.handle(event, performance.now(), detail) ?? []) act[action](event)
     const deadline = line.deadline()
     // A timer that fires too early does no harm, and most messages only put the deadline off.
     if (deadline === undefined || deadline >= due) return
@@ -183,16 +186,15 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   /**
    * @param {string} code
    * @param {string} message
-   * @param {string} problem what makes two reports the same
    */
-  const reportOnce = (code, message, problem = message) => {
+  const reportOnce = (code, message) => {
     reason = message
-    if (reported.has(problem)) return
-    reported.add(problem)
+    if (reported.has(message)) return
+    reported.add(message)
     report(code, message)
   }
 
-  /** @type {Record<string, () => void>} */
+  /** @type {Record<string, (event?: string) => void>} */
   const act = {
     getToken() {
       tokens
@@ -212,6 +214,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
             withoutToken(
               'UNAUTHORIZED',
               `\`channel.token\` has no token for this node: ${error?.message ?? error}`,
+              error ?? new Error('it was rejected without a reason'),
             )
             tell('got_token', false)
           },
@@ -230,10 +233,10 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
         tell('ended', 'lost')
       }
     },
-    drop() {
+    drop(event) {
       forget()
       socket.close()
-      lose('the connection was silent')
+      lose(event === 'reconnect' ? '`reconnect()` was called' : 'the connection was silent')
       core.lost?.()
     },
     ask() {
@@ -254,11 +257,15 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
   /**
    * @param {string} code
    * @param {string} message
+   * @param {any} [cause] What the token function threw. A refusal by the relay has none.
    */
-  const withoutToken = (code, message) => {
-    const until = '; `channel.token` is retried, and performs wait until it succeeds'
-    reportOnce(code, message + until, 'token')
+  const withoutToken = (code, message, cause) => {
     reason = message
+    const problem = cause === undefined ? 'refused' : `failed ${cause.status}`
+    if (problem === tokenProblem) return
+    tokenProblem = problem
+    const until = '; `channel.token` is retried, and performs wait until it succeeds'
+    report(code, message + until, false, cause)
   }
 
   /** What the present socket still says does not count. */
@@ -302,7 +309,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       if (isClosed) return
       reason = undefined
       wasRefused = false
-      reported.delete('token')
+      tokenProblem = ''
       const notice = typeof data === 'string' && parse(data)
       // The relay sends notices even while the room does not work.
       if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
@@ -474,7 +481,11 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       tell('start')
       stopWatching = platform.onReturn?.(() => tell('woke')) ?? stopWatching
     },
-    reconnect() {
+    performed() {
+      if (reason !== undefined) tell('performed')
+    },
+    reconnect: () => tell('reconnect'),
+    changeSecret() {
       if (!(socket?.readyState <= 1)) return
       forget()
       socket.close()

@@ -5,8 +5,8 @@ import { fail } from './errors.js'
 
 /** @typedef {(frame: Uint8Array) => void} Receive */
 /**
- * @typedef {(code: string, message: string, ends?: boolean) => void} Report With `ends`, the node
- *   stops with this error.
+ * @typedef {(code: string, message: string, ends?: boolean, cause?: unknown) => void} Report With
+ *   `ends`, the node stops with this error.
  */
 
 /**
@@ -24,7 +24,9 @@ import { fail } from './errors.js'
  * @property {() => number} [now] The relay's clock.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
- * @property {() => void} [reconnect] Replaces the connection, because the guest has another secret.
+ * @property {() => void} [changeSecret] Replaces the connection at once, for another secret.
+ * @property {() => void} [reconnect] See `node.reconnect()`.
+ * @property {() => void} [performed] The user has performed something, which ends a backoff.
  * @property {(id: string) => void} [listen] Also receive frames for another node: a tab may run
  *   several.
  * @property {(id: string) => void} [unlisten] No longer receive them.
@@ -131,6 +133,8 @@ export const deferred = (channel) => {
       const [, , changed] = args
       changed()
     },
+    changeSecret: () => isOpen && channel.changeSecret?.(),
+    performed: () => isOpen && channel.performed?.(),
     reconnect: () => isOpen && channel.reconnect?.(),
     disconnect: () => isOpen && channel.disconnect(),
     send: (to, frame) => isOpen && channel.send(to, frame),

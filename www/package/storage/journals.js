@@ -25,7 +25,7 @@ import { User } from './user.js'
  * @property {AnyNode} node
  * @property {AppOptions} options The options as the app has passed them.
  * @property {Tickets} tickets
- * @property {{ connected?: boolean, reconnect?: () => void }} channel
+ * @property {{ connected?: boolean, changeSecret?: () => void }} channel
  * @property {boolean} isRoom
  * @property {Report} report
  * @property {(refusal: Call & { error: Error }) => void} refuse Emits `refused`.
@@ -344,7 +344,7 @@ export class Journals {
     if (!isRoom || id === this.#guest) return
     this.#guest = id
     this.user.warnIfOther(this.#recovery?.get(id)?.user)
-    channel.reconnect?.()
+    channel.changeSecret?.()
     core().connectAs(id)
   }
 
@@ -416,7 +416,7 @@ export class Journals {
     this.#withhold()
     this.user.forget()
     // A connection that is being opened has the last user's token.
-    this.#host.channel.reconnect?.()
+    this.#host.channel.changeSecret?.()
     if (this.#phase === 'open') this.opened = this.#open()
   }
 

@@ -43,6 +43,11 @@ export interface ConfluxError extends Error {
    * may have been, or may still be, once.
    */
   applied: 'no' | 'unknown'
+  /**
+   * The underlying error. For `UNAUTHORIZED` it is the failure of `channel.token`, and missing if the
+   * relay refused the token.
+   */
+  cause?: unknown
 }
 
 /** Connects nodes in one JavaScript process. */
@@ -753,6 +758,12 @@ export interface Node<State, M extends Methods = Methods> {
    * listener, the rejection is logged to the console.
    */
   on(event: 'refused', callback: (refusal: Refusal) => void): () => void
+  /**
+   * Opens a new connection to the relay without waiting for the backoff, and calls `channel.token`
+   * first. Call it after a login, or from a "Retry" button. Pending performs are kept. Attempts are
+   * at least a second apart. It does nothing on other channels than `websocket`.
+   */
+  reconnect(): void
   /**
    * Injects faults for demos and tests. `paused` freezes the node, `isolated` disconnects it, and
    * `latency` delays every sent and received message, in ms. Omitted fields keep their value.

@@ -1,0 +1,110 @@
+// Getting into a room: after a failing token function, after a login, and from a crowded office.
+import assert from 'node:assert/strict'
+import { describe, it } from 'node:test'
+import WebSocket from 'ws'
+import { cluster, imported as conflux, methods, reduce, snippets, until } from './support.mjs'
+import { relayWithTokens, sign } from './tokens.mjs'
+
+const url = await relayWithTokens()
+
+const join = (t, token, channel) => {
+  const node = conflux({
+    channel: { name: 'websocket', url, room: t.name, token, WebSocket, ...channel },
+    methods,
+    reduce,
+  })
+  t.after(() => node.close())
+  return node
+}
+const nextError = (node) => new Promise((resolve) => node.on('error', resolve))
+
+describe('reconnect()', { concurrency: true }, () => {
+  it('gets a new token for an open connection, and keeps pending performs', async (t) => {
+    let role = 'write'
+    const node = join(t, () => sign({ room: t.name, role }))
+    await until([node], () => node.status().waitingForJudge)
+    const pending = node.perform('append', ['a'])
+    role = 'judge'
+    node.reconnect()
+    await pending
+    assert.deepEqual([node.status().access, node.getState()], ['judge', ['a']])
+  })
+
+  it('does nothing on another channel, or after close()', async (t) => {
+    const token = t.mock.fn(() => sign({ room: t.name, role: 'judge' }))
+    for (const node of [join(t, token), ...cluster(conflux, 1)]) {
+      await node.ready
+      node.reconnect()
+      await node.close()
+      node.reconnect()
+    }
+    assert.equal(token.mock.callCount(), 1)
+  })
+})
+
+it('the documented listener tells an outage from a refusal', async (t) => {
+  const all = await snippets('docs/authentication.md')
+  const [joining, listening] = ["fetch('/token')", 'error.cause'].map(
+    (part) => all.find(({ code }) => code.includes(part)).code,
+  )
+  let respond = () => Promise.reject(new TypeError('Failed to fetch'))
+  const shown = []
+  const scope = {
+    conflux: ({ channel }) => join(t, channel.token),
+    reduce,
+    fetch: () => respond(),
+    showLogin: () => shown.push('login'),
+    showOffline: () => shown.push('offline'),
+  }
+  const run = new Function(...Object.keys(scope), `${joining}\n${listening}\nreturn node`)
+  const node = run(...Object.values(scope))
+  for (const [body, status] of [
+    ['', 401],
+    ['', 503],
+    ['not.a.token', 200],
+    [sign({ room: t.name, role: 'judge' }), 200],
+  ]) {
+    assert.equal((await nextError(node)).code, 'UNAUTHORIZED')
+    respond = () => new Response(body, { status })
+    node.reconnect()
+  }
+  await node.ready
+  assert.deepEqual(shown, ['offline', 'login', 'offline', 'login'])
+})
+
+it('a perform ends a long backoff', async (t) => {
+  // The clock is moved by hand, so that the rate limits take no time.
+  let now = performance.now()
+  t.mock.method(performance, 'now', () => now)
+  const token = t.mock.fn(() => Promise.reject(new Error('down')))
+  const node = join(t, token)
+  await nextError(node)
+  const attemptsAfter = async (act) => {
+    const before = token.mock.callCount()
+    now += 3_000
+    await act()
+    // Timers fire in order, so this one follows any that is due at once.
+    await new Promise((resolve) => setTimeout(resolve))
+    return token.mock.callCount() - before
+  }
+  while (token.mock.callCount() < 12) await attemptsAfter(() => node.reconnect())
+  assert.equal(await attemptsAfter(() => {}), 0)
+  assert.equal(await attemptsAfter(() => void node.perform('append', ['a']).catch(() => {})), 1)
+})
+
+it('the default limits admit ten users with 40 rooms each behind one address', async (t) => {
+  class InOffice extends WebSocket {
+    constructor(address) {
+      super(address, { headers: { 'x-forwarded-for': '198.51.100.1' } })
+    }
+  }
+  for (let user = 0; user < 10; user++) {
+    const opened = Array.from({ length: 40 }, (_, i) => {
+      const room = `doc-${user}-${i}`
+      const token = sign({ room, sub: `user-${user}`, role: 'judge' })
+      const node = join(t, token, { room, WebSocket: InOffice })
+      return Promise.race([node.ready, nextError(node).then(assert.ifError)])
+    })
+    await Promise.all(opened)
+  }
+})
