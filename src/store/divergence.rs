@@ -35,8 +35,9 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// Whether the states were last checked so long ago that the next check is due.
     pub(super) fn is_overdue(&self, order: &dyn Order) -> bool {
+        let excess = self.checks.unchecked_bytes.checked_sub(self.snapshot_threshold());
         self.next_index(order) - 1 - self.replica.tip_meta.check >= MAX_UNCHECKED
-            || self.checks.unchecked_bytes >= self.snapshot_threshold()
+            || excess.is_some_and(|it| it >= self.replica.tip_meta.sessions.unacknowledged_bytes())
     }
 
     /// The reducer has run for so many ms, which a node that starts would have to repeat.
@@ -98,7 +99,10 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// The check at `at` is applied: the state is to be saved.
     pub(super) fn check_state(&mut self, at: Position, version: u32) {
-        (self.checks.unchecked_bytes, self.checks.change_due) = (0, None);
+        // A snapshot would hold these actions twice, in the state and as outcomes. They count
+        // towards the next check instead, which is due when they are acknowledged.
+        let unacknowledged = self.replica.meta.sessions.unacknowledged_bytes();
+        (self.checks.unchecked_bytes, self.checks.change_due) = (unacknowledged, None);
         let is_mine = self.replica.meta.release == Some(self.config.version);
         // A node whose turn has not come since the last check does not wait anew.
         let due = self.unsaved.as_ref().and_then(|unsaved| unsaved.due);
@@ -106,7 +110,7 @@ impl<S: Clone + PartialEq> Store<S> {
             Some(_) => Some(Box::new(last)),
             None => last.verified,
         });
-        let log_bytes = self.checks.log_bytes;
+        let log_bytes = self.checks.log_bytes.saturating_sub(unacknowledged);
         if version != self.config.version || !is_mine || self.is_stopped() {
             return self.keep_own(at, None, Blob::from(""), log_bytes);
         }

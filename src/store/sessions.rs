@@ -286,6 +286,11 @@ impl Sessions {
         self.open.iter()
     }
 
+    /// The bytes of large outcomes that wait for their acknowledgement.
+    pub(super) fn unacknowledged_bytes(&self) -> usize {
+        self.open.values().map(|it| it.bytes).filter(|bytes| *bytes > Session::MAX_BYTES).sum()
+    }
+
     /// A session by its number.
     pub fn get(&self, id: SessionId) -> Option<&Session> {
         self.open.get(&id)

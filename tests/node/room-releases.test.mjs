@@ -1,9 +1,11 @@
-// Presence, token renewal and the shared clock beside earlier releases. 1d45822 has none of them in
-// this form.
+// Presence, token renewal, the shared clock and flow control beside earlier releases. 1d45822 has
+// none of them in this form.
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
+import { limitedLink } from '../network.mjs'
 import { RELEASES, release } from '../releases.mjs'
 import { imported as current, until } from './support.mjs'
 import { binaryWithTokens, relayWithTokens, sign } from './tokens.mjs'
@@ -91,6 +93,32 @@ for (const { name, skip } of RELEASES) {
     (t) => expire(t, current, oldUrls[name], name),
   )
 }
+
+for (const { name, skip, conflux: released } of RELEASES)
+  for (const old of ['relay', 'judge', 'reader'])
+    it(`large performs are sent once beside the ${old} of ${name}`, { skip }, async (t) => {
+      const { port } = new URL(old === 'relay' ? oldUrls[name] : newUrl)
+      const joinSlowly = async (part, role, up) => {
+        const link = await limitedLink(Number(port), { rtt: 40, up })
+        const node = join(
+          t,
+          old === part ? released : current,
+          `ws://127.0.0.1:${link.port}/ws`,
+          role,
+        )
+        t.after(link.stop)
+        await node.ready
+        return Object.assign(node, { link })
+      }
+      const judge = await joinSlowly('judge', 'judge', 50)
+      const writer = await joinSlowly('writer', 'write', 2)
+      const words = [randomBytes(300_000).toString('base64'), 'next']
+      for (const word of words) await writer.perform('add', [word])
+      assert.ok(writer.link.bytes.up < 1.2 * 400_000, `${writer.link.bytes.up} bytes`)
+      const reader = await joinSlowly('reader', 'read', 2)
+      await judge.read()
+      assert.deepEqual([judge.getState(), reader.getState()], [words, words])
+    })
 
 describe('with the relay of 1d45822', { timeout: 120_000, skip: release('1d45822').skip }, () => {
   const oldUrl = oldUrls['1d45822']
