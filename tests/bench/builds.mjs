@@ -8,12 +8,16 @@ const others = (process.env.CONFLUX_BUILDS ?? '')
   .filter(Boolean)
   .map((line) => line.split(/=(.*)/))
 
+/** `CONFLUX_RELAYS` has a line with the relay of each, if a contest needs them. */
+const relays = (process.env.CONFLUX_RELAYS ?? '').split('\n')
+
 /** `name` is for the tables, and `path` is where the site serves the package. */
 export const BUILDS = [
-  { name: 'Conflux', path: '/conflux-wasm', folder: packageDir },
+  { name: 'Conflux', path: '/conflux-wasm', folder: packageDir, relay: process.env.CONFLUX_RELAY },
   ...others.map(([revision, folder], i) => ({
     name: `Conflux at ${revision}`,
     path: `/build-${i}`,
     folder,
+    relay: relays[i],
   })),
 ]

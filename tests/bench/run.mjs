@@ -15,6 +15,7 @@ import { print } from './table.mjs'
  * quick one. A second round may take half as long again, and `process` needs another minute in a full run.
  */
 const CONTESTS = {
+  network: [480, 180],
   apps: [900, 300],
   large: [480, 160],
   actions: [120, 30],

@@ -1,7 +1,7 @@
 // Selects the rows that docs/performance.md shows: its tables, chart panels and budgets.
 import { number, table } from './table.mjs'
 
-/** @typedef {{ what: string, who: string, unit: string, p50: number, ratio?: number }} Row */
+/** @typedef {{ what: string, who: string, unit: string, p50: number, over?: boolean, ratio?: number }} Row */
 /** @typedef {(contest: string, what: string, who: string) => Row} Find */
 
 const OWN = 'conflux-wasm'

@@ -38,11 +38,16 @@ export class Results {
     rounds.set(this.round, [...(rounds.get(this.round) ?? []), ...[samples].flat()])
   }
 
+  /** Marks a row as a lower bound, because its measurement was cut short. */
+  markOver(what, who) {
+    this.#rows.get(`${what}\n${who}`).over = true
+  }
+
   /** What was measured, the rows of one `what` together. */
   rows() {
     const order = [...new Set([...this.#rows.values()].map(({ what }) => what))]
     const rows = [...this.#rows.values()].sort((a, b) => order.indexOf(a.what) - order.indexOf(b.what))
-    return rows.map(({ what, who, unit, reference, rounds }) => {
+    return rows.map(({ what, who, unit, reference, rounds, over }) => {
       const medians = [...rounds.values()].map(median)
       const others = this.#rows.get(`${what}\n${reference}`)?.rounds
       const ratios = [...rounds].filter(([round]) => others?.has(round)).map(([round, own]) => median(own) / median(others.get(round)))
@@ -53,6 +58,7 @@ export class Results {
         who,
         unit,
         p50: median(medians),
+        over,
         p99: many.length ? median(many.map((samples) => quantile(samples, 0.99))) : undefined,
         ratio: ratios.length ? median(ratios) : undefined,
         // That of the ratios, where there are some: they are what a later run can be compared with.
@@ -70,6 +76,9 @@ export const number = (value) => {
   return Number(value.toPrecision(3)).toLocaleString('en', { maximumFractionDigits: Math.min(digits, 20) })
 }
 
+/** A row's median, with "over" if it is a lower bound. */
+export const measured = ({ p50, over }) => `${over ? 'over ' : ''}${number(p50)}`
+
 /** A ratio; a small one as a fraction, like 1/250. */
 const fraction = (ratio) => (ratio < 0.1 && ratio > 0 ? `1/${number(1 / ratio)}` : number(ratio))
 
@@ -86,9 +95,9 @@ export const table = (head, lines) => {
 
 const HEAD = ['Scenario', 'Subject', 'p50', 'p99', 'Unit', 'Ratio', 'Spread']
 
-const cells = ({ what, who, p50, p99, unit, ratio, spread }) => {
+const cells = ({ what, who, p50, over, p99, unit, ratio, spread }) => {
   const range = spread === undefined ? '' : `± ${Math.round(spread * 100)} %`
-  return [what, who, number(p50), number(p99), unit, fraction(ratio), range]
+  return [what, who, measured({ p50, over }), number(p99), unit, fraction(ratio), range]
 }
 
 /** One Markdown section per contest, with its method and results. */

@@ -1,5 +1,6 @@
 //! Benchmarks: builds what the contests in `tests/bench` need, and runs them.
 
+use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -8,7 +9,7 @@ use anyhow::{Context as _, Result, ensure};
 use crate::build::{self, Build};
 use crate::options::Bench;
 use crate::tools::{self, cargo, command, output, run, step};
-use crate::{lab, programs, releases, test, website};
+use crate::{files, lab, programs, releases, test, website};
 
 /// Runs the benchmarks.
 pub(crate) fn bench(options: &Bench) -> Result<()> {
@@ -20,11 +21,21 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     let folder = tools::target().join("bench");
     let competitors = competitors(&folder)?;
     let mut contests = command("node", ["tests/bench/run.mjs"]);
-    contests.env("CONFLUX_BUILDS", other_builds(options)?);
+    let others = other_builds(options)?;
+    let packages: Vec<_> = others.iter().map(|build| package_line(build)).collect();
+    contests.env("CONFLUX_BUILDS", packages.join("\n"));
+    if needs(options, "network") {
+        programs::require(&["nginx", "openssl"])?;
+        let mut relays = Vec::new();
+        for build in &others {
+            relays.push(optimized_relay(build)?.display().to_string());
+        }
+        contests.env("CONFLUX_RELAYS", relays.join("\n"));
+    }
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    if ["editor", "history", "relay", "rooms", "services", "wakeups"]
+    if ["editor", "history", "network", "relay", "rooms", "services", "wakeups"]
         .iter()
         .any(|contest| needs(options, contest))
     {
@@ -67,17 +78,35 @@ fn needs(options: &Bench, contest: &str) -> bool {
     options.contests.is_empty() || options.contests.iter().any(|name| name == contest)
 }
 
-/// Builds the commits to compare with. Returns a line `COMMIT=PACKAGE` for each.
-fn other_builds(options: &Bench) -> Result<String> {
-    let is_default = options.against.is_empty() && options.contests.is_empty();
-    let revisions = if is_default { &[releases::LAST.into()] } else { options.against.as_slice() };
-    let mut lines = Vec::new();
-    for revision in revisions {
-        let folder = releases::build(revision)?;
-        let commit = folder.file_name().unwrap_or_default();
-        lines.push(format!("{}={}", commit.display(), folder.join("conflux-wasm").display()));
+/// Builds the commits to compare with. Returns their folders.
+fn other_builds(options: &Bench) -> Result<Vec<PathBuf>> {
+    if options.against.is_empty() && needs(options, "network") {
+        return Ok(vec![releases::build(releases::LAST)?]);
     }
-    Ok(lines.join("\n"))
+    options.against.iter().map(|revision| releases::build(revision)).collect()
+}
+
+/// Returns `COMMIT=PACKAGE` for the folder of another build.
+fn package_line(build: &Path) -> String {
+    let commit = build.file_name().unwrap_or_default();
+    format!("{}={}", commit.display(), build.join("conflux-wasm").display())
+}
+
+/// Builds the optimized relay of another build, unless it is cached. The one that tests use is a
+/// debug build, which would make any comparison of speed unfair.
+fn optimized_relay(build: &Path) -> Result<PathBuf> {
+    let relay = build.join(format!("conflux-relay-optimized{EXE_SUFFIX}"));
+    if !relay.exists() {
+        step(&format!("building {}, once", relay.display()));
+        let target = build.join("target");
+        let mut compile = cargo(["build", "--release", "-p", "conflux-relay"]);
+        compile.current_dir(build.join("source")).env("CARGO_TARGET_DIR", &target);
+        compile.env_remove("RUSTC_WORKSPACE_WRAPPER");
+        run(compile)?;
+        fs::rename(target.join(format!("release/conflux-relay{EXE_SUFFIX}")), &relay)?;
+        files::remove(&target)?;
+    }
+    Ok(relay)
 }
 
 /// Installs the npm packages with which Conflux is compared; returns their folder.
