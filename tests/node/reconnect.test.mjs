@@ -1,5 +1,6 @@
 // Getting into a room: after a failing token function, after a login, and from a crowded office.
 import assert from 'node:assert/strict'
+import { EventEmitter, once } from 'node:events'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
 import { cluster, imported as conflux, methods, reduce, snippets, until } from './support.mjs'
@@ -28,6 +29,21 @@ describe('reconnect()', { concurrency: true }, () => {
     node.reconnect()
     await pending
     assert.deepEqual([node.status().access, node.getState()], ['judge', ['a']])
+  })
+
+  // Nine attempts take 8 s, and the backoff after them is at least 32 s.
+  it('ends a backoff, and so does a perform', { timeout: 39_000 }, async (t) => {
+    const endpoint = new EventEmitter()
+    let attempts = 0
+    const node = join(t, () => {
+      if (++attempts > 9) return sign({ room: t.name, role: 'judge' })
+      setImmediate(() => endpoint.emit('failed'))
+      throw new Error('down')
+    })
+    node.on('error', () => {})
+    while ((await once(endpoint, 'failed')) && attempts < 9) node.reconnect()
+    await node.perform('append', ['a'])
+    assert.deepEqual([node.getState(), attempts], [['a'], 10])
   })
 
   it('does nothing on another channel, or after close()', async (t) => {
@@ -70,26 +86,6 @@ it('the documented listener tells an outage from a refusal', async (t) => {
   }
   await node.ready
   assert.deepEqual(shown, ['offline', 'login', 'offline', 'login'])
-})
-
-it('a perform ends a long backoff', async (t) => {
-  // The clock is moved by hand, so that the rate limits take no time.
-  let now = performance.now()
-  t.mock.method(performance, 'now', () => now)
-  const token = t.mock.fn(() => Promise.reject(new Error('down')))
-  const node = join(t, token)
-  await nextError(node)
-  const attemptsAfter = async (act) => {
-    const before = token.mock.callCount()
-    now += 3_000
-    await act()
-    // Timers fire in order, so this one follows any that is due at once.
-    await new Promise((resolve) => setTimeout(resolve))
-    return token.mock.callCount() - before
-  }
-  while (token.mock.callCount() < 12) await attemptsAfter(() => node.reconnect())
-  assert.equal(await attemptsAfter(() => {}), 0)
-  assert.equal(await attemptsAfter(() => void node.perform('append', ['a']).catch(() => {})), 1)
 })
 
 it('the default limits admit ten users with 40 rooms each behind one address', async (t) => {
