@@ -40,7 +40,7 @@ impl Client {
             self.fail_performs(0, failure);
         }
         let own = self.own_mut();
-        own.performs.iter_mut().for_each(|pending| pending.withdrawn = true);
+        own.performs.iter_mut().for_each(|pending| pending.withdrawn = Some(failure.clone()));
         // Ask the leader again, without the methods.
         own.rewind();
         self.retry_at = 0;
@@ -209,15 +209,13 @@ impl Client {
 
     /// Takes note of an outcome in the session `at`. The first one counts: later ones are repetitions.
     pub(super) fn decide(&mut self, at: usize, seq: Seq, position: Position, mut outcome: Outcome) {
-        let is_withdrawn = self.sessions[at].performs.get(seq).is_some_and(|it| it.withdrawn);
-        if is_withdrawn && outcome == outcome_of(Recorded::Verdict(Verdict::Skipped)) {
-            let expired = "its page closed before it could be sent, and it has expired";
-            let failure = self.refusal().cloned();
-            outcome = Outcome::Failed(failure.unwrap_or_else(|| Failure::new("NOT_SENT", expired)));
+        let Some(pending) = self.sessions[at].performs.get_mut(seq) else { return };
+        if let Some(failure) = &pending.withdrawn
+            && outcome == outcome_of(Recorded::Verdict(Verdict::Skipped))
+        {
+            outcome = Outcome::Failed(failure.clone());
         }
-        if let Some(pending) = self.sessions[at].performs.get_mut(seq) {
-            pending.outcome.get_or_insert((outcome, position));
-        }
+        pending.outcome.get_or_insert((outcome, position));
     }
 
     /// Settles the performs and reads whose outcome is known and applied here, unless everything waits.
@@ -266,7 +264,22 @@ pub(super) fn outcome_of(recorded: Recorded) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::client::Perform;
     use crate::store::Config;
+
+    #[test]
+    fn a_withdrawn_perform_keeps_its_reason_when_the_node_is_replaced() {
+        let mut client = Client::new(Config::default(), 1);
+        client.own_mut().phase = Phase::Open(1);
+        let (method, args) = ("add".into(), "[]".into());
+        client.perform(0, Perform { ticket: 7, method, args, timeout: None, optimistic: false });
+        let outdated = Failure::new("OUTDATED", "reload");
+        client.stand(Standing::Outdated(outdated.clone()));
+        client.leave_node();
+        client.decide(0, 1, applied_here(1), outcome_of(Recorded::Verdict(Verdict::Skipped)));
+        client.settle_applied(1);
+        assert_eq!(client.take_settled()[0].outcome, Outcome::Failed(outdated));
+    }
 
     #[test]
     fn a_read_that_waited_for_an_index_of_an_earlier_cluster_is_asked_again_in_the_next_one() {

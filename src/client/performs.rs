@@ -5,7 +5,7 @@ use std::collections::{BinaryHeap, VecDeque};
 
 use super::types::{Key, Outcome, Perform, Settled};
 use crate::raft::{Blob, Index, Position, Time};
-use crate::store::Seq;
+use crate::store::{Failure, Seq};
 
 /// A perform that is not settled yet.
 #[derive(Debug)]
@@ -17,8 +17,8 @@ pub(super) struct Pending {
     /// never runs behind a later one.
     pub(super) timed_out: bool,
     /// The perform must not run any more, but it may have run already: it is settled when that is
-    /// known.
-    pub(super) withdrawn: bool,
+    /// known, with this failure if it has not.
+    pub(super) withdrawn: Option<Failure>,
     /// When the perform times out.
     pub(super) deadline: Option<Time>,
     /// The outcome, and what this node must have applied before it settles the perform: the term is
@@ -29,7 +29,7 @@ pub(super) struct Pending {
 impl Pending {
     /// The perform, if the leader still has to run it.
     pub(super) fn to_run(&self) -> Option<&Perform> {
-        let runs = !self.timed_out && !self.withdrawn && self.outcome.is_none();
+        let runs = !self.timed_out && self.withdrawn.is_none() && self.outcome.is_none();
         runs.then_some(&self.perform)
     }
 }
@@ -165,7 +165,7 @@ impl Performs {
             perform,
             key,
             timed_out: false,
-            withdrawn: false,
+            withdrawn: None,
             deadline,
             outcome: None,
         });
@@ -252,7 +252,8 @@ impl Performs {
     /// Withdraws the performs whose time is over.
     pub(super) fn withdraw_expired(&mut self, now: Time) {
         while let Some(pending) = self.take_expired(now) {
-            pending.withdrawn = true;
+            let why = "its page closed before it could be sent, and it has expired";
+            pending.withdrawn = Some(Failure::new("NOT_SENT", why));
         }
     }
 
