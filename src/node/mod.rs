@@ -312,6 +312,9 @@ impl<S: Clone + PartialEq> Node<S> {
                 let Some(below) = &mut self.below else { return };
                 if let Below::Raft(raft) = below {
                     raft.note_waiting(from);
+                    if message.body.is_large_upload() {
+                        raft.note_upload(now);
+                    }
                 }
                 self.hear(now, from, message, client);
             }

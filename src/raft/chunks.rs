@@ -30,8 +30,12 @@ pub(super) struct OutgoingChunks {
     pub(super) offset: usize,
     /// How many bytes it was sent.
     pub(super) next: usize,
+    /// When the first chunk was sent.
+    pub(super) began: Option<Time>,
     /// When the last chunk was sent or answered, while one has no reply.
     pub(super) sent: Option<Time>,
+    /// A round of confirmations that began after the last chunk was sent, if a reply is overdue.
+    pub(super) probe: Option<u64>,
     /// So many bytes may be on their way.
     pub(super) window: usize,
     /// Up to which byte a reply is timed, and since when.
@@ -49,10 +53,23 @@ fn least(max: usize) -> usize {
 
 impl OutgoingChunks {
     /// An item of which nothing was sent. A chunk has at most `max` bytes. Until a reply is timed, one that
-    /// takes longer than `patience` ms counts as lost.
+    /// takes longer than `patience` ms is overdue.
     pub(super) fn new(of: Chunked, data: Blob, max: usize, patience: Time) -> Self {
         let (window, took, fastest) = (least(max), patience / 2, Time::MAX);
-        Self { of, data, max, offset: 0, next: 0, sent: None, window, timed: None, took, fastest }
+        Self {
+            of,
+            data,
+            max,
+            offset: 0,
+            next: 0,
+            sent: None,
+            began: None,
+            probe: None,
+            window,
+            timed: None,
+            took,
+            fastest,
+        }
     }
 
     /// The next chunk, if it can be sent now.
@@ -65,6 +82,7 @@ impl OutgoingChunks {
     /// All up to `end` was sent.
     pub(super) fn sent(&mut self, end: usize, now: Time) {
         (self.next, self.sent) = (end, Some(now));
+        self.began.get_or_insert(now);
         // Of several chunks at once, the last one shows how long they take.
         if self.timed.is_none_or(|(_, since)| since == now) {
             self.timed = Some((end, now));
@@ -88,15 +106,26 @@ impl OutgoingChunks {
             self.window = window.clamp(least(self.max), self.max * 8);
         }
         (self.offset, self.next) = (offset, self.next.max(offset));
+        self.probe = None;
         self.sent = (self.next > offset).then_some(now);
     }
 
-    /// The peer replied to a heartbeat. If a chunk has had no reply for much longer than the last one, it is
-    /// lost, and everything is sent again from there on.
-    pub(super) fn heartbeat_answered(&mut self, now: Time, heartbeat_interval: Time) {
+    /// The peer replied to a heartbeat. It was sent the rounds up to `round_sent`, and has answered those
+    /// up to `round_heard`.
+    ///
+    /// An overdue chunk may only be slow, and this heartbeat may have been ahead of it. A new round
+    /// is behind it for certain, so the answer to that shows that the chunk is lost.
+    pub(super) fn heartbeat_answered(
+        &mut self,
+        now: Time,
+        heartbeat_interval: Time,
+        (round_sent, round_heard): (u64, u64),
+    ) {
         let patience = heartbeat_interval.max(2 * self.took);
-        if self.sent.is_some_and(|sent| now >= sent + patience) {
+        if self.probe.take_if(|round| *round <= round_heard).is_some() {
             (self.next, self.sent, self.timed) = (self.offset, None, None);
+        } else if self.sent.is_some_and(|sent| now >= sent + patience) {
+            self.probe.get_or_insert(round_sent + 1);
         }
     }
 }
@@ -156,16 +185,23 @@ mod tests {
     fn a_slow_line_is_no_lost_chunk() {
         let mut out = snapshot(1000);
         send(&mut out, 0);
-        out.heartbeat_answered(299, BEAT);
-        assert_eq!(out.next, 100);
-        out.heartbeat_answered(300, BEAT);
+        out.heartbeat_answered(299, BEAT, (0, 0));
+        assert_eq!(out.probe, None);
+        out.heartbeat_answered(300, BEAT, (0, 0));
+        out.heartbeat_answered(300, BEAT, (1, 0));
+        assert_eq!((out.next, out.probe), (100, Some(1)));
+        out.heartbeat_answered(300, BEAT, (1, 1));
         assert_eq!(out.next, 0, "it is sent again");
         send(&mut out, 300);
         out.replied(100, 500, BEAT);
         send(&mut out, 500);
-        out.heartbeat_answered(899, BEAT);
-        assert_eq!(out.next, 300, "the last one took 200 ms");
-        out.heartbeat_answered(900, BEAT);
-        assert_eq!(out.next, 100);
+        out.heartbeat_answered(899, BEAT, (1, 1));
+        assert_eq!(out.probe, None, "the last one took 200 ms");
+        out.heartbeat_answered(900, BEAT, (1, 1));
+        assert_eq!(out.probe, Some(2));
+        out.replied(300, 5000, BEAT);
+        send(&mut out, 5000);
+        out.heartbeat_answered(5000, BEAT, (2, 2));
+        assert_eq!(out.next, 400, "what was ahead of the probe has arrived");
     }
 }

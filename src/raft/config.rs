@@ -57,6 +57,9 @@ pub struct Config {
     pub max_message_bytes: usize,
     /// How many messages with entries may be in flight to one follower.
     pub max_inflight: usize,
+    /// How many bytes of entries may be in flight to one follower, however late it replies. A larger
+    /// entry is sent in chunks, unless the follower has shown that it is fast.
+    pub min_window: usize,
     /// How many bytes of entries may be uncommitted before proposals are refused with
     /// [`super::Refused::Busy`].
     pub max_uncommitted_bytes: usize,
@@ -80,6 +83,7 @@ impl Config {
             keeps: Keeps::Everything,
             max_message_bytes: 256 << 10,
             max_inflight: 64,
+            min_window: 32 << 10,
             max_uncommitted_bytes: 16 << 20,
             max_transfer_bytes: 1 << 30,
         }

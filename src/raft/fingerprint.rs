@@ -63,11 +63,14 @@ fn hash_leader(leader: &Leader, now: Time, age: impl Fn(Time) -> Time, hasher: &
         std::mem::discriminant(state).hash(hasher);
         match state {
             ProgressState::Probe { waiting } => waiting.hash(hasher),
-            ProgressState::Replicate { inflight } => inflight.hash(hasher),
+            ProgressState::Replicate { inflight } => {
+                // No model has enough bytes to fill the smallest window.
+                inflight.iter().map(|message| message.end).collect::<Vec<_>>().hash(hasher);
+            }
             ProgressState::Chunks(out) => {
                 (out.of, out.offset, out.next, out.sent.map(&age)).hash(hasher);
                 let timed = out.timed.map(|(end, at)| (end, age(at)));
-                (out.window, timed, out.took, out.fastest).hash(hasher);
+                (out.window, timed, out.took, out.fastest, out.probe).hash(hasher);
             }
         }
     }

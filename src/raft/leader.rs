@@ -216,6 +216,16 @@ impl Raft {
         }
     }
 
+    /// A part of a large upload has arrived. Replies may be waiting behind the rest, on the sender's
+    /// connection or on this node's, so CheckQuorum does not count the silence so far. Otherwise the
+    /// upload would depose one leader after the other.
+    pub fn note_upload(&mut self, now: Time) {
+        if let Role::Leader(leader) = &mut self.role {
+            leader.peers.values_mut().for_each(|peer| peer.woken = peer.woken.max(now));
+            self.quorum_expiry = self.quorum_expires();
+        }
+    }
+
     /// Whether this node leads and no leadership transfer is under way.
     pub fn takes_proposals(&self) -> bool {
         matches!(&self.role, Role::Leader(leader) if leader.transfer.is_none())
@@ -317,6 +327,11 @@ impl Raft {
                 self.advance_commit();
             }
             AppendResult::Rejected { prev, hint } => self.handle_rejection(from, prev, hint),
+        }
+        if let Role::Leader(leader) = &mut self.role
+            && let Some(round) = leader.peers.get(&from).and_then(Progress::probe_round)
+        {
+            leader.round = leader.round.max(round);
         }
         self.release_reads();
         Ok(())

@@ -90,6 +90,7 @@
 //! - `config`: the settings of a node
 //! - `log`: the entries behind a snapshot
 //! - `chunks`: how far an item in chunks has come
+//! - `window`: how many bytes of entries may be in flight
 //! - `progress`: what a leader knows of a peer
 //! - `role`: what only a follower, candidate or leader knows
 //! - this file: the node and its dispatch
@@ -124,6 +125,7 @@ mod replicate;
 mod role;
 mod snapshot;
 mod types;
+mod window;
 mod write;
 
 use std::collections::VecDeque;

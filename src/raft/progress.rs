@@ -8,6 +8,7 @@ use super::chunks::OutgoingChunks;
 use super::message::Chunked;
 use super::output::Invalid;
 use super::types::{Index, Time};
+use super::window::{Inflight, Window};
 
 /// What a leader knows of another member. All times are on the leader's clock, in ms.
 #[derive(Clone, Debug)]
@@ -17,11 +18,12 @@ pub(super) struct Progress {
     /// The last entry known to be equal on both sides.
     pub(super) matched: Index,
     pub(super) state: ProgressState,
+    pub(super) window: Window,
     /// When a message that wants a reply was last sent; `None` when none was in this term.
     pub(super) sent: Option<Time>,
     /// When the peer last replied in this term; before that, when the leader began to track it.
     pub(super) heard: Time,
-    /// When the peer last stopped being quiesced: its silence does not count before that.
+    /// The peer's silence does not count before this: it was quiesced, or an upload delayed replies.
     pub(super) woken: Time,
     pub(super) activity: Activity,
     /// The newest round of confirmations that the peer was sent.
@@ -61,8 +63,8 @@ pub(super) enum ProgressState {
     },
     /// The logs agree up to `matched`: messages follow each other without waiting, up to a window.
     Replicate {
-        /// The last index of each message that has no reply yet.
-        inflight: VecDeque<Index>,
+        /// The messages that have no reply yet.
+        inflight: VecDeque<Inflight>,
     },
     /// A snapshot or an entry larger than a message is on its way.
     Chunks(OutgoingChunks),
@@ -75,6 +77,7 @@ impl Progress {
             next,
             matched: 0,
             state: ProgressState::Probe { waiting: false },
+            window: Window::default(),
             sent: None,
             heard: now,
             woken: now,
@@ -135,14 +138,26 @@ impl Progress {
         self.matched = self.matched.max(matched);
         match &mut self.state {
             ProgressState::Replicate { inflight } => {
-                while inflight.front().is_some_and(|end| *end <= matched) {
+                while let Some(message) = inflight.front().filter(|it| it.end <= matched) {
+                    self.window.acknowledged(
+                        message.queued,
+                        now - message.sent,
+                        heartbeat_interval,
+                    );
                     inflight.pop_front();
                 }
                 self.next = self.next.max(matched + 1);
             }
             ProgressState::Probe { .. } => self.replicate(),
-            ProgressState::Chunks(out) if matched >= out.of.end().index => self.replicate(),
-            ProgressState::Chunks(out) => out.heartbeat_answered(now, heartbeat_interval),
+            ProgressState::Chunks(out) if matched >= out.of.end().index => {
+                if let Some(began) = out.began {
+                    self.window.acknowledged(out.next, now - began, heartbeat_interval);
+                }
+                self.replicate();
+            }
+            ProgressState::Chunks(out) => {
+                out.heartbeat_answered(now, heartbeat_interval, (self.round_sent, self.round_heard))
+            }
         }
         if self.activity == Activity::Quiescing && self.matched == last {
             self.activity = Activity::Quiesced;
@@ -162,7 +177,11 @@ impl Progress {
             ProgressState::Replicate { .. } => prev > self.matched && prev < self.next,
             ProgressState::Probe { .. } => prev > self.matched && prev + 1 == self.next,
             ProgressState::Chunks(out) => {
-                out.heartbeat_answered(now, heartbeat_interval);
+                out.heartbeat_answered(
+                    now,
+                    heartbeat_interval,
+                    (self.round_sent, self.round_heard),
+                );
                 matches!(out.of, Chunked::Entry { prev: p, .. } if p.index == prev)
             }
         };
@@ -170,6 +189,17 @@ impl Progress {
             // If this is below the base of the leader's log, `replicate` sends the snapshot.
             self.probe(agreement + 1);
         }
+    }
+
+    /// The round whose answer shows whether overdue chunks are lost.
+    pub(super) fn probe_round(&self) -> Option<u64> {
+        if let ProgressState::Chunks(out) = &self.state { out.probe } else { None }
+    }
+
+    /// The bytes of the entries that have no reply yet.
+    pub(super) fn inflight_bytes(&self) -> usize {
+        let ProgressState::Replicate { inflight } = &self.state else { return 0 };
+        inflight.iter().map(|message| message.bytes).sum()
     }
 
     /// The peer was a learner that followed in memory, and has started anew.
@@ -229,7 +259,9 @@ mod tests {
     fn replicating() -> Progress {
         let mut peer = Progress::new(10, 0);
         peer.accepted(5, 9, 0, BEAT);
-        peer.state = ProgressState::Replicate { inflight: [7, 9].into() };
+        let messages =
+            [(7, 70), (9, 90)].map(|(end, bytes)| Inflight { end, bytes, queued: bytes, sent: 0 });
+        peer.state = ProgressState::Replicate { inflight: messages.into() };
         peer.next = 10;
         peer
     }
@@ -267,7 +299,7 @@ mod tests {
     fn an_acknowledgement_removes_its_message_and_earlier_ones_from_the_window() {
         let mut peer = replicating();
         peer.accepted(7, 9, 0, BEAT);
-        assert!(matches!(&peer.state, ProgressState::Replicate { inflight } if *inflight == [9]));
+        assert_eq!(peer.inflight_bytes(), 90);
         assert_eq!((peer.matched, peer.next), (7, 10));
         peer.accepted(6, 9, 0, BEAT);
         assert_eq!((peer.matched, peer.next), (7, 10), "an older reply takes nothing back");
@@ -305,6 +337,9 @@ mod tests {
         assert_eq!(sent(&peer), Some((3, 6, Some(120))), "one is still on its way");
         peer.accepted(5, 9, 169, BEAT);
         assert_eq!(sent(&peer), Some((3, 6, Some(120))));
+        peer.accepted(5, 9, 170, BEAT);
+        assert_eq!(peer.probe_round(), Some(1));
+        peer.replied(170, 1);
         peer.accepted(5, 9, 170, BEAT);
         assert_eq!(sent(&peer), Some((3, 3, None)));
         assert_eq!(peer.chunk_replied(snapshot, 8, 171, BEAT), Err(Invalid::Chunk));

@@ -10,6 +10,7 @@ use super::message::{Body, Chunked, Wants};
 use super::progress::{Activity, Progress, ProgressState};
 use super::role::{Role, Shared};
 use super::types::{Index, NodeId, Position, Time};
+use super::window::Inflight;
 
 impl Raft {
     /// Sends every peer what it lacks. It runs at the end of every call.
@@ -126,7 +127,8 @@ impl Raft {
             }
             ProgressState::Replicate { .. } => {
                 let mut sent_none = true;
-                while let Some((peer, _)) = self.peer(id)
+                while self.has_room_for_next(id)
+                    && let Some((peer, _)) = self.peer(id)
                     && let ProgressState::Replicate { inflight } = &peer.state
                     && inflight.len() < max_inflight
                     && peer.next <= last
@@ -154,6 +156,23 @@ impl Raft {
         }
     }
 
+    /// Whether the peer's next entry fits into its window, or is all that would be in flight.
+    fn has_room_for_next(&self, id: NodeId) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        let Some(peer) = leader.peers.get(&id) else { return false };
+        let size = self.log.get(peer.next).map_or(0, |entry| entry.payload.size());
+        let ahead = peer.inflight_bytes();
+        ahead == 0 || ahead + size <= peer.window.size(&self.config)
+    }
+
+    /// How many bytes of entries the next message to a peer may have.
+    pub(super) fn room(&self, id: NodeId) -> usize {
+        let Role::Leader(leader) = &self.role else { return 0 };
+        let Some(peer) = leader.peers.get(&id) else { return 0 };
+        let free = peer.window.size(&self.config).saturating_sub(peer.inflight_bytes());
+        free.min(peer.window.largest_entry(&self.config))
+    }
+
     /// What this leader knows of a peer, and the newest round of confirmations. `None` when this
     /// node does not lead, or there is no such peer.
     pub(super) fn peer(&mut self, id: NodeId) -> Option<(&mut Progress, u64)> {
@@ -166,7 +185,7 @@ impl Raft {
     /// entry is compacted, sends the snapshot in chunks instead; if it is too large, the entry in
     /// chunks.
     fn send_append(&mut self, id: NodeId, last: Option<Index>) {
-        let (now, max) = (self.now, self.config.max_message_bytes);
+        let (now, max) = (self.now, self.room(id));
         let may_quiesce = self.may_quiesce(id);
         let Some(activity) = self.peer(id).map(|(peer, _)| peer.activity) else { return };
         let interval = self.send_interval(id, activity);
@@ -221,10 +240,12 @@ impl Raft {
         }
         peer.round_sent = round;
         let end = prev.index + entries.len() as Index;
+        let ahead = peer.inflight_bytes();
         match &mut peer.state {
             ProgressState::Probe { waiting } => *waiting = true,
             ProgressState::Replicate { inflight } if !entries.is_empty() => {
-                inflight.push_back(end);
+                let bytes = entries.iter().map(|entry| entry.payload.size()).sum();
+                inflight.push_back(Inflight { end, bytes, queued: ahead + bytes, sent: now });
                 peer.next = end + 1;
             }
             ProgressState::Replicate { .. } | ProgressState::Chunks(_) => {}

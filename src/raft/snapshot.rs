@@ -95,7 +95,7 @@ impl Raft {
     /// Sends the entries behind a snapshot whose last chunk is on its way. The peer would otherwise wait
     /// until its reply, which says that the snapshot is stored, has come here.
     fn send_behind(&mut self, id: NodeId, prev: Position, round: u64) {
-        let (reach, max) = (self.reach(id), self.config.max_message_bytes);
+        let (reach, max) = (self.reach(id), self.room(id));
         let mut entries = self.log.slice(prev.index + 1, max);
         entries.retain(|entry| entry.at.index <= reach && entry.payload.size() <= max);
         // The log may have been compacted further meanwhile.

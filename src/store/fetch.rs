@@ -5,14 +5,33 @@
 //! committed state for the first chunk and keeps it while it is asked for. The state replaces that
 //! of the node once the node has committed the entry behind which it is the state.
 //!
+//! A chunk is asked for once. While it is overdue the node sends *probes*, which are answered with
+//! an empty chunk behind the real one. If that arrives alone, the chunk is asked for again. A probe
+//! asks for bytes beyond the end, so older members answer it too, at worst with the first chunk.
+//!
 //! Perhaps nobody has a good state any more: all nodes have started anew, with a reducer that makes other
 //! states of the same log. Then each goes on with its own, and the next check finds right what most have.
 
+use super::message::Body;
 use crate::raft::{Blob, NodeId, Position, Time};
-use crate::sorted::SortedSet;
+use crate::sorted::{SortedMap, SortedSet};
 
-/// A member that is asked so often for a chunk without an answer is asked no more.
+/// A member that sends no chunk for this many retry intervals is asked no more.
 pub(super) const MAX_SILENT: usize = 4;
+
+/// Whether a request with this offset is a probe.
+pub(super) fn is_probe(offset: u64) -> bool {
+    offset > u64::MAX / 2
+}
+
+/// What a member was last sent to get the next chunk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Sent {
+    /// The request.
+    Request,
+    /// A probe behind the request.
+    Probe,
+}
 
 /// What a state is fetched for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +56,9 @@ pub(super) struct Fetch {
     pub(super) complete: bool,
     /// When to ask for the next chunk.
     pub(super) ask_at: Time,
-    /// How often it was asked for since the last chunk.
+    /// The members whose answer may be on its way.
+    pub(super) sent: SortedMap<NodeId, Sent>,
+    /// For how many retry intervals it has been asked for.
     pub(super) asked: usize,
     /// The member that sent the last chunk.
     pub(super) giver: Option<NodeId>,
@@ -53,10 +74,27 @@ impl Fetch {
             data: Vec::new(),
             complete: false,
             ask_at: 0,
+            sent: SortedMap::new(),
             asked: 0,
             giver: None,
             refused: SortedSet::default(),
         }
+    }
+
+    /// The request for the next chunk, or a probe if this member has had the request.
+    pub(super) fn ask(&mut self, member: NodeId) -> Body {
+        let next = self.data.len() as u64;
+        let (offset, sent) = match self.sent.contains_key(&member) {
+            true => (!next, Sent::Probe),
+            false => (next, Sent::Request),
+        };
+        self.sent.insert(member, sent);
+        Body::Fetch { at: self.at, offset, snapshot: self.purpose == Purpose::Compact }
+    }
+
+    /// Whether this member has answered neither the request nor a probe.
+    pub(super) fn is_probing(&self, member: NodeId) -> bool {
+        self.sent.get(&member) == Some(&Sent::Probe)
     }
 
     /// The member that is asked for the next chunk, as long as it answers.
@@ -79,6 +117,8 @@ pub(super) struct Asked {
 #[derive(Debug, Default)]
 pub(super) struct Giving {
     pub(super) asked: Vec<Asked>,
+    /// The senders and offsets of probes, which are answered after the requests.
+    pub(super) probes: Vec<(NodeId, u64)>,
     /// The state, as a snapshot.
     pub(super) state: Option<(Position, Blob)>,
 }

@@ -5,7 +5,7 @@
 //! between.
 
 use super::check::Health;
-use super::fetch::{Asked, Fetch, Giving, MAX_SILENT, Purpose};
+use super::fetch::{Asked, Fetch, Giving, MAX_SILENT, Purpose, is_probe};
 use super::machine::{Call, Failure};
 use super::message::{Body, Message};
 use super::release::Relation;
@@ -13,10 +13,10 @@ use super::replica::Meta;
 use super::snapshot::{decode_snapshot, encode_checked};
 use super::{OngoingCall, Step, Store};
 use crate::order::Order;
-use crate::raft::{Blob, NodeId, Position, Time};
+use crate::raft::{BULK_BYTES, Blob, NodeId, Position, Time};
 
-/// A node with newer code and a damaged log gives up when it has asked so often for a state. With
-/// the default settings that takes ten seconds.
+/// A node with newer code and a damaged log gives up when it has asked for a state for this many
+/// retry intervals. With the default settings that takes ten seconds.
 const MAX_ASKED: usize = 32;
 
 impl<S: Clone + PartialEq> Store<S> {
@@ -65,7 +65,9 @@ impl<S: Clone + PartialEq> Store<S> {
             self.fetch = None;
             return;
         }
-        let is_hopeless = asked.is_empty() || fetch.asked >= MAX_ASKED;
+        // A room loses nothing and replaces a judge that hangs, so silence means a slow transfer.
+        let is_on_its_way = order.vouches_for_senders() && fetch.is_probing(leader);
+        let is_hopeless = asked.is_empty() || fetch.asked >= MAX_ASKED && !is_on_its_way;
         if fetch.purpose == Purpose::Mend && is_hopeless && relation == Relation::Ahead {
             let failure = Failure::new("BAD_ENTRY", "an entry of the log is damaged");
             self.fetch = None;
@@ -75,10 +77,11 @@ impl<S: Clone + PartialEq> Store<S> {
         if asked.is_empty() || is_hopeless && may_go_on {
             return self.go_on(now);
         }
-        (fetch.ask_at, fetch.asked) = (now + self.config.retry, fetch.asked + 1);
-        let (offset, snapshot) = (fetch.data.len() as u64, fetch.purpose == Purpose::Compact);
+        let retry = self.config.retry;
+        let intervals = self.config.retry_after(fetch.asked as Time * retry) / retry.max(1);
+        (fetch.ask_at, fetch.asked) = (now + intervals * retry, fetch.asked + intervals as usize);
         for to in asked {
-            let body = Body::Fetch { at: fetch.at, offset, snapshot };
+            let body = fetch.ask(to);
             self.outbox.push((to, Message { term: order.term(), body }));
         }
     }
@@ -95,14 +98,26 @@ impl<S: Clone + PartialEq> Store<S> {
     /// A chunk arrived: the bytes of the state from `offset` on, of `total` ones.
     pub(super) fn handle_state(
         &mut self,
+        order: &dyn Order,
         from: NodeId,
         at: Position,
         (total, offset): (u64, u64),
         data: &Blob,
     ) {
         let Some(fetch) = self.fetch.as_mut().filter(|fetch| !fetch.complete) else { return };
+        // An older member answers a probe with the end of its state.
+        let is_end = total > 0 && offset == total;
+        if is_probe(offset) || is_end {
+            let is_current = is_end || !offset == fetch.data.len() as u64;
+            if is_current && fetch.is_probing(from) {
+                fetch.sent.remove(&from);
+                self.outbox.push((from, Message { term: order.term(), body: fetch.ask(from) }));
+            }
+            return;
+        }
         if total == 0 {
             // It has none.
+            fetch.sent.remove(&from);
             if fetch.purpose == Purpose::Mend && fetch.refused.insert(from) {
                 (fetch.ask_at, fetch.giver) = (0, None);
             }
@@ -119,6 +134,7 @@ impl<S: Clone + PartialEq> Store<S> {
             fetch.data.extend_from_slice(data.as_slice());
             // Ask the same member for the next chunk.
             (fetch.ask_at, fetch.asked, fetch.giver) = (0, 0, Some(from));
+            fetch.sent = Default::default();
         }
         fetch.complete = fetch.data.len() as u64 >= total;
     }
@@ -219,6 +235,18 @@ impl<S: Clone + PartialEq> Store<S> {
         self.answer_asked(order);
     }
 
+    /// Answers probes, once the chunks that were asked for before them are sent.
+    pub(super) fn answer_probes(&mut self, order: &dyn Order) {
+        if !self.giving.asked.is_empty() {
+            return;
+        }
+        for (to, offset) in std::mem::take(&mut self.giving.probes) {
+            let body =
+                Body::State { at: Position::default(), total: 0, offset, data: Blob::default() };
+            self.outbox.push((to, Message { term: order.term(), body }));
+        }
+    }
+
     fn answer_asked(&mut self, order: &dyn Order) {
         let Some((at, data)) = self.giving.state.clone() else { return };
         for asked in std::mem::take(&mut self.giving.asked) {
@@ -231,7 +259,9 @@ impl<S: Clone + PartialEq> Store<S> {
     fn answer(&mut self, order: &dyn Order, asked: &Asked, at: Position, data: &Blob) {
         let offset = if asked.at == Some(at) { asked.offset } else { 0 };
         let start = usize::try_from(offset).unwrap_or(0).min(data.len());
-        let end = (start + self.config.message_bytes()).min(data.len());
+        // In a cluster, heartbeats wait behind the chunk.
+        let most = if order.vouches_for_senders() { usize::MAX } else { BULK_BYTES };
+        let end = (start + self.config.message_bytes().min(most)).min(data.len());
         let (total, chunk) = (data.len() as u64, Blob::from(&data.as_slice()[start..end]));
         let body = Body::State { at, total, offset: start as u64, data: chunk };
         self.outbox.push((asked.from, Message { term: order.term(), body }));

@@ -10,7 +10,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::sessions::{Seq, SessionRef, Verdict};
-use crate::raft::{Blob, Index, Position, Term};
+use crate::raft::{BULK_BYTES, Blob, Index, Position, Term};
 
 /// A message, and the term for which it is meant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,12 +124,13 @@ pub enum Body {
     Fetch {
         /// The entry behind which it is the state; `None` for the first chunk of any state.
         at: Option<Position>,
-        /// The byte at which the chunk begins.
+        /// The byte at which the chunk begins. A probe has the complement of that byte, which the
+        /// answer echoes.
         offset: u64,
         /// Asks for the newest snapshot instead of the state.
         snapshot: bool,
     },
-    /// The answer to `Fetch`. Without bytes: the member has no good state either.
+    /// The answer to `Fetch`. Without bytes: it answers a probe, or the member has no good state.
     State {
         /// The entry behind which it is the state.
         at: Position,
@@ -152,4 +153,17 @@ pub enum Body {
         /// The last entry that the member has applied.
         applied: Index,
     },
+}
+
+impl Body {
+    /// Whether this brings enough arguments to delay other messages on a slow connection.
+    pub(crate) fn is_large_upload(&self) -> bool {
+        let size = |it: &Request| it.method.as_ref().map_or(0, String::len) + it.args.len();
+        let bytes = match self {
+            Self::Chunk { data, .. } => data.len(),
+            Self::Perform { requests, .. } => requests.iter().map(size).sum(),
+            _ => 0,
+        };
+        bytes >= BULK_BYTES / 8
+    }
 }

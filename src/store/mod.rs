@@ -381,6 +381,7 @@ impl<S: Clone + PartialEq> Store<S> {
         self.take_check_messages(now, order);
         self.take_release_messages(now, order);
         self.take_fetch_messages(now, order);
+        self.answer_probes(order);
         self.take_answers();
         std::mem::take(&mut self.outbox)
     }
@@ -428,6 +429,7 @@ impl<S: Clone + PartialEq> Store<S> {
         self.checks.send_at = 0; // The new leader needs the hash again.
         self.releases.new_leader();
         self.fetch = self.fetch.take().filter(|fetch| fetch.purpose != Purpose::Upgrade);
+        self.fetch.iter_mut().for_each(|fetch| fetch.sent = Default::default());
         self.forget_given();
     }
 

@@ -1,7 +1,7 @@
 //! Handles incoming messages: state transfers on any node, and clients' requests on the leader.
 
 use super::Store;
-use super::fetch::Asked;
+use super::fetch::{Asked, is_probe};
 use super::judge::Chunk;
 use super::leader::Leader;
 use super::message::{Body, Message};
@@ -23,8 +23,11 @@ impl<S: Clone + PartialEq> Store<S> {
                     && at.index <= order.commit_index()
                     && !order.vouches_for_senders();
                 if is_possible || order.leader() == Some(from) && from != order.id() {
-                    self.handle_state(from, at, (total, offset), &data);
+                    self.handle_state(order, from, at, (total, offset), &data);
                 }
+            }
+            Body::Fetch { offset, .. } if is_probe(offset) => {
+                self.giving.probes.push((from, offset))
             }
             Body::Fetch { at, offset, snapshot } => {
                 self.giving.asked.push(Asked { from, at, offset, snapshot });

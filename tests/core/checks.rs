@@ -103,7 +103,8 @@ fn is_hash(packet: &Packet) -> bool {
 /// The first bytes that were asked for, one for each request for a chunk.
 fn offsets(cluster: &Cluster) -> Vec<u64> {
     let offset = |(_, _, body): &(u64, u64, Body)| match body {
-        Body::Fetch { offset, .. } => Some(*offset),
+        // The others are probes.
+        Body::Fetch { offset, .. } if *offset < u64::MAX / 2 => Some(*offset),
         _ => None,
     };
     cluster.sent.iter().filter_map(offset).collect()
@@ -249,6 +250,20 @@ fn a_state_is_fetched_in_chunks_and_lost_chunks_are_asked_for_again() {
 }
 
 #[test]
+fn a_slow_chunk_of_a_state_is_asked_for_once() {
+    let mut cluster = long_one_differs(40);
+    cluster.loses = Box::new(|_, _, packet| is_state(packet));
+    cluster.check();
+    cluster.run(5000);
+    // The chunk arrives late, and the answers to the probes behind it.
+    let bodies = cluster.sent.iter().map(|(_, _, body)| body.clone());
+    let late: Vec<_> = bodies.filter(|body| matches!(body, Body::State { .. })).collect();
+    assert!((2..12).contains(&late.len()), "probes back off: {}", late.len());
+    late.into_iter().for_each(|body| cluster.forge(1, 3, body));
+    assert_eq!(offsets(&cluster), [0, 100]);
+}
+
+#[test]
 fn another_leader_gives_the_whole_state_when_the_first_one_dies_in_the_middle() {
     let mut cluster = long_one_differs(40);
     let mut chunks = 0;
@@ -277,8 +292,10 @@ fn a_node_is_mended_although_the_others_go_on_while_its_state_arrives() {
     // Each message with a chunk is lost half the time, so that the state takes long.
     let mut sent = 0;
     cluster.loses = Box::new(move |_, _, packet| {
-        sent += u32::from(is_state(packet));
-        is_state(packet) && sent % 2 == 1
+        let Packet::Store(message) = packet else { return false };
+        let is_chunk = matches!(message.body, Body::State { total: 1.., .. });
+        sent += u32::from(is_chunk);
+        is_chunk && sent % 2 == 1
     });
     cluster.check();
     for i in 0..1000 {

@@ -150,11 +150,15 @@ fn a_chunk_is_sent_again_when_a_later_heartbeat_is_answered() {
     let output = propose(&mut leader, now, &"x".repeat(150));
     assert!(matches!(to(&output, 2)[0], Body::Chunk { offset: 0, .. }));
     // Until a reply has shown how long one takes, that may be as long as an election timeout.
-    for (later, chunks) in [(1, 0), (299, 0), (300, 1)] {
+    // Then only the answer to a new round shows that the heartbeat was behind the chunk.
+    for (later, round, chunks) in [(1, 0, 0), (299, 0, 0), (300, 0, 0), (600, 0, 0), (601, 1, 1)] {
         let _ = leader.handle(now + later, Input::Tick);
-        let output = receive(&mut leader, now + later, 2, term, accepted(1));
+        let reply = Body::AppendReply { round, result: AppendResult::Accepted { matched: 1 } };
+        let output = receive(&mut leader, now + later, 2, term, reply);
         let chunk = |body: &&&Body| matches!(body, Body::Chunk { offset: 0, .. });
         assert_eq!(to(&output, 2).iter().filter(chunk).count(), chunks, "{later} ms later");
+        let probes = matches!(to(&output, 2)[..], [Body::Append { round: 1, .. }]);
+        assert_eq!(probes, later == 300);
     }
 }
 

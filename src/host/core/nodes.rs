@@ -54,10 +54,10 @@ impl<S: Clone + PartialEq> Host<S> {
             let voters = members.iter().filter(|(_, member)| member.voter);
             voters.filter(|(voter, _)| here(voter)).count() >= members.quorum()
         });
-        // All tabs of a browser write to one disk.
-        let (keeps, share_delay) = match self.settings.kind {
-            Kind::Elastic { keeps, .. } => (keeps, SHARE_DELAY),
-            Kind::Fixed { .. } | Kind::Room { .. } => (Keeps::Everything, 0),
+        // All tabs of a browser write to one disk, and a late reply says nothing about bandwidth.
+        let (keeps, share_delay, min_window) = match self.settings.kind {
+            Kind::Elastic { keeps, .. } => (keeps, SHARE_DELAY, usize::MAX),
+            Kind::Fixed { .. } | Kind::Room { .. } => (Keeps::Everything, 0, config.min_window),
         };
         let config = raft::Config {
             keeps,
@@ -68,6 +68,7 @@ impl<S: Clone + PartialEq> Host<S> {
             idle_interval: self.settings.election_timeout.0 / 2,
             commit_delay: COMMIT_DELAY,
             share_delay,
+            min_window,
             ..config
         };
         self.nodes.insert(id, HostedNode { node, epoch });
