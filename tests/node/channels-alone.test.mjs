@@ -539,6 +539,27 @@ describe('redis', () => {
     assert.deepEqual([channel.connected, own.changes], [false, 4])
   })
 
+  it('keeps connections whose ping waits behind frames, until those stop too', async (t) => {
+    t.mock.timers.enable({ apis: ['setInterval'] })
+    const { channel, clients, publisher, subscriber } = start()
+    publisher.publish = async () => {}
+    for (const client of clients) {
+      client.ping = () => new Promise(() => {})
+      client.ready()
+    }
+    await turn()
+    const [[, hear]] = subscriber.subscribed
+    for (let beat = 0; beat < 3; beat++) {
+      channel.send('b', Uint8Array.of(1))
+      hear(Buffer.of(1))
+      await turn()
+      t.mock.timers.tick(5_000)
+    }
+    assert.ok(clients.every((client) => !client.isDestroyed))
+    t.mock.timers.tick(5_000)
+    assert.ok(clients.every((client) => client.isDestroyed))
+  })
+
   it('asks to hear the others until it may, with pauses that grow, and says what the server refuses', async () => {
     const timers = []
     globalThis.setTimeout = (run, ms) => timers.push([run, ms])

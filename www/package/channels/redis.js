@@ -45,6 +45,8 @@ export const redis = ({ connectionString: url }, platform, report) => {
       made = createClient({
         url,
         disableOfflineQueue: true,
+        // Version 6 would drop frames that have waited 5 s for a slow connection.
+        commandOptions: { timeout: undefined },
         socket: {
           /** @param {number} tries */
           reconnectStrategy: (tries) => Math.min(20 * 2 ** tries, 1000),
@@ -80,6 +82,12 @@ export const redis = ({ connectionString: url }, platform, report) => {
   let retry
   /** @type {ReturnType<typeof setInterval> | undefined} */
   let heart
+  /**
+   * The clients that have received nothing since their last ping. Any reply or frame counts,
+   * because on a slow connection the ping waits behind the frames.
+   * @type {Set<RedisClientType>}
+   */
+  const silent = new Set()
   const database = publisher.options?.database ?? 0
   /**
    * The prefixes under which this node publishes.
@@ -102,6 +110,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
     if (publisher.isReady)
       publisher
         .publish(to, Buffer.from(frame))
+        .then(() => silent.delete(publisher))
         .catch((error) => publisher.isReady && refuses(error))
   }
   /** @param {string} room */
@@ -125,7 +134,10 @@ export const redis = ({ connectionString: url }, platform, report) => {
       const [own, legacy] = [prefixOf(room, database), prefixOf(room, 0)]
       prefixes.add(own)
       /** @param {Buffer} frame */
-      const hear = (frame) => receive(bytes(frame))
+      const hear = (frame) => {
+        silent.delete(subscriber)
+        receive(bytes(frame))
+      }
       const update = () => {
         if (isConnected()) down.ends()
         changed()
@@ -171,13 +183,18 @@ export const redis = ({ connectionString: url }, platform, report) => {
         // After a failure, the next heartbeat asks again.
         if (database !== 0 && isConnected()) followLegacyNodes().catch(() => {})
         for (const one of [publisher, subscriber]) {
+          const wasSilent = silent.delete(one)
           if (!one.isReady) continue
-          const late = setTimeout(() => closed || renew(one), HEARTBEAT)
+          if (wasSilent) {
+            renew(one)
+            continue
+          }
+          silent.add(one)
           // If it fails, the connection is lost, which its own event reports.
           one
             .ping()
             .catch(() => {})
-            .finally(() => clearTimeout(late))
+            .finally(() => silent.delete(one))
         }
       }, HEARTBEAT)
       for (const one of [publisher, subscriber]) {
