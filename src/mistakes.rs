@@ -162,6 +162,8 @@ pub enum Mistake {
     SlowJudgeReturns,
     /// A room's next log does not add the indexes of the last one to its offset.
     IndexRewound,
+    /// A client sends unacknowledged performs again whenever its timer fires.
+    ResentOnTimer,
 }
 }
 

@@ -231,6 +231,27 @@ impl Conditions {
         }
     }
 
+    /// Nothing goes wrong, and timeouts and limits are the product's defaults.
+    pub fn for_transfers(rng: &mut Xoshiro256PlusPlus) -> Self {
+        let raft = conflux::raft::Config::new(1, Default::default());
+        let store = conflux::store::Config::default();
+        let latency = rng.random_range(200..40_000);
+        Self {
+            latency: (latency, latency + 2_000),
+            fault_pause: 100_000,
+            pause: 100_000,
+            election: raft.election_timeout,
+            heartbeat: raft.heartbeat_interval,
+            max_message_bytes: raft.max_message_bytes,
+            max_inflight: raft.max_inflight,
+            max_uncommitted_bytes: raft.max_uncommitted_bytes,
+            // A snapshot for a member that lags would add to the bytes needed.
+            compact_bytes: 64 << 20,
+            retry: store.retry,
+            ..Self::calm()
+        }
+    }
+
     /// Draws the conditions of a run with so many processes. The faults in `without` do not happen.
     pub fn draw(rng: &mut Xoshiro256PlusPlus, processes: usize, without: Faults) -> Self {
         let quiesce_interval = quiesce_interval(rng);

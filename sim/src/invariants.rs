@@ -5,12 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use conflux::node::Node;
+use conflux::node::{Node, Packet};
 use conflux::order::Order;
 use conflux::raft::{
     AppendResult, Body, Entry, HardState, Index, Member, Members, Message, NodeId, Payload,
     Position, Raft, Term, Time,
 };
+use conflux::store;
 use conflux::store::Command;
 
 use crate::disk::Disk;
@@ -394,6 +395,16 @@ impl Invariants {
             }
         }
         Ok(())
+    }
+}
+
+/// A verdict is sent only when the entries that its method saw are committed.
+pub fn look_at_verdicts(order: &dyn Order, packet: &Packet) -> Check {
+    let Packet::Store(message) = packet else { return Ok(()) };
+    let store::Body::Verdicts { verdicts, .. } = &message.body else { return Ok(()) };
+    match verdicts.iter().find(|(_, index, _)| *index > order.commit_index()) {
+        Some((_, index, _)) => Err(format!("a verdict depends on {index}, which is not durable")),
+        None => Ok(()),
     }
 }
 

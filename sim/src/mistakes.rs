@@ -25,56 +25,53 @@ pub struct Found {
 /// After a change of the simulators another one may show it.
 fn known_seed(mistake: Mistake) -> u64 {
     match mistake {
-        Mistake::VoteNotPersisted
-        | Mistake::SessionsNotInSnapshot
-        | Mistake::StaleRoundEchoed
+        Mistake::SessionsNotInSnapshot
         | Mistake::ZombieRunsOn
         | Mistake::DeletedTooEarly
-        | Mistake::SessionsLostWithJudge => 2,
+        | Mistake::SessionsLostWithJudge
+        | Mistake::VoteGrantedTwice => 2,
         Mistake::LearnerCounted
         | Mistake::UnknownTakenForNo
         | Mistake::JudgesAfterReconnect
         | Mistake::RestoredLogContinued => 3,
-        Mistake::VoteGrantedTwice
-        | Mistake::StaleLogElected
-        | Mistake::PreVoteTermIgnored
-        | Mistake::ChangeBeforeTerm => 4,
+        Mistake::StaleLogElected | Mistake::PreVoteTermIgnored | Mistake::ChangeBeforeTerm => 4,
+        Mistake::StaleRoundEchoed => 5,
         Mistake::VoteNotReset => 6,
         Mistake::SessionWithoutNonce | Mistake::ClientRevived | Mistake::NextClusterDeleted => 7,
         Mistake::MajorityOffByOne | Mistake::HeartbeatUnchecked | Mistake::OutdatedJudges => 8,
-        Mistake::RemovedDisrupts => 9,
         Mistake::SenderUnchecked => 10,
         Mistake::VerdictUnconfirmed => 11,
         Mistake::DuplicateTruncates => 12,
         Mistake::FrozenKeepsLock => 16,
         Mistake::OldQuorum => 22,
-        Mistake::ChangeNotRolledBack => 29,
+        Mistake::VoteBeforeFormed => 34,
         Mistake::CommitClampedToTail | Mistake::DivergedLeads | Mistake::SnapshotUnconfirmed => 35,
         Mistake::OldJudgeAccepted => 40,
-        Mistake::VerdictJudgedAgain => 44,
-        Mistake::EpochUnchecked => 49,
         Mistake::EmptyStart => 78,
+        Mistake::VerdictJudgedAgain => 86,
+        Mistake::ChangeNotRolledBack => 90,
+        Mistake::VoteNotPersisted => 97,
+        Mistake::RemovedDisrupts => 111,
         Mistake::EndNotNoticed => 148,
         Mistake::ExpiredSessionRuns => 165,
         Mistake::TwoChanges => 172,
-        Mistake::SnapshotOverNewerLog => 181,
-        Mistake::CommitBeforeDurable => 186,
+        Mistake::CommitBeforeDurable => 199,
         Mistake::NodesDeletedFirst => 216,
-        Mistake::ReadMissesTold => 293,
-        Mistake::NeverWoken => 407,
+        Mistake::NeverWoken => 232,
+        Mistake::ReadMissesTold => 326,
+        Mistake::EpochUnchecked => 348,
         Mistake::RegisteredInNextCluster => 448,
         Mistake::FoundedWithoutNode => 476,
         Mistake::RegistryDeletedLate => 519,
         Mistake::FirstIndexKept => 930,
-        Mistake::VoteBeforeFormed => 972,
         Mistake::ReadUnconfirmed => 1_954,
         Mistake::UnwrittenRelied => 5_979,
-        Mistake::VerdictBeforeDurable => 169_526,
+        Mistake::SnapshotOverNewerLog => 7_914,
         Mistake::DemotedForgets => 416_867,
         Mistake::AppendedByIndex => 632_739,
-        Mistake::IndexRewound => 20_000_006,
+        Mistake::IndexRewound | Mistake::DeletedWorkSent => 20_000_006,
         Mistake::SlowJudgeReturns => 20_000_007,
-        Mistake::DeletedWorkSent => 20_000_009,
+        Mistake::ResentOnTimer => 30_000_000,
         _ => 1,
     }
 }
@@ -103,7 +100,8 @@ pub fn find(mistake: Mistake, seeds: u64) -> Option<Found> {
 
 fn search(mistake: Mistake, seeds: u64) -> Option<Found> {
     let found = Mutex::new(None::<Found>);
-    let start = if Plan::new(known_seed(mistake)).has_life_cycle() { Plan::LIFE_CYCLE } else { 1 };
+    let starts = [Plan::BANDWIDTH, Plan::LIFE_CYCLE];
+    let start = starts.into_iter().find(|start| known_seed(mistake) >= *start).unwrap_or(1);
     for_each_seed(start.., None, |seed| {
         let first = found.lock().expect("no panic").as_ref().map(|found| found.seed);
         if seed >= start + seeds || first.is_some_and(|first| first < seed) {

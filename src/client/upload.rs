@@ -6,6 +6,7 @@
 
 use super::performs::Performs;
 use super::types::Perform;
+use crate::mistakes::{Mistake, made};
 use crate::raft::Blob;
 use crate::store::{Body, Request, Seq, SessionRef};
 
@@ -53,6 +54,9 @@ impl Upload {
     /// A probe, if anything is unacknowledged. A repeated probe keeps its number, so that an answer
     /// counts however late it is.
     pub(super) fn take_probe(&mut self, next_read: &mut u64) -> Option<Body> {
+        if made(Mistake::ResentOnTimer) {
+            self.sent = self.received;
+        }
         if self.probe.is_none() && self.received < self.sent {
             self.probe = Some((*next_read, self.sent));
             *next_read += 1;

@@ -27,7 +27,7 @@ const LAYERS: [(&str, &[&str]); 19] = [
     ("raft", &["mistakes", "sorted", "encode"]),
     ("order", &["raft"]),
     ("store", &["order", "raft", "wire", "mistakes", "sorted", "encode"]),
-    ("client", &["encode", "store", "order", "raft", "sorted"]),
+    ("client", &["encode", "store", "order", "raft", "mistakes", "sorted"]),
     ("node", &["client", "room", "store", "order", "raft"]),
     ("storage", &["raft", "wire", "mistakes", "sorted", "encode"]),
     ("formation", &["raft", "wire", "mistakes", "sorted", "encode"]),

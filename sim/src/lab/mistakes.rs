@@ -52,7 +52,8 @@ const KNOWN: [(Mistake, &str); 29] = [
 
 /// The mistakes that only runs of the simulator show: with clusters that form, broken reducers and
 /// several versions of an application.
-const SELDOM: [(Mistake, &str); 6] = [
+const SELDOM: [(Mistake, &str); 7] = [
+    (ResentOnTimer, "A client resends a write that is still on its way."),
     (VoteBeforeFormed, "A cluster starts before all its members have agreed on it."),
     (NeverWoken, "An idle node does not wake up when it is needed."),
     (FirstStateLocal, "Every node starts with its own initial state."),

@@ -353,6 +353,12 @@ impl World {
                     disk.finish();
                 }
             }
+            if let Some(order) = self.pages[page].node.order() {
+                output
+                    .send
+                    .iter()
+                    .try_for_each(|(_, it)| crate::invariants::look_at_verdicts(order, it))?;
+            }
             let id = self.pages[page].user.id;
             let requests = output.requests.into_iter().map(Frame::ToRelay);
             let packets = output.send.into_iter();

@@ -93,6 +93,11 @@ impl World {
         let Op { key, expected, .. } = *self.history.op(op);
         let large = self.rng.random_ratio(1, 10);
         let most = self.conditions.padding * if large { 10 } else { 1 };
+        let fills_link = self.plan.has_bandwidth()
+            && self.healed.is_none()
+            && !measures_transfers(&self.plan)
+            && self.rng.random_ratio(1, 50);
+        let most = if fills_link { 4 * self.conditions.max_message_bytes } else { most };
         let padding = Blob::from(vec![b'.'; self.rng.random_range(0..=most)]);
         let gives_up = self.conditions.faults.has(Fault::Timeout) && self.healed.is_none();
         let timeout = (gives_up && self.rng.random_ratio(1, 4))

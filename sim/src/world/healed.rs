@@ -114,6 +114,10 @@ impl World {
         let equal = members.windows(2).all(|two| ends(&two[0]) == ends(&two[1]))
             && members.iter().all(|p| ends(p).0.index == ends(p).2 && store(p).is_fit());
         if waiting.is_none() && equal {
+            if measures_transfers(&self.plan) {
+                self.check_end(&members)?;
+                return self.advance_transfers(&members);
+            }
             self.done = true;
             return self.check_end(&members);
         }

@@ -8,6 +8,7 @@ mod healed;
 mod network;
 mod processes;
 mod stats;
+mod transfers;
 mod view;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,7 +25,9 @@ use rand::{Rng, RngExt, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 pub(crate) use self::hand::Start;
+use self::network::Link;
 pub use self::stats::{Report, Stats};
+use self::transfers::Transfer;
 use crate::clock::{Clock, Frozen, Micros};
 use crate::conditions::{Conditions, Fault};
 use crate::disk::{Disk, Identity, Write};
@@ -65,6 +68,7 @@ struct InFlight {
 
 #[derive(Debug)]
 enum Event {
+    Download(InFlight),
     Deliver(InFlight),
     Timer { process: usize, start: u32 },
     Written { process: usize, start: u32 },
@@ -187,6 +191,10 @@ pub(crate) struct World {
     cut: [u8; MAX_PROCESSES],
     /// `arrivals[a][b]`: when the last message from a to b arrives.
     arrivals: [[Micros; MAX_PROCESSES]; MAX_PROCESSES],
+    /// Each process's connection; none if the bandwidth is unlimited.
+    links: Vec<Link>,
+    /// The transfer that is being measured.
+    transfer: Option<Transfer>,
     /// The clusters that have formed: the hash of the set, and what must hold in the cluster.
     clusters: Vec<(u64, Invariants)>,
     /// The sets with which clusters have formed, by their hash.
@@ -210,6 +218,11 @@ pub(crate) struct World {
     told: Option<Vec<Told>>,
 }
 
+/// Every fourth run with a bandwidth has no faults, and ends with [`transfers`].
+fn measures_transfers(plan: &Plan) -> bool {
+    plan.has_bandwidth() && plan.seed.is_multiple_of(4)
+}
+
 /// The number of a node that joins later, from its nonce.
 fn joiner(nonce: u64) -> Option<u64> {
     nonce.checked_sub(JOINER).filter(|number| *number < 1_000)
@@ -227,7 +240,10 @@ impl World {
         let mut rng = Xoshiro256PlusPlus::seed_from_u64(plan.seed);
         let drawn = [1, 2, 3, 3, 3, 4, 5, 5, 6, 7][rng.random_range(0..10)];
         let size = plan.nodes.unwrap_or(drawn);
-        let conditions = Conditions::draw(&mut rng, size + 1, plan.without);
+        let conditions = match measures_transfers(plan) {
+            true => Conditions::for_transfers(&mut rng),
+            false => Conditions::draw(&mut rng, size + 1, plan.without),
+        };
         // Any process completes a cluster of one, so no process is one too many there.
         let changes = conditions.faults.has(Fault::Membership);
         let crowd = size > 1 && conditions.faults.has(Fault::Crowd) && !changes;
@@ -245,6 +261,10 @@ impl World {
             ..Self::empty(rng, conditions, size, member_plan)
         };
         note!(world, "{size} members, {processes} processes; {:?}", world.conditions);
+        if plan.has_bandwidth() {
+            world.links = (0..processes).map(|_| world.draw_link(processes)).collect();
+            note!(world, "{:?}", world.links);
+        }
         for process in 0..processes {
             let new = world.new_process(process, Disk::default(), 0);
             world.processes.push(new);
@@ -281,6 +301,8 @@ impl World {
             assigns_seats: false,
             cut: [0; MAX_PROCESSES],
             arrivals: [[0; MAX_PROCESSES]; MAX_PROCESSES],
+            links: Vec::new(),
+            transfer: None,
             clusters: Vec::new(),
             sets: BTreeMap::new(),
             history: History::default(),
@@ -329,9 +351,7 @@ impl World {
         let failing = self.conditions.failing_reducer.filter(|(failing, _)| *failing == process);
         let fails_on = failing.map(|(_, every)| every);
         let config = store::Config {
-            max_action_bytes: 100_000,
             max_message_bytes: self.conditions.max_message_bytes,
-            max_pending_bytes: 1 << 20,
             retry: self.conditions.retry,
             compact_bytes: self.conditions.compact_bytes,
             version,
@@ -400,6 +420,10 @@ impl World {
             }
         }
         match event {
+            Event::Download(in_flight) => {
+                self.download(in_flight);
+                Ok(())
+            }
             Event::Deliver(in_flight) => self.deliver(in_flight),
             Event::Timer { process, .. } => self.timer(process),
             Event::Written { process, .. } => self.written(process),

@@ -1,9 +1,71 @@
 //! The network: it delivers, loses, repeats, delays, reorders and corrupts messages.
 
 use super::*;
+use crate::pipe::Pipe;
 use crate::watch::words;
 
+/// What a frame adds to its messages, in bytes.
+const FRAME_OVERHEAD: usize = 50;
+/// The buffer of the WebSocket channel, in bytes.
+const MAX_BUFFERED: u64 = 8 << 20;
+
+/// A process's connection to the server through which all messages pass.
+#[derive(Debug)]
+pub(super) struct Link {
+    pub(super) up: Pipe,
+    down: Pipe,
+    /// A pipe that holds this many bytes drops further messages.
+    buffer: u64,
+}
+
+/// When a message has passed the pipe; `None` if the buffer is full.
+fn pass(pipe: &mut Pipe, buffer: u64, now: Micros, message: &Message) -> Option<Micros> {
+    let size = postcard::serialize_with_flavor(message, postcard::ser_flavors::Size::default());
+    let size: usize = size.expect("a node's message can be encoded");
+    (pipe.backlog(now) < buffer).then(|| pipe.send(now, size + FRAME_OVERHEAD))
+}
+
 impl World {
+    /// The slowest link carries one and a half of Raft's smallest windows to every process within an
+    /// election timeout. A much slower one needs a longer timeout.
+    pub(super) fn draw_link(&mut self, processes: usize) -> Link {
+        let window = self.conditions.max_message_bytes.clamp(4_000, 32 << 10);
+        let slowest = (processes * window) as u64 * 1_500 / self.conditions.election.0;
+        let up = self.rng.random_range(slowest..3 * slowest);
+        let down = self.rng.random_range(slowest..8 * slowest);
+        let drops = self.conditions.faults.has(Fault::Loss);
+        let buffer = if drops { self.rng.random_range(up / 200..up / 5) } else { MAX_BUFFERED };
+        Link { up: Pipe::new(up), down: Pipe::new(down), buffer }
+    }
+
+    /// A message enters its sender's uplink.
+    fn transmit(&mut self, in_flight: InFlight) {
+        let InFlight { from, to, .. } = in_flight;
+        let Some(Link { up, buffer, .. }) = self.links.get_mut(from) else {
+            let at = self.arrival(from, to, self.now);
+            return self.schedule(at, Event::Deliver(in_flight));
+        };
+        let Some(left) = pass(up, *buffer, self.now, &in_flight.message) else {
+            return self.overflow(&in_flight);
+        };
+        let at = self.arrival(from, to, left);
+        self.schedule(at, Event::Download(in_flight));
+    }
+
+    /// A message enters its receiver's downlink.
+    pub(super) fn download(&mut self, in_flight: InFlight) {
+        let Link { down, buffer, .. } = &mut self.links[in_flight.to];
+        match pass(down, *buffer, self.now, &in_flight.message) {
+            Some(at) => self.schedule(at, Event::Deliver(in_flight)),
+            None => self.overflow(&in_flight),
+        }
+    }
+
+    fn overflow(&mut self, InFlight { from, to, message, .. }: &InFlight) {
+        self.stats.overflows += 1;
+        note!(self, "{} ─✗ {} buffer full: {}", name(*from), name(*to), Line(message));
+    }
+
     pub(super) fn post(&mut self, from: usize, to: usize, header: Header, message: Message) {
         if self.cut[from] & (1 << to) != 0 {
             note!(self, "{} ─╳ {} {}", name(from), name(to), Line(&message));
@@ -19,22 +81,20 @@ impl World {
             }
             if self.chance(self.conditions.duplication) {
                 let again = InFlight { from, to, sent: self.now, header, message: message.clone() };
-                let at = self.arrival(from, to);
-                self.schedule(at, Event::Deliver(again));
+                self.transmit(again);
             }
         }
-        let at = self.arrival(from, to);
-        self.schedule(at, Event::Deliver(InFlight { from, to, sent: self.now, header, message }));
+        self.transmit(InFlight { from, to, sent: self.now, header, message });
     }
 
     pub(super) fn chance(&mut self, per_mille: u32) -> bool {
         per_mille > 0 && self.rng.random_range(0..1000) < per_mille
     }
 
-    pub(super) fn arrival(&mut self, from: usize, to: usize) -> Micros {
+    fn arrival(&mut self, from: usize, to: usize, left: Micros) -> Micros {
         let (min, max) = self.conditions.latency;
         let slow = self.processes[from].slow + self.processes[to].slow;
-        let mut at = self.now + slow + self.rng.random_range(min..=max);
+        let mut at = left + slow + self.rng.random_range(min..=max);
         let mut overtakes = false;
         if self.healed.is_none() {
             if self.chance(self.conditions.delay.0) {

@@ -19,6 +19,14 @@ crate::plan::numbers! {
     snapshots: "snapshots",
     /// How often a node reported that its state may be wrong.
     divergences: "divergences reported",
+    /// Messages that a full buffer dropped.
+    overflows: "buffer overflows",
+    /// Large performs and bursts whose bytes were counted.
+    transfers: "transfers",
+    /// The bytes that those transfers had to send.
+    bytes_needed: "bytes needed",
+    /// The bytes that were sent during them.
+    bytes_sent: "bytes sent",
     /// Runs whose cluster lost its majority for good while it formed. Nothing is required of them
     /// then.
     lost: "clusters lost while forming",

@@ -43,6 +43,11 @@ fn seeds_pass() {
 }
 
 #[test]
+fn seeds_with_a_bandwidth_pass() {
+    pass(Simulator::Clusters, run, (Plan::BANDWIDTH..).take(seeds(16).count()));
+}
+
+#[test]
 fn seeds_that_once_failed_pass() {
     pass(Simulator::Clusters, run, ONCE_FAILED.map(|(seed, _)| seed));
 }
