@@ -156,13 +156,16 @@ impl Raft {
         }
     }
 
-    /// Whether the peer's next entry fits into its window, or is all that would be in flight.
+    /// Whether the peer's next entry fits into its window, or is all that would be in flight. An entry
+    /// that is larger than a message need not wait, because chunks have their own window.
     fn has_room_for_next(&self, id: NodeId) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let Some(peer) = leader.peers.get(&id) else { return false };
         let size = self.log.get(peer.next).map_or(0, |entry| entry.payload.size());
         let ahead = peer.inflight_bytes();
-        ahead == 0 || ahead + size <= peer.window.size(&self.config)
+        ahead == 0
+            || size > self.config.max_message_bytes
+            || ahead + size <= peer.window.size(&self.config)
     }
 
     /// How many bytes of entries the next message to a peer may have.
