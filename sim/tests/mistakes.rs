@@ -53,7 +53,7 @@ fn every_known_mistake_is_found() {
 /// The smaller run of a failure can be repeated, and is smaller than the run that failed.
 fn a_failing_run_gets_smaller() {
     make(Some(Mistake::RetryAppliedTwice));
-    let failed = run(&Plan::new(5));
+    let failed = run(&Plan::new(4));
     let smaller = shrink(run, failed.clone());
     let again = run(&Plan { trace: true, ..smaller.plan.clone() });
     make(None);

@@ -68,7 +68,8 @@ const OWN: u64 = 4;
 pub struct State {
     path: Vec<Action>,
     key: u64,
-    messages: usize,
+    /// For each message in flight, whether it is a read.
+    messages: Vec<bool>,
     runs: Runs,
     /// What either page was told, by perform.
     outcomes: Vec<(u64, Outcome)>,
@@ -359,7 +360,9 @@ impl Bounds {
         let mut world = World::new(self.journals);
         path.iter().for_each(|action| world.act(*action));
         let key = super::key(&world.fingerprint());
-        let (messages, runs) = (world.first.network.len(), *world.leader.store().committed());
+        let is_read = |message: &Message| matches!(message.body, Body::Read { .. });
+        let messages = world.first.network.iter().map(is_read).collect();
+        let runs = *world.leader.store().committed();
         let is_finished = world.second.as_ref().is_some_and(|page| page.client.waiting() == 0);
         let settled = [world.first]
             .into_iter()
@@ -406,11 +409,17 @@ impl Model for Bounds {
         actions
             .extend(ONCE.into_iter().filter(|action| !state.has(*action) && !is_left_out(*action)));
         actions.push(Action::Replicate);
-        actions.extend((0..state.messages).map(|at| Action::Deliver(at, true)));
+        for (at, is_read) in state.messages.iter().enumerate() {
+            // A read changes nothing on the leader, and only its first answer matters to the client.
+            if !is_read || !state.has(Action::Deliver(at, true)) {
+                actions.push(Action::Deliver(at, true));
+            }
+            if !is_read && !self.journals {
+                actions.push(Action::Deliver(at, false));
+            }
+        }
         if self.journals {
             Self::journal_actions(state, actions);
-        } else {
-            actions.extend((0..state.messages).map(|at| Action::Deliver(at, false)));
         }
     }
 

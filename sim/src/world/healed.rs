@@ -8,6 +8,7 @@ impl World {
         note!(self, "the faults stop");
         self.healed = Some(self.now);
         self.cut = [0; MAX_PROCESSES];
+        self.links.iter_mut().for_each(Link::heal);
         // In some runs, all processes die at once, as in a power failure, and start again together.
         let blackout = self.conditions.faults.has(Fault::Crash) && self.rng.random_ratio(1, 4);
         for process in 0..self.processes.len() {

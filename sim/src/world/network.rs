@@ -18,6 +18,13 @@ pub(super) struct Link {
     buffer: u64,
 }
 
+impl Link {
+    /// A buffer that is smaller than the product's is a fault, and ends with the others.
+    pub(super) fn heal(&mut self) {
+        self.buffer = MAX_BUFFERED;
+    }
+}
+
 /// When a message has passed the pipe; `None` if the buffer is full.
 fn pass(pipe: &mut Pipe, buffer: u64, now: Micros, message: &Message) -> Option<Micros> {
     let size = postcard::serialize_with_flavor(message, postcard::ser_flavors::Size::default());
