@@ -110,7 +110,8 @@ impl<S: Clone + PartialEq> Store<S> {
             Some(_) => Some(Box::new(last)),
             None => last.verified,
         });
-        let log_bytes = self.checks.log_bytes.saturating_sub(unacknowledged);
+        let freed = self.checks.log_bytes.saturating_sub(unacknowledged);
+        let log_bytes = if freed >= unacknowledged { freed } else { 0 };
         if version != self.config.version || !is_mine || self.is_stopped() {
             return self.keep_own(at, None, Blob::from(""), log_bytes);
         }
