@@ -262,13 +262,14 @@ mod tests {
             let node = Node { room: "r".into(), id: id.into(), ..Node::default() };
             rooms.enter(&rooms.reserve().expect("room"), node)
         };
-        let (first, second, mut other) = (enter("a"), enter("a"), enter("b"));
+        let (first, second, other) = (enter("a"), enter("a"), enter("b"));
+        let next = || other.0.outbox.queue().pop(conflux::flow::Lane::Ordered);
         for to in [None, Some("b")] {
-            first.0.send(to, &Bytes::from_static(b"first"));
-            second.0.send(to, &Bytes::from_static(b"second"));
-            assert_eq!(other.1.try_recv().expect("a frame"), "second");
+            first.0.send(to, &Frame::opaque("first".into()));
+            second.0.send(to, &Frame::opaque("second".into()));
+            assert_eq!(next().expect("a frame").bytes().text(), "second");
         }
-        assert!(other.1.try_recv().is_err());
+        assert!(next().is_none());
     }
 
     #[test]
