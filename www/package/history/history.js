@@ -264,6 +264,8 @@ class History {
    */
   simulate(_faults) {}
 
+  reconnect() {}
+
   /** @returns {never} */
   destroy() {
     throw fail(
