@@ -37,10 +37,11 @@ await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
 
 describe('the guide', () => {
   it('has only snippets that are run here', () => {
+    // reconnect.test.mjs runs "Connect the page, 2".
     assert.deepEqual(all.map(({ name }) => name), [
       'Reducers', 'Serialization',
       'Identifying tabs', // tests/browser/recipes.test.mjs
-      'Sign tokens', 'Run the judge', 'Connect the page', 'Methods and reducers', 'Multiple nodes', 'Rooms',
+      'Sign tokens', 'Run the judge', 'Connect the page', 'Connect the page, 2', 'Methods and reducers', 'Multiple nodes', 'Rooms',
       'Devtools', // not run, because it needs Vite's `import.meta.env`
       'React', 'React, 2', 'Loading the module yourself',
       'Hot module replacement', 'Hot module replacement, 2', // tests/packaging/packaging.test.mjs
