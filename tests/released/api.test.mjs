@@ -69,18 +69,19 @@ const resultsOf = (tap) => ({
   passed: Number(/^# pass (\d+)/m.exec(tap)?.[1]),
 })
 
-/** One of its tests expects a seeded room without waiting for the service, and then hangs. */
-const fixRace = async () => {
-  const file = path.join(source, 'tests/node/yjs.test.mjs')
-  const code = await readFile(file, 'utf8')
-  await writeFile(file, code.replace(/=> code, backend\)$/m, '$&; await service.ready'))
+const patch = async (name, pattern, replacement) => {
+  const file = path.join(source, `tests/node/${name}.test.mjs`)
+  await writeFile(file, (await readFile(file, 'utf8')).replace(pattern, replacement))
 }
 
 it(`passes the API tests of ${name}`, { skip }, async (t) => {
   const files = Object.entries(FILES).flatMap(([folder, names]) =>
     names.map((file) => `tests/${folder}/${file}.test.mjs`),
   )
-  await fixRace()
+  // This test expects a seeded room without waiting for the service, and then hangs.
+  await patch('yjs', /=> code, backend\)$/m, '$&; await service.ready')
+  // This one lists all methods of a node, so it must know the added ones.
+  await patch('api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'")
   // The package must find the same copy of React as the release's tests.
   const copy = path.join(source, 'target/npm/conflux-wasm')
   await rm(copy, { recursive: true, force: true })
