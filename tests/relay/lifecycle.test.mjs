@@ -88,6 +88,23 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     },
   )
 
+  it(
+    'admits guests at another relay as soon as it is created again',
+    { skip: needs('postgres', 'openssl', 'redis') },
+    async (t) => {
+      const [first, second] = await twoRelays(t)
+      await serve(t, first)
+      // Relays poll for changes, so one round can pass by chance.
+      for (const room of ['doc-1', 'doc-2', 'doc-3']) {
+        await change(second, 'DELETE', room)
+        await assert.rejects(leave(t, second, 'append', ['late'], room), { code: 'ROOM_DELETED' })
+        await change(first, 'PUT', room)
+        await leave(t, second, 'append', ['new'], room)
+        assert.deepEqual(await state(second, room), ['new'])
+      }
+    },
+  )
+
   it('rejects the work of a guest that was away, also once the name is used again', async (t) => {
     const server = await secured(t)
     await serve(t, server)

@@ -23,7 +23,7 @@ use super::storage::RoomLog;
 use crate::bus::Content;
 use crate::metrics::Metrics;
 use crate::options::Limits;
-use crate::queue::Outbox;
+use crate::queue::{CloseReason, Outbox};
 use crate::random;
 use crate::socket::stopped;
 
@@ -60,6 +60,8 @@ pub(super) struct Room {
     /// The room's size on disk and its limit, in bytes.
     size: u64,
     max_size: u64,
+    /// The room was deleted when it was opened.
+    was_deleted: bool,
     end: Option<End>,
     started: Instant,
     touch_at: Instant,
@@ -96,10 +98,11 @@ impl Room {
             // A deletion in between must not let a judge write behind the tombstone.
             let life = Life { is_deleted: end == Life::TOMBSTONE, ..config.life };
             let config = Config { life, ..config };
-            Ok((size, Service::owning(&it.room, config, end, newest.map(|it| it.at), random())))
+            let service = Service::owning(&it.room, config, end, newest.map(|it| it.at), random());
+            Ok((size, life, service))
         };
-        let (size, service) = match owner {
-            Some(owner) => (0, Service::branch_of(&log.room, config, owner, random())),
+        let (size, life, service) = match owner {
+            Some(owner) => (0, config.life, Service::branch_of(&log.room, config, owner, random())),
             None => log.call(own).await?,
         };
         let now = Instant::now();
@@ -114,6 +117,7 @@ impl Room {
             occupancy,
             size,
             max_size: limits.max_room,
+            was_deleted: life.is_deleted,
             end: None,
             started: now,
             touch_at: now + TOUCH_EVERY,
@@ -147,7 +151,7 @@ impl Room {
                 () = sleep_until(wake_at) => self.handle_time(),
                 // When the relay shuts down, all guests leave. Nobody needs another judge then.
                 Some(event) = events.recv() => if !*stopping.borrow() {
-                    self.handle_event(event);
+                    self.handle_event(event).await;
                 },
             }
         }
@@ -195,8 +199,19 @@ impl Room {
         }
     }
 
-    fn handle_event(&mut self, event: Event) {
+    /// Whether the room may have been created again. A guest that is refused stops for good, so a
+    /// refusal must not rely on the polling for changes.
+    async fn is_deletion_outdated(&self) -> bool {
+        let is_deleted = |it: &RoomLog| Ok(it.log.status(&it.room)?.life.is_deleted);
+        self.was_deleted && !self.log.call(is_deleted).await.unwrap_or(false)
+    }
+
+    async fn handle_event(&mut self, event: Event) {
         match event {
+            Event::Arrived(_, outbox) if self.is_deletion_outdated().await => {
+                outbox.queue().close(CloseReason::Reopened);
+                self.end = Some(End::Over);
+            }
             Event::Arrived(visitor, outbox) => {
                 let order = outbox.serial;
                 self.sockets.insert(visitor.connection, (outbox, JoinSet::new()));
