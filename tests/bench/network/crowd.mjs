@@ -3,6 +3,20 @@ import { cursor, times } from '../page/network/board.js'
 
 const INTERVAL = 1000 / 30
 
+const [ACK, DATA, PRESENCE_LANE] = [0, 1, 1]
+
+/**
+ * A message without its cursors, or nothing. A segment (src/flow/segment.rs) keeps its number, so
+ * that the client acknowledges it as usual.
+ */
+const withoutCursors = (message) => {
+  const [type, hasNumber] = message
+  if (type === ACK) return message
+  if (type !== DATA || !hasNumber) return undefined
+  const numberEnd = message.findIndex((byte, i) => i >= 2 && byte < 0x80) + 1
+  return Uint8Array.of(...message.subarray(0, numberEnd), PRESENCE_LANE, 0, 0)
+}
+
 export const createCrowd = (connect, WebSocket) => {
   const counts = { up: 0, down: 0, moves: 0, seen: 0 }
   let clients
@@ -16,15 +30,21 @@ export const createCrowd = (connect, WebSocket) => {
       super.send(...args)
     }
   }
+  /** Once the cursors move, it drops what it receives: one process cannot decode it all. */
+  class Sending extends Counted {
+    emit(event, ...args) {
+      const [data, isBinary] = args
+      if (event !== 'message' || !isBinary || !counts.moves) return super.emit(event, ...args)
+      const rest = withoutCursors(new Uint8Array(data))
+      return rest ? super.emit(event, rest.buffer, true) : counts.down++
+    }
+  }
   return {
     async openCrowd(url, room, size) {
-      clients = times(size, () => connect(url, room, Counted))
+      clients = times(size, (i) => connect(url, room, i === 0 ? Counted : Sending))
       await Promise.all(clients.map(({ ready }) => ready))
-      const observers = clients.filter((_, i) => i % 10 === 0)
-      for (const client of observers)
-        client.onCursors((count) => (counts.seen += count / observers.length))
+      clients[0].onCursors((count) => (counts.seen += count))
     },
-    ignoreMessages: () => clients.forEach((client) => client.ignoreMessages?.()),
     startCursors() {
       clients.forEach((client, i) => {
         const move = () => {

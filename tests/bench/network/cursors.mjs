@@ -30,7 +30,6 @@ export const amongCursors = (places, { cap, cursorTime }) => ({
     await judge.openCrowd(1)
     const crowd = await testbed.directUser()
     await crowd.openCrowd(40)
-    await crowd.call('ignoreMessages')
     const join = async ([network, platform]) => {
       const user = await testbed.linkedUser(platform)
       await user.open()

@@ -61,8 +61,6 @@ export const hocuspocusClient = (HocuspocusProvider) => (url, name, WebSocket) =
       Object.fromEntries(
         [...document.share.keys()].map((group) => [group, document.getMap(group).toJSON()]),
       ),
-    // A provider sends each cursor that it receives back to the server, which slows a crowd down.
-    ignoreMessages: () => (provider.onMessage = () => {}),
     setCursor: (value) => provider.setAwarenessField('user', value),
     onCursors: (count) =>
       awareness.on('change', ({ updated }, origin) => origin !== 'local' && count(updated.length)),
