@@ -84,6 +84,11 @@ impl Framing {
         Some([notice].into_iter().chain(pieces).collect())
     }
 
+    /// See [`Flow::is_ack_due`].
+    pub(crate) fn is_ack_due(&self) -> bool {
+        self.flow.as_ref().is_some_and(Flow::is_ack_due)
+    }
+
     /// Whether a large frame is on its way, so that a ping would wait.
     pub(crate) fn is_transferring(&self) -> bool {
         self.pieces.is_some() || self.flow.as_ref().is_some_and(Flow::is_transferring)

@@ -175,7 +175,7 @@ struct Line<'a> {
     /// The client understands notices.
     notices: bool,
     framing: Mutex<Framing>,
-    /// A message has arrived, so an acknowledgement may be due, or the window may have opened.
+    /// An acknowledgement is due, or one has arrived and may have opened the window.
     received: Notify,
     /// The client wants to hear something.
     asked: Notify,
@@ -218,7 +218,9 @@ impl Line<'_> {
             self.relay.metrics.received.0.inc();
             self.relay.metrics.received.1.inc_by(bytes.len() as u64);
             let frame = lock(&self.framing).receive(bytes)?;
-            self.received.notify_one();
+            if frame.is_none() || lock(&self.framing).is_ack_due() {
+                self.received.notify_one();
+            }
             if let Some(frame) = frame {
                 visit.handle(frame).await?;
             } else if lock(&self.framing).is_transferring() && Instant::now() >= next_progress {

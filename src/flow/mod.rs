@@ -56,7 +56,7 @@ impl Flow {
     }
 
     /// Handles a WebSocket message, and returns the frames that it completes. Call [`Flow::poll`]
-    /// afterwards.
+    /// afterwards if there are none, or if [`Flow::is_ack_due`].
     ///
     /// # Errors
     /// When the message is malformed or a frame is too large. The connection must be closed then.
@@ -84,6 +84,11 @@ impl Flow {
             Some(ack) => Some(encode(&Segment::Ack(ack)).into()),
             None => self.sender.poll(now, pop),
         }
+    }
+
+    /// Whether the other side waits for an acknowledgement.
+    pub fn is_ack_due(&self) -> bool {
+        self.ack.is_some()
     }
 
     /// Whether a large frame is arriving, or a large ordered one is leaving. Both delay a ping.

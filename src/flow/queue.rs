@@ -90,7 +90,7 @@ impl Queue {
     }
 
     fn pop_batch(&mut self) -> Frame {
-        let mut batch = Vec::new();
+        let mut batch = Vec::with_capacity(self.presence.iter().map(|(.., it)| size(it)).sum());
         for (_, _, frame) in self.presence.drain(..) {
             self.bytes -= size(&frame);
             batch = append(frame.bytes(), batch);

@@ -10,6 +10,8 @@ use crate::raft::{Blob, Time};
 const SMALL_FRAME: usize = 4 << 10;
 /// The largest segment, in bytes. It takes two seconds at 64 kbit/s, which is within all timeouts.
 const MAX_SEGMENT: usize = 16 << 10;
+/// The same on a local network, where each message costs more than its bytes. Proxies pass 64 KB.
+const MAX_LOCAL_SEGMENT: usize = 60 << 10;
 /// After a batch of presence the relay pauses 1 ms for each so many bytes. A few cursors are hardly
 /// delayed, and a crowd shares its messages.
 const BATCH_BYTES_PER_MS: usize = 40;
@@ -62,14 +64,15 @@ impl Sender {
             // An empty segment measures the idle round trip.
             return Some(self.segment(now, Lane::Ordered, &[], None));
         }
+        let max = if self.window.is_fast() { MAX_LOCAL_SEGMENT } else { MAX_SEGMENT };
         if let Some(transfer) = self.take_transfer(now, Lane::Ordered, pop) {
             let bytes = transfer.frame.bytes();
             if bytes.len() < SMALL_FRAME {
                 return Some(bytes.clone());
             }
-            return Some(self.cut(now, Lane::Ordered, transfer, MAX_SEGMENT));
+            return Some(self.cut(now, Lane::Ordered, transfer, max));
         }
-        let size = self.window.allowance(now)?.min(MAX_SEGMENT);
+        let size = self.window.allowance(now)?.min(max);
         for lane in self.turns {
             self.turns.swap(0, 1);
             if let Some(transfer) = self.take_transfer(now, lane, pop) {
