@@ -85,9 +85,11 @@ impl World {
         if self.links.len() > self.pages.len() || self.stats.epochs > 1 {
             return Err("a slow transfer is taken for a dead connection or a hung judge".into());
         }
+        // A snapshot also holds the last outcomes of the page that performs.
+        let snapshot_bytes = (state_bytes + store::Session::MAX_BYTES) as u64;
         for link in &self.links {
             let snapshots = if self.judges(link.page.0) { self.stats.snapshots + 1 } else { 0 };
-            let needed = [bytes as u64 + snapshots * state_bytes as u64, bytes as u64];
+            let needed = [bytes as u64 + snapshots * snapshot_bytes, bytes as u64];
             for (endpoint, needed) in link.endpoints.iter().zip(needed) {
                 if endpoint.pipe.bytes > needed * 6 / 5 {
                     return Err(format!("{} bytes are sent for {needed}", endpoint.pipe.bytes));

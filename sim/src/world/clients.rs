@@ -125,6 +125,9 @@ impl World {
             self.history.op(op).answered.expect("just now").1
         );
         self.tell(process, |world| words::answer(op, world.history.op(op)));
+        if let Some(transfer) = &mut self.transfer {
+            transfer.settled = self.now;
+        }
         let timed_out = matches!(&settled.outcome, Outcome::Failed(f) if f.code == "TIMEOUT");
         if timed_out && self.rng.random() {
             self.schedule(self.now + 1, Event::Client { process });

@@ -24,6 +24,8 @@ pub(super) struct Transfer {
     sent: Vec<u64>,
     /// When the small perform was issued.
     followed: Option<Micros>,
+    /// When the last perform settled.
+    pub(super) settled: Micros,
 }
 
 impl World {
@@ -51,8 +53,15 @@ impl World {
         note!(self, "{} performs {count} times {size} bytes", name(client));
         let sent = self.links.iter().map(|link| link.up.bytes).collect();
         let bytes = (count * (size + OVERHEAD)) as u64;
-        self.transfer =
-            Some(Transfer { client, leader, bytes, began: self.now, sent, followed: None });
+        self.transfer = Some(Transfer {
+            client,
+            leader,
+            bytes,
+            began: self.now,
+            sent,
+            followed: None,
+            settled: 0,
+        });
         // Each transfer has the whole time to settle.
         self.leader_agreed = Some(self.now);
         self.upload(client, count, size)
@@ -85,9 +94,9 @@ impl World {
                 ));
             }
         }
-        // Two round trips. Members that nobody waits for may hear of the commit a little later.
-        let floor = 4 * self.conditions.latency.1 + 2_000 * self.conditions.heartbeat;
-        let delay = transfer.followed.map_or(0, |at| self.now - at);
+        // Two round trips, and a heartbeat interval for storage and small messages.
+        let floor = 4 * self.conditions.latency.1 + 1_000 * self.conditions.heartbeat;
+        let delay = transfer.followed.map_or(0, |at| transfer.settled - at);
         if delay > floor {
             broken.push(format!("a small perform takes {} ms after a transfer", delay / 1000));
         }
