@@ -83,6 +83,8 @@ pub struct Client {
     term: Term,
     /// The leader, if there is one, and its term.
     leader: Option<(NodeId, Term)>,
+    /// The same, but it remains while there is none.
+    last_leader: Option<(NodeId, Term)>,
     /// When to ask again, if nothing arrives before.
     retry_at: Time,
     /// Since when the leader has been asked without answering.
@@ -128,6 +130,7 @@ impl Client {
             send_read: first_read,
             term: 0,
             leader: None,
+            last_leader: None,
             retry_at: Time::MAX,
             silent_since: None,
             may_seal: false,

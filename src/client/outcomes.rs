@@ -59,7 +59,7 @@ impl Client {
     pub fn leave_node(&mut self) {
         self.stand(Standing::Settles);
         self.sessions.iter_mut().for_each(|session| session.suspicion = Suspicion::default());
-        (self.leader, self.send_read) = (None, 0);
+        (self.leader, self.last_leader, self.send_read) = (None, None, 0);
         if std::mem::take(&mut self.is_current) {
             self.insert_read(Reader::Start);
         }

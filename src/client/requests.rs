@@ -15,7 +15,8 @@ const MAX_UNDECIDED: u64 = 4096;
 const WINDOW: usize = 2 << 20;
 
 impl Client {
-    /// The leader or its term may have changed. A new one is sent everything whose outcome is not known.
+    /// The leader or its term may have changed. A new one is sent everything whose outcome is not known,
+    /// and one that was only out of reach what it has not acknowledged.
     pub(crate) fn meet_leader(&mut self, order: &dyn Order) {
         if std::mem::replace(&mut self.term, order.term()) != order.term() {
             self.forget_lost(order.log());
@@ -23,6 +24,7 @@ impl Client {
         let leader = order.leader().map(|leader| (leader, order.term()));
         if self.leader != leader {
             let patience = self.patience();
+            let is_new = leader.is_some_and(|it| self.last_leader.replace(it) != leader);
             for session in &mut self.sessions {
                 if let Some(lost) = self.leader {
                     let seq = session.performs.first_undecided();
@@ -30,7 +32,11 @@ impl Client {
                     session.suspicion.lose(self.now, lost, seq, has_answered, patience);
                 }
                 session.suspicion.excuse();
+                let received = session.upload.received;
                 session.rewind();
+                if !is_new {
+                    session.upload.acknowledge(received);
+                }
             }
             (self.leader, self.send_read, self.retry_at) = (leader, 0, 0);
             self.silent_since = None;
@@ -270,10 +276,10 @@ impl Client {
     /// The leader has received everything of the session `at` before `cursor`.
     fn handle_received(&mut self, at: usize, now: Time, cursor: Cursor) {
         self.end_backoff(now);
-        let Session { performs, upload, suspicion, oldest, .. } = &mut self.sessions[at];
+        let Session { performs, upload, suspicion, oldest, unsent, .. } = &mut self.sessions[at];
         suspicion.is_ready |= cursor.0 > 0;
-        // A leader cannot have received what was not sent: such a message is ignored.
-        if cursor <= upload.received || cursor.0 > upload.sent.0 {
+        // A leader cannot have received what was never sent: such a message is ignored.
+        if cursor <= upload.received || cursor.0 > *unsent {
             return;
         }
         // Only the oldest perform's progress restarts the timer, or a steady stream of later ones

@@ -524,8 +524,8 @@ pub(super) fn exactly_once(d: &mut Director) {
     let rest = d.without(&[leader]);
     let next = d.leader_of(&rest);
     d.say(format!(
-        "It retries, now with {}. Every write has a sequence number, and all nodes know which ones \
-         were applied. So the new leader does not apply it twice.",
+        "It asks the new leader, {}. Every write has a sequence number, and the log shows which \
+         ones have arrived. This one has, so it is neither sent nor applied twice.",
         d.name(next)
     ));
     let answer = format!("y = {op} is committed");
@@ -535,7 +535,7 @@ pub(super) fn exactly_once(d: &mut Director) {
     let asked = format!("perform y = {op}");
     let lines = d.lab.lines().iter();
     let times = lines.filter(|line| line.kind == "message" && line.text.contains(&asked)).count();
-    d.claim("it was asked for twice", times > 1);
+    d.claim("it was sent once", times == 1);
 }
 
 pub(super) fn disk(d: &mut Director) {

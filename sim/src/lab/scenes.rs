@@ -166,7 +166,7 @@ pub const SCENES: &[Listed] = &[
     },
     scene(
         "exactly-once",
-        "Sent twice, applied once",
+        "No reply, applied once",
         "The leader crashes before it can respond. The next one knows which writes were applied.",
         cluster(87, 5, 0),
         plays::exactly_once,

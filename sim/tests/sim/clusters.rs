@@ -8,7 +8,11 @@ use crate::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.
-const ONCE_FAILED: [(u64, &str); 17] = [
+const ONCE_FAILED: [(u64, &str); 18] = [
+    (
+        30_015_932,
+        "a client that lost contact with its leader repeated an upload until it committed",
+    ),
     (
         17030,
         "a node whose turn to save its state came late never learned whether the state is right",
