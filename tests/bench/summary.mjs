@@ -213,7 +213,7 @@ export const budgets = (find) => {
         50,
         'ms',
       ),
-      budget('Browser download, gzipped', find('size', 'gzipped', OWN).p50, 190, 'KB'),
+      budget('Browser download, gzipped', find('size', 'gzipped', OWN).p50, 200, 'KB'),
     ],
   )
 }

@@ -18,15 +18,15 @@ it('the headlines, budgets, chart and full results match the recorded run', asyn
 
 it('a budget is met at its limit and missed beyond it', async () => {
   for (const [p50, result] of [
-    [190, 'met'],
-    [191, '**missed**'],
+    [200, 'met'],
+    [201, '**missed**'],
   ]) {
     const run = await recorded()
     for (const row of run.contests.flatMap(({ rows }) => rows)) row.p50 = p50
     const lines = (await renderReport(run))['performance.md'].split('\n')
     assert.equal(
       lines
-        .find((line) => line.includes('≤ 190 KB'))
+        .find((line) => line.includes('≤ 200 KB'))
         .split('|')[4]
         .trim(),
       result,
