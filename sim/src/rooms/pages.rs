@@ -460,8 +460,11 @@ impl World {
         let commit = order.commit_index();
         let Some(term) = order.log().term(commit) else { return };
         let at = conflux::raft::Position::new(commit, term);
-        let latest = self.incarnation();
-        if !self.is_in_log(at, it.incarnation) && self.is_in_log(at, latest) {
+        // The log may have been restored again while the records were in flight.
+        let mut later = it.incarnation..=self.incarnation();
+        if !self.is_in_log(at, it.incarnation)
+            && let Some(latest) = later.rfind(|it| self.is_in_log(at, *it))
+        {
             self.stats.unnoticed += 1;
             let unnoticed = self.histories[0].ops().len() as OpId;
             let it = &mut self.pages[page];
