@@ -113,6 +113,8 @@ for (const { name, skip, conflux: released } of RELEASES)
       const judge = await joinSlowly('judge', 'judge', 50)
       const writer = await joinSlowly('writer', 'write', 2)
       const words = [randomBytes(300_000).toString('base64'), 'next']
+      // This judge drops a perform that arrives before its session is open, so that one is resent.
+      if (name === '1d45822' && old === 'judge') words.unshift('first')
       for (const word of words) await writer.perform('add', [word])
       assert.ok(writer.link.bytes.up < 1.2 * 400_000, `${writer.link.bytes.up} bytes`)
       const reader = await joinSlowly('reader', 'read', 2)
