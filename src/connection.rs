@@ -88,7 +88,10 @@ enum State {
         until: Time,
     },
     /// The user's function was asked for a token. The host knows how long that may take.
-    GettingToken,
+    GettingToken {
+        /// The app has asked for a new one since, for example after a login.
+        is_outdated: bool,
+    },
     /// Until it is given up.
     Connecting {
         until: Time,
@@ -155,7 +158,7 @@ impl Connection {
     fn begin(&mut self, now: Time) -> Action {
         (self.began, self.retry_by) = (now, Time::MAX);
         if self.has_tokens {
-            self.state = State::GettingToken;
+            self.state = State::GettingToken { is_outdated: false };
             return Action::GetToken;
         }
         self.connect(now)
@@ -168,13 +171,12 @@ impl Connection {
 
     /// The user's function has given a token, or has failed.
     pub fn got_token(&mut self, now: Time, is_good: bool) -> Vec<Action> {
-        if self.state != State::GettingToken {
-            return Vec::new();
+        match self.state {
+            State::GettingToken { .. } if !is_good => self.wait_for_token(now),
+            State::GettingToken { is_outdated: true } => self.wait(self.retry_by),
+            State::GettingToken { is_outdated: false } => return vec![self.connect(now)],
+            _ => {}
         }
-        if is_good {
-            return vec![self.connect(now)];
-        }
-        self.wait_for_token(now);
         Vec::new()
     }
 
@@ -198,6 +200,9 @@ impl Connection {
     /// The app wants a new connection, with a new token.
     pub fn reconnect(&mut self, now: Time) -> Vec<Action> {
         self.retry_within(RECONNECT_INTERVAL);
+        if let State::GettingToken { is_outdated } = &mut self.state {
+            *is_outdated = true;
+        }
         if !matches!(self.state, State::Connecting { .. } | State::Open(_)) {
             return Vec::new();
         }
@@ -301,7 +306,7 @@ impl Connection {
     pub fn deadline(&self) -> Option<Time> {
         let next = match self.state {
             State::Idle => return None,
-            State::GettingToken => return None,
+            State::GettingToken { .. } => return None,
             State::Waiting { until } | State::Connecting { until } => Some(until),
             State::Open(open) => Some(open.until),
         };
@@ -311,7 +316,7 @@ impl Connection {
     /// Time has passed.
     pub fn tick(&mut self, now: Time) -> Vec<Action> {
         let mut actions = Vec::new();
-        if self.state == State::GettingToken {
+        if matches!(self.state, State::GettingToken { .. }) {
             return actions;
         }
         if self.explain_at.is_some_and(|at| now >= at) {

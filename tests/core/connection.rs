@@ -110,3 +110,15 @@ fn a_perform_during_a_failing_attempt_causes_one_more() {
         assert_eq!(pass(&mut connection, &mut now, 30_000), expected);
     }
 }
+
+#[test]
+fn reconnect_discards_a_token_that_was_requested_before_it() {
+    let mut connection = Connection::new(true, 1);
+    connection.start(0);
+    connection.reconnect(100);
+    assert_eq!(connection.got_token(200, true), []);
+    assert_eq!(pass(&mut connection, &mut 200, 5_000), [(1_000, Action::GetToken)]);
+    // A perform does not make a token outdated.
+    connection.performed();
+    assert_eq!(connection.got_token(5_200, true), [Action::Connect]);
+}

@@ -31,6 +31,18 @@ describe('reconnect()', { concurrency: true }, () => {
     assert.deepEqual([node.status().access, node.getState()], ['judge', ['a']])
   })
 
+  it('does not use a token that was requested before the login', async (t) => {
+    let respond
+    const late = new Promise((resolve) => (respond = resolve))
+    const token = t.mock.fn(() => sign({ room: t.name, role: 'judge' }))
+    token.mock.mockImplementationOnce(() => late)
+    const node = join(t, token)
+    assert.equal(token.mock.callCount(), 1)
+    node.reconnect()
+    respond(sign({ room: t.name, role: 'read' }))
+    await node.perform('append', ['a'])
+  })
+
   // Nine attempts take 8 s, and the backoff after them is at least 32 s.
   it('ends a backoff, and so does a perform', { timeout: 39_000 }, async (t) => {
     const endpoint = new EventEmitter()
