@@ -37,6 +37,10 @@ pub trait Order {
     fn vouches_for_senders(&self) -> bool {
         false
     }
+    /// Whether what the node sends to the leader arrives, however long that takes.
+    fn reaches_leader(&self) -> bool {
+        false
+    }
     /// Whether the node is without anybody who could tell it what is new. Then its user sees the state
     /// that it has.
     fn is_cut_off(&self) -> bool {

@@ -65,6 +65,8 @@ pub struct Guest {
     id: GuestId,
     /// The connection to the relay, once the relay has welcomed the guest.
     connection: Option<ConnectionId>,
+    /// The relay forwards this guest's messages. Of a reader it forwards only presence.
+    may_write: bool,
     /// Everything that the relay has is here as well; or was, a moment ago.
     is_current: bool,
     log: Log,
@@ -109,6 +111,7 @@ impl Guest {
         Self {
             id,
             connection: None,
+            may_write: false,
             is_current: false,
             log,
             commit: last.index,
@@ -333,8 +336,8 @@ impl Guest {
     /// Handles a message of the relay.
     pub fn receive(&mut self, message: FromRelay) -> Output {
         match message {
-            FromRelay::Welcome { guest, connection, .. } => {
-                (self.id, self.connection) = (guest, Some(connection));
+            FromRelay::Welcome { guest, connection, may_write, .. } => {
+                (self.id, self.connection, self.may_write) = (guest, Some(connection), may_write);
             }
             // What still arrives after the connection has ended is asked for again.
             _ if self.connection.is_none() => {}
@@ -520,6 +523,10 @@ impl Order for Guest {
 
     fn vouches_for_senders(&self) -> bool {
         true
+    }
+
+    fn reaches_leader(&self) -> bool {
+        self.may_write
     }
 
     fn is_cut_off(&self) -> bool {

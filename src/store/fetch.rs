@@ -7,7 +7,7 @@
 //!
 //! A chunk is asked for once. While it is overdue the node sends *probes*, which are answered with
 //! an empty chunk behind the real one. If that arrives alone, the chunk is asked for again. A probe
-//! asks for bytes beyond the end, so older members answer it too, at worst with the first chunk.
+//! asks for bytes beyond the end, so older members answer it too.
 //!
 //! Perhaps nobody has a good state any more: all nodes have started anew, with a reducer that makes other
 //! states of the same log. Then each goes on with its own, and the next check finds right what most have.
@@ -19,9 +19,13 @@ use crate::sorted::{SortedMap, SortedSet};
 /// A member that sends no chunk for this many retry intervals is asked no more.
 pub(super) const MAX_SILENT: usize = 4;
 
+/// A probe's offset counts down from here. Older members, whose WebAssembly has 32 bits, take a
+/// greater one for 0.
+const MAX_OFFSET: u64 = u32::MAX as u64;
+
 /// Whether a request with this offset is a probe.
 pub(super) fn is_probe(offset: u64) -> bool {
-    offset > u64::MAX / 2
+    offset > MAX_OFFSET / 2
 }
 
 /// What a member was last sent to get the next chunk.
@@ -83,13 +87,17 @@ impl Fetch {
 
     /// The request for the next chunk, or a probe if this member has had the request.
     pub(super) fn ask(&mut self, member: NodeId) -> Body {
-        let next = self.data.len() as u64;
         let (offset, sent) = match self.sent.contains_key(&member) {
-            true => (!next, Sent::Probe),
-            false => (next, Sent::Request),
+            true => (self.probe_offset(), Sent::Probe),
+            false => (self.data.len() as u64, Sent::Request),
         };
         self.sent.insert(member, sent);
         Body::Fetch { at: self.at, offset, snapshot: self.purpose == Purpose::Compact }
+    }
+
+    /// The offset of a probe behind the request for the next chunk.
+    pub(super) fn probe_offset(&self) -> u64 {
+        MAX_OFFSET.saturating_sub(self.data.len() as u64)
     }
 
     /// Whether this member has answered neither the request nor a probe.

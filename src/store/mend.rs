@@ -66,7 +66,7 @@ impl<S: Clone + PartialEq> Store<S> {
             return;
         }
         // A room loses nothing and replaces a judge that hangs, so silence means a slow transfer.
-        let is_on_its_way = order.vouches_for_senders() && fetch.is_probing(leader);
+        let is_on_its_way = order.reaches_leader() && fetch.is_probing(leader);
         let is_hopeless = asked.is_empty() || fetch.asked >= MAX_ASKED && !is_on_its_way;
         if fetch.purpose == Purpose::Mend && is_hopeless && relation == Relation::Ahead {
             let failure = Failure::new("BAD_ENTRY", "an entry of the log is damaged");
@@ -108,7 +108,7 @@ impl<S: Clone + PartialEq> Store<S> {
         // An older member answers a probe with the end of its state.
         let is_end = total > 0 && offset == total;
         if is_probe(offset) || is_end {
-            let is_current = is_end || !offset == fetch.data.len() as u64;
+            let is_current = is_end || offset == fetch.probe_offset();
             if is_current && fetch.is_probing(from) {
                 fetch.sent.remove(&from);
                 self.outbox.push((from, Message { term: order.term(), body: fetch.ask(from) }));

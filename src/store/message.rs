@@ -124,7 +124,7 @@ pub enum Body {
     Fetch {
         /// The entry behind which it is the state; `None` for the first chunk of any state.
         at: Option<Position>,
-        /// The byte at which the chunk begins. A probe has the complement of that byte, which the
+        /// The byte at which the chunk begins. A probe has its 32-bit complement, which the
         /// answer echoes.
         offset: u64,
         /// Asks for the newest snapshot instead of the state.

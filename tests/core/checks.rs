@@ -104,7 +104,7 @@ fn is_hash(packet: &Packet) -> bool {
 fn offsets(cluster: &Cluster) -> Vec<u64> {
     let offset = |(_, _, body): &(u64, u64, Body)| match body {
         // The others are probes.
-        Body::Fetch { offset, .. } if *offset < u64::MAX / 2 => Some(*offset),
+        Body::Fetch { offset, .. } if *offset < 1 << 31 => Some(*offset),
         _ => None,
     };
     cluster.sent.iter().filter_map(offset).collect()

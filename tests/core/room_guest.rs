@@ -437,6 +437,25 @@ fn a_guest_whose_state_is_wrong_offers_to_judge_if_nobody_else_does() {
 }
 
 #[test]
+fn only_a_guest_that_can_reach_the_judge_waits_for_a_slow_state() {
+    for may_write in [true, false] {
+        let mut guest = Guest::new(1);
+        guest.hear(FromRelay::Welcome { guest: ME, connection: MINE, may_write, anew: false });
+        guest.begin(1, false);
+        guest.append(founded());
+        guest.append([encode(&Command::Check { version: 1 })]);
+        guest.append([encode(&Command::Checked { check: 4, hash: 1 })]);
+        assert!(guest.node.store().is_diverged());
+        for _ in 0..200 {
+            guest.now += 100;
+            guest.handle(Input::Tick);
+        }
+        // The relay drops a reader's requests, so the reader continues with its own state.
+        assert_eq!(guest.node.store().is_diverged(), may_write);
+    }
+}
+
+#[test]
 fn a_guest_that_enters_again_on_its_connection_repeats_its_reads() {
     let mut guest = Guest::new(1);
     guest.read(1);

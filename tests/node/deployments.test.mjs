@@ -26,6 +26,8 @@ let sites = 0
 /** The nodes of one test, each with a folder, on a network that can separate blue from green. */
 class Site {
   partitioned = false
+  /** Whether a frame to this node is lost. */
+  loses = () => false
   /** The codes of all error events. */
   errors = []
   #name = `site-${++sites}`
@@ -95,7 +97,7 @@ class Site {
     const send = (to, frame) => {
       for (const other of this.#receivers) {
         const isCut = this.partitioned && BLUE.includes(id) !== BLUE.includes(other.id)
-        if (other !== self && !isCut && (to ?? other.id) === other.id)
+        if (other !== self && !isCut && (to ?? other.id) === other.id && !this.loses(to, frame))
           setImmediate(other.receive, frame)
       }
     }
@@ -330,6 +332,25 @@ for (const { name, skip, conflux: released } of RELEASES)
       }
       assert.deepEqual((await states(nodes))[0], ['old', 0, 1, 2, 0, 1, 2])
       assert.deepEqual(site.errors, [])
+    })
+
+    it('repair a current node whose state differs, although a chunk is lost', async (test) => {
+      const site = new Site(test)
+      const odd = (state, action) => reduce(state, action === 'even' ? null : action)
+      const [old] = BLUE.slice(0, 2).map((id) => site.start(id, {}, released))
+      // It must not lead, or its state would be the right one.
+      const electionTimeout = { min: 5_000, max: 5_000 }
+      const node = site.start('blue3', { reduce: odd, electionTimeout })
+      for (const letter of 'abcd') await node.perform('append', [letter.repeat(200_000)])
+      let chunks = 0
+      site.loses = (to, frame) => to === 'blue3' && frame.length > 100_000 && ++chunks === 2
+      const diverged = new Promise((resolve) => node.on('divergence', resolve))
+      await old.perform('append', ['even'])
+      await diverged
+      await node.read()
+      assert.equal(node.getState().at(-1), 'even')
+      // One is sent twice, of three; of four if the state still holds the last outcome.
+      assert.ok(chunks === 4 || chunks === 5, `${chunks} chunks`)
     })
 
     it('found a cluster with current nodes, and follow one as a learner', async (test) => {
