@@ -10,6 +10,9 @@ const SLOW: Time = 250;
 const PAUSE: Time = 1_000;
 /// So many round trips in a row must agree, or a single hiccup would replace a judge.
 const SAMPLES: usize = 3;
+/// Transfers postpone a measurement at most this long, in ms. A connection that is busy for longer
+/// is too slow for its room.
+const MAX_POSTPONED: Time = 15_000;
 
 /// One guest's latest round trips.
 #[derive(Clone, Debug, Default)]
@@ -20,6 +23,8 @@ pub(super) struct Speed {
     samples: Vec<Time>,
     /// When the last one was measured.
     measured: Time,
+    /// Since when transfers have prevented a complete set of samples.
+    postponed: Option<Time>,
     /// It has been replaced for being slow. Judging itself may have made it so, and then two guests
     /// would take turns for ever.
     pub(super) was_slow: bool,
@@ -35,12 +40,15 @@ impl Speed {
             self.samples.drain(..self.samples.len().saturating_sub(SAMPLES - 1));
             self.samples.push(now.saturating_sub(self.pings.remove(0)));
             self.measured = now;
+            self.postponed.take_if(|_| self.samples.len() == SAMPLES);
         }
     }
 
-    /// A transfer delays the pings, so they say nothing about the guest.
-    pub(super) fn discard_samples(&mut self) {
-        self.samples.clear();
+    /// A transfer delays the pings, so for a while they say nothing about the guest.
+    pub(super) fn note_transfer(&mut self, now: Time) {
+        if now < *self.postponed.get_or_insert(now) + MAX_POSTPONED {
+            self.samples.clear();
+        }
     }
 
     /// When to measure again; `None` while a ping is unanswered.

@@ -268,3 +268,29 @@ fn the_newest_version_of_the_application_judges() {
     assert_eq!(keeper.handle_message(22, 1, VISIBLE), quiet(), "the older one does not come back");
     assert_eq!(keeper.judge(), Some(2));
 }
+
+/// When guest 2 replaces a judge whose transfers delay each ping by 2 s, for `busy` ms.
+fn replaced_at(busy: u64) -> Option<u64> {
+    let mut keeper = judged(2);
+    keeper.prefer_fast_judge();
+    let mut pongs = Vec::new();
+    (10..6_000).map(|step| step * 10).find(|&now| {
+        let mut outputs = vec![keeper.handle_tick(now)];
+        if now < busy && now % 1_000 == 0 {
+            outputs.push(keeper.handle_message(now, 1, ToKeeper::Alive { version: 0 }));
+        }
+        for (_, from) in pongs.extract_if(.., |(at, _)| *at <= now) {
+            outputs.push(keeper.handle_message(now, from, ToKeeper::Pong));
+        }
+        for (to, _) in outputs.iter().flat_map(|output| &output.messages) {
+            pongs.push((if *to == 1 && now < busy { now + 2_000 } else { now }, *to));
+        }
+        outputs.iter().any(|output| begins(output) == Some(2))
+    })
+}
+
+#[test]
+fn a_judge_stays_during_a_transfer_but_not_if_its_connection_is_always_full() {
+    assert_eq!(replaced_at(15_000), None);
+    assert!(replaced_at(u64::MAX).is_some_and(|at| at < 30_000));
+}
