@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use super::message::Chunked;
 use super::types::{Blob, Time};
+use super::window::Sample;
 
 /// An item that is arriving in chunks.
 #[derive(Clone, Debug, Hash)]
@@ -30,16 +31,14 @@ pub(super) struct OutgoingChunks {
     pub(super) offset: usize,
     /// How many bytes it was sent.
     pub(super) next: usize,
-    /// When the first chunk was sent.
-    pub(super) began: Option<Time>,
     /// When the last chunk was sent or answered, while one has no reply.
     pub(super) sent: Option<Time>,
     /// A round of confirmations that began after the last chunk was sent, if a reply is overdue.
     pub(super) probe: Option<u64>,
     /// So many bytes may be on their way.
     pub(super) window: usize,
-    /// Up to which byte a reply is timed, and since when.
-    pub(super) timed: Option<(usize, Time)>,
+    /// The chunk whose reply is timed, and the byte at which it ends.
+    pub(super) timed: Option<(usize, Sample)>,
     /// How long the last reply that was timed took, in ms.
     pub(super) took: Time,
     /// How long the fastest one took.
@@ -56,20 +55,8 @@ impl OutgoingChunks {
     /// takes longer than `patience` ms is overdue.
     pub(super) fn new(of: Chunked, data: Blob, max: usize, patience: Time) -> Self {
         let (window, took, fastest) = (least(max), patience / 2, Time::MAX);
-        Self {
-            of,
-            data,
-            max,
-            offset: 0,
-            next: 0,
-            sent: None,
-            began: None,
-            probe: None,
-            window,
-            timed: None,
-            took,
-            fastest,
-        }
+        let (sent, probe, timed) = (None, None, None);
+        Self { of, data, max, offset: 0, next: 0, sent, probe, window, timed, took, fastest }
     }
 
     /// The next chunk, if it can be sent now.
@@ -81,11 +68,11 @@ impl OutgoingChunks {
 
     /// All up to `end` was sent.
     pub(super) fn sent(&mut self, end: usize, now: Time) {
+        let sample = Sample { bytes: end - self.next, queued: end - self.offset, sent: now };
         (self.next, self.sent) = (end, Some(now));
-        self.began.get_or_insert(now);
         // Of several chunks at once, the last one shows how long they take.
-        if self.timed.is_none_or(|(_, since)| since == now) {
-            self.timed = Some((end, now));
+        if self.timed.is_none_or(|(_, timed)| timed.sent == now) {
+            self.timed = Some((end, sample));
         }
     }
 
@@ -94,8 +81,8 @@ impl OutgoingChunks {
         if offset < self.offset {
             // It has started anew.
             (self.next, self.timed) = (offset, None);
-        } else if let Some((_, at)) = self.timed.take_if(|(end, _)| *end <= offset) {
-            self.took = now.saturating_sub(at);
+        } else if let Some((_, timed)) = self.timed.take_if(|(end, _)| *end <= offset) {
+            self.took = now.saturating_sub(timed.sent);
             self.fastest = self.fastest.min(self.took);
             let delay = self.took - self.fastest;
             let window = match delay {

@@ -69,7 +69,7 @@ fn hash_leader(leader: &Leader, now: Time, age: impl Fn(Time) -> Time, hasher: &
             }
             ProgressState::Chunks(out) => {
                 (out.of, out.offset, out.next, out.sent.map(&age)).hash(hasher);
-                let timed = out.timed.map(|(end, at)| (end, age(at)));
+                let timed = out.timed.map(|(end, timed)| (end, age(timed.sent)));
                 (out.window, timed, out.took, out.fastest, out.probe).hash(hasher);
             }
         }

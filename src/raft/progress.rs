@@ -139,19 +139,15 @@ impl Progress {
         match &mut self.state {
             ProgressState::Replicate { inflight } => {
                 while let Some(message) = inflight.front().filter(|it| it.end <= matched) {
-                    self.window.acknowledged(
-                        message.queued,
-                        now - message.sent,
-                        heartbeat_interval,
-                    );
+                    self.window.acknowledged(message.sample, now, heartbeat_interval);
                     inflight.pop_front();
                 }
                 self.next = self.next.max(matched + 1);
             }
             ProgressState::Probe { .. } => self.replicate(),
             ProgressState::Chunks(out) if matched >= out.of.end().index => {
-                if let Some(began) = out.began {
-                    self.window.acknowledged(out.next, now - began, heartbeat_interval);
+                if let Some((_, timed)) = out.timed {
+                    self.window.acknowledged(timed, now, heartbeat_interval);
                 }
                 self.replicate();
             }
@@ -199,7 +195,7 @@ impl Progress {
     /// The bytes of the entries that have no reply yet.
     pub(super) fn inflight_bytes(&self) -> usize {
         let ProgressState::Replicate { inflight } = &self.state else { return 0 };
-        inflight.iter().map(|message| message.bytes).sum()
+        inflight.iter().map(|message| message.sample.bytes).sum()
     }
 
     /// The peer was a learner that followed in memory, and has started anew.
@@ -229,6 +225,9 @@ impl Progress {
             // of it would double the traffic for good. The reply to the next heartbeat shows what
             // is lost.
             if offset != out.offset {
+                if let Some((_, timed)) = out.timed.filter(|(end, _)| *end <= offset) {
+                    self.window.acknowledged(timed, now, heartbeat_interval);
+                }
                 out.replied(offset, now, heartbeat_interval);
             }
         }
@@ -252,6 +251,7 @@ impl Progress {
 mod tests {
     use super::*;
     use crate::raft::types::Position;
+    use crate::raft::window::Sample;
 
     const BEAT: Time = 50;
 
@@ -259,8 +259,8 @@ mod tests {
     fn replicating() -> Progress {
         let mut peer = Progress::new(10, 0);
         peer.accepted(5, 9, 0, BEAT);
-        let messages =
-            [(7, 70), (9, 90)].map(|(end, bytes)| Inflight { end, bytes, queued: bytes, sent: 0 });
+        let messages = [(7, 70), (9, 90)]
+            .map(|(end, bytes)| Inflight { end, sample: Sample { bytes, queued: bytes, sent: 0 } });
         peer.state = ProgressState::Replicate { inflight: messages.into() };
         peer.next = 10;
         peer

@@ -10,7 +10,7 @@ use super::message::{Body, Chunked, Wants};
 use super::progress::{Activity, Progress, ProgressState};
 use super::role::{Role, Shared};
 use super::types::{Index, NodeId, Position, Time};
-use super::window::Inflight;
+use super::window::{Inflight, Sample};
 
 impl Raft {
     /// Sends every peer what it lacks. It runs at the end of every call.
@@ -156,16 +156,14 @@ impl Raft {
         }
     }
 
-    /// Whether the peer's next entry fits into its window, or is all that would be in flight. An entry
-    /// that is larger than a message need not wait, because chunks have their own window.
+    /// Whether the peer's window admits its next entry. An entry that is larger than a message need
+    /// not wait, because chunks have their own window.
     fn has_room_for_next(&self, id: NodeId) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let Some(peer) = leader.peers.get(&id) else { return false };
         let size = self.log.get(peer.next).map_or(0, |entry| entry.payload.size());
-        let ahead = peer.inflight_bytes();
-        ahead == 0
-            || size > self.config.max_message_bytes
-            || ahead + size <= peer.window.size(&self.config)
+        size > self.config.max_message_bytes
+            || peer.window.admits(peer.inflight_bytes(), size, &self.config)
     }
 
     /// How many bytes of entries the next message to a peer may have.
@@ -190,7 +188,10 @@ impl Raft {
     fn send_append(&mut self, id: NodeId, last: Option<Index>) {
         let (now, max) = (self.now, self.room(id));
         let may_quiesce = self.may_quiesce(id);
-        let Some(activity) = self.peer(id).map(|(peer, _)| peer.activity) else { return };
+        let Some((activity, window)) = self.peer(id).map(|(peer, _)| (peer.activity, peer.window))
+        else {
+            return;
+        };
         let interval = self.send_interval(id, activity);
         let Some((peer, round)) = self.peer(id) else { return };
         let next = peer.next;
@@ -208,7 +209,7 @@ impl Raft {
             if last.is_some() { self.log.slice(next, max.min(BULK_BYTES)) } else { Vec::new() };
         entries.retain(|entry| Some(entry.at.index) <= last);
         if let [entry] = entries.as_slice()
-            && entry.payload.size() > max
+            && entry.payload.size() > window.largest_entry(&self.config)
             && let Payload::Command(data) = entry.payload.clone()
         {
             let of = Chunked::Entry { prev, at: entry.at };
@@ -248,7 +249,8 @@ impl Raft {
             ProgressState::Probe { waiting } => *waiting = true,
             ProgressState::Replicate { inflight } if !entries.is_empty() => {
                 let bytes = entries.iter().map(|entry| entry.payload.size()).sum();
-                inflight.push_back(Inflight { end, bytes, queued: ahead + bytes, sent: now });
+                let sample = Sample { bytes, queued: ahead + bytes, sent: now };
+                inflight.push_back(Inflight { end, sample });
                 peer.next = end + 1;
             }
             ProgressState::Replicate { .. } | ProgressState::Chunks(_) => {}

@@ -159,3 +159,23 @@ fn a_burst_arrives_on_slow_lines_and_its_leader_stays() {
         }
     }
 }
+
+#[test]
+fn entries_up_to_the_size_of_a_message_are_pipelined_on_fast_lines() {
+    const COUNT: usize = 60;
+    const RATE: u64 = 100_000;
+    for delay in [5, 20, 40, 75] {
+        for size in (1..=25).map(|n| n * 10_000) {
+            let mut net = Net::new(3, delay, RATE);
+            net.run(|nodes| nodes[0].is_leader() && nodes[0].commit_index() == 1);
+            // A session begins with a small entry.
+            net.handle(1, Input::Propose(vec!["open".into()]));
+            net.run(|nodes| nodes[0].commit_index() == 2);
+            let last = 2 + COUNT as Index;
+            net.handle(1, Input::Propose(vec![vec![7; size].into(); COUNT]));
+            let took = net.run(|nodes| nodes[0].commit_index() == last);
+            let round_trips = took.saturating_sub((2 * COUNT * size) as u64 / RATE) / (2 * delay);
+            assert!(round_trips <= 20, "{delay} ms, {size} bytes each: {round_trips} round trips");
+        }
+    }
+}

@@ -38,6 +38,9 @@ impl World {
     pub(super) fn draw_link(&mut self, processes: usize) -> Link {
         let window = self.conditions.max_message_bytes.clamp(4_000, 32 << 10);
         let slowest = (processes * window) as u64 * 1_500 / self.conditions.election.0;
+        // In every second run of transfers, links are fast enough for the windows to open.
+        let slowest =
+            if self.plan.seed % 8 == 4 { slowest << (self.plan.seed / 8 % 6) } else { slowest };
         let up = self.rng.random_range(slowest..3 * slowest);
         let down = self.rng.random_range(slowest..8 * slowest);
         let drops = self.conditions.faults.has(Fault::Loss);
