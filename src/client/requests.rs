@@ -16,7 +16,7 @@ const WINDOW: usize = 2 << 20;
 
 impl Client {
     /// The leader or its term may have changed. A new one is sent everything whose outcome is not known,
-    /// and one that was only out of reach what it has not acknowledged.
+    /// and a new connection what was not acknowledged. A leader that was only silent gets a probe.
     pub(crate) fn meet_leader(&mut self, order: &dyn Order) {
         if std::mem::replace(&mut self.term, order.term()) != order.term() {
             self.forget_lost(order.log());
@@ -32,10 +32,10 @@ impl Client {
                     session.suspicion.lose(self.now, lost, seq, has_answered, patience);
                 }
                 session.suspicion.excuse();
-                let received = session.upload.received;
-                session.rewind();
-                if !is_new {
-                    session.upload.acknowledge(received);
+                if is_new {
+                    session.rewind();
+                } else if order.is_cut_off() {
+                    session.upload.lose();
                 }
             }
             (self.leader, self.send_read, self.retry_at) = (leader, 0, 0);

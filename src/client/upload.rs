@@ -64,12 +64,17 @@ impl Upload {
         self.probe.map(|(id, _)| Body::Read { id })
     }
 
-    /// The leader has answered a read. It ignores requests behind a gap, so after a loss all
-    /// unacknowledged ones are sent again.
+    /// The leader has answered a read.
     pub(super) fn handle_read_at(&mut self, id: u64) {
-        if self.probe.take_if(|(probe, _)| *probe == id).is_some() {
-            self.sent = self.received;
+        if self.probe.is_some_and(|(probe, _)| probe == id) {
+            self.lose();
         }
+    }
+
+    /// Something was lost. The leader ignores requests behind a gap, so all unacknowledged ones are
+    /// sent again.
+    pub(super) fn lose(&mut self) {
+        (self.sent, self.probe) = (self.received, None);
     }
 
     /// How many bytes are unacknowledged.

@@ -497,6 +497,18 @@ fn a_silent_leader_gets_only_probes_at_growing_intervals() {
 }
 
 #[test]
+fn a_leader_that_was_out_of_reach_gets_a_probe_before_anything_is_sent_again() {
+    let (mut rig, _) = client(|_| ());
+    rig.perform(1, "add", "slow");
+    take_sent(&mut rig);
+    rig.wait(2_000);
+    assert_eq!(rig.node.raft().expect("started").leader(), None);
+    assert_eq!(payload(&take_sent(&mut rig)), 0);
+    heartbeat(&mut rig);
+    assert_eq!(payload(&answer_probe(&mut rig)), "slow".len());
+}
+
+#[test]
 fn the_window_counts_unacknowledged_bytes() {
     const SIZE: usize = (1 << 20) - 3;
     let (mut rig, session) = client(|_| ());
