@@ -281,7 +281,7 @@ impl Keeper {
                 self.questions.push(Question { connection, number, behind, asked: false });
             }
             ToKeeper::Pong => guest.speed.answered(now),
-            ToKeeper::Alive { version: 0 } => guest.speed.note_transfer(now),
+            ToKeeper::Alive { version: 0 } => guest.speed.was_transferring = true,
             ToKeeper::Alive { .. } => {
                 let may_found = guest.may_judge && (guest.may_seed || !self.lacks_first_state);
                 if may_found && self.proposed_end().index == 0 {

@@ -10,9 +10,11 @@ const SLOW: Time = 250;
 const PAUSE: Time = 1_000;
 /// So many round trips in a row must agree, or a single hiccup would replace a judge.
 const SAMPLES: usize = 3;
-/// Transfers postpone a measurement at most this long, in ms. A connection that is busy for longer
-/// is too slow for its room.
-const MAX_POSTPONED: Time = 15_000;
+/// During a transfer, a longer round trip shows a backlog of performs, in ms. Snapshots cause none.
+const BACKLOG: Time = 1_000;
+/// A backlog that lasts this long shows that the connection cannot carry the room, in ms. A shorter one
+/// is cheaper to wait for, because a new judge is sent the pending performs again.
+const MAX_BACKLOG: Time = 30_000;
 
 /// One guest's latest round trips.
 #[derive(Clone, Debug, Default)]
@@ -23,8 +25,10 @@ pub(super) struct Speed {
     samples: Vec<Time>,
     /// When the last one was measured.
     measured: Time,
-    /// Since when transfers have prevented a complete set of samples.
-    postponed: Option<Time>,
+    /// A transfer was in progress since then.
+    pub(super) was_transferring: bool,
+    /// Since when every ping has met a backlog.
+    backlog_since: Option<Time>,
     /// It has been replaced for being slow. Judging itself may have made it so, and then two guests
     /// would take turns for ever.
     pub(super) was_slow: bool,
@@ -37,17 +41,18 @@ impl Speed {
 
     pub(super) fn answered(&mut self, now: Time) {
         if !self.pings.is_empty() {
+            let round_trip = now.saturating_sub(self.pings.remove(0));
             self.samples.drain(..self.samples.len().saturating_sub(SAMPLES - 1));
-            self.samples.push(now.saturating_sub(self.pings.remove(0)));
+            self.samples.push(round_trip);
             self.measured = now;
-            self.postponed.take_if(|_| self.samples.len() == SAMPLES);
-        }
-    }
-
-    /// A transfer delays the pings, so for a while they say nothing about the guest.
-    pub(super) fn note_transfer(&mut self, now: Time) {
-        if now < *self.postponed.get_or_insert(now) + MAX_POSTPONED {
-            self.samples.clear();
+            let was_transferring = std::mem::take(&mut self.was_transferring);
+            let has_backlog = was_transferring && round_trip > BACKLOG;
+            self.backlog_since =
+                has_backlog.then(|| self.backlog_since.unwrap_or(now - round_trip));
+            let is_overloaded = self.backlog_since.is_some_and(|since| now >= since + MAX_BACKLOG);
+            if was_transferring && !is_overloaded {
+                self.samples.clear();
+            }
         }
     }
 

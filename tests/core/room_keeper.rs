@@ -269,12 +269,12 @@ fn the_newest_version_of_the_application_judges() {
     assert_eq!(keeper.judge(), Some(2));
 }
 
-/// When guest 2 replaces a judge whose transfers delay each ping by 2 s, for `busy` ms.
-fn replaced_at(busy: u64) -> Option<u64> {
+/// Whether guest 2 replaces a judge whose transfers delay each ping by `delay` ms, until `busy`.
+fn is_replaced(delay: u64, busy: u64) -> bool {
     let mut keeper = judged(2);
     keeper.prefer_fast_judge();
     let mut pongs = Vec::new();
-    (10..6_000).map(|step| step * 10).find(|&now| {
+    (10..6_000).map(|step| step * 10).any(|now| {
         let mut outputs = vec![keeper.handle_tick(now)];
         if now < busy && now % 1_000 == 0 {
             outputs.push(keeper.handle_message(now, 1, ToKeeper::Alive { version: 0 }));
@@ -283,7 +283,7 @@ fn replaced_at(busy: u64) -> Option<u64> {
             outputs.push(keeper.handle_message(now, from, ToKeeper::Pong));
         }
         for (to, _) in outputs.iter().flat_map(|output| &output.messages) {
-            pongs.push((if *to == 1 && now < busy { now + 2_000 } else { now }, *to));
+            pongs.push((if *to == 1 && now < busy { now + delay } else { now }, *to));
         }
         outputs.iter().any(|output| begins(output) == Some(2))
     })
@@ -291,6 +291,7 @@ fn replaced_at(busy: u64) -> Option<u64> {
 
 #[test]
 fn a_judge_stays_during_a_transfer_but_not_if_its_connection_is_always_full() {
-    assert_eq!(replaced_at(15_000), None);
-    assert!(replaced_at(u64::MAX).is_some_and(|at| at < 30_000));
+    assert!(!is_replaced(600, u64::MAX), "snapshots");
+    assert!(!is_replaced(2_000, 30_000), "large performs");
+    assert!(is_replaced(2_000, u64::MAX));
 }
