@@ -122,6 +122,15 @@ for (const { name, skip, conflux: released } of RELEASES)
       assert.deepEqual([judge.getState(), reader.getState()], [words, words])
     })
 
+for (const { name, skip, conflux: released } of RELEASES)
+  it(`a page of ${name} reads many records from one frame`, { skip }, async (t) => {
+    const judge = join(t, current, newUrl, 'judge')
+    for (let number = 1; number <= 100; number++) await judge.perform('add', [number])
+    const reader = join(t, released, newUrl, 'read')
+    await reader.ready
+    assert.deepEqual(reader.getState(), judge.getState())
+  })
+
 describe('with the relay of 1d45822', { timeout: 120_000, skip: release('1d45822').skip }, () => {
   const oldUrl = oldUrls['1d45822']
 

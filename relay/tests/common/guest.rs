@@ -1,6 +1,6 @@
 //! A small guest of a room, which speaks the protocol and checks what the relay promises.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -51,6 +51,8 @@ pub struct Guest {
     /// How many chunks of snapshots have arrived.
     pub chunks: usize,
     snapshot: Vec<u8>,
+    /// The rest of the relay's last frame.
+    unread: VecDeque<Frame>,
 }
 
 /// A secret that begins with this name.
@@ -113,6 +115,7 @@ impl Guest {
             judging: 0,
             chunks: 0,
             snapshot: Vec::new(),
+            unread: VecDeque::new(),
         })
     }
 
@@ -272,6 +275,11 @@ impl Guest {
     pub async fn next(&mut self) -> Heard {
         let too_late = Instant::now() + Duration::from_secs(30);
         loop {
+            if let Some(message) = self.unread.pop_front() {
+                let Frame::Relay(message) = message else { panic!("the relay says only this") };
+                self.handle(&message).await;
+                return Heard::Relay(message);
+            }
             let message = tokio::time::timeout_at(too_late, self.socket.next()).await;
             let bytes = match message.expect("the relay says something") {
                 Some(Ok(Message::Binary(bytes))) => bytes,
@@ -281,13 +289,11 @@ impl Guest {
                     return Heard::Closed(code, reason);
                 }
             };
-            let (header, _) = wire::open(&bytes, usize::MAX).expect("a frame");
+            let (header, messages) = wire::open(&bytes, usize::MAX).expect("a frame");
             if header.from != 0 {
                 return Heard::Guest { from: header.from, text: read(&bytes) };
             }
-            let Frame::Relay(message) = read(&bytes) else { panic!("the relay says only this") };
-            self.handle(&message).await;
-            return Heard::Relay(message);
+            self.unread = wire::decode(messages).expect("messages").into();
         }
     }
 
