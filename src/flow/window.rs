@@ -13,8 +13,8 @@ use std::collections::VecDeque;
 use super::segment::{Ack, Lane};
 use crate::raft::Time;
 
-/// How long presence and bulk should delay other frames, in ms.
-const TARGET_DELAY: Time = 80;
+/// How long presence and bulk should delay other frames, in ms. A perform passes four such queues.
+const TARGET_DELAY: Time = 60;
 /// The smallest window, in bytes. An acknowledgement is requested after so many.
 const MIN: u64 = 2 << 10;
 /// The window on a link that is not known to be congested.

@@ -9,7 +9,7 @@ use crate::{pass, seeds};
 /// Seeds that once showed a bug, and the bug. A change of the simulator also changes what happens
 /// in a seed, so each bug of a guest or of the relay has a test of its own in `tests/core/room_guest.rs`
 /// or `tests/golden/room`.
-const ONCE_FAILED: [(u64, &str); 8] = [
+const ONCE_FAILED: [(u64, &str); 11] = [
     (138, "a guest that judged waited for a snapshot of the judge before it, and its timer spun"),
     (1410, "a guest took another one's session for its own, after an older log was restored"),
     (5288, "a guest whose state was suspect waited for a check that was over for the judge"),
@@ -21,6 +21,9 @@ const ONCE_FAILED: [(u64, &str); 8] = [
     ),
     (1_139_909, "the relay forgot the last record, and the simulator expected the guest to notice"),
     (10_010_967, "a first perform waited for a higher epoch, and a restored log had a lower one"),
+    (30_005_112, "a judge was replaced while one large perform reached it"),
+    (30_011_400, "a judge was replaced in the middle of its snapshot"),
+    (40_001_320, "the four queues of presence and bulk delayed a perform by over 500 ms"),
 ];
 
 #[test]
