@@ -1,7 +1,9 @@
 // Helpers for the tests of the Redux enhancer and the Zustand middleware.
 import { createRequire } from 'node:module'
 import path from 'node:path'
-import { packageDir } from './support.mjs'
+import { configureStore } from '@reduxjs/toolkit'
+import { createStore } from 'zustand/vanilla'
+import { imported as conflux, packageDir } from './support.mjs'
 
 const require = createRequire(path.join(packageDir, 'package.json'))
 export const redux = require('conflux-wasm/redux')
@@ -51,4 +53,35 @@ export const warnings = (t) => {
   const all = []
   t.mock.method(console, 'warn', (...parts) => all.push(parts.join(' ')))
   return all
+}
+
+/**
+ * A store of either library, with one interface. It syncs all keys of `initial` by default. `set`
+ * and `load` take a function from the state to the keys that change.
+ */
+export const openStore = (t, library, initial, options) => {
+  const rejected = []
+  const settings = { sync: Object.keys(initial), ...options }
+  let store
+  if (library === 'zustand') {
+    const onRejected = (error, action) => rejected.push({ error, action })
+    const api = createStore(zustand.shared(() => initial, { conflux, onRejected, ...settings }))
+    const set = (change, label) => api.setState(change, false, label)
+    store = { ...api, ...api.conflux, set, load: (change) => api.load(() => set(change)) }
+  } else {
+    const reducer = (state = initial, action) => {
+      if (redux.actionRejected.match(action)) rejected.push(action.payload)
+      return action.change ? { ...state, ...action.change(state) } : state
+    }
+    const enhancer = redux.confluxEnhancer(conflux, { load: 'load', ...settings })
+    store = configureStore({
+      reducer,
+      middleware: () => [],
+      enhancers: (all) => all().concat(enhancer),
+    })
+    store.set = (change, type = 'edit') => store.dispatch({ type, change })
+    store.load = (change) => store.set(change, 'load')
+  }
+  t.after(() => store.node?.close())
+  return Object.assign(store, { rejected, get: () => store.getState() })
 }

@@ -26,6 +26,25 @@ import { checkFunction, describe, invalid } from '../common/options.js'
 /** @typedef {Set<Entry>} Step What one key press undoes. */
 
 /**
+ * Like `Promise.all`. But if others have overwritten only some of a step's changes to synced data,
+ * reverting the rest is a success.
+ * @param {(Promise<unknown> | undefined)[]} performs
+ */
+const allOrAny = async (performs) => {
+  /** @type {unknown[]} */
+  const conflicts = []
+  const started = performs.flatMap(
+    (perform) =>
+      perform?.catch((error) => {
+        if (error?.code !== 'SYNC_CONFLICT') throw error
+        conflicts.push(error)
+      }) ?? [],
+  )
+  await Promise.all(started)
+  if (conflicts.length > 0 && conflicts.length === started.length) throw conflicts[0]
+}
+
+/**
  * @param {Node<any, any>} node
  * @param {UndoOptions<any, any>} options
  */
@@ -197,7 +216,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     const performs =
       waiting || unknown().length > 0 ? startLater(opposite, unknown, start) : start()
     notify()
-    await Promise.all(await performs)
+    await allOrAny(await performs)
   }
 
   /** @type {<T>(opposite: Step, unknown: () => Promise<void>[], start: () => T) => Promise<T>} */

@@ -70,6 +70,7 @@ class Conflux {
     const callback = typeof rest.at(-1) === 'function' ? rest.pop() : undefined
     // What a method performs counts where the method is judged, and not where it runs in advance.
     if (this.optimistic) return callback ? undefined : new Promise(() => {})
+    this.#context.machine.hooks.flush?.()
     let [args, how] = rest
     if (typeof args === 'number') [args, how] = [undefined, args]
     const { timeout, optimistic, latest, combine, sendAs, onPredict, ...unknown } =
@@ -142,6 +143,7 @@ class Conflux {
   }
 
   async settled() {
+    this.#context.machine.hooks.flush?.()
     await this.#context.journals?.opened
     await this.#context.tickets.idle()
   }
@@ -306,6 +308,7 @@ class Conflux {
    */
   /** @param {Callback} [callback] */
   close(callback) {
+    this.#context.machine.hooks.flush?.()
     const isOpen = !this.#context.closing
     const closing = (this.#context.closing ??= new Promise(
       (resolve) => (this.#context.closed = resolve),

@@ -1,7 +1,9 @@
 // The platform `browser`, for `createConflux`: what nodes need of a browser.
 import { introduce, onReturn, watchPage } from './page.js'
 import { RoomCopy } from '../storage/copy.js'
+import { Database } from '../storage/database.js'
 import { Journals } from '../storage/journals.js'
+import { leaveRoom } from '../storage/leave.js'
 import { Tabs } from './tabs.js'
 
 /** @import { Core, Report } from '../types/asks.js' */
@@ -79,4 +81,10 @@ export const browser = {
       : undefined,
   /** @param {ConstructorParameters<typeof RoomCopy>} how */
   copy: (...how) => new RoomCopy(...how),
+  /**
+   * For the store bindings, like `leaveRoom`.
+   * @param {string} name
+   */
+  database: (name) => new Database(name),
+  leaveRoom,
 }

@@ -46,6 +46,17 @@ export const writeUsers = (login) => {
 }
 
 /**
+ * Pages without a token for this relay no longer presume its last user. Throws if localStorage is
+ * full.
+ * @param {string} url
+ */
+export const forgetUser = (url) => {
+  const { id, users } = readLogin()
+  if (!(url in users)) return
+  writeUsers({ id, users: Object.fromEntries(Object.entries(users).filter(([of]) => of !== url)) })
+}
+
+/**
  * Ends the current login and begins the login `id`. Throws if localStorage is full.
  * @param {string} id
  */

@@ -70,6 +70,11 @@ class History {
    * @type {Place | { state: unknown }}
    */
   #place
+  /**
+   * A store's form of the state that was read last.
+   * @type {{ of: unknown, state: unknown } | undefined}
+   */
+  #plain
   /** @type {{ index: number, time: number, isMigrated: boolean } | null} */
   moment = null
   /** @type {Set<{ callback: (state?: unknown) => void }>} */
@@ -173,7 +178,11 @@ class History {
   }
 
   getState() {
-    return this.#context.machine.view(this.#place.state)
+    const { machine } = this.#context
+    const { state } = this.#place
+    if (!machine.hooks.plain) return machine.view(state)
+    if (this.#plain?.of !== state) this.#plain = { of: state, state: machine.hooks.plain(state) }
+    return machine.view(this.#plain?.state)
   }
 
   getProvisionalState() {

@@ -100,7 +100,7 @@ export class Mirror {
       const isMirrored = applied - 1 === this.#mirrored
       const context = {
         room: this.#room,
-        state,
+        state: this.#settings.toMirrored?.(state) ?? state,
         index: this.#offset + applied,
         version: this.#settings.hello.version,
       }

@@ -125,6 +125,11 @@ export const readSettings = (conflux, options) => {
       role: 'judge',
       ...scope,
     })
+  /**
+   * What `sharedOptions` adds for a store. `seed` and `mirror` convert from and to the app's state.
+   * @type {Partial<Record<'seed' | 'mirror', (state: unknown) => unknown>>}
+   */
+  const storeHooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
   const app = /** @type {Pick<AppOptions, (typeof NODE_OPTIONS)[number]>} */ (
     Object.fromEntries(NODE_OPTIONS.map((name) => [name, options[name]]))
   )
@@ -145,6 +150,7 @@ export const readSettings = (conflux, options) => {
     ...times,
     seed,
     mirror,
+    toMirrored: storeHooks.mirror,
     onOpen,
     onDelete,
     token,
@@ -166,7 +172,7 @@ export const readSettings = (conflux, options) => {
      *   hooks: { found(): unknown, greeted(greeting: Greeting): void, taint(error?: Error): void },
      * ) => AnyNode}
      */
-    join: (room, { taint, ...hooks }) =>
+    join: (room, { taint, found, greeted }) =>
       conflux({
         ...app,
         ...watchdog.wrap(app, {
@@ -180,7 +186,14 @@ export const readSettings = (conflux, options) => {
           token,
           WebSocket: /** @type {new (url: string) => object} */ (WebSocket),
         },
-        [Symbol.for('conflux.hooks')]: hooks,
+        [Symbol.for('conflux.hooks')]: {
+          ...storeHooks,
+          greeted,
+          found() {
+            const state = found()
+            return state && storeHooks.seed ? storeHooks.seed(state) : state
+          },
+        },
       }),
   }
 }

@@ -147,6 +147,7 @@ const isolate = (node) => {
     getState: () => state,
     getProvisionalState: () => provisional,
     status: () => status,
+    [Symbol.for('conflux.context')]: undefined,
   }
   /** @param {string | symbol} name */
   const ofNode = (name) => {

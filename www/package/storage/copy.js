@@ -16,6 +16,15 @@ export const COPY_PREFIX = 'conflux:room:'
  */
 const LONGEST_READ = 1_000
 
+/**
+ * Empties a copy. Deleting its database would stop the open nodes.
+ * @param {string} name
+ */
+export const clearCopy = (name) => {
+  const records = new IndexedDbRecords(name, 'strict')
+  return records.clear().finally(() => records.close())
+}
+
 /** Of all pages of the room one writes: the one that has the lock. */
 export class RoomCopy {
   #storage
@@ -129,6 +138,14 @@ export class RoomCopy {
       this.#storage.clear()
     this.#written = this.#written.catch(() => {}).then(clear)
     this.#written.catch(() => {})
+  }
+
+  /** Writes nothing more, because the user has logged out. */
+  stop() {
+    this.#end.abort()
+    this.#release?.()
+    this.#release = undefined
+    return this.#written.catch(() => {})
   }
 
   async close() {

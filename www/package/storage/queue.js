@@ -77,6 +77,20 @@ export class Queues {
   }
 
   /**
+   * Gives the logs of a login that is over the login `ended`, and its user if they have none.
+   * @param {string} id
+   * @param {string | null} user
+   * @param {string} ended
+   */
+  async endLogin(id, user, ended) {
+    for (const [secret, header] of await this.headers()) {
+      // Another tab may be in the next login already.
+      if ((header.login ?? id) === id)
+        await this.writeHeader(secret, { ...header, user: header.user ?? user, login: ended })
+    }
+  }
+
+  /**
    * Returns a writer for a log whose lock this page holds.
    * @param {string} secret
    * @param {() => Header} header

@@ -1,7 +1,7 @@
 // Looks at the stored journals and room copies of all rooms, for `conflux-wasm/background`.
 import { ENDED } from '../common/login.js'
-import { COPY_PREFIX } from './copy.js'
-import { Database, databaseNames } from './database.js'
+import { COPY_PREFIX, clearCopy } from './copy.js'
+import { databaseNames } from './database.js'
 import { withBackup } from './legacy.js'
 import { QUEUE_PREFIX, Queues } from './queue.js'
 import { TAIL_PREFIX, readTails, toBytes } from './tails.js'
@@ -79,25 +79,16 @@ export const endJournals = async ({ id, users }) => {
   const names = (await databaseNames(QUEUE_PREFIX)).filter((rest) => rest.endsWith(':true'))
   await Promise.all(
     names.map((rest) =>
-      withQueues(QUEUE_PREFIX + rest, async (queues) => {
+      withQueues(QUEUE_PREFIX + rest, (queues) => {
         const [, user = null] =
           Object.entries(users).find(([url]) => rest.startsWith(`${url}:`)) ?? []
-        for (const [secret, header] of await queues.headers()) {
-          // Another tab may be in the next login already.
-          if ((header.login ?? id) === id)
-            await queues.writeHeader(secret, { ...header, user: header.user ?? user, login: ENDED })
-        }
+        return queues.endLogin(id, user, ENDED)
       }),
     ),
   )
 }
 
-/** Empties the copies of all rooms. Deleting their databases would stop the open nodes. */
+/** Empties the copies of all rooms. */
 export const clearCopies = async () => {
-  await Promise.all(
-    (await databaseNames(COPY_PREFIX)).map((rest) => {
-      const database = new Database(COPY_PREFIX + rest)
-      return database.write({ clear: true }).finally(() => database.end())
-    }),
-  )
+  await Promise.all((await databaseNames(COPY_PREFIX)).map((rest) => clearCopy(COPY_PREFIX + rest)))
 }

@@ -112,6 +112,15 @@ export class User {
     )
   }
 
+  /** The user has logged out of this node only. */
+  leave() {
+    this.refresh()
+    if (this.#isAnonymous || this.#login === ENDED) return
+    this.#ended = this.#login
+    this.#login = ENDED
+    this.#departed = this.#subject
+  }
+
   /** After a logout, later work belongs to whoever logs in next. A named node stays its user's. */
   forget() {
     if (this.#name !== undefined || typeof this.#options.channel.token !== 'function') return

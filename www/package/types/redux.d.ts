@@ -54,7 +54,10 @@ export declare function confluxEnhancer<Shared = any, Auto extends boolean = tru
  * `conflux(sharedOptions({ shared, validate, channel }))`.
  */
 export declare function sharedOptions<Shared = any>(
-  options: SharedOptions<Shared>,
+  options: SharedOptions<Shared> & {
+    /** The app's initial state, which `validate` sees for `sync` paths that nobody has written. */
+    initialState?: object
+  },
 ): Options<Shared, StoreMethods>
 
 /** Reverses a change to `sync` paths: `createUndo(node, { invert: invertSync })`. */
@@ -76,7 +79,10 @@ export declare const sharedChanged: EnhancerAction<
   { commits: { action: SharedAction; performer: Performer }[] }
 >
 
-/** Dispatched when an action from this page fails. It also rolls the shared slices back. */
+/**
+ * Dispatched when an action from this page fails. It also rolls the shared slices back. With
+ * `SYNC_CONFLICT`, only the parts in `action.dropped` have failed.
+ */
 export declare const actionRejected: EnhancerAction<
   '@@conflux/rejected',
   { action: SharedAction; error: { code: string; message: string } }

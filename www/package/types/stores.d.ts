@@ -21,9 +21,22 @@ export interface ValidatedAction extends SharedAction {
   paths?: string[][]
 }
 
+/** Data that this device has loaded, and that the shared data has replaced. */
+export interface Unshared<Shared> {
+  /** The loaded values, at their `sync` paths. */
+  data: Partial<Shared>
+  /**
+   * Adds the items and properties that the shared data lacks, as one change, and then deletes the
+   * stored copy. If that change is rejected, the copy stays.
+   */
+  add(): Promise<void>
+  /** Deletes the stored copy. */
+  discard(): Promise<void>
+}
+
 /**
- * `invert` for `createUndo`, which reverses changes to `sync` paths. The inverse is rejected if
- * somebody else has changed those values since.
+ * `invert` for `createUndo`, which reverses changes to `sync` paths. With `merge`, it reverts what
+ * nobody else has changed since. Without it, it is rejected if they have changed any of it.
  */
 export type InvertSync = (action: SharedAction, before: any) => Inverse<StoreMethods> | null
 
@@ -52,6 +65,24 @@ export interface SharingOptions<Shared> {
    * `{ 'nodes.*.selected': false }`.
    */
   local?: readonly string[] | Readonly<Record<string, unknown>>
+  /**
+   * Merges every list item by item, follows items that move between lists, and makes one change of
+   * all dispatches of a synchronous handler. An object also names, for paths such as
+   * `'boards.*.cards'`, the id of the items there, or `false` for a value that stays whole.
+   * Setting or changing it needs a higher `version`.
+   */
+  merge?: boolean | Readonly<Record<string, string | false>>
+  /**
+   * Recomputes local state, such as a copy or an index of shared data. It runs after remote
+   * changes, rollbacks and loads, before subscribers. Return the top-level keys that change.
+   */
+  derive?(state: any, previous: any): object | undefined | void
+  /**
+   * Called if the shared data has replaced what this device first loaded, and lacks some of it.
+   * That stays in IndexedDB, and every page load calls this again, until you add or discard it.
+   * The default logs a warning.
+   */
+  onUnshared?(unshared: Unshared<Shared>): void
   /**
    * Runs on the leader or judge before an action or change is committed. Return `false`, a message
    * or an Error to reject it. Any other result accepts it. Must be synchronous.

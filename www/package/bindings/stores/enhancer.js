@@ -3,6 +3,7 @@
 // Middleware on either side of the enhancer can dispatch, so actions are noted where all of them
 // pass: in the reducer. They are sent before any subscriber runs.
 import { fail } from '../../common/errors.js'
+import { withDerived } from './derive.js'
 import { createLink } from './link.js'
 import { INIT, isInternal, matcher, split } from './redux-model.js'
 import { isEqual } from './scope.js'
@@ -51,9 +52,10 @@ const REHYDRATE = 'persist/REHYDRATE'
 const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
- * @type {(conflux: Conflux, options: SharedOptions<any>) => Enhancer}
+ * @type {(conflux: Conflux, settings: SharedOptions<any>) => Enhancer}
  */
-export const confluxEnhancer = (conflux, options) => (createStore) => (rootReducer, preloaded) => {
+export const confluxEnhancer = (conflux, settings) => (createStore) => (rootReducer, preloaded) => {
+  const { derive, ...options } = settings
   const [isLoad, isLogout] = [matcher('load', options.load), matcher('logout', options.logout)]
   /**
    * The parts that each of the enhancer's own actions brings. The DevTools replay actions.
@@ -109,6 +111,9 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
     )
   /** @param {Action} action */
   const isShared = (action) => !isInternal(action) && link.connection.model.accepts(action)
+
+  /** @param {Action} action */
+  const loads = (action) => isLoad(action) || (action.type === REHYDRATE && !isShared(action))
 
   /** @param {unknown} state */
   const checkRoot = (state) => {
@@ -187,8 +192,11 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
       // A slice that is new in the root reducer gets its shared data before its first action.
       before = reducer(state, INIT)
       before = writeParts(injected, before, link.connection.current(readParts(injected, before)))
+      before = withDerived(derive, link, before, before)
       after = reducer(before, action)
     }
+    if (derive && state && (update || (!isInternal(action) && loads(action))))
+      after = withDerived(derive, link, after, state)
     isReplay ||= state !== latest
     latest = after
     if (
@@ -207,9 +215,8 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
   const share = (action, before, after) => {
     const { keys } = link.connection.model
     const changed = Object.keys(after).filter((name) => !Object.is(before[name], after[name]))
-    if (isLogout(action)) link.controls.disconnect()
-    else if (isLoad(action) || (action.type === REHYDRATE && !isShared(action)))
-      link.connection.load(pick(after, changed))
+    if (isLogout(action)) link.logout()
+    else if (loads(action)) link.connection.load(pick(after, changed))
     else {
       // Libraries dispatch many actions with this prefix, some of them with private data.
       const isSent =
@@ -228,7 +235,7 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
   const dispatch = (action) => {
     if (unsent.length > 0) flush()
     if (sharedChanged.match(action) || actionRejected.match(action))
-      updates.set(action, link.connection.current())
+      updates.set(action, link.connection.take())
     dispatching = action
     try {
       return store.dispatch(action)
@@ -256,6 +263,7 @@ export const confluxEnhancer = (conflux, options) => (createStore) => (rootReduc
   }
   // The first subscriber, so that an action is sent before any that other subscribers dispatch.
   store.subscribe(flush)
+  if (preloaded) link.connection.preload(read(store.getState()))
   link.start()
   return {
     ...store,

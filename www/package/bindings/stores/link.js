@@ -5,6 +5,7 @@ import { fail } from '../../common/errors.js'
 import { Connection } from './connection.js'
 import { isEqual } from './scope.js'
 import { readParts } from './sync.js'
+import { leaveRooms } from './store-record.js'
 import { isContainer } from './values.js'
 
 /** @import { StoreNode } from '../../types/stores.js' */
@@ -37,6 +38,11 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     warned.add(topic)
   }
   const host = { ...store, warn }
+  /**
+   * The nodes that have not closed yet, and the latest one.
+   * @type {Set<StoreNode<any>>}
+   */
+  const nodes = new Set()
   const checksEdits = isDevelopment()
   /**
    * The shared parts before any action, in development.
@@ -50,6 +56,11 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
    */
   const checkEdit = (before, after, label) => {
     const { parts } = link.connection.model
+    const isEdit = parts.some(
+      ({ name, scope }) =>
+        name in before && name in after && !isEqual(before[name], after[name], scope),
+    )
+    if (!isEdit) return
     const initial = (defaults ??= readParts(parts, store.defaults()))
     /** @param {Slices} values */
     const isInitial = (values) =>
@@ -73,12 +84,16 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     start: () => autoConnect && link.controls.connect(),
     /** @type {(before: Slices, after: Slices, label: string, action?: Action) => void} */
     edit(before, after, label, action) {
-      if (
-        link.connection.edit(before, after, label, action) &&
-        checksEdits &&
-        !link.connection.closed
-      )
-        checkEdit(before, after, label)
+      link.connection.edit(before, after, label, action)
+      if (checksEdits && !link.connection.closed) checkEdit(before, after, label)
+    },
+    /** Disconnects, and hides what the browser has stored of this store's rooms. */
+    logout() {
+      link.connection.flush()
+      const left = leaveRooms([...nodes], link.connection.model)
+      nodes.clear()
+      link.connection.close(left)
+      host.changed([])
     },
     /**
      * What the app gets on its store. Enhancers copy these properties, so `node` and `undo` cannot
@@ -107,8 +122,9 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
         if (!next.node) next.open(conflux, rest)
         options = merged
         Object.assign(this, { node: next.node, undo: next.undo })
+        nodes.add(/** @type {StoreNode<any>} */ (next.node))
         if (next !== old) {
-          link.controls.disconnect()
+          link.controls.disconnect().then(() => old.node && nodes.delete(old.node))
           link.connection = next
         }
         return /** @type {StoreNode<any>} */ (next.node)

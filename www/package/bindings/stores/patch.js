@@ -3,9 +3,11 @@
 //
 // Objects merge by key, and arrays whose items have unique ids by id. Any other value is replaced
 // whole. A patch for something that no longer exists does nothing. Patches are stored in the log,
-// so `applyPatch` must never change its results.
+// so `applyPatch` must never change its results. With the option `merge`, pages send edits instead:
+// see merge/.
 import { fail } from '../../common/errors.js'
 import { enter, enterShared, idOf, isEqual, isId, isLocal, pathOf, toShared } from './scope.js'
+import { longestIncreasing } from './sequence.js'
 import { isPlain, isSameKind, own } from './values.js'
 
 /** @import { Id, Scope } from './scope.js' */
@@ -26,15 +28,18 @@ import { isPlain, isSameKind, own } from './values.js'
  *   moved, and their neighbors that have not.
  */
 /**
- * @typedef {(before: unknown, after: unknown) => boolean} Guard Whether replacing a value gets
- *   `expects`.
+ * @typedef {object} Observer
+ * @property {(before: unknown, after: unknown, scope: Scope) => boolean} [guards] Called for each
+ *   value that is replaced whole. Returns whether that gets `expects`.
+ * @property {(before: any, after: any, scope: Scope) => void} [changes] Called for each object that
+ *   is changed by key, unless it is an item of an array.
  */
 
 /**
  * An array's items by id, if each has its own.
  * @type {(list: unknown, scope: Scope) => Map<Id, any> | undefined}
  */
-const byId = (list, scope) => {
+export const byId = (list, scope) => {
   if (!Array.isArray(list)) return undefined
   const items = new Map()
   for (const item of list) items.set(idOf(item, scope), item)
@@ -43,17 +48,21 @@ const byId = (list, scope) => {
 
 /**
  * Returns `undefined` if nothing shared has changed.
- * @type {(before: any, after: any, scope: Scope, guard?: Guard) => Patch | undefined}
+ * @type {(before: any, after: any, scope: Scope, observer?: Observer) => Patch | undefined}
  */
-export const diff = (before, after, scope, guard) => {
+export const diff = (before, after, scope, observer) => {
   if (before === after) return undefined
-  if (isPlain(before) && isPlain(after)) return diffObjects(before, after, scope, guard)
+  if (isPlain(before) && isPlain(after)) {
+    const patch = diffObjects(before, after, scope, observer)
+    if (patch) observer?.changes?.(before, after, scope)
+    return patch
+  }
   const old = Array.isArray(after) && byId(before, scope)
   const items = old && byId(after, scope)
-  if (old && items) return diffLists(old, items, scope, guard)
+  if (old && items) return diffLists(old, items, scope, observer)
   if (isEqual(before, after, scope)) return undefined
   const patch = replacement(after, scope)
-  return guard?.(before, after)
+  return observer?.guards?.(before, after, scope)
     ? { ...patch, expects: Object.values(replacement(before, scope)) }
     : patch
 }
@@ -67,10 +76,10 @@ export const replacement = (value, scope) =>
  *   before: Record<string, any>,
  *   after: Record<string, any>,
  *   scope: Scope,
- *   guard?: Guard,
+ *   observer?: Observer,
  * ) => Patch | undefined}
  */
-const diffObjects = (before, after, scope, guard) => {
+const diffObjects = (before, after, scope, observer) => {
   const changed = Object.keys(after).filter((key) => after[key] !== before[key])
   const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
   /** @type {Record<string, Patch> | undefined} */
@@ -78,7 +87,7 @@ const diffObjects = (before, after, scope, guard) => {
   for (const key of [...changed, ...removed]) {
     const patch = isLocal(scope, key)
       ? undefined
-      : diff(own(before, key), own(after, key), enterShared(scope, key), guard)
+      : diff(own(before, key), own(after, key), enterShared(scope, key), observer)
     if (patch) (fields ??= {})[key] = patch
   }
   return fields && { fields }
@@ -89,18 +98,17 @@ const diffObjects = (before, after, scope, guard) => {
  *   before: Map<Id, any>,
  *   after: Map<Id, any>,
  *   scope: Scope,
- *   guard?: Guard,
+ *   observer?: Observer,
  * ) => Patch | undefined}
  */
-const diffLists = (before, after, scope, guard) => {
+const diffLists = (before, after, scope, observer) => {
   const ids = [...after.keys()]
   /** @type {[Id, Patch][]} */
   const items = []
   for (const id of [...ids, ...[...before.keys()].filter((id) => !after.has(id))]) {
-    const patch =
-      before.get(id) === after.get(id)
-        ? undefined
-        : diff(before.get(id), after.get(id), enter(scope, id), guard)
+    const [old, item] = [before.get(id), after.get(id)]
+    const diffItem = isPlain(old) && isPlain(item) ? diffObjects : diff
+    const patch = old === item ? undefined : diffItem(old, item, enter(scope, id), observer)
     if (patch) items.push([id, patch])
   }
   const places = placesOf([...before.keys()], ids)
@@ -113,47 +121,20 @@ const diffLists = (before, after, scope, guard) => {
  */
 const placesOf = (before, after) => {
   if (after.every((id, i) => id === before[i])) return []
-  const unmoved = longestCommonOrder(before, after)
+  const positions = new Map(before.map((id, position) => [id, position]))
+  const isUnmoved = longestIncreasing(after.map((id) => positions.get(id) ?? -1))
   /** @type {Place[]} */
   const places = []
   /** @type {Place} */
   let place = { ids: [] }
-  for (const id of after) {
-    if (!unmoved.has(id)) place.ids.push(id)
+  for (const [i, id] of after.entries()) {
+    if (!isUnmoved[i]) place.ids.push(id)
     else {
       if (place.ids.length > 0) places.push({ ...place, before: id })
       place = { ids: [], after: id }
     }
   }
   return place.ids.length > 0 ? [...places, place] : places
-}
-
-/**
- * The longest increasing subsequence of the old positions, by patience sorting.
- * @type {(before: Id[], after: Id[]) => Set<Id>}
- */
-const longestCommonOrder = (before, after) => {
-  /** @typedef {{ id: Id, position: number, previous?: Link }} Link */
-  const positions = new Map(before.map((id, position) => [id, position]))
-  /**
-   * For each length, the subsequence that ends lowest.
-   * @type {Link[]}
-   */
-  const ends = []
-  for (const id of after) {
-    const position = positions.get(id)
-    if (position === undefined) continue
-    let [low, high] = [0, ends.length]
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if (ends[middle].position < position) low = middle + 1
-      else high = middle
-    }
-    ends[low] = { id, position, previous: ends[low - 1] }
-  }
-  const ids = new Set()
-  for (let link = ends.at(-1); link; link = link.previous) ids.add(link.id)
-  return ids
 }
 
 /** @type {(scope: Scope, problem: string) => Error} */

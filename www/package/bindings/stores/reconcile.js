@@ -18,6 +18,8 @@ import { clone, isContainer, isSameKind, own } from './values.js'
  *   again moves only in the node.
  * @property {boolean} freezes Whether the store's objects are frozen, as Redux Toolkit's are.
  *   Otherwise they stay writable.
+ * @property {Map<unknown, unknown>} [counterparts] The store's item for each of the node's items
+ *   without an id, if that is known.
  */
 
 /**
@@ -51,6 +53,7 @@ const reconcileList = (old, next, scope, pass) => {
    * @type {(item: any, index: number) => unknown}
    */
   const counterpart = (item, index) => {
+    if (pass.counterparts?.has(item)) return pass.counterparts.get(item)
     const here = old?.[index]
     if (
       !old ||

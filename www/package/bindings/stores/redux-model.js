@@ -1,12 +1,12 @@
 // The options of the Redux enhancer: which parts and actions are shared, and which actions load
 // data or log out.
 import { fail } from '../../common/errors.js'
-import { META, nodeOptions } from './slices.js'
-import { partsOf } from './sync.js'
-import { encode, isPlain, map } from './values.js'
+import { nodeOptions } from './slices.js'
+import { partsOf, rulesOf } from './sync.js'
+import { META, encode, isPlain, map } from './values.js'
 
 /** @import { SharedOptions } from '../../types/redux.js' */
-/** @import { Action, Model, StoreOptions } from './slices.js' */
+/** @import { Action, Model, Slices, StoreOptions } from './slices.js' */
 
 export const INIT = { type: '@@conflux/INIT' }
 
@@ -65,6 +65,7 @@ const encodeAction = ({ meta, ...rest }) => {
 export const split = ({
   sync,
   local,
+  merge,
   shared = sync && {},
   predicate,
   load,
@@ -78,7 +79,8 @@ export const split = ({
     )
   }
   const keys = Object.keys(shared)
-  const parts = partsOf(keys, sync, local)
+  const rules = rulesOf(merge)
+  const parts = partsOf(keys, sync, local, rules)
   const isNamed = matcher('load` and `logout', [load ?? [], logout ?? []].flat())
   /** @type {Model['reduce']} */
   const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
@@ -103,6 +105,7 @@ export const split = ({
   const model = {
     keys,
     parts,
+    merge: rules,
     initial: reduce({}, INIT),
     reduce,
     accepts,
@@ -112,5 +115,6 @@ export const split = ({
   return [model, { ...options, allowImport: options.allowImport ?? load !== undefined }]
 }
 
-/** @param {SharedOptions<any>} options */
-export const sharedOptions = (options) => nodeOptions(...split(options))
+/** @param {SharedOptions<any> & { initialState?: Slices }} options */
+export const sharedOptions = ({ initialState = {}, derive: _, onUnshared: __, ...options }) =>
+  nodeOptions(...split(options), { defaults: () => initialState })

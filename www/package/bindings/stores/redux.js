@@ -2,4 +2,4 @@
 export { actionRejected, confluxEnhancer, sharedChanged } from './enhancer.js'
 export { sharedOptions } from './redux-model.js'
 export { createStore, reduxOptions } from './replicated.js'
-export { invertSync } from './sync.js'
+export { invertSync } from './slices.js'

@@ -1,12 +1,20 @@
-// A position in synced data: its path, and which properties below it stay in the page.
+// A position in synced data: its path, and the patterns of `local` and `merge` that apply below it.
 import { fail } from '../../common/errors.js'
 import { isPlain, isSameKind, own } from './values.js'
 
 /**
- * @typedef {{ path: string[], value?: unknown }} Local A `local` pattern, relative to a scope, and
- *   its default value.
+ * @typedef {{ path: string[], value?: any }} Pattern A path relative to a scope, in which `*` is
+ *   any key. Its value is a default of `local`, or a rule of `merge`.
  */
-/** @typedef {{ key: string | number, local: Local[], depth: number, parent?: Scope }} Scope */
+/**
+ * @typedef {object} Scope
+ * @property {string | number} key
+ * @property {number} depth
+ * @property {Scope} [parent]
+ * @property {Pattern[]} local
+ * @property {Pattern[]} rules
+ * @property {string | false} [rule] The name of the id here, or `false` if the value stays whole.
+ */
 /** @typedef {string | number} Id */
 
 /** No synced path may have these keys. */
@@ -19,22 +27,37 @@ const ID_LISTS = ['ids', 'allIds']
 /** Deeper data is taken for a cycle. */
 const MAX_DEPTH = 500
 
+/** @type {(pattern: Pattern, key: string | number) => boolean} */
+const matches = ({ path }, key) => path[0] === '*' || path[0] === `${key}`
+
+/** @type {(patterns: Pattern[], key: string | number) => Pattern[]} */
+const below = (patterns, key) =>
+  patterns.length === 0
+    ? patterns
+    : patterns
+        .filter((pattern) => pattern.path.length > 1 && matches(pattern, key))
+        .map(({ path, value }) => ({ path: path.slice(1), value }))
+
 /** @type {(scope: Scope, key: string | number) => Scope} */
-export const enter = (scope, key) => {
-  let { local } = scope
-  if (local.length > 0) {
-    local = local
-      .filter(({ path }) => path.length > 1 && (path[0] === '*' || path[0] === `${key}`))
-      .map(({ path, value }) => ({ path: path.slice(1), value }))
-  }
-  return { key, local, depth: scope.depth + 1, parent: scope }
-}
+export const enter = (scope, key) => ({
+  key,
+  depth: scope.depth + 1,
+  parent: scope,
+  local: below(scope.local, key),
+  rules: below(scope.rules, key),
+  rule: scope.rules.find((rule) => rule.path.length === 1 && matches(rule, key))?.value,
+})
 
 /**
  * The scope at a path from the root of the state.
- * @type {(path: string[], local?: Local[]) => Scope}
+ * @type {(path: string[], local?: Pattern[], rules?: Pattern[]) => Scope}
  */
-export const scopeAt = (path, local = []) => path.reduce(enter, { key: '', local, depth: 0 })
+export const scopeAt = (path, local = [], rules = []) =>
+  path.reduce(enter, { key: '', depth: 0, local, rules })
+
+/** @type {(values: Record<string, unknown>) => Pattern[]} */
+export const patternsOf = (values) =>
+  Object.entries(values).map(([name, value]) => ({ path: name.split('.'), value }))
 
 /** @type {(scope: Scope) => string[]} */
 export const pathOf = ({ parent, key }) => (parent ? [...pathOf(parent), `${key}`] : [])
@@ -57,17 +80,34 @@ export const sharedKeys = (object, scope) =>
 export const isId = (value) => typeof value === 'string' || Number.isFinite(value)
 
 /**
+ * The name of the id of the object at `scope`, or of the items of the array there.
+ * @param {Scope} scope
+ */
+export const idName = (scope) => scope.rule || 'id'
+
+/**
  * The id of an item of the array at `scope`, if it has one.
  * @type {(item: any, scope: Scope) => Id | undefined}
  */
 export const idOf = (item, scope) => {
-  const id = isPlain(item) ? item.id : ID_LISTS.includes(`${scope.key}`) && item
+  const id = isPlain(item) ? item[idName(scope)] : ID_LISTS.includes(`${scope.key}`) && item
   return isId(id) ? id : undefined
 }
 
 /**
+ * Whether the option `merge` treats this as one value: a scalar, a list of numbers such as
+ * `[x, y]`, or what the app has named.
+ * @type {(value: unknown, scope: Scope) => boolean}
+ */
+export const isWhole = (value, scope) => {
+  if (scope.rule === false) return true
+  if (!Array.isArray(value)) return !isPlain(value)
+  return !ID_LISTS.includes(`${scope.key}`) && value.some((item) => typeof item === 'number')
+}
+
+/**
  * The scope of an array's item.
- * @type {(scope: Scope, item: unknown, index: number) => Scope}
+ * @type {(scope: Scope, item: unknown, index: number | string) => Scope}
  */
 export const enterItem = (scope, item, index) => enter(scope, idOf(item, scope) ?? index)
 

@@ -1,23 +1,23 @@
 // The options of a node whose state is the shared parts of a store.
-import { fail } from '../../common/errors.js'
-import { CHANGE, applyChange, checkChange, pathsBetween } from './sync.js'
-import { clone, decode, getIn, pick } from './values.js'
+//
+// The state has its bookkeeping under `META`:
+// - `keys` and `sync`: the slices and paths that this version of the app shares. `sync` is absent
+//   if it is empty.
+// - `merge`: replaces `sync` with the option `merge` (merge/draft.js). Releases that lack the
+//   option therefore refuse the state.
+// - `unused`: those that nobody has written yet. Only these can be loaded or imported. Such a path
+//   has no value.
+// - `missed`: old actions that a migration could not reduce, because their slice is no longer
+//   shared. They wait for its return.
+import { createJudge } from './judge.js'
+import { canonical } from './merge/identity.js'
+import { adopt, applyEdits, invertEdits, withBases } from './merge/merge-state.js'
+import { CHANGE, applyChange, invertChange, readParts, writeParts } from './sync.js'
+import { IMPORT, META, clone, decode, getIn, pick, setIn } from './values.js'
 
 /** @import { Options } from '../../types/index.js' */
-/** @import { Judge } from '../../api/context.js' */
 /** @import { NodeOptions, SharingOptions } from '../../types/stores.js' */
-
-/**
- * The key under which the state has its bookkeeping:
- * - `keys` and `sync`: the slices and paths that this version of the app shares. `sync` is absent
- *   if it is empty.
- * - `unused`: those that nobody has written yet. Only these can be loaded or imported. Such a path
- *   has no value.
- * - `missed`: old actions that a migration could not reduce, because their slice is no longer
- *   shared. They wait for its return.
- */
-export const META = '@@conflux'
-export const IMPORT = '@@conflux/import'
+/** @import { Writer } from './synced-paths.js' */
 
 /**
  * @typedef {Record<string, any>} Slices
@@ -26,6 +26,7 @@ export const IMPORT = '@@conflux/import'
  * @property {string[]} keys The slices that are shared by actions.
  * @property {import('./sync.js').Part[]} parts Those slices, and the paths that are shared by
  *   changes.
+ * @property {Record<string, string | false>} [merge] The rules of that option, if it is on.
  * @property {Slices} initial The first value of each slice.
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have
  *   changed.
@@ -44,103 +45,48 @@ export const IMPORT = '@@conflux/import'
 export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : decode(encoded))
 
 /**
- * Returns what a method returns to reject, if `validate` has refused.
- * @type {(verdict: any, name: string) => unknown}
+ * `invert` for `createUndo`.
+ * @type {(action: any, before: Slices) => ['dispatch', [Action]] | null}
  */
-const refusal = (verdict, name) => {
-  // The node reports an Error and a Promise itself.
-  if (verdict instanceof Error || verdict?.then) return verdict
-  return (
-    (verdict === false || typeof verdict === 'string') &&
-    fail('REJECTED', verdict || `${name} was rejected`)
-  )
-}
-
-/**
- * The node's `dispatch` method. A page decides what it sends, so the judge checks again.
- * @param {Model} model
- * @param {SharingOptions<Slices>} options
- */
-const judge = (model, { validate, allowImport }) => {
-  /** @type {(node: Judge, encoded: Action) => unknown} */
-  const judgeAction = (node, encoded) => {
-    const action = decode(encoded)
-    const isImport = action.type === IMPORT
-    if (!(isImport ? allowImport : model.accepts(action)))
-      return fail('REJECTED', isImport ? 'set `allowImport`' : `${action.type} is not shared`)
-    // Reading the state copies it.
-    const { [META]: meta, ...slices } = (validate || isImport) && node.getProvisionalState()
-    const refused =
-      !node.optimistic &&
-      refusal(validate?.(clone(action), slices, node.performer, undefined), action.type)
-    if (refused || !isImport) return refused || encoded
-    return {
-      type: IMPORT,
-      payload: pick(
-        encoded.payload,
-        model.keys.filter((key) => key in encoded.payload && meta.unused.includes(key)),
-      ),
-    }
-  }
-  /** @type {(node: Judge, action: Action) => unknown} */
-  const judgeChange = (node, action) => {
-    const change = checkChange(action, model.parts)
-    const validates = validate && !node.optimistic
-    if (!validates && !change.isLoad) return change
-    const { [META]: meta, ...before } = node.getProvisionalState()
-    if (change.isLoad)
-      change.changes = pick(
-        change.changes,
-        Object.keys(change.changes).filter((name) => meta.unused.includes(name)),
-      )
-    if (Object.keys(change.changes).length === 0) return undefined
-    if (!validates) return change
-    const after = applyChange(before, change, meta.unused)
-    const summary = {
-      type: CHANGE,
-      label: change.label,
-      paths: pathsBetween(change, before, after),
-    }
-    return refusal(validate(summary, before, node.performer, after), change.label) || change
-  }
-  /**
-   * @this {Judge}
-   * @param {Action} action
-   */
-  return function dispatch(action) {
-    return action?.type === CHANGE ? judgeChange(this, action) : judgeAction(this, action)
-  }
+export const invertSync = (action, before) => {
+  if (action?.type !== CHANGE || action.isLoad) return null
+  const inverse = action.edits ? invertEdits(action, before) : invertChange(action, before)
+  return inverse ? ['dispatch', [inverse]] : null
 }
 
 /**
  * @param {Model} model
  * @param {StoreOptions} options
+ * @param {{ defaults?: () => Slices, wholeOf?: Writer['wholeOf'], flush?: () => void }} page What a
+ *   store adds. `defaults` returns the app's whole state before any action.
  * @returns {Options<any, any>}
  */
-export const nodeOptions = (model, { validate, allowImport, migrate, ...options }) => {
+export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
   // The store shows `model.initial`, where the app could mutate it.
   const initial = clone(model.initial)
   const keys = [...model.keys].sort()
-  const sync = model.parts
-    .filter(({ isSynced }) => isSynced)
-    .map(({ name }) => name)
-    .sort()
-  /** @type {(state: Slices, unused: string[], missed: Action[]) => Slices} */
-  const withMeta = (state, unused, missed) => ({
+  const synced = model.parts.filter(({ isSynced }) => isSynced)
+  const sync = model.merge ? [] : synced.map(({ name }) => name).sort()
+  /** @type {(state: Slices, unused: string[], missed: Action[], merge?: object) => Slices} */
+  const withMeta = (state, unused, missed, merge = state[META]?.merge) => ({
     ...state,
-    [META]: { keys, ...(sync.length > 0 && { sync }), unused, missed },
+    [META]: { keys, ...(sync.length > 0 && { sync }), ...(merge && { merge }), unused, missed },
   })
 
   /** @type {(state: Slices, encoded: any) => Slices} */
   const apply = (state, encoded) => {
-    /** @type {{ unused?: string[], missed?: Action[] }} */
-    const { unused = [], missed = [] } = state[META] ?? {}
-    if (encoded.type === CHANGE)
+    /** @type {{ unused?: string[], missed?: Action[], merge?: object }} */
+    const { unused = [], missed = [], merge } = state[META] ?? {}
+    if (encoded.type === CHANGE) {
+      if (encoded.edits) return applyEdits(state, encoded.edits)
+      const loaded = unused.filter((name) => Object.hasOwn(encoded.changes, name))
+      const next = applyChange(state, encoded, unused)
       return withMeta(
-        applyChange(state, encoded, unused),
-        unused.filter((name) => !Object.hasOwn(encoded.changes, name)),
+        merge ? withBases(next, loaded) : next,
+        unused.filter((name) => !loaded.includes(name)),
         missed,
       )
+    }
     const action = decode(encoded)
     const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
     /** @param {string} key */
@@ -153,15 +99,28 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   }
 
   /**
-   * A state of this version.
-   * @type {(slices: Slices, meta?: { missed?: Action[] }) => Slices}
+   * A state of this version. `old` is the one that it was migrated from.
+   * @type {(given: Slices, old?: Slices) => Slices}
    */
-  const complete = (slices, { missed = [] } = {}) => {
+  const complete = (given, old) => {
     const unused = [
-      ...keys.filter((key) => !(key in slices)),
-      ...sync.filter((name) => getIn(slices, name.split('.')) === undefined),
+      ...keys.filter((key) => !(key in given)),
+      ...synced.flatMap(({ name, path }) => (getIn(given, path) === undefined ? name : [])).sort(),
     ]
-    return missed.reduce(apply, withMeta({ ...initial, ...slices }, unused, []))
+    const [slices, merge] = model.merge ? adopt(given, synced, model.merge, old) : [given]
+    /** @type {Action[]} */
+    const missed = old?.[META]?.missed ?? []
+    return missed.reduce(apply, withMeta({ ...initial, ...slices }, unused, [], merge))
+  }
+
+  /**
+   * The state as the app knows it: without bookkeeping, and with the defaults of unwritten paths.
+   * @param {Slices} state
+   */
+  const plain = ({ [META]: meta, ...slices }) => {
+    const unwritten = synced.filter(({ name }) => meta?.unused.includes(name))
+    const defaults = unwritten.length > 0 && page.defaults?.()
+    return defaults ? writeParts(unwritten, slices, clone(readParts(unwritten, defaults))) : slices
   }
 
   for (const name of /** @type {const} */ (['serialize', 'deserialize'])) {
@@ -172,9 +131,10 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       [META]: meta,
     })
   }
+  const dispatch = createJudge(model, { validate, allowImport, plain, wholeOf: page.wholeOf })
   return {
     ...options,
-    methods: { ...options.methods, dispatch: judge(model, { validate, allowImport }) },
+    methods: { ...options.methods, dispatch },
     /**
      * @param {Slices} state
      * @param {any} action
@@ -184,9 +144,24 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
      * @param {Slices} state
      * @param {number} from
      */
-    migrate: ({ [META]: meta, ...slices }, from) =>
-      complete(migrate?.(slices, from) ?? slices, meta),
+    migrate(state, from) {
+      const slices = setIn(state, [META], undefined)
+      // `migrate` may mutate, and the keys of items are found by comparing.
+      const given = migrate && state[META]?.merge ? clone(slices) : slices
+      return complete(setIn(migrate?.(given, from) ?? given, [META], undefined), state)
+    },
     [Symbol.for('conflux.hooks')]: {
+      flush: page.flush,
+      plain,
+      /** @param {Slices} state */
+      mirror: (state) => setIn(state, [META, 'merge'], undefined),
+      /** @param {Slices} seed The app's data, or a state that was mirrored. */
+      seed({ [META]: meta, ...slices }) {
+        const written = Object.keys(slices).filter(
+          (key) => !(keys.includes(key) && meta?.unused?.includes(key)),
+        )
+        return complete(pick(slices, written), { [META]: { missed: meta?.missed } })
+      },
       // An older version's change fits only that version's state. This makes the core replay first,
       // and migrate last.
       /**
@@ -194,20 +169,24 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
        * @param {boolean} isMigrated
        */
       replay(action, isMigrated) {
-        if (migrate && isMigrated && action.type === CHANGE)
+        const changesState = migrate || model.merge || action.edits
+        if (changesState && isMigrated && action.type === CHANGE)
           throw new Error('a change of an older version needs the state of that version')
       },
       // With other reducers this node would replay the log to another state, and could make that
       // the cluster's.
       /** @param {Slices} state */
       load(state) {
+        const { keys: storedKeys, sync: storedSync, merge } = state[META] ?? {}
         for (const [what, stored = [], mine] of [
-          ['shared keys', state[META]?.keys, keys],
-          ['synced paths', state[META]?.sync, sync],
+          ['shared keys', storedKeys, keys],
+          ['synced paths', merge?.paths ?? storedSync, synced.map(({ name }) => name).sort()],
         ]) {
           if (`${stored}` !== `${mine}`)
             throw new Error(`the ${what} changed from [${stored}] to [${mine}]: raise \`version\``)
         }
+        if (canonical(merge?.rules) !== canonical(model.merge))
+          throw new Error('the option `merge` has changed: raise `version`')
       },
     },
   }

@@ -1,10 +1,10 @@
-// Sharing by changes: the options `sync` and `local`, and the actions that carry patches.
+// Sharing by changes: the options `sync`, `local` and `merge`, and the actions that carry patches.
 import { fail } from '../../common/errors.js'
 import { applyPatch, changedPaths, checkPatch, diff } from './patch.js'
-import { RESERVED, pathOf, scopeAt } from './scope.js'
+import { RESERVED, pathOf, patternsOf, scopeAt } from './scope.js'
 import { getIn, isPlain, setIn } from './values.js'
 
-/** @import { Patch } from './patch.js' */
+/** @import { Observer, Patch } from './patch.js' */
 /** @import { Scope } from './scope.js' */
 /**
  * @typedef {{ name: string, path: string[], scope: Scope, isSynced: boolean }} Part A shared key,
@@ -19,9 +19,21 @@ import { getIn, isPlain, setIn } from './values.js'
  *   one.
  * @property {boolean} [isEarly] The page had not seen the shared state yet, so the change must fit
  *   it exactly.
+ * @property {import('./patch-fit.js').RecordChange[]} [records] For the judge, which removes them.
+ * @property {Dropped[]} [dropped] Added by the judge.
+ */
+/**
+ * @typedef {{ path: string[], value?: unknown, index?: number }} Dropped A part of a change that no
+ *   longer fits. `index` is that of its edit.
+ */
+/**
+ * @typedef {'early' | 'cached' | 'live'} Freshness What a page showed when it made a change: its
+ *   own values, the browser's copy of the shared state, or a state that it has caught up with.
  */
 
 export const CHANGE = '@@conflux/change'
+/** The label of a change that reverts another. */
+export const UNDO = '@@conflux/undo'
 
 /** @param {string} problem */
 const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
@@ -42,13 +54,29 @@ const parsePaths = (option, names) => {
 const startsWith = (path, prefix) => prefix.every((key, i) => key === path[i] || path[i] === '*')
 
 /**
+ * The rules of the option `merge`, or `undefined` if it is off.
+ * @type {(merge: unknown) => Record<string, string | false> | undefined}
+ */
+export const rulesOf = (merge = false) => {
+  if (typeof merge === 'boolean') return merge ? {} : undefined
+  const isRules =
+    isPlain(merge) &&
+    Object.values(merge).every((rule) => rule === false || (rule && typeof rule === 'string'))
+  if (isRules) return merge
+  throw invalid(
+    `\`merge\` must be true, or an object with the name of an id or \`false\` for each path, and is ${JSON.stringify(merge)}`,
+  )
+}
+
+/**
  * All shared parts of a state.
  * @param {string[]} keys The keys that are shared by actions.
  * @param {unknown} [sync]
  * @param {unknown} [local] Patterns, or an object with the default value for each.
+ * @param {Record<string, string | false>} [rules]
  * @returns {Part[]}
  */
-export const partsOf = (keys, sync = [], local = []) => {
+export const partsOf = (keys, sync = [], local = [], rules = {}) => {
   const paths = parsePaths('sync', sync)
   const patterns = parsePaths('local', isPlain(local) ? Object.keys(local) : local).map((path) => ({
     path,
@@ -71,12 +99,16 @@ export const partsOf = (keys, sync = [], local = []) => {
         `\`local\` has \`${path.join('.')}\`, which is not a property inside a path of \`sync\``,
       )
   }
+  for (const path of parsePaths('merge', Object.keys(rules))) {
+    if (!paths.some((synced) => startsWith(path, synced)))
+      throw invalid(`\`merge\` has \`${path.join('.')}\`, which is not inside a path of \`sync\``)
+  }
   return [
     ...keys.map((key) => ({ name: key, path: [key], scope: scopeAt([key]), isSynced: false })),
     ...paths.map((path) => ({
       name: path.join('.'),
       path,
-      scope: scopeAt(path, patterns),
+      scope: scopeAt(path, patterns, patternsOf(rules)),
       isSynced: true,
     })),
   ]
@@ -96,7 +128,7 @@ export const readParts = (parts, state) =>
 
 /**
  * Puts those of the parts into a state that `values` has.
- * @type {(parts: Part[], state: any, values: Record<string, any>) => any}
+ * @type {(parts: Pick<Part, 'name' | 'path'>[], state: any, values: Record<string, any>) => any}
  */
 export const writeParts = (parts, state, values) =>
   parts.reduce(
@@ -146,36 +178,33 @@ export const checkChange = ({ label, changes, isLoad, isEarly }, parts) => {
 
 /**
  * The patches between two states of a node.
- * @type {(change: Change, from: unknown, to: unknown, guard?: () => boolean) => [Scope, Patch][]}
+ * @type {(names: string[], from: unknown, to: unknown, observer?: Observer) => [Scope, Patch][]}
  */
-const patchesBetween = ({ changes }, from, to, guard) =>
-  Object.keys(changes).flatMap((name) => {
+const patchesBetween = (names, from, to, observer) =>
+  names.flatMap((name) => {
     const path = name.split('.')
-    const patch = diff(getIn(from, path), getIn(to, path), scopeAt(path), guard)
+    const patch = diff(getIn(from, path), getIn(to, path), scopeAt(path), observer)
     return patch ? [[scopeAt(path), patch]] : []
   })
 
 /**
- * What a change has really changed, whatever the page claims.
- * @type {(change: Change, before: unknown, after: unknown) => string[][]}
+ * What a change to these paths has really changed, whatever the page claims.
+ * @type {(names: string[], before: unknown, after: unknown) => string[][]}
  */
-export const pathsBetween = (change, before, after) =>
-  patchesBetween(change, before, after).flatMap(([scope, patch]) =>
+export const pathsBetween = (names, before, after) =>
+  patchesBetween(names, before, after).flatMap(([scope, patch]) =>
     changedPaths(patch, pathOf(scope)),
   )
 
 /**
- * `invert` for `createUndo`. The inverse is rejected if somebody else has changed one of the values
- * since.
- * @type {(action: any, before: Record<string, any>) => ['dispatch', [Change]] | null}
+ * The change that reverts one. It is rejected if somebody else has changed one of the values since.
+ * @type {(change: Change, before: Record<string, any>) => Change | undefined}
  */
-export const invertSync = (action, before) => {
-  if (action?.type !== CHANGE || action.isLoad) return null
-  const patches = patchesBetween(action, applyChange(before, action, []), before, () => true)
+export const invertChange = (change, before) => {
+  const after = applyChange(before, change, [])
+  const patches = patchesBetween(Object.keys(change.changes), after, before, { guards: () => true })
   const changes = Object.fromEntries(
     patches.map(([scope, patch]) => [pathOf(scope).join('.'), patch]),
   )
-  return patches.length > 0
-    ? ['dispatch', [{ type: CHANGE, label: '@@conflux/undo', changes }]]
-    : null
+  return patches.length > 0 ? { type: CHANGE, label: UNDO, changes } : undefined
 }

@@ -1,5 +1,10 @@
 // Helpers for the plain data in actions and states.
 
+/** The key under which a node's state has its bookkeeping: see slices.js. */
+export const META = '@@conflux'
+/** The action that gives slices which are shared by actions their first value. */
+export const IMPORT = '@@conflux/import'
+
 /**
  * @param {any} value
  * @returns {value is Record<string, any>}

@@ -2,9 +2,10 @@
 //
 // A subscriber sees every write, and `cause` tells it where the write comes from.
 import { fail } from '../../common/errors.js'
+import { withDerived } from './derive.js'
 import { createLink } from './link.js'
 import { isEqual } from './scope.js'
-import { partsOf, readParts, writeParts } from './sync.js'
+import { partsOf, readParts, rulesOf, writeParts } from './sync.js'
 import { encode, getIn, isContainer, isPlain, pick } from './values.js'
 import {
   createWatchingDevtools,
@@ -14,7 +15,7 @@ import {
   sparingStorage,
 } from './zustand-middleware.js'
 
-export { invertSync } from './sync.js'
+export { invertSync } from './slices.js'
 
 /** @import { Api } from './zustand-middleware.js' */
 /** @import { SharedOptions } from '../../types/zustand.js' */
@@ -78,10 +79,11 @@ const actionsOf = (keys, operation) => ({
  * ) => (set: Function, get: () => Slices, api: Api) => any}
  */
 export const shared =
-  (creator, { conflux, sync, local, keys = sync && [], onRejected, ...options }) =>
+  (creator, { conflux, sync, local, merge, keys = sync && [], derive, onRejected, ...options }) =>
   (set, get, api) => {
     if (!Array.isArray(keys)) throw invalid('`sync` or `keys` is required')
-    const parts = partsOf(keys, sync, local)
+    const rules = rulesOf(merge)
+    const parts = partsOf(keys, sync, local, rules)
     /**
      * The reducer of each operation.
      * @type {Map<unknown, Function>}
@@ -149,18 +151,21 @@ export const shared =
       if (why?.kind === 'operation')
         return link.edit(before, after, `${why.action?.type}`, why.action)
       if (changed.length === 0 || why?.kind === 'ignored') return
-      if (why?.kind === 'load') return connection.load(pick(after, names))
-      // Persisted keys stay, also in the old storage, until the app has imported them.
-      if (why?.kind === 'hydration')
-        return connection.closed
-          ? undefined
-          : connection.load(pick(after, options.allowImport ? names : changedPaths), changedPaths)
+      if (why?.kind === 'hydration' && connection.closed) return
+      if (why?.kind === 'load' || why?.kind === 'hydration') {
+        const isHydration = why.kind === 'hydration'
+        // Persisted keys stay, also in the old storage, until the app has imported them.
+        const loaded = isHydration && !options.allowImport ? changedPaths : names
+        connection.load(pick(after, loaded), isHydration ? changedPaths : names)
+        return
+      }
       if (why) {
-        // A value that was computed from the defaults must not overwrite data that this page has
-        // never seen.
-        const guarded = connection.hasState
-          ? []
-          : changedKeys.filter((key) => why.isUpdater || isContainer(after[key]))
+        // A value that was computed from the defaults or an old copy must not overwrite data that
+        // this page has never seen.
+        const { freshness } = connection
+        const guarded = changedKeys.filter((key) =>
+          isContainer(after[key]) ? freshness !== 'live' : why.isUpdater && freshness === 'early',
+        )
         const action = {
           type: SET,
           payload: pick(after, changedKeys),
@@ -185,7 +190,11 @@ export const shared =
       const why =
         cause ?? (isHydrating(api) ? { kind: /** @type {const} */ ('hydration') } : undefined)
       cause = undefined
-      if (isCreated) share(why, previous ?? initial, state)
+      if (!isCreated) return
+      share(why, previous ?? initial, state)
+      // Unless the connection has corrected the store, which derives too.
+      if (derive && (why?.kind === 'load' || why?.kind === 'hydration') && get() === state)
+        show(state, previous ?? initial, { type: '@@conflux/derived' })
     })
 
     /** @param {Function} reducer */
@@ -224,7 +233,7 @@ export const shared =
       }
     }
     api.load = (run) => wrap('load', { kind: 'load' }, run)
-    api.logout = (run) => wrap('logout', { kind: 'ignored' }, run, () => link.controls.disconnect())
+    api.logout = (run) => wrap('logout', { kind: 'ignored' }, run, () => link.logout())
 
     api.setState = watch(api.setState)
     const { getInitialState } = api
@@ -247,24 +256,24 @@ export const shared =
         )
     }
 
-    /** @param {Action} label */
-    const update = (label) => {
-      const next = writeParts(parts, get(), link.connection.current())
-      sparingStorage(api, () =>
-        write(
-          pick(
-            next,
-            parts.map(({ path }) => path[0]),
-          ),
-          { kind: 'ignored' },
-          label,
-        ),
-      )
+    /** @type {(next: Slices, previous: Slices, label: Action) => void} */
+    const show = (next, previous, label) => {
+      const derived = withDerived(derive, link, next, previous)
+      const names = [
+        ...parts.map(({ path }) => path[0]),
+        ...Object.keys(derived).filter((key) => derived[key] !== next[key]),
+      ]
+      sparingStorage(api, () => write(pick(derived, names), { kind: 'ignored' }, label))
     }
+    /** @param {Action} label */
+    const update = (label) => show(writeParts(parts, get(), link.connection.take()), get(), label)
     const link = createLink(
       conflux,
       options,
-      (rest) => [{ keys, parts, initial: pick(initial, keys), ...actions, encode }, rest],
+      (rest) => [
+        { keys, parts, merge: rules, initial: pick(initial, keys), ...actions, encode },
+        rest,
+      ],
       {
         read: () => readParts(parts, get()),
         defaults: () => initial,
@@ -278,6 +287,7 @@ export const shared =
     api.conflux = link.controls
     isCreated = true
     link.start()
+    const created = state === initial ? state : withDerived(derive, link, state, initial)
     share({ kind: 'hydration' }, initial, state)
     // Later, because `persist` may be around this middleware.
     queueMicrotask(() => {
@@ -289,5 +299,5 @@ export const shared =
         )
       }
     })
-    return state
+    return created
   }

@@ -1,0 +1,142 @@
+// Random data and random edits on stores with `merge`, against an oracle that follows the items by
+// itself. CONFLUX_SEEDS says how many.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { isDeepStrictEqual } from 'node:util'
+import {
+  applyEdit,
+  createInventor,
+  factsOf,
+  placesOf,
+  render,
+  takeOrder,
+  unordered,
+} from './merge-oracle.mjs'
+import { openStore, redux, settle, undoEntry, warnings } from './stores.mjs'
+
+const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 12)
+const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
+const generator = (seed) => (below) =>
+  ((seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0) >>> 12) % below
+const seeds = Array.from({ length: SEEDS }, (_, i) => FIRST + i)
+
+/** A store of either library, whose reducer copies everything or only what changes. */
+const openPage = (t, random, room, data, options) => {
+  const cache = random(2) ? new Map() : undefined
+  const library = ['redux', 'zustand'][random(2)]
+  const store = openStore(t, library, render(data, cache), {
+    merge: true,
+    channel: { name: 'memory', room },
+    ...options,
+  })
+  const show = (root, label) => store.set(() => render(root, cache), label)
+  return Object.assign(store, { show })
+}
+
+/** One synchronous handler with up to three edits, each in its own dispatch or in two. */
+const runHandler = (page, root, label, { newEdit }, random) => {
+  const [edits, busy] = [[], new Set()]
+  for (let i = 1 + random(3); i > 0 && !edits.at(-1)?.isLast; i--) {
+    const edit = newEdit(root, busy)
+    if (!edit) continue
+    busy.add(root)
+    applyEdit(root, edit, () => random(2) && page.show(root, label))
+    page.show(root, label)
+    edits.push(edit)
+  }
+  return edits
+}
+
+it('every change survives unless its item was removed, and what else is dropped is reported', async (t) => {
+  const warned = warnings(t)
+  const totals = { edits: 0, reported: 0 }
+  for (const seed of seeds) {
+    const random = generator(seed)
+    const inventor = createInventor(random)
+    const shared = inventor.newData()
+    const room = `merge-${seed}`
+    // It is the first guest, so it judges. It never loses its connection.
+    const judge = openPage(t, random, room, shared)
+    await settle(judge)
+    const pages = [0, 1, 2].map(() => openPage(t, random, room, shared))
+    await settle(...pages)
+
+    const reconnect = async (page) => {
+      const expected = page.away.handlers.flatMap(({ label, edits }) =>
+        edits.map((edit) => applyEdit(shared, edit)).includes(true) ? label : [],
+      )
+      page.away = undefined
+      page.node.simulate({ isolated: false })
+      await page.node.settled()
+      // It may have sent a long string again.
+      await settle(page, judge)
+      const message = `seed ${seed}`
+      const [actual, wanted] = [factsOf(judge.get()), factsOf(render(shared))]
+      const only = (facts, others) => facts.filter((fact) => !others.includes(fact))
+      assert.deepEqual(only(actual, wanted), only(wanted, actual), message)
+      assert.equal(unordered(judge.get()), unordered(render(shared)), message)
+      assert.deepEqual(page.get(), judge.get(), message)
+      const reported = page.rejected.splice(0).map(({ action }) => action.label)
+      assert.deepEqual(reported, expected, message)
+      totals.reported += reported.length
+      takeOrder(shared, judge.get())
+    }
+
+    for (let step = 0; step < 80; step++) {
+      const at = random(3)
+      const page = pages[at]
+      if (!page.away) {
+        await settle(page)
+        assert.deepEqual(page.get(), render(shared), `seed ${seed}`)
+        page.away = { root: structuredClone(shared), handlers: [] }
+        page.node.simulate({ isolated: true })
+      }
+      const { root, handlers } = page.away
+      const label = `step ${step}`
+      handlers.push({ label, edits: runHandler(page, root, label, inventor, random) })
+      totals.edits += handlers.at(-1).edits.length
+      await undefined
+      assert.deepEqual(page.get(), render(root), `seed ${seed}, ${label}`)
+      // The last page stays away for long.
+      if (random([3, 6, 25][at]) === 0) await reconnect(page)
+    }
+    for (const page of pages) if (page.away) await reconnect(page)
+    await Promise.all([judge, ...pages].map(({ node }) => node.close()))
+  }
+  t.diagnostic(JSON.stringify(totals))
+  assert.equal(warned.length, totals.reported)
+})
+
+it('a store alone shows what its reducer has made, and undo and redo walk through its handlers', async (t) => {
+  const warned = warnings(t)
+  for (const seed of seeds) {
+    const random = generator(seed)
+    const inventor = createInventor(random)
+    const root = inventor.newData()
+    const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
+    const page = openPage(t, random, `merge-alone-${seed}`, root, { undo })
+    const states = [render(root)]
+    for (let step = 0; step < 40; step++) {
+      // Any edits at once: no other page depends on how they are matched.
+      for (let i = random(6); i >= 0; i--) runHandler(page, root, `step ${step}`, inventor, random)
+      if (random(10) === 0) for (const { list } of placesOf(root)) list?.items.reverse()
+      page.show(root, 'last')
+      await (random(2) ? settle(page) : undefined)
+      assert.deepEqual(page.get(), render(root), `seed ${seed}, step ${step}`)
+      if (!isDeepStrictEqual(render(root), states.at(-1))) states.push(render(root))
+    }
+    for (const [command, expected] of [
+      ['undo', states.toReversed()],
+      ['redo', states],
+    ]) {
+      for (const state of expected) {
+        await settle(page)
+        assert.deepEqual(factsOf(page.get()), factsOf(state), `seed ${seed}, ${command}`)
+        assert.deepEqual(page.get(), state, `seed ${seed}, ${command}`)
+        await page.undo[command]()
+      }
+    }
+    await page.node.close()
+  }
+  assert.deepEqual(warned, [])
+})

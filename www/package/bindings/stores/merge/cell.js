@@ -1,0 +1,232 @@
+// One value of the synced data, with the keys of its list items, while a change is applied to it.
+//
+// A cell gets cells for its children when they are asked for, and makes a new immutable value only
+// when that is read. So a change copies each list that it touches once, however many edits it has.
+import { enter, enterItem, idName, isId } from '../scope.js'
+import { isPlain, own } from '../values.js'
+import { deriveKeys, idKey } from './identity.js'
+
+/** @import { Id, Scope } from '../scope.js' */
+/** @import { Path } from './identity.js' */
+/**
+ * @typedef {Record<string, any> | null | undefined} Ids The keys that do not follow from the data,
+ *   in a tree beside it. An object's has those of its properties. A list's has `keys`, and in
+ *   `items` those of each item. Whatever would be empty is absent.
+ */
+
+export class Cell {
+  /** @type {Cell | undefined} */ parent
+  /** @type {any} */ #value
+  /** @type {Ids} */ #ids
+  /** A child has changed since `#value` and `#ids` were made. */
+  #isStale = false
+  /** @type {Map<string, Cell> | undefined} */ #fields
+  /** @type {Cell[] | undefined} */ #items
+  /** @type {Map<Id, Cell> | undefined} */ #byKey
+  /** @type {Scope | undefined} */ #rootScope
+
+  /**
+   * @param {Cell | Scope} parent A scope for a path of `sync`.
+   * @param {Id} key
+   * @param {unknown} value
+   * @param {Ids} [ids]
+   */
+  constructor(parent, key, value, ids) {
+    if (parent instanceof Cell) this.parent = parent
+    else this.#rootScope = parent
+    this.key = key
+    this.#value = value
+    this.#ids = ids
+  }
+
+  get isList() {
+    return Array.isArray(this.#value)
+  }
+
+  get isObject() {
+    return isPlain(this.#value)
+  }
+
+  get isMissing() {
+    return this.#value === undefined
+  }
+
+  get value() {
+    this.#refresh()
+    return this.#value
+  }
+
+  /** @returns {Ids} */
+  get ids() {
+    this.#refresh()
+    return this.#ids ?? undefined
+  }
+
+  /** @returns {Scope} */
+  get scope() {
+    const { parent } = this
+    if (!parent) return /** @type {Scope} */ (this.#rootScope)
+    return parent.isList ? enterItem(parent.scope, this.#value, '*') : enter(parent.scope, this.key)
+  }
+
+  /**
+   * The id of an object that is not in a list, such as a `customer`.
+   * @returns {Id | undefined}
+   */
+  get recordId() {
+    if (!this.isObject || this.parent?.isList) return undefined
+    const id = this.field(idName(this.scope)).value
+    return isId(id) ? id : undefined
+  }
+
+  /** @returns {Path} */
+  get path() {
+    const { parent, key } = this
+    if (!parent) return [`${key}`]
+    if (parent.isList) return [...parent.path, [key]]
+    const id = parent.recordId
+    return [...parent.path, ...(id === undefined ? [] : [{ id }]), `${key}`]
+  }
+
+  /**
+   * Whether this is still a part of the data.
+   * @returns {boolean}
+   */
+  get isAttached() {
+    const { parent, key } = this
+    if (!parent) return true
+    const child = parent.#byKey?.get(key) ?? parent.#fields?.get(`${key}`)
+    return child === this && parent.isAttached
+  }
+
+  /**
+   * Whether this is `cell`, or inside it.
+   * @param {Cell} cell
+   * @returns {boolean}
+   */
+  isWithin(cell) {
+    return this === cell || Boolean(this.parent?.isWithin(cell))
+  }
+
+  /**
+   * A property of an object, which need not exist.
+   * @param {string} key
+   */
+  field(key) {
+    const fields = (this.#fields ??= new Map())
+    if (!fields.has(key))
+      fields.set(key, new Cell(this, key, own(this.#value, key), own(this.#ids, key)))
+    return /** @type {Cell} */ (fields.get(key))
+  }
+
+  /** @returns {readonly Cell[]} */
+  get items() {
+    return this.#openList()
+  }
+
+  /**
+   * @param {Id} key
+   * @returns {Cell | undefined}
+   */
+  item(key) {
+    this.#openList()
+    return this.#byKey?.get(key)
+  }
+
+  /** @returns {Cell[]} */
+  get children() {
+    if (this.isList) return [...this.items]
+    return this.isObject ? Object.keys(this.value).map((key) => this.field(key)) : []
+  }
+
+  /** The children that have stored keys somewhere inside. */
+  get childrenWithIds() {
+    if (!this.ids) return []
+    if (this.isList) return this.items.filter((item) => item.ids)
+    return Object.keys(this.ids).map((key) => this.field(key))
+  }
+
+  /**
+   * @param {unknown} value
+   * @param {Ids} [ids]
+   */
+  set(value, ids) {
+    this.#value = value
+    this.#ids = ids
+    this.#isStale = false
+    this.#fields = this.#items = this.#byKey = undefined
+    if (this.parent) this.parent.#touch()
+  }
+
+  /**
+   * @param {Cell} item
+   * @param {number} index
+   */
+  insert(item, index) {
+    item.parent = this
+    this.#openList().splice(index, 0, item)
+    this.#byKey?.set(item.key, item)
+    this.#touch()
+  }
+
+  /** @param {Cell} item */
+  remove(item) {
+    const items = this.#openList()
+    items.splice(items.indexOf(item), 1)
+    this.#byKey?.delete(item.key)
+    this.#touch()
+  }
+
+  #openList() {
+    if (this.#items) return this.#items
+    /** @type {unknown[]} */
+    const list = this.#value
+    const { keys: stored, items: ids } = this.#ids ?? {}
+    // An operator may have imported a state whose data was edited by hand.
+    const keys = stored?.length === list.length ? stored : deriveKeys(list, this.scope)
+    this.#items = list.map((item, i) => new Cell(this, keys[i], item, ids?.[i]))
+    this.#byKey = new Map()
+    for (const item of this.#items) this.#byKey.set(item.key, item)
+    return this.#items
+  }
+
+  #touch() {
+    this.#isStale = true
+    if (this.parent) this.parent.#touch()
+  }
+
+  #refresh() {
+    if (!this.#isStale) return
+    this.#isStale = false
+    if (this.#items) this.#refreshList(this.#items)
+    else if (this.#fields) this.#refreshObject(this.#fields)
+  }
+
+  /** @param {Cell[]} items */
+  #refreshList(items) {
+    const { scope } = this
+    const hasKeys = items.some(({ key, value }) => key !== idKey(value, scope))
+    const hasInner = items.some(({ ids }) => ids)
+    this.#value = items.map(({ value }) => value)
+    this.#ids =
+      hasKeys || hasInner
+        ? {
+            ...(hasKeys && { keys: items.map(({ key }) => key) }),
+            ...(hasInner && { items: items.map(({ ids }) => ids ?? null) }),
+          }
+        : undefined
+  }
+
+  /** @param {Map<string, Cell>} fields */
+  #refreshObject(fields) {
+    const [value, ids] = [{ ...this.#value }, { ...this.#ids }]
+    for (const [key, field] of fields) {
+      if (field.isMissing) delete value[key]
+      else value[key] = field.value
+      if (field.ids) ids[key] = field.ids
+      else delete ids[key]
+    }
+    this.#value = value
+    this.#ids = Object.keys(ids).length > 0 ? ids : undefined
+  }
+}

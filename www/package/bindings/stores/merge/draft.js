@@ -1,0 +1,154 @@
+// The synced data of a state while it is edited, and how a path finds its value there.
+import { idName, patternsOf, scopeAt } from '../scope.js'
+import { META, getIn, own, setIn } from '../values.js'
+import { Cell } from './cell.js'
+import { isGlobal, isMoved, nameInside, nameOf } from './identity.js'
+
+/** @import { Id } from '../scope.js' */
+/** @import { Part } from '../sync.js' */
+/** @import { Ids } from './cell.js' */
+/** @import { Path, Step } from './identity.js' */
+/**
+ * What a state with the option `merge` has under `merge` in its bookkeeping.
+ * @typedef {object} MergeMeta
+ * @property {string[]} paths The option `sync`.
+ * @property {Record<string, string | false>} rules The option `merge`.
+ * @property {Record<string, Ids>} ids By path.
+ * @property {Record<string, string>} bases By path, a hash of the value from which its keys were
+ *   derived. A page with another base may have keys that never existed here.
+ */
+/**
+ * @typedef {'removed' | 'unfit'} Miss Why a path leads nowhere: something on it is gone, or is
+ *   another kind of value or another record.
+ */
+
+/** @type {(cell: Cell, step: Step) => Cell | Miss} */
+const follow = (cell, step) => {
+  if (cell.isMissing) return 'removed'
+  if (Array.isArray(step)) return cell.isList ? (cell.item(step[0]) ?? 'removed') : 'unfit'
+  if (!cell.isObject) return 'unfit'
+  if (typeof step === 'string') return cell.field(step)
+  return cell.field(idName(cell.scope)).value === step.id ? cell : 'unfit'
+}
+
+export class Draft {
+  #state
+  #parts
+  /** @type {MergeMeta} */
+  #meta
+  /** @type {Map<string, Cell>} */
+  #roots = new Map()
+  /**
+   * The items with a global key.
+   * @type {Map<Id, Cell> | undefined}
+   */
+  #global
+  /**
+   * All other items, by name.
+   * @type {Map<Id, Cell> | undefined}
+   */
+  #named
+
+  /**
+   * @param {Record<string, any>} state
+   * @param {Part[]} [parts] For scopes that know `local`. The reducer has no options.
+   */
+  constructor(state, parts = []) {
+    this.#state = state
+    this.#parts = parts
+    this.#meta = state[META].merge
+  }
+
+  /** @param {string} name A path in `sync`. */
+  root(name) {
+    if (!this.#roots.has(name)) {
+      const path = name.split('.')
+      const scope =
+        this.#parts.find((part) => part.name === name)?.scope ??
+        scopeAt(path, [], patternsOf(this.#meta.rules))
+      const ids = own(this.#meta.ids, name)
+      this.#roots.set(name, new Cell(scope, name, getIn(this.#state, path), ids))
+    }
+    return /** @type {Cell} */ (this.#roots.get(name))
+  }
+
+  /**
+   * Follows a path, and any item on it that has moved since.
+   * @param {Path} path
+   */
+  locate(path) {
+    /** @type {Cell | Miss} */
+    let found = this.root(`${path[0]}`)
+    for (let i = 1; i < path.length; i++) {
+      const step = path[i]
+      if (found instanceof Cell) found = follow(found, step)
+      if (!(found instanceof Cell) && Array.isArray(step))
+        found = this.findMoved(path.slice(0, i + 1)) ?? this.#findUnmoved(step[0]) ?? found
+    }
+    return found
+  }
+
+  /**
+   * The item that has taken the name of this path to another list.
+   * @param {Path} path
+   */
+  findMoved(path) {
+    if (!this.#global) {
+      this.#global = new Map()
+      for (const name of Object.keys(this.#meta.ids)) this.register(this.root(name))
+      for (const root of this.#roots.values()) this.register(root)
+    }
+    const cell = this.#global.size > 0 ? this.#global.get(nameOf(path)) : undefined
+    return cell?.isAttached ? cell : undefined
+  }
+
+  /**
+   * Notes the global keys of a value that is new in its place.
+   * @param {Cell} cell
+   */
+  register(cell) {
+    if (!this.#global) return
+    if (cell.parent?.isList && isGlobal(cell.key)) this.#global.set(cell.key, cell)
+    if (!cell.ids) return
+    if (cell.isList)
+      for (const item of cell.items) if (isGlobal(item.key)) this.#global.set(item.key, item)
+    for (const child of cell.childrenWithIds) this.register(child)
+  }
+
+  /**
+   * The item that a page has moved, although that move was rejected. This reads all of the data.
+   * @param {Id} key
+   */
+  #findUnmoved(key) {
+    if (!isMoved(key)) return undefined
+    if (!this.#named) {
+      const named = (this.#named = new Map())
+      /** @type {(cell: Cell, name: Id) => void} */
+      const visit = (cell, name) => {
+        if (cell.parent?.isList) named.set(name, cell)
+        for (const child of cell.children) {
+          if (cell.isList) visit(child, nameInside(name, [child.key]))
+          else if (child.isList || child.isObject) visit(child, nameInside(name, `${child.key}`))
+        }
+      }
+      for (const name of this.#meta.paths) visit(this.root(name), nameOf([name]))
+    }
+    const cell = this.#named.get(key)
+    return cell?.isAttached ? cell : undefined
+  }
+
+  /** The paths in `sync` that have been read or edited. */
+  get names() {
+    return [...this.#roots.keys()]
+  }
+
+  /** The state with all edits so far. It shares what has not changed. */
+  get state() {
+    let state = this.#state
+    for (const [name, { value, ids }] of this.#roots) {
+      state = setIn(state, name.split('.'), value)
+      state = setIn(state, [META, 'merge', 'ids', name], ids)
+    }
+    return state
+  }
+}

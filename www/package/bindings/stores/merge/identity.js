@@ -1,0 +1,121 @@
+// The keys that identify list items. Keys are stored, so this file is part of a format.
+//
+// | key       | of                                      | unique in |
+// | --------- | --------------------------------------- | --------- |
+// | the id    | an item with an id of its own           | its list  |
+// | `~hash`   | any other item that came with its list  | its list  |
+// | `~+name`  | any other item that was added later     | the data  |
+// | `~>hash`  | an item that has moved to another list  | the data  |
+//
+// The first two follow from the data, so a list that nobody has edited stores no keys, and two
+// pages that start with the same defaults agree on them.
+import { idOf } from '../scope.js'
+import { isPlain } from '../values.js'
+
+/** @import { Id, Scope } from '../scope.js' */
+/**
+ * @typedef {string | [Id] | { id: Id }} Step A property, the item with this key, or the condition
+ *   that the object here has this id.
+ */
+/** @typedef {Step[]} Path It starts with the name of a path in `sync`. */
+
+const [HIDDEN, ADDED, MOVED] = ['~', '~+', '~>']
+
+/** @type {(key: Id, prefix: string) => boolean} */
+const startsWith = (key, prefix) => typeof key === 'string' && key.startsWith(prefix)
+
+/** @param {Id} key */
+export const isHidden = (key) => startsWith(key, HIDDEN)
+
+/** @param {Id} key */
+export const isMoved = (key) => startsWith(key, MOVED)
+
+/** @param {Id} key */
+export const isGlobal = (key) => startsWith(key, ADDED) || isMoved(key)
+
+/**
+ * JSON that does not depend on the order of keys.
+ * @param {unknown} value
+ */
+export const canonical = (value) =>
+  JSON.stringify(value, (_, part) =>
+    isPlain(part)
+      ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  ) ?? ''
+
+/**
+ * A hash of 53 bits. It detects accidents, and is no defense: `validate` sees the real states.
+ * @param {unknown} value
+ */
+export const fingerprint = (value) => {
+  const text = canonical(value)
+  let [low, high] = [0x811c9dc5, text.length]
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i)
+    low = Math.imul(low ^ code, 0x01000193)
+    high = Math.imul(high ^ code, 0x5bd1e995)
+    high ^= high >>> 15
+  }
+  return ((high >>> 11) * 2 ** 32 + (low >>> 0)).toString(36)
+}
+
+/**
+ * The key of an item if that can be its id.
+ * @type {(item: unknown, scope: Scope) => Id | undefined}
+ */
+export const idKey = (item, scope) => {
+  const id = idOf(item, scope)
+  return id === undefined || isHidden(id) ? undefined : id
+}
+
+/**
+ * The keys of a list that stores none.
+ * @type {(list: unknown[], scope: Scope) => Id[]}
+ */
+export const deriveKeys = (list, scope) => {
+  /** @type {Map<Id, number>} */
+  const counts = new Map()
+  return list.map((item) => {
+    const id = idKey(item, scope)
+    const key = id === undefined || counts.has(id) ? HIDDEN + fingerprint(item) : id
+    const count = counts.get(key) ?? 0
+    counts.set(key, count + 1)
+    return count === 0 ? key : `${key}.${count}`
+  })
+}
+
+/**
+ * Returns a source of keys for new items.
+ * @param {unknown} seed What no other source has.
+ */
+export const keySource = (seed) => {
+  const prefix = ADDED + fingerprint(seed)
+  let count = 0
+  return () => `${prefix}.${(count++).toString(36)}`
+}
+
+/**
+ * The name of a value inside the one that is named `outer`. It never changes: an item that moves
+ * takes its name as its key, so that a page that has not seen the move still finds it.
+ * @type {(outer: Id, step: Step) => Id}
+ */
+export const nameInside = (outer, step) => {
+  if (isPlain(step)) return outer
+  return Array.isArray(step) && isGlobal(step[0]) ? step[0] : MOVED + fingerprint([outer, step])
+}
+
+/** @type {(path: Path) => Id} */
+export const nameOf = (path) => path.reduce(nameInside, '')
+
+/**
+ * A path for people. An item without an id is a `*`.
+ * @type {(path: Path) => string[]}
+ */
+export const readable = ([part, ...steps]) => [
+  ...`${part}`.split('.'),
+  ...steps.flatMap((step) => {
+    if (Array.isArray(step)) return isHidden(step[0]) ? '*' : `${step[0]}`
+    return typeof step === 'string' ? step : []
+  }),
+]

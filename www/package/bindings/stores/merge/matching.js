@@ -1,0 +1,249 @@
+// Decides which item of a list before a change is which item after it.
+//
+// Only the page that made the change runs this, and the log has the result. So it is not a format.
+// References alone would not do, because many reducers copy deeply.
+import { enterItem, idOf, isEqual, toShared } from '../scope.js'
+import { isContainer } from '../values.js'
+import { canonical } from './identity.js'
+
+/** @import { Scope } from '../scope.js' */
+
+const NONE = -1
+/** So many unchanged items show which values are usual in a list. */
+const SAMPLE = 20
+
+/**
+ * The scalars in a value, each with the name of its property, and their sizes.
+ * @type {(value: any, name?: string, leaves?: Map<string, number>) => Map<string, number>}
+ */
+const leavesOf = (value, name = '', leaves = new Map()) => {
+  if (!isContainer(value)) return leaves.set(`${name}:${value}`, `${value}`.length + 1)
+  for (const [key, part] of Object.entries(value))
+    leavesOf(part, Array.isArray(value) ? name : `${name}.${key}`, leaves)
+  return leaves
+}
+
+/**
+ * Which of these items has each leaf, or `NONE` if several have it.
+ * @param {Map<string, number>[]} items
+ */
+const ownersOf = (items) => {
+  /** @type {Map<string, number>} */
+  const owners = new Map()
+  items.forEach((leaves, index) => {
+    for (const leaf of leaves.keys()) owners.set(leaf, owners.has(leaf) ? NONE : index)
+  })
+  return owners
+}
+
+class Matching {
+  #before
+  #after
+  #scope
+  #isTaken
+  #count = 0
+
+  /**
+   * @param {unknown[]} before
+   * @param {unknown[]} after
+   * @param {Scope} scope
+   */
+  constructor(before, after, scope) {
+    this.#before = before
+    this.#after = after
+    this.#scope = scope
+    this.#isTaken = new Uint8Array(before.length)
+    /** For each item after the change, its index before. */
+    this.sources = new Int32Array(after.length).fill(NONE)
+  }
+
+  get isDone() {
+    return this.#count === Math.min(this.#before.length, this.#after.length)
+  }
+
+  get hasOnePairLeft() {
+    return this.#before.length === this.#count + 1 && this.#after.length === this.#count + 1
+  }
+
+  /** @type {(i: number, j: number) => void} */
+  #pair(i, j) {
+    this.#isTaken[i] = 1
+    this.sources[j] = i
+    this.#count++
+  }
+
+  /** The indexes that have no partner yet, before and after. */
+  #left() {
+    return [
+      [...this.#before.keys()].filter((i) => !this.#isTaken[i]),
+      [...this.#after.keys()].filter((j) => this.sources[j] === NONE),
+    ]
+  }
+
+  /** @param {unknown} item */
+  #shared(item) {
+    return toShared(item, enterItem(this.#scope, item, '*'))
+  }
+
+  /** @type {(a: unknown, b: unknown) => boolean} */
+  #isEqual = (a, b) => isEqual(a, b, enterItem(this.#scope, a, '*'))
+
+  /** Pairs what has not changed at both ends. Usually that is all but one item. */
+  identicalEnds() {
+    const [before, after] = [this.#before, this.#after]
+    for (let i = 0; !this.isDone && before[i] === after[i]; i++) this.#pair(i, i)
+    let [i, j] = [before.length - 1, after.length - 1]
+    while (!this.isDone && before[i] === after[j]) this.#pair(i--, j--)
+  }
+
+  /** Pairs equal items from both ends, and in the same place if the length has not changed. */
+  equalEnds() {
+    const [old, now] = this.#left()
+    const count = Math.min(old.length, now.length)
+    /** @type {(i: number, j: number) => boolean} */
+    const tryPair = (i, j) => {
+      const isPair = this.#isEqual(this.#before[i], this.#after[j])
+      if (isPair) this.#pair(i, j)
+      return isPair
+    }
+    if (old.length === now.length) return old.forEach((i, k) => tryPair(i, now[k]))
+    let front = 0
+    while (front < count && tryPair(old[front], now[front])) front++
+    let back = 1
+    while (front + back <= count && tryPair(old[old.length - back], now[now.length - back])) back++
+  }
+
+  /**
+   * Pairs the items that have the same key, in their order.
+   * @param {(item: unknown) => unknown} keyOf
+   * @param {boolean} [isUniqueOnly]
+   */
+  #byKey(keyOf, isUniqueOnly) {
+    const [old, now] = this.#left()
+    /** @type {(indexes: number[], list: unknown[]) => Map<unknown, number[]>} */
+    const group = (indexes, list) => {
+      const groups = new Map()
+      for (const index of indexes) {
+        const key = keyOf(list[index])
+        if (groups.has(key)) groups.get(key).push(index)
+        else if (key !== undefined) groups.set(key, [index])
+      }
+      return groups
+    }
+    const sources = group(old, this.#before)
+    for (const [key, targets] of group(now, this.#after)) {
+      const found = sources.get(key) ?? []
+      if (isUniqueOnly && found.length + targets.length > 2) continue
+      found.slice(0, targets.length).forEach((i, k) => this.#pair(i, targets[k]))
+    }
+  }
+
+  byReference() {
+    this.#byKey((item) => (isContainer(item) ? item : undefined))
+  }
+
+  /** @param {boolean} isUniqueOnly */
+  byId(isUniqueOnly) {
+    this.#byKey((item) => idOf(item, this.#scope), isUniqueOnly)
+  }
+
+  byContent() {
+    this.#byKey((item) => canonical(this.#shared(item)))
+  }
+
+  /**
+   * For each old item without a partner, how much of its content only one new item has.
+   * @returns {{ i: number, j: number, share: number }[]} The largest shares come first.
+   */
+  #similarities() {
+    const [old, now] = this.#left()
+    const [oldLeaves, newLeaves] = [
+      old.map((i) => leavesOf(this.#shared(this.#before[i]))),
+      now.map((j) => leavesOf(this.#shared(this.#after[j]))),
+    ]
+    const [oldOwners, newOwners] = [ownersOf(oldLeaves), ownersOf(newLeaves)]
+    const sample = this.#before.filter((_, i) => this.#isTaken[i]).slice(0, SAMPLE)
+    const usual = leavesOf(sample.map((item) => this.#shared(item)))
+    /**
+     * What several items have in common, such as `done: false`, says nothing either way.
+     * @param {Map<string, number>} leaves
+     */
+    const telling = (leaves) =>
+      [...leaves].filter(
+        ([leaf]) => oldOwners.get(leaf) !== NONE && newOwners.get(leaf) !== NONE && !usual.has(leaf),
+      )
+    /** @param {Map<string, number>} leaves */
+    const sizeOf = (leaves) => telling(leaves).reduce((sum, [, size]) => sum + size, 0)
+    const newSizes = newLeaves.map(sizeOf)
+    const pairs = oldLeaves.flatMap((leaves, k) => {
+      /** @type {Map<number, number>} */
+      const common = new Map()
+      for (const [leaf, size] of telling(leaves)) {
+        const owner = newOwners.get(leaf)
+        if (owner !== undefined) common.set(owner, (common.get(owner) ?? 0) + size)
+      }
+      const oldSize = sizeOf(leaves)
+      return [...common].map(([owner, size]) => ({
+        i: old[k],
+        j: now[owner],
+        share: size / Math.min(oldSize, newSizes[owner]),
+      }))
+    })
+    return pairs.sort((a, b) => b.share - a.share)
+  }
+
+  /**
+   * Pairs an item with one that has most of its content, or some of it between the same neighbors.
+   * It has been edited while the list has changed, or has been given an id.
+   */
+  bySimilarity() {
+    let [oldAnchor, newAnchor] = [NONE, NONE]
+    const oldGaps = this.#before.map((_, i) => (oldAnchor = this.#isTaken[i] ? i : oldAnchor))
+    const newGaps = this.sources.map((i) => (newAnchor = i === NONE ? newAnchor : i))
+    for (const { i, j, share } of this.#similarities()) {
+      const id = idOf(this.#before[i], this.#scope)
+      const mayBeSame = id === undefined || id === idOf(this.#after[j], this.#scope)
+      const isFree = !this.#isTaken[i] && this.sources[j] === NONE
+      if (mayBeSame && isFree && (share > 0.5 || oldGaps[i] === newGaps[j])) this.#pair(i, j)
+    }
+  }
+
+  /** Pairs items without an id that follow the same neighbor, or else precede the same. */
+  byPosition() {
+    const [before, after, { sources }] = [this.#before, this.#after, this]
+    /** @param {unknown} item */
+    const hasId = (item) => idOf(item, this.#scope) !== undefined
+    for (const step of [1, -1]) {
+      let i = step > 0 ? 0 : before.length - 1
+      for (let j = step > 0 ? 0 : after.length - 1; j >= 0 && j < after.length; j += step) {
+        if (sources[j] === NONE && !hasId(after[j])) {
+          while (this.#isTaken[i] === 0 && hasId(before[i])) i += step
+          if (this.#isTaken[i] === 0) this.#pair(i, j)
+        }
+        if (sources[j] !== NONE) i = sources[j] + step
+      }
+    }
+  }
+}
+
+/**
+ * For each item of `after`, its index in `before`, or -1 if it is new.
+ * @type {(before: unknown[], after: unknown[], scope: Scope) => Int32Array}
+ */
+export const matchItems = (before, after, scope) => {
+  const matching = new Matching(before, after, scope)
+  const passes = [
+    () => matching.identicalEnds(),
+    () => matching.byReference(),
+    () => matching.byId(true),
+    () => matching.equalEnds(),
+    // The usual edit of one item. The next passes would serialize it, however large it is.
+    () => matching.hasOnePairLeft && matching.byPosition(),
+    () => matching.byContent(),
+    () => matching.bySimilarity(),
+    () => matching.byId(false),
+    () => matching.byPosition(),
+  ]
+  for (const pass of passes) if (!matching.isDone) pass()
+  return matching.sources
+}

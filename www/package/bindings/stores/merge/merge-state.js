@@ -1,0 +1,119 @@
+// The state of a node with the option `merge`: its reducer, its migrations and its undo.
+import { fail } from '../../../common/errors.js'
+import { toShared } from '../scope.js'
+import { CHANGE, UNDO, readParts, writeParts } from '../sync.js'
+import { META, getIn, own, setIn } from '../values.js'
+import { compareParts } from './compare.js'
+import { Draft } from './draft.js'
+import { fingerprint, keySource } from './identity.js'
+import { shorten } from './long-strings.js'
+import { Editor } from './operations.js'
+
+/** @import { Slices } from '../slices.js' */
+/** @import { Part } from '../sync.js' */
+/** @import { MergeMeta } from './draft.js' */
+/** @import { Edit } from './operations.js' */
+/**
+ * @typedef {object} Change
+ * @property {string} type Always `CHANGE`.
+ * @property {string} label The name of the page's first action in it.
+ * @property {Edit[]} edits
+ * @property {Record<string, string>} [bases] Those of the state that the page has edited.
+ * @property {import('../sync.js').Dropped[]} [dropped] Added by the judge.
+ */
+
+/**
+ * Throws if an edit is for a path that has no value yet.
+ * @type {(state: Slices, edits: Edit[]) => void}
+ */
+export const requireWritten = (state, edits) => {
+  const name = edits.map(({ path }) => path[0]).find((name) => state[META].unused.includes(name))
+  if (name)
+    throw fail(
+      'REDUCER_FAILED',
+      `\`${name}\` cannot be changed, because its first value was not accepted`,
+    )
+}
+
+/**
+ * The reducer.
+ * @type {(state: Slices, edits: Edit[]) => Slices}
+ */
+export const applyEdits = (state, edits) => {
+  requireWritten(state, edits)
+  const draft = new Draft(state)
+  const editor = new Editor(draft)
+  for (const edit of edits) editor.apply(edit)
+  return draft.state
+}
+
+/** @type {(meta: Pick<MergeMeta, 'rules'>, value: unknown) => string} */
+export const baseOf = ({ rules }, value) => fingerprint([rules, value])
+
+/**
+ * Notes that these paths have got their first value.
+ * @type {(state: Slices, names: string[]) => Slices}
+ */
+export const withBases = (state, names) =>
+  names.reduce((state, name) => {
+    const base = baseOf(state[META].merge, getIn(state, name.split('.')))
+    return setIn(state, [META, 'merge', 'bases', name], base)
+  }, state)
+
+/**
+ * The edits with which a judge or a migration turns a state into one with these values. Every node
+ * that computes them gets the same keys.
+ * @type {(state: Slices, parts: Part[], values: Slices, seed: unknown) => Edit[]}
+ */
+export const editsTo = (state, parts, values, seed) =>
+  compareParts(parts, readParts(parts, state), values, {
+    draft: new Draft(state),
+    newKey: keySource(seed),
+    freshness: 'live',
+  })
+
+/**
+ * The bookkeeping for the data of this version. Items keep the keys that they had in `old`, so that
+ * pending edits of the older version still find them.
+ * @type {(
+ *   slices: Slices,
+ *   parts: Part[],
+ *   rules: MergeMeta['rules'],
+ *   old?: Slices,
+ * ) => [Slices, MergeMeta]}
+ */
+export const adopt = (slices, parts, rules, old) => {
+  /** @type {MergeMeta} */
+  const meta = { paths: parts.map(({ name }) => name).sort(), rules, ids: {}, bases: {} }
+  /** @type {MergeMeta | undefined} */
+  const earlier = old?.[META]?.merge
+  /** @type {Slices} */
+  const values = {}
+  for (const part of parts) {
+    const { name, path, scope } = part
+    if (getIn(slices, path) === undefined) continue
+    const value = (values[name] = toShared(getIn(slices, path), scope))
+    meta.bases[name] = baseOf(meta, value)
+    if (!old || !earlier || !own(earlier.bases, name)) continue
+    const edits = editsTo(old, [part], values, meta.bases[name])
+    const ids = own(applyEdits(old, edits)[META].merge.ids, name)
+    if (ids) meta.ids[name] = ids
+    if (edits.length === 0 && fingerprint(earlier.rules) === fingerprint(rules))
+      meta.bases[name] = earlier.bases[name]
+  }
+  return [writeParts(parts, slices, values), meta]
+}
+
+/**
+ * The change that reverts what a change has done to `before`.
+ * @type {(change: Change, before: Slices) => Change | undefined}
+ */
+export const invertEdits = ({ edits }, before) => {
+  /** @type {Edit[]} */
+  const inverses = []
+  const editor = new Editor(new Draft(before), (inverse, replaced) =>
+    inverses.push(shorten(inverse, replaced)),
+  )
+  for (const edit of edits) editor.apply(edit)
+  return inverses.length > 0 ? { type: CHANGE, label: UNDO, edits: inverses.reverse() } : undefined
+}

@@ -1,0 +1,243 @@
+// Applies the edits of a change, in the order of the log. Edits are stored, so their results must
+// never change.
+//
+// With one order for all, the rules for moves are short: the last move of an item wins, and a move
+// into the item itself is skipped.
+import { isEqual, isWhole } from '../scope.js'
+import { Cell } from './cell.js'
+import { fingerprint, isGlobal, nameOf } from './identity.js'
+
+/** @import { Id } from '../scope.js' */
+/** @import { Ids } from './cell.js' */
+/** @import { Draft, Miss } from './draft.js' */
+/** @import { Path } from './identity.js' */
+/**
+ * @typedef {{ after?: Id, before?: Id }} Place The neighbors of an item. Without `before` it goes
+ *   last, and else without `after` first.
+ */
+/**
+ * @typedef {{ op: 'set', path: Path, value?: any, ids?: Ids, expects?: string, isNew?: true }} Set
+ *   Without `value` it deletes. `expects` is the fingerprint of the value that it may overwrite.
+ *   `isNew`: the page has created this list or object, and another page may have done so too.
+ */
+/**
+ * @typedef {{
+ *   op: 'splice',
+ *   path: Path,
+ *   start: number,
+ *   end: number,
+ *   text: string,
+ *   expects: string,
+ * }} Splice Replaces a range of the string that has this fingerprint.
+ */
+/**
+ * @typedef {{ op: 'add', path: Path, items: [Id, any, Ids?][], isGuarded?: true } & Place} Add
+ *   An item that exists already is merged. With `isGuarded`, none of its values is overwritten.
+ */
+/**
+ * @typedef {{ op: 'move', path: Path, to?: Path, expects?: Place } & Place} Move Without `to` it
+ *   reorders a list. With `expects`, the item must still be in that list and between those items.
+ */
+/** @typedef {Set | Splice | Add | Move} Edit */
+/** @typedef {'applied' | Miss} Outcome */
+
+/**
+ * Whether two values are compared and merged part by part.
+ * @type {(a: Cell, b: Cell) => boolean}
+ */
+const isMergeable = (a, b) =>
+  ![a, b].some(({ value }) => isWhole(value, a.scope)) &&
+  a.isList === b.isList &&
+  a.recordId === b.recordId
+
+/**
+ * Those of the neighbors that are in the list. One that has left and come back has its name as key.
+ * @type {(list: Cell, place: Place) => (Cell | undefined)[]}
+ */
+const neighborsOf = (list, { after, before }) =>
+  [after, before].map((key) =>
+    key === undefined ? undefined : (list.item(key) ?? list.item(nameOf([...list.path, [key]]))),
+  )
+
+/** @type {(list: Cell, place: Place) => number} */
+const indexFor = (list, { after, before }) => {
+  if (before === undefined) return list.items.length
+  if (after === undefined) return 0
+  const [previous, next] = neighborsOf(list, { after, before })
+  if (previous) return list.items.indexOf(previous) + 1
+  return next ? list.items.indexOf(next) : list.items.length
+}
+
+/** @type {(list: Cell, item: Cell) => Place} */
+const placeOf = ({ items }, item) => {
+  const index = items.indexOf(item)
+  const [previous, next] = [items[index - 1], items[index + 1]]
+  return { ...(previous && { after: previous.key }), ...(next && { before: next.key }) }
+}
+
+/** @type {(list: Cell, item: Cell, place: Place) => boolean} */
+const isBetween = (list, item, place) => {
+  const [previous, next] = neighborsOf(list, place)
+  const index = list.items.indexOf(item)
+  return (
+    (!previous || list.items.indexOf(previous) < index) &&
+    (!next || list.items.indexOf(next) > index)
+  )
+}
+
+export class Editor {
+  #draft
+  #inverses
+  /** Whether any edit has had an effect. */
+  hasChanged = false
+
+  /**
+   * @param {Draft} draft
+   * @param {(inverse: Edit, replaced?: unknown) => void} [inverses] Gets what reverts each effect,
+   *   unless somebody else changes the same value first.
+   */
+  constructor(draft, inverses) {
+    this.#draft = draft
+    this.#inverses = inverses
+  }
+
+  /**
+   * @param {Edit} edit
+   * @returns {Outcome}
+   */
+  apply(edit) {
+    const cell = this.#draft.locate(edit.path)
+    if (!(cell instanceof Cell)) return cell
+    if (edit.op === 'set') return this.#set(cell, edit)
+    if (edit.op === 'splice') return this.#splice(cell, edit)
+    return edit.op === 'add' ? this.#add(cell, edit) : this.#move(cell, edit)
+  }
+
+  /** @type {(cell: Cell, edit: Set) => Outcome} */
+  #set(cell, { value, ids, expects, isNew }) {
+    const isExpected = expects === undefined || expects === fingerprint(cell.value)
+    if (isNew) return this.#merge(cell, this.#standIn(cell, value, ids), !isExpected)
+    if (isEqual(cell.value, value)) return 'applied'
+    if (!isExpected) return 'unfit'
+    this.#write(cell, value, ids)
+    return 'applied'
+  }
+
+  /** @type {(cell: Cell, edit: Splice) => Outcome} */
+  #splice(cell, { start, end, text, expects }) {
+    const { value } = cell
+    if (typeof value !== 'string' || fingerprint(value) !== expects) return 'unfit'
+    this.#write(cell, value.slice(0, start) + text + value.slice(end))
+    return 'applied'
+  }
+
+  /** @type {(list: Cell, edit: Add) => Outcome} */
+  #add(list, { path, items, isGuarded = false, ...place }) {
+    if (!list.isList) return list.isMissing ? 'removed' : 'unfit'
+    let index = indexFor(list, place)
+    /** @type {Outcome} */
+    let outcome = 'applied'
+    for (const [key, value, ids] of items) {
+      const item = new Cell(list, key, value, ids)
+      const existing =
+        list.item(key) ?? (isGlobal(key) ? undefined : this.#draft.findMoved([...path, [key]]))
+      if (!existing) this.#insert(list, item, index++)
+      else if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'unfit'
+    }
+    return outcome
+  }
+
+  /** @type {(item: Cell, edit: Move) => Outcome} */
+  #move(item, { path, to, expects, ...place }) {
+    const from = item.parent
+    if (!from?.isList) return 'unfit'
+    const hasStayed = from === this.#draft.locate(path.slice(0, -1))
+    if (!hasStayed && !to) return 'removed'
+    if (expects && !(hasStayed && isBetween(from, item, expects))) return 'unfit'
+    const list = to ? this.#draft.locate(to) : from
+    if (!(list instanceof Cell) || !list.isList || list.isWithin(item)) return 'unfit'
+    const key = list === from ? item.key : nameOf(item.path)
+    const namesake = key === item.key ? list.item(key) : this.#draft.findMoved(item.path)
+    if (namesake && namesake !== item) return 'unfit'
+
+    const oldPlace = placeOf(from, item)
+    from.remove(item)
+    item.key = key
+    list.insert(item, indexFor(list, place))
+    this.#changed(item)
+    this.#inverses?.({
+      op: 'move',
+      path: item.path,
+      ...(list !== from && { to: from.path }),
+      ...oldPlace,
+      expects: placeOf(list, item),
+    })
+    return 'applied'
+  }
+
+  /**
+   * A cell for a value that is meant for the place of `cell`.
+   * @type {(cell: Cell, value: unknown, ids: Ids) => Cell}
+   */
+  #standIn(cell, value, ids) {
+    return new Cell(cell.parent ?? cell.scope, cell.key, value, ids)
+  }
+
+  /**
+   * Keeps both of two values that pages have created in the same place.
+   * @type {(cell: Cell, other: Cell, isGuarded: boolean) => Outcome}
+   */
+  #merge(cell, other, isGuarded) {
+    if (!isMergeable(cell, other)) {
+      if (isEqual(cell.value, other.value)) return 'applied'
+      if (isGuarded && !cell.isMissing) return 'unfit'
+      this.#write(cell, other.value, other.ids)
+      return 'applied'
+    }
+    /** @type {Outcome} */
+    let outcome = 'applied'
+    for (const child of other.children) {
+      const existing = cell.isList ? cell.item(child.key) : cell.field(`${child.key}`)
+      if (!existing) this.#insert(cell, child, cell.items.length)
+      else if (this.#merge(existing, child, isGuarded) !== 'applied') outcome = 'unfit'
+    }
+    return outcome
+  }
+
+  /** @type {(list: Cell, item: Cell, index: number) => void} */
+  #insert(list, item, index) {
+    list.insert(item, index)
+    this.#changed(item)
+    this.#inverses?.({ op: 'set', path: item.path, expects: fingerprint(item.value) })
+  }
+
+  /** @type {(cell: Cell, value: unknown, ids?: Ids) => void} */
+  #write(cell, value, ids) {
+    const { parent } = cell
+    if (value === undefined && parent?.isList) {
+      this.#inverses?.({
+        op: 'add',
+        path: parent.path,
+        items: [cell.ids ? [cell.key, cell.value, cell.ids] : [cell.key, cell.value]],
+        ...placeOf(parent, cell),
+        isGuarded: true,
+      })
+      parent.remove(cell)
+      this.hasChanged = true
+      return
+    }
+    const old = {
+      ...(!cell.isMissing && { value: cell.value }),
+      ...(cell.ids && { ids: cell.ids }),
+    }
+    cell.set(value, ids)
+    this.#changed(cell)
+    this.#inverses?.({ op: 'set', path: cell.path, ...old, expects: fingerprint(value) }, value)
+  }
+
+  /** @param {Cell} cell */
+  #changed(cell) {
+    this.hasChanged = true
+    this.#draft.register(cell)
+  }
+}

@@ -1,0 +1,75 @@
+// Sharing by actions: the slices of Redux's `shared`, and Zustand's `keys`.
+import { FirstValues } from './first-values.js'
+import { reconcile } from './reconcile.js'
+import { IMPORT, isContainer, pick } from './values.js'
+
+/** @import { Outbox } from './outbox.js' */
+/** @import { Action, Model, Slices } from './slices.js' */
+/** @import { Part } from './sync.js' */
+
+/**
+ * So many values of a slice are compared on each update, even if the reducer should not have
+ * changed them.
+ */
+const RECHECKS = 10_000
+
+export class SharedSlices {
+  #model
+  #outbox
+  /**
+   * For each slice: see reconcile.js.
+   * @type {Record<string, WeakMap<object, unknown>>}
+   */
+  #twins = Object.create(null)
+  first = new FirstValues((values) => {
+    for (const [name, value] of Object.entries(values))
+      this.#outbox.send({ type: IMPORT, payload: { [name]: value } })
+  })
+
+  /**
+   * @param {Model} model
+   * @param {Outbox} outbox
+   */
+  constructor(model, outbox) {
+    this.#model = model
+    this.#outbox = outbox
+  }
+
+  /**
+   * What the store should show for a slice. Without a state, that is the initial value.
+   * @type {(part: Part, shown: unknown, state: Slices | undefined, isOrdered: boolean) => unknown}
+   */
+  current({ name, scope }, shown, state, isOrdered) {
+    const initial = this.#model.initial[name]
+    return reconcile(shown, state ? this.first.choose(name, state, state[name]) : initial, scope, {
+      twins: (this.#twins[name] ??= new WeakMap()),
+      rechecks: RECHECKS,
+      isOrdered,
+      freezes: isContainer(initial) && Object.isFrozen(initial),
+    })
+  }
+
+  /**
+   * Sends an action that the store has reduced.
+   * @type {(before: Slices, after: Slices, action: Action) => void}
+   */
+  edit(before, after, action) {
+    if (!this.#outbox.isClosed)
+      this.first.send(this.#model.keys.filter((key) => !Object.is(before[key], after[key])))
+    this.#outbox.send(action)
+  }
+
+  /**
+   * Actions wait meanwhile, because a slice that has changed cannot be imported.
+   * @param {Slices | Promise<Slices> | undefined} loading
+   */
+  async import(loading) {
+    const toAction = async () => {
+      const state = await loading
+      const given = this.#model.keys.filter((key) => state?.[key] !== undefined)
+      return given.length > 0 ? { type: IMPORT, payload: pick(state, given) } : undefined
+    }
+    const committed = await this.#outbox.sendFirst(toAction())
+    return Object.keys(committed?.payload ?? {})
+  }
+}

@@ -1,0 +1,137 @@
+// What a browser remembers of a store in each room or cluster, in IndexedDB.
+import { contextOf } from '../../common/finishing.js'
+import { forgetUser, readLogin } from '../../common/login.js'
+
+/** @import { AnyNode, Context } from '../../api/context.js' */
+/** @import { Stamp } from '../../storage/user.js' */
+/** @import { Model, Slices } from './slices.js' */
+/**
+ * @typedef {object} Stored
+ * @property {string} store The names of the store's shared parts.
+ * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
+ * @property {{ owner: Partial<Stamp>, name: string }[]} loads The paths that a user has loaded on
+ *   this device. The app's storage has followed the shared data since.
+ * @property {{ owner: Partial<Stamp>, values: Slices }[]} copies See unshared.js.
+ */
+
+const DATABASE = 'conflux:stores'
+
+/** @param {Model} model */
+const nameOf = ({ parts }) => JSON.stringify(parts.map(({ name }) => name).sort())
+
+/** @param {Context} context */
+const roomOf = ({ options: { channel, storage, offline } }) =>
+  storage === 'indexeddb' && channel.url && channel.room
+    ? { url: channel.url, room: channel.room, offline }
+    : undefined
+
+/** @param {Context} context */
+const keyOf = ({ options: { channel, cluster } }) =>
+  JSON.stringify([channel?.url, channel?.room, cluster])
+
+/** @param {Context | undefined} context */
+const open = (context) =>
+  context?.platform.missing() || context?.platform.isDenied?.()
+    ? undefined
+    : context?.platform.database?.(DATABASE)
+
+export class StoreRecord {
+  #context
+  #database
+  /** @type {Stored} */
+  stored
+  /**
+   * Set until the record has been read. Never rejects: without storage, it stays in memory.
+   * @type {Promise<void> | undefined}
+   */
+  reading
+
+  /**
+   * @param {AnyNode} node
+   * @param {Model} model
+   */
+  constructor(node, model) {
+    const context = (this.#context = contextOf(node))
+    const fields = { store: nameOf(model), room: context && roomOf(context) }
+    this.stored = { ...fields, loads: [], copies: [] }
+    const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
+    this.#database = isNeeded ? open(context) : undefined
+    this.reading = this.edit((stored) => ({ ...stored, ...fields }))
+      ?.catch(() => void (this.#database = undefined))
+      .then(() => void (this.reading = undefined))
+  }
+
+  /** @returns {Partial<Stamp>} */
+  get owner() {
+    return this.#context?.journals?.user.stamp ?? {}
+  }
+
+  /** @param {{ owner: Partial<Stamp> }} entry */
+  isMine = ({ owner }) => this.#context?.journals?.user.owns(owner) ?? owner.login === undefined
+
+  /**
+   * Changes the record here at once, and atomically in storage, where other tabs change it too.
+   * @param {(stored: Stored) => Stored} change
+   * @returns {Promise<void> | undefined} Nothing if there is no storage.
+   */
+  edit(change) {
+    const [database, known] = [this.#database, this.stored]
+    this.stored = change(known)
+    if (!database || !this.#context) return undefined
+    const key = keyOf(this.#context)
+    const editing = database.edit([key], (all) => (all[key] = change(all[key] ?? known)))
+    return editing.then((stored) => {
+      if (this.reading) this.stored = stored
+    })
+  }
+
+  close() {
+    this.#database?.close()
+  }
+}
+
+/**
+ * The storage's side of a store's logout: its nodes finish as the old user, and its rooms, also
+ * those of earlier visits, lose their copies. Never rejects.
+ * @type {(nodes: AnyNode[], model: Model) => Promise<void>}
+ */
+export const leaveRooms = async (nodes, model) => {
+  const contexts = nodes.flatMap((node) => contextOf(node) ?? [])
+  const database = open(contexts[0])
+  if (!database) return
+  const [{ platform }] = contexts
+  const login = readLogin()
+  /** @param {Stored['room']} room */
+  const leave = async (room) => {
+    if (!room) return
+    forgetUser(room.url)
+    await platform.leaveRoom?.(room, login)
+  }
+  /** @param {Context} context */
+  const leaveOpen = async (context) => {
+    const { files, journals, channel } = context
+    if (!roomOf(context)) return
+    journals?.user.leave()
+    files?.stop?.()
+    // It forgets the presumed user before it first waits.
+    const leaving = leave(roomOf(context))
+    if (!channel?.connected) journals?.handleOutage()
+    await leaving
+  }
+  const leaveEarlier = async () => {
+    const [keys, records] = await database.read(['keys', 'values'])
+    for (const [i, key] of keys.entries()) {
+      if (records[i].store !== nameOf(model)) continue
+      if (!contexts.some((context) => keyOf(context) === key)) await leave(records[i].room)
+      // The logout resets the app's storage, so what it loads next is not from this room.
+      await database.edit([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))
+    }
+  }
+  try {
+    await Promise.all([...contexts.map(leaveOpen), leaveEarlier()])
+  } catch (error) {
+    console.warn(`conflux: the logout cannot clear the cached rooms (${error}) (STORAGE_FAILED)`)
+  } finally {
+    database.close()
+  }
+}

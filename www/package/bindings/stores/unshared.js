@@ -1,0 +1,241 @@
+// Keeps what a device has loaded if the shared data replaces it, because it may be the only copy.
+//
+// The rule: the first load of a path on a device is stored before the store shows anything else for
+// that path, because the app's own storage follows the store. It stays stored until it turns out to
+// be shared, or the app has decided. Later loads only bring back what the store has shown.
+import { call } from '../../common/errors.js'
+import { provisionalOf } from './judge.js'
+import { baseOf } from './merge/merge-state.js'
+import { isEqual, toShared } from './scope.js'
+import { StoreRecord } from './store-record.js'
+import { readParts, writeParts } from './sync.js'
+import { union } from './union.js'
+import { META, getIn, own, pick } from './values.js'
+
+/** @import { AnyNode } from '../../api/context.js' */
+/** @import { Unshared } from '../../types/stores.js' */
+/** @import { Model, Slices } from './slices.js' */
+/** @import { Stored } from './store-record.js' */
+/** @import { Part } from './sync.js' */
+/** @typedef {Stored['copies'][number]} Copy */
+/**
+ * @typedef {object} Page
+ * @property {() => Slices} defaults
+ * @property {() => void} update The store may take over the shared data now.
+ * @property {(change: (shown: Slices) => Slices) => Promise<unknown>} edit Changes the shared data.
+ */
+
+/** @type {(state: Slices, name: string) => boolean} */
+const isWritten = (state, name) => !state[META].unused.includes(name)
+
+/** @param {Unshared<Slices>} unshared */
+const warnOf = (unshared) =>
+  console.warn(
+    'conflux: the shared state has replaced data that this device had loaded, and lacks some of it. Handle `onUnshared` to add or discard it',
+    unshared,
+  )
+
+export class UnsharedData {
+  #model
+  #page
+  /** @type {{ node: AnyNode, record: StoreRecord, tell: typeof warnOf } | undefined} */
+  #opened
+  /**
+   * The loads that have not been compared with shared data yet, by path.
+   * @type {Map<string, unknown>}
+   */
+  #loads = new Map()
+  /**
+   * The node's first state. After a reload it is as old as what the app has stored.
+   * @type {Slices | undefined}
+   */
+  #firstState
+  /**
+   * What the store waits for before it takes over the shared data.
+   * @type {Set<unknown>}
+   */
+  #holds = new Set()
+  /**
+   * The copies that are being decided, or that the app has been told of.
+   * @type {WeakSet<object>}
+   */
+  #reviewed = new WeakSet()
+
+  /**
+   * @param {Model} model
+   * @param {Page} page
+   */
+  constructor(model, page) {
+    this.#model = model
+    this.#page = page
+  }
+
+  /** @type {(node: AnyNode, onUnshared?: typeof warnOf) => void} */
+  open(node, tell = warnOf) {
+    const record = new StoreRecord(node, this.#model)
+    this.#opened = { node, record, tell }
+    record.reading?.then(this.#page.update)
+  }
+
+  close() {
+    this.#opened?.record.close()
+  }
+
+  /** @type {(name: string, value: unknown) => void} */
+  note(name, value) {
+    this.#loads.set(name, value)
+  }
+
+  /** @param {Slices} values They have become the first values of their paths. */
+  accept(values) {
+    const names = Object.keys(values)
+    for (const name of names) if (this.#loads.get(name) === values[name]) this.#loads.delete(name)
+    const equal = this.#copies.filter((copy) =>
+      this.#partsOf(copy.values).every(({ name, scope }) =>
+        isEqual(copy.values[name], values[name], scope),
+      ),
+    )
+    for (const copy of equal) this.#remove(copy)?.catch(() => {})
+  }
+
+  get isHolding() {
+    return this.#holds.size > 0 || Boolean(this.#opened?.record.reading && this.#loads.size > 0)
+  }
+
+  /**
+   * Returns whether the store may take over this state. If not, `update` is called later.
+   * @type {(state: Slices, hasState: boolean) => boolean}
+   */
+  allows(state, hasState) {
+    if (hasState) this.#firstState ??= state
+    if (!this.#opened) return true
+    const { node, record } = this.#opened
+    const replaced = [...this.#loads.keys()].filter((name) => isWritten(state, name))
+    if (record.reading) return replaced.length === 0
+    if (replaced.length > 0) this.#keep(replaced, record, node.getState())
+    for (const copy of this.#copies) {
+      const isDue = Object.keys(copy.values).every((name) => isWritten(state, name))
+      if (isDue && !this.#reviewed.has(copy)) this.#review(copy)
+    }
+    return this.#holds.size === 0
+  }
+
+  get #copies() {
+    const record = this.#opened?.record
+    return record?.stored.copies.filter(record.isMine) ?? []
+  }
+
+  /** @param {Slices} values */
+  #partsOf(values) {
+    return this.#model.parts.filter(({ name, isSynced }) => isSynced && name in values)
+  }
+
+  /** @type {(part: Part, value: unknown, state: Slices) => boolean} */
+  #isShared({ name, path, scope }, value, state) {
+    const { merge } = state[META]
+    if (!isWritten(state, name)) return false
+    if (merge && own(merge.bases, name) === baseOf(merge, value)) return true
+    const shared = getIn(state, path)
+    return union(shared, value, getIn(this.#page.defaults(), path), scope).isContained
+  }
+
+  /** @type {(names: string[], record: StoreRecord, committed: Slices) => void} */
+  #keep(names, record, committed) {
+    const { owner } = record
+    const known = record.stored.loads.filter(record.isMine).map(({ name }) => name)
+    const loaded = pick(
+      Object.fromEntries(this.#loads),
+      names.filter((name) => !known.includes(name)),
+    )
+    for (const name of names) this.#loads.delete(name)
+    const parts = this.#partsOf(loaded)
+    if (parts.length === 0) return
+    const values = Object.fromEntries(
+      parts.map(({ name, scope }) => [name, storable(loaded[name], scope)]),
+    )
+    const isShared = [committed, this.#firstState ?? committed].some((state) =>
+      parts.every((part) => this.#isShared(part, values[part.name], state)),
+    )
+    const copy = { owner, values }
+    const storing = record.edit(({ loads, copies, ...rest }) => ({
+      ...rest,
+      loads: [...loads, ...parts.map(({ name }) => ({ owner, name }))],
+      // Another tab may have loaded the same.
+      copies: isShared || copies.some((other) => isEqual(other, copy)) ? copies : [...copies, copy],
+    }))
+    if (isShared || !storing) return void storing?.catch(() => {})
+    this.#holds.add(copy)
+    storing.then(
+      () => this.#release(copy),
+      (error) =>
+        console.warn(
+          `conflux: the data that this device has loaded cannot be stored (${error}), so the store keeps showing it until \`onUnshared\` has added or discarded it (STORAGE_FAILED)`,
+        ),
+    )
+  }
+
+  /** @param {Copy} copy */
+  #release(copy) {
+    if (this.#holds.delete(copy)) this.#page.update()
+  }
+
+  /** @param {Copy} copy */
+  #remove(copy) {
+    const removing = this.#opened?.record.edit((stored) => ({
+      ...stored,
+      copies: stored.copies.filter((other) => !isEqual(other, copy)),
+    }))
+    queueMicrotask(() => this.#release(copy))
+    return removing
+  }
+
+  /**
+   * Tells the app of a copy, unless the shared data has all of it once this page's own load is
+   * through.
+   * @param {Copy} copy
+   */
+  async #review(copy) {
+    if (!this.#opened) return
+    const { node, tell } = this.#opened
+    this.#reviewed.add(copy)
+    const isReady = await node.ready.then(
+      () => node.settled().then(() => node.status().phase === 'member'),
+      () => false,
+    )
+    if (!isReady || !this.#copies.includes(copy)) return
+    const [parts, state] = [this.#partsOf(copy.values), provisionalOf(node)]
+    // An older version of the app may have synced other paths.
+    const isComplete = parts.length === Object.keys(copy.values).length
+    if (isComplete && parts.every((part) => this.#isShared(part, copy.values[part.name], state)))
+      return void this.#remove(copy)?.catch(() => {})
+    if (!parts.every(({ name }) => isWritten(state, name))) return void this.#reviewed.delete(copy)
+    const discard = async () => void (await this.#remove(copy))
+    const add = async () => {
+      const defaults = readParts(parts, this.#page.defaults())
+      /** @param {Slices} shared */
+      const change = (shared) =>
+        Object.fromEntries(
+          parts.map(({ name, scope }) => [
+            name,
+            union(shared[name], copy.values[name], defaults[name], scope).value,
+          ]),
+        )
+      await this.#page.edit(change)
+      await discard()
+    }
+    const all = Object.keys(copy.values).map((name) => ({ name, path: name.split('.') }))
+    call(tell, { data: writeParts(all, {}, copy.values), add, discard })
+  }
+}
+
+/**
+ * A load without its local properties. One that is not JSON is kept as the app's storage has it.
+ * @type {(value: unknown, scope: Part['scope']) => unknown}
+ */
+const storable = (value, scope) => {
+  try {
+    return toShared(value, scope)
+  } catch {
+    return JSON.parse(JSON.stringify(value ?? null))
+  }
+}
