@@ -179,7 +179,12 @@ export const takeOrder = (item, value) => {
 /** Each value with its path, in which items have their names. It makes differences readable. */
 export const factsOf = (value, path = '') => {
   if (typeof value !== 'object' || value === null) return [`${path} = ${`${value}`.slice(-40)}`]
-  return Object.entries(value).flatMap(([key, part]) =>
+  const entries = Array.isArray(value)
+    ? [...value.entries()]
+    : Object.keys(value)
+        .sort()
+        .map((key) => [key, value[key]])
+  return entries.flatMap(([key, part]) =>
     factsOf(part, `${path}/${Array.isArray(value) ? (part.name?.split(' ').at(-1) ?? '') : key}`),
   )
 }

@@ -85,3 +85,39 @@ export const openStore = (t, library, initial, options) => {
   t.after(() => store.node?.close())
   return Object.assign(store, { rejected, get: () => store.getState() })
 }
+
+let rooms = 0
+
+/** A judge and two guests in a new room that has this data. The first guest has a Redux store. */
+export const openRoom = async (t, data, options) => {
+  const channel = { name: 'memory', room: `stores-room-${++rooms}` }
+  const open = (library) => openStore(t, library, structuredClone(data), { channel, ...options })
+  const judge = open('zustand')
+  await settle(judge)
+  judge.load(() => structuredClone(data))
+  const [ann, bob] = [open('redux'), open('zustand')]
+  await settle(judge, ann, bob)
+  return { judge, ann, bob, open }
+}
+
+/** Runs recipes on deep copies of a store's state, each as one dispatch of the same handler. */
+export const edit = (store, ...recipes) => {
+  for (const recipe of recipes) {
+    store.set((state) => {
+      const copy = structuredClone(state)
+      recipe(copy)
+      return copy
+    })
+  }
+}
+
+/** Both pages run their recipes without seeing the other's. Those of `first` are committed first. */
+export const race = async ([first, ...ofFirst], [second, ...ofSecond]) => {
+  second.node.simulate({ isolated: true })
+  edit(second, ...ofSecond)
+  edit(first, ...ofFirst)
+  await first.node.settled()
+  second.node.simulate({ isolated: false })
+  await second.node.settled()
+  await settle(second, first)
+}

@@ -10,7 +10,8 @@ use crate::options::STAGES;
 use crate::releases;
 
 // These run only in the full run.
-const RELEASES: &[&str] = &["released/api.", "browser/mixed-releases.", "node/room-releases."];
+const RELEASES: &[&str] =
+    &["released/api.", "browser/mixed-releases.", "node/room-releases.", "node/sync-releases."];
 pub(super) const BUNDLERS: &[&str] =
     &["tests/packaging/", "engines/angular.", "engines/sveltekit."];
 const SITE: &[&str] = &["tests/site/", "tests/demo/", "browser/lab."];

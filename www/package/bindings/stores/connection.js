@@ -23,6 +23,7 @@ import { map, pick } from './values.js'
 /** @import { Undo } from '../../types/undo.js' */
 /** @import { Action, Model, Slices, StoreOptions } from './slices.js' */
 /** @import { Freshness } from './sync.js' */
+/** @import { Source } from './unshared.js' */
 /**
  * @typedef {object} Host
  * @property {() => Slices} read The store's shared parts, by name. Those of a slice that is not
@@ -279,14 +280,15 @@ export class Connection {
    * The app has loaded these parts from its own server or storage. They are shown only while nobody
    * has written them.
    * @param {Slices} values
+   * @param {Source} source
    * @param {string[]} fills Those that are sent without waiting for an edit.
    */
-  load(values, fills = Object.keys(values)) {
+  load(values, source, fills = Object.keys(values)) {
     this.flush()
     for (const { name, isSynced } of this.model.parts.filter(({ name }) => name in values)) {
       const { first } = isSynced ? this.#paths : this.#slices
       first.load(name, values[name], fills.includes(name))
-      if (isSynced) this.#unshared.note(name, values[name])
+      if (isSynced) this.#unshared.note({ name, source, value: values[name] })
     }
     if (this.closed) for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(true)
     // Until then there is nothing to correct, and a server that only renders keeps what it has
@@ -294,12 +296,20 @@ export class Connection {
     this.diverge(this.#hasState)
   }
 
-  /** @param {Slices} values The store's first values, which the app may have read from storage. */
-  preload(values) {
-    const parts = this.model.parts.filter(({ name, isSynced }) => isSynced && name in values)
-    const defaults = parts.length > 0 ? readParts(parts, this.#host.defaults()) : {}
-    for (const { name, scope } of parts)
-      if (!isEqual(values[name], defaults[name], scope)) this.#unshared.note(name, values[name])
+  /**
+   * A source that covers the whole store has been read. `values` are what it had, unless `load` has
+   * got that already.
+   * @param {Source} source
+   * @param {Slices} [values]
+   */
+  hasRead(source, values) {
+    const shown = this.#host.read()
+    const parts = this.model.parts.filter(({ name, isSynced }) => isSynced && name in shown)
+    const defaults = values && parts.length > 0 ? readParts(parts, this.#host.defaults()) : {}
+    for (const { name, scope } of parts) {
+      const isDefault = isEqual(values?.[name], defaults[name], scope)
+      this.#unshared.note({ name, source, value: isDefault ? undefined : values?.[name] })
+    }
   }
 
   /**

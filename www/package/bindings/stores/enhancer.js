@@ -216,8 +216,11 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     const { keys } = link.connection.model
     const changed = Object.keys(after).filter((name) => !Object.is(before[name], after[name]))
     if (isLogout(action)) link.logout()
-    else if (loads(action)) link.connection.load(pick(after, changed))
-    else {
+    else if (loads(action)) {
+      const source = action.type === REHYDRATE ? 'hydration' : 'load'
+      if (source === 'hydration') link.connection.hasRead(source)
+      link.connection.load(pick(after, changed), source)
+    } else {
       // Libraries dispatch many actions with this prefix, some of them with private data.
       const isSent =
         isShared(action) &&
@@ -263,7 +266,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   }
   // The first subscriber, so that an action is sent before any that other subscribers dispatch.
   store.subscribe(flush)
-  if (preloaded) link.connection.preload(read(store.getState()))
+  link.connection.hasRead('preload', preloaded && read(store.getState()))
   link.start()
   return {
     ...store,

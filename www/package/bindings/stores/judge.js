@@ -2,9 +2,9 @@
 import { fail } from '../../common/errors.js'
 import { contextOf } from '../../common/finishing.js'
 import { judgeEdits } from './merge/merge-judge.js'
-import { editsTo } from './merge/merge-state.js'
+import { convertChange } from './merge/old-patches.js'
 import { fitChange } from './patch-fit.js'
-import { CHANGE, applyChange, checkChange, pathsBetween, readParts } from './sync.js'
+import { CHANGE, applyChange, checkChange, pathsBetween } from './sync.js'
 import { IMPORT, META, clone, decode, pick, setIn } from './values.js'
 
 /** @import { AnyNode, Judge } from '../../api/context.js' */
@@ -86,23 +86,11 @@ export const createJudge = (model, { validate, allowImport, plain, wholeOf }) =>
 
   /** @type {(node: Judge, action: any, state: Slices) => Judged} */
   const judgeMerge = (node, action, state) => {
-    if (action.edits === undefined) {
-      // A page has stored this before the app turned `merge` on.
-      const { change, after } = judgePatches(model, action, state)
-      const parts = model.parts.filter(({ isSynced }) => isSynced)
-      const edits = editsTo(state, parts, readParts(parts, after()), node.performId)
-      const judged = judgeMerge(node, { label: change.label, edits }, state)
-      return {
-        ...judged,
-        change: { ...judged.change, ...pick(change, change.dropped ? ['dropped'] : []) },
-      }
-    }
-    const [change, draft] = judgeEdits(
-      action,
-      state,
-      model.parts,
-      node.optimistic ? wholeOf : undefined,
-    )
+    const old =
+      action.edits === undefined && convertChange(action, state, model.parts, node.performId)
+    const whole = node.optimistic ? wholeOf : undefined
+    const [change, draft] = judgeEdits(old || action, state, model.parts, whole)
+    if (old && old.dropped) change.dropped = old.dropped
     return { change, names: draft.names, after: () => draft.state }
   }
 

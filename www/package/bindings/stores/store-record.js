@@ -9,8 +9,8 @@ import { forgetUser, readLogin } from '../../common/login.js'
  * @typedef {object} Stored
  * @property {string} store The names of the store's shared parts.
  * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
- * @property {{ owner: Partial<Stamp>, name: string }[]} loads The paths that a user has loaded on
- *   this device. The app's storage has followed the shared data since.
+ * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
+ *   has loaded on this device. The app's storage has followed the shared data since.
  * @property {{ owner: Partial<Stamp>, values: Slices }[]} copies See unshared.js.
  */
 

@@ -10,7 +10,7 @@ import { isEqual, toShared } from './scope.js'
 import { StoreRecord } from './store-record.js'
 import { readParts, writeParts } from './sync.js'
 import { union } from './union.js'
-import { META, getIn, own, pick } from './values.js'
+import { META, getIn, own } from './values.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Unshared } from '../../types/stores.js' */
@@ -18,6 +18,8 @@ import { META, getIn, own, pick } from './values.js'
 /** @import { Stored } from './store-record.js' */
 /** @import { Part } from './sync.js' */
 /** @typedef {Stored['copies'][number]} Copy */
+/** @typedef {'preload' | 'hydration' | 'load'} Source Each may read another storage. */
+/** @typedef {{ name: string, source: Source, value?: unknown }} Load */
 /**
  * @typedef {object} Page
  * @property {() => Slices} defaults
@@ -27,6 +29,25 @@ import { META, getIn, own, pick } from './values.js'
 
 /** @type {(state: Slices, name: string) => boolean} */
 const isWritten = (state, name) => !state[META].unused.includes(name)
+
+/**
+ * Another tab may have stored the same.
+ * @type {<T>(list: T[], entry: T) => T[]}
+ */
+const including = (list, entry) =>
+  list.some((other) => isEqual(other, entry)) ? list : [...list, entry]
+
+/**
+ * A load without its local properties. One that is not JSON is kept as the app's storage has it.
+ * @type {(value: unknown, scope: Part['scope']) => unknown}
+ */
+const storable = (value, scope) => {
+  try {
+    return toShared(value, scope)
+  } catch {
+    return JSON.parse(JSON.stringify(value ?? null))
+  }
+}
 
 /** @param {Unshared<Slices>} unshared */
 const warnOf = (unshared) =>
@@ -41,10 +62,15 @@ export class UnsharedData {
   /** @type {{ node: AnyNode, record: StoreRecord, tell: typeof warnOf } | undefined} */
   #opened
   /**
-   * The loads that have not been compared with shared data yet, by path.
-   * @type {Map<string, unknown>}
+   * The loads that have not been compared with shared data yet.
+   * @type {Load[]}
    */
-  #loads = new Map()
+  #loads = []
+  /**
+   * The loads of earlier pages, and those of this page that had a value.
+   * @type {Stored['loads']}
+   */
+  #earlier = []
   /**
    * The node's first state. After a reload it is as old as what the app has stored.
    * @type {Slices | undefined}
@@ -74,22 +100,31 @@ export class UnsharedData {
   open(node, tell = warnOf) {
     const record = new StoreRecord(node, this.#model)
     this.#opened = { node, record, tell }
-    record.reading?.then(this.#page.update)
+    record.reading?.then(() => {
+      this.#earlier = [...record.stored.loads]
+      this.#page.update()
+    })
   }
 
   close() {
     this.#opened?.record.close()
   }
 
-  /** @type {(name: string, value: unknown) => void} */
-  note(name, value) {
-    this.#loads.set(name, value)
+  /** @param {Load} load Without a value, the source has nothing for this path. */
+  note(load) {
+    for (const other of this.#loads)
+      if (other.name === load.name && load.value !== undefined) other.value = undefined
+    this.#loads.push(load)
   }
 
   /** @param {Slices} values They have become the first values of their paths. */
   accept(values) {
-    const names = Object.keys(values)
-    for (const name of names) if (this.#loads.get(name) === values[name]) this.#loads.delete(name)
+    const owner = this.#opened?.record.owner ?? {}
+    for (const load of this.#loads) {
+      if (load.value === undefined || load.value !== values[load.name]) continue
+      this.#earlier.push({ owner, name: load.name, source: load.source })
+      load.value = undefined
+    }
     const equal = this.#copies.filter((copy) =>
       this.#partsOf(copy.values).every(({ name, scope }) =>
         isEqual(copy.values[name], values[name], scope),
@@ -99,7 +134,8 @@ export class UnsharedData {
   }
 
   get isHolding() {
-    return this.#holds.size > 0 || Boolean(this.#opened?.record.reading && this.#loads.size > 0)
+    const hasLoaded = this.#loads.some(({ value }) => value !== undefined)
+    return this.#holds.size > 0 || (hasLoaded && this.#opened?.record.reading !== undefined)
   }
 
   /**
@@ -110,8 +146,10 @@ export class UnsharedData {
     if (hasState) this.#firstState ??= state
     if (!this.#opened) return true
     const { node, record } = this.#opened
-    const replaced = [...this.#loads.keys()].filter((name) => isWritten(state, name))
-    if (record.reading) return replaced.length === 0
+    const replaced = this.#loads.filter(({ name, value }) =>
+      value === undefined ? hasState : isWritten(state, name),
+    )
+    if (record.reading) return replaced.every(({ value }) => value === undefined)
     if (replaced.length > 0) this.#keep(replaced, record, node.getState())
     for (const copy of this.#copies) {
       const isDue = Object.keys(copy.values).every((name) => isWritten(state, name))
@@ -139,29 +177,34 @@ export class UnsharedData {
     return union(shared, value, getIn(this.#page.defaults(), path), scope).isContained
   }
 
-  /** @type {(names: string[], record: StoreRecord, committed: Slices) => void} */
-  #keep(names, record, committed) {
+  /** @type {(loads: Load[], record: StoreRecord, committed: Slices) => void} */
+  #keep(loads, record, committed) {
     const { owner } = record
-    const known = record.stored.loads.filter(record.isMine).map(({ name }) => name)
-    const loaded = pick(
-      Object.fromEntries(this.#loads),
-      names.filter((name) => !known.includes(name)),
+    const known = this.#earlier.filter(record.isMine)
+    const first = loads.filter(
+      (load) => !known.some(({ name, source }) => name === load.name && source === load.source),
     )
-    for (const name of names) this.#loads.delete(name)
-    const parts = this.#partsOf(loaded)
-    if (parts.length === 0) return
-    const values = Object.fromEntries(
-      parts.map(({ name, scope }) => [name, storable(loaded[name], scope)]),
-    )
+    this.#loads = this.#loads.filter((load) => !loads.includes(load))
+    if (first.length === 0) return
+    /** @type {Slices} */
+    const values = {}
+    for (const { name, source, value } of first.filter(({ value }) => value !== undefined)) {
+      this.#earlier.push({ owner, name, source })
+      values[name] = value
+    }
+    const parts = this.#partsOf(values)
+    for (const { name, scope } of parts) values[name] = storable(values[name], scope)
     const isShared = [committed, this.#firstState ?? committed].some((state) =>
       parts.every((part) => this.#isShared(part, values[part.name], state)),
     )
     const copy = { owner, values }
-    const storing = record.edit(({ loads, copies, ...rest }) => ({
-      ...rest,
-      loads: [...loads, ...parts.map(({ name }) => ({ owner, name }))],
-      // Another tab may have loaded the same.
-      copies: isShared || copies.some((other) => isEqual(other, copy)) ? copies : [...copies, copy],
+    const storing = record.edit((stored) => ({
+      ...stored,
+      loads: first.reduce(
+        (all, { name, source }) => including(all, { owner, name, source }),
+        stored.loads,
+      ),
+      copies: isShared ? stored.copies : including(stored.copies, copy),
     }))
     if (isShared || !storing) return void storing?.catch(() => {})
     this.#holds.add(copy)
@@ -225,17 +268,5 @@ export class UnsharedData {
     }
     const all = Object.keys(copy.values).map((name) => ({ name, path: name.split('.') }))
     call(tell, { data: writeParts(all, {}, copy.values), add, discard })
-  }
-}
-
-/**
- * A load without its local properties. One that is not JSON is kept as the app's storage has it.
- * @type {(value: unknown, scope: Part['scope']) => unknown}
- */
-const storable = (value, scope) => {
-  try {
-    return toShared(value, scope)
-  } catch {
-    return JSON.parse(JSON.stringify(value ?? null))
   }
 }

@@ -156,7 +156,7 @@ export const shared =
         const isHydration = why.kind === 'hydration'
         // Persisted keys stay, also in the old storage, until the app has imported them.
         const loaded = isHydration && !options.allowImport ? changedPaths : names
-        connection.load(pick(after, loaded), isHydration ? changedPaths : names)
+        connection.load(pick(after, loaded), why.kind, isHydration ? changedPaths : names)
         return
       }
       if (why) {
@@ -291,6 +291,9 @@ export const shared =
     share({ kind: 'hydration' }, initial, state)
     // Later, because `persist` may be around this middleware.
     queueMicrotask(() => {
+      const hasRead = () => link.connection.hasRead('hydration')
+      if (api.persist?.hasHydrated()) hasRead()
+      else api.persist?.onFinishHydration(hasRead)
       const persisted =
         api.persist && keys.find((key) => key in api.persist.getOptions().partialize(get()))
       if (persisted && options.allowImport === undefined) {

@@ -3,17 +3,17 @@ import { longestIncreasing } from '../sequence.js'
 import { enterItem, enterShared, idName, isEqual, isLocal, isWhole, toShared } from '../scope.js'
 import { isContainer, isSameKind, own } from '../values.js'
 import { Cell } from './cell.js'
-import { fingerprint, idKey, nameOf } from './identity.js'
+import { idKey, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
 
 /** @import { Id, Scope } from '../scope.js' */
 /** @import { Slices } from '../slices.js' */
-/** @import { Freshness, Part } from '../sync.js' */
+/** @import { Part } from '../sync.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { Arrival } from './moves.js' */
 /** @import { Add, Edit, Place } from './operations.js' */
-/** @typedef {{ draft: Draft, newKey: () => string, freshness: Freshness }} Context */
+/** @typedef {{ draft: Draft, newKey: () => string }} Context */
 
 /** One walk over both states. It does not change the draft. */
 class Comparison {
@@ -76,12 +76,7 @@ class Comparison {
 
   /** @type {(after: unknown, cell: Cell, scope: Scope) => void} */
   #replace(after, cell, scope) {
-    const { freshness } = this.#context
     const wasContainer = cell.isList || cell.isObject
-    // What was computed from old data must not overwrite a list or object that may be newer.
-    const isGuarded =
-      (wasContainer || isContainer(after)) &&
-      (freshness === 'early' || (freshness === 'cached' && after !== undefined))
     const shared = after === undefined ? undefined : toShared(after, scope)
     const value = this.#moves?.without(shared, scope) ?? shared
     /** @type {Edit} */
@@ -89,11 +84,9 @@ class Comparison {
       op: 'set',
       path: cell.path,
       ...(value !== undefined && { value }),
-      ...(isGuarded && { expects: fingerprint(cell.value) }),
       ...(isContainer(value) && !wasContainer && { isNew: true }),
     }
-    if (wasContainer && !isContainer(value)) this.removals.set(cell, edit)
-    else if (after === undefined && cell.parent?.isList) this.removals.set(cell, edit)
+    if (value === undefined || (wasContainer && !isContainer(value))) this.removals.set(cell, edit)
     else this.#edits.push(edit)
     if (!isContainer(value)) return
     this.arrivals.push({ value, scope })
@@ -183,7 +176,6 @@ class Comparison {
     }
     /** @type {Add} */
     const edit = { op: 'add', path: list.path, items: [[key, value]], ...place }
-    if (this.#context.freshness !== 'live') edit.isGuarded = true
     this.#edits.push(edit)
     this.#run = { list, edit }
   }

@@ -170,7 +170,8 @@ class Matching {
      */
     const telling = (leaves) =>
       [...leaves].filter(
-        ([leaf]) => oldOwners.get(leaf) !== NONE && newOwners.get(leaf) !== NONE && !usual.has(leaf),
+        ([leaf]) =>
+          oldOwners.get(leaf) !== NONE && newOwners.get(leaf) !== NONE && !usual.has(leaf),
       )
     /** @param {Map<string, number>} leaves */
     const sizeOf = (leaves) => telling(leaves).reduce((sum, [, size]) => sum + size, 0)

@@ -69,7 +69,6 @@ export const editsTo = (state, parts, values, seed) =>
   compareParts(parts, readParts(parts, state), values, {
     draft: new Draft(state),
     newKey: keySource(seed),
-    freshness: 'live',
   })
 
 /**

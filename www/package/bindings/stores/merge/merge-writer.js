@@ -5,7 +5,7 @@ import { META, isContainer, isSameKind, own, pick } from '../values.js'
 import { Cell } from './cell.js'
 import { compareParts } from './compare.js'
 import { Draft } from './draft.js'
-import { keySource } from './identity.js'
+import { fingerprint, keySource } from './identity.js'
 import { LongStrings } from './long-strings.js'
 import { baseOf } from './merge-state.js'
 import { Editor } from './operations.js'
@@ -15,6 +15,19 @@ import { Editor } from './operations.js'
 /** @import { Dropped, Freshness, Part } from '../sync.js' */
 /** @import { Writer, Written } from '../synced-paths.js' */
 /** @import { Edit } from './operations.js' */
+
+/**
+ * What was computed from old data must not overwrite a list or object that the page has not seen.
+ * @type {(edit: Edit, before: unknown, freshness: Freshness) => Edit}
+ */
+const guarded = (edit, before, freshness) => {
+  if (freshness === 'live') return edit
+  if (edit.op === 'add') return { ...edit, isGuarded: true }
+  if (edit.op !== 'set' || !(isContainer(before) || isContainer(edit.value))) return edit
+  // A page with a cached copy has seen what it removes.
+  const isKnown = freshness === 'cached' && edit.value === undefined
+  return isKnown ? edit : { ...edit, expects: fingerprint(before) }
+}
 
 /** @implements {Writer} */
 export class MergeWriter {
@@ -89,7 +102,7 @@ export class MergeWriter {
         this.#bases[name] = baseOf({ rules: this.#rules }, root.value)
       } else {
         const shown = name in this.#shown ? this.#shown : { [name]: root.value }
-        const edits = this.#compare([part], shown, before, 'live')
+        const edits = this.#compare([part], shown, before)
         const editor = new Editor(this.#draft)
         for (const edit of edits) editor.apply(edit)
         if (edits.length > 0) this.#bases[name] = null
@@ -98,35 +111,30 @@ export class MergeWriter {
     }
   }
 
-  /** @type {(parts: Part[], before: Slices, after: Slices, freshness: Freshness) => Edit[]} */
-  #compare(parts, before, after, freshness) {
-    return compareParts(parts, before, after, {
-      draft: this.#draft,
-      newKey: this.#newKey,
-      freshness,
-    })
+  /** @type {(parts: Part[], before: Slices, after: Slices) => Edit[]} */
+  #compare(parts, before, after) {
+    return compareParts(parts, before, after, { draft: this.#draft, newKey: this.#newKey })
   }
 
   /** @type {Writer['write']} */
   write(parts, before, after, { freshness, unwritten, isConnected, maxLength }) {
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
-    const edits = this.#compare(parts, before, after, freshness)
+    const edits = this.#compare(parts, before, after)
     if (maxLength && JSON.stringify(edits).length > maxLength) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]
     const paths = edits.flatMap((edit) => [edit.path, (edit.op === 'move' && edit.to) || edit.path])
     const names = [...new Set(paths.map(([name]) => `${name}`))]
-    return this.#send(edits, names, isConnected)
+    return this.#send(edits, names, freshness, isConnected)
   }
 
-  /** @type {(edits: Edit[], names: string[], isConnected: boolean) => Written} */
-  #send(edits, names, isConnected) {
+  /** @type {(edits: Edit[], names: string[], freshness: Freshness, isConnected: boolean) => Written} */
+  #send(edits, names, freshness, isConnected) {
     const editor = new Editor(this.#draft)
     const prepared = edits.map((edit) => {
-      const isString = edit.op === 'set' && typeof edit.value === 'string'
-      const result = this.#strings.prepare(edit, isString && this.#read(edit), isConnected)
+      const before = edit.op === 'set' ? this.#read(edit) : undefined
       editor.apply(edit)
-      return result
+      return this.#strings.prepare(guarded(edit, before, freshness), before, isConnected)
     })
     return {
       names,
@@ -159,7 +167,7 @@ export class MergeWriter {
       if (writing.wholes > 0) return true
       // The user may have undone it, or replaced the object that has it.
       if (this.#read(edit) !== writing.latest.value) return false
-      send(this.#send([writing.latest], [`${edit.path[0]}`], false))
+      send(this.#send([writing.latest], [`${edit.path[0]}`], 'live', false))
       return true
     }
     return dropped.filter(/** @param {Dropped} entry */ (entry) => !isRecovered(entry))

@@ -1,0 +1,265 @@
+// What a store with `sync` keeps on a device: persisted data, the room's copy, and unsent work.
+/* global conflux, zustand, node, store, told, rejected */
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { buildSync } from 'esbuild'
+import { relayWithTokens, sign } from '../node/tokens.mjs'
+import { eventually, openPage, openSite } from './support.mjs'
+
+const { site, browser } = await openSite()
+const url = await relayWithTokens('--allow-origin', site.origin)
+const [{ text: library }] = buildSync({
+  stdin: {
+    contents: "export * from 'zustand/vanilla'; export * from 'zustand/middleware'",
+    resolveDir: import.meta.dirname,
+  },
+  bundle: true,
+  globalName: 'zustand',
+  write: false,
+}).outputFiles
+
+/** A browser profile. `visit` opens a page with a store, which can be without a network. */
+const newDevice = async (t, room, settings = {}) => {
+  const context = await browser.newContext()
+  t.after(() => context.close())
+  const visit = async ({ user = 'ann', ...options } = {}) => {
+    const page = await openPage(context, `${site.origin}/blank.html`)
+    await page.addScriptTag({ content: library })
+    const token = sign({ sub: user, role: 'judge', roomPrefix: '' })
+    await page.evaluate(startStore, { url, room, token, ...settings, ...options })
+    return page
+  }
+  return { visit }
+}
+
+/** Runs in the page. */
+const startStore = async ({
+  url,
+  room,
+  token,
+  isDown,
+  isPersisted,
+  stored,
+  prepare,
+  ...options
+}) => {
+  globalThis.conflux = (await import('/conflux-wasm/browser.js')).default
+  const { shared } = await import('/conflux-wasm/zustand.js')
+  if (stored) localStorage.setItem('app', JSON.stringify({ state: stored, version: 0 }))
+  if (prepare) (0, eval)(prepare)
+  const sockets = []
+  class Socket extends WebSocket {
+    constructor(address) {
+      sockets.push(super(isDown ? address.replace('/ws?', '/nothing?') : address))
+    }
+  }
+  Object.assign(globalThis, { told: [], rejected: [] })
+  const channel = { name: 'websocket', url, room, token: async () => token, WebSocket: Socket }
+  const creator = shared(() => ({ rows: [], at: [0, 0], title: '' }), {
+    conflux,
+    sync: ['rows', 'at', 'title'],
+    channel,
+    onUnshared: (unshared) => told.push(unshared),
+    onRejected: (error, action) => rejected.push([error.code, action.dropped]),
+    ...options,
+  })
+  const store = zustand.createStore(
+    isPersisted ? zustand.persist(creator, { name: 'app' }) : creator,
+  )
+  Object.assign(globalThis, {
+    store,
+    channel,
+    node: store.conflux.node,
+    add: (row) => store.setState(({ rows }) => ({ rows: [...rows, row] })),
+    setNetwork(isUp) {
+      isDown = !isUp
+      if (isUp) node.reconnect()
+      else sockets.forEach((socket) => socket.close())
+    },
+  })
+}
+
+const settled = (page) => page.evaluate('node.ready.then(() => node.settled())')
+const rowsOf = (page) => page.evaluate('store.getState().rows')
+const showsRows = (page, rows) =>
+  page.waitForFunction(
+    (json) => JSON.stringify(store.getState().rows) === json,
+    JSON.stringify(rows),
+  )
+const leave = async (page) => {
+  await page.evaluate('node.close()')
+  await page.close()
+}
+/** A page that has run `script` and saved the result. */
+const work = async (device, script, options) => {
+  const page = await device.visit(options)
+  await settled(page)
+  await page.evaluate(script)
+  await settled(page)
+  return page
+}
+const toldOf = (page) => page.evaluate(() => told.map(({ data }) => data.rows))
+
+for (const merge of [false, true]) {
+  it(`merge: ${merge}: keeps a second device's persisted data until the app adds it`, async (t) => {
+    const [room, settings] = [`second-${merge}`, { merge, isPersisted: true }]
+    const [phone, laptop] = [await newDevice(t, room, settings), await newDevice(t, room, settings)]
+    const [onPhone, year] = [{ id: 'p' }, { id: 'l', text: 'a year of work' }]
+    const first = await work(phone, "add({ id: 'p' })")
+
+    let page = await laptop.visit({ stored: { rows: [year] } })
+    await showsRows(page, [onPhone])
+    assert.doesNotMatch(await page.evaluate("localStorage.getItem('app')"), /a year/)
+    await page.close()
+    page = await laptop.visit()
+    await page.waitForFunction('told.length > 0')
+    assert.deepEqual(await toldOf(page), [[year]])
+    await page.evaluate('told[0].add()')
+    await showsRows(first, [onPhone, year])
+    await leave(page)
+
+    // Both devices now have a stale cache, with an item that has been deleted since.
+    await leave(first)
+    await work(await newDevice(t, room, { merge }), "store.setState({ rows: [{ id: 'p' }] })")
+    for (const device of [laptop, phone]) {
+      page = await work(device, "store.setState({ title: 'back' + Math.random() })")
+      assert.deepEqual([await rowsOf(page), await toldOf(page)], [[onPhone], []])
+    }
+  })
+
+  it(`merge: ${merge}: an edit of the cached copy overwrites no newer list, and the rest applies`, async (t) => {
+    const room = `cached-${merge}`
+    const [laptop, phone] = [
+      await newDevice(t, room, { merge }),
+      await newDevice(t, room, { merge }),
+    ]
+    await leave(await work(laptop, "store.setState({ at: [1, 1], rows: [{ id: 'a' }] })"))
+    const other = await work(phone, "store.setState({ at: [2, 2] }), add({ id: 'b' })")
+    const page = await laptop.visit({ isDown: true })
+    await showsRows(page, [{ id: 'a' }])
+    await page.evaluate(`
+      store.setState(({ at, rows }) => ({ at: [at[0], 3], rows: [...rows, { id: 'c' }] }))
+      setNetwork(true)`)
+    await showsRows(
+      other,
+      [...'abc'].map((id) => ({ id })),
+    )
+    await page.waitForFunction('rejected.length > 0')
+    assert.deepEqual(await page.evaluate('[store.getState().at, rejected]'), [
+      [2, 2],
+      [['SYNC_CONFLICT', [{ path: ['at'], value: [1, 3] }]]],
+    ])
+  })
+}
+
+it('shows a lost load only to its owner, until it is discarded', async (t) => {
+  const device = await newDevice(t, 'discard', { merge: true, isPersisted: true })
+  await work(await newDevice(t, 'discard', { merge: true }), "add('shared')")
+  const reports = async (options, script = '') => {
+    const page = await work(device, "store.setState({ title: 'x' + Math.random() })", options)
+    await page.evaluate('node.read()')
+    const rows = await toldOf(page)
+    await page.evaluate(script)
+    await leave(page)
+    return rows
+  }
+  const first = await device.visit({ stored: { rows: ['mine'] } })
+  await first.waitForFunction('told.length > 0')
+  await leave(first)
+  assert.deepEqual(await reports({ user: 'bob' }), [])
+  assert.deepEqual(await reports({}, 'told[0].discard()'), [['mine']])
+  assert.deepEqual(await reports(), [])
+})
+
+it('keeps showing a lost load that cannot be stored, until the app decides', async (t) => {
+  await work(await newDevice(t, 'full', { merge: true }), "add('shared')")
+  const prepare = `{
+    const { put } = IDBObjectStore.prototype
+    IDBObjectStore.prototype.put = function (value, key) {
+      if (value.copies?.length) queueMicrotask(() => this.transaction.abort())
+      return put.call(this, value, key)
+    }
+    delete IDBTransaction.prototype.commit
+  }`
+  const device = await newDevice(t, 'full', { merge: true, isPersisted: true })
+  const page = await device.visit({ stored: { rows: ['mine'] }, prepare })
+  await page.waitForEvent('console', (message) => message.text().includes('STORAGE_FAILED'))
+  await page.waitForFunction('told.length > 0')
+  assert.match(await page.evaluate("localStorage.getItem('app')"), /mine/)
+  await page.evaluate('told[0].add()')
+  await showsRows(page, ['shared', 'mine'])
+})
+
+it('turns `merge` on with a higher version, and sends the work that the old one has stored', async (t) => {
+  const [laptop, phone] = await Promise.all(
+    [0, 1].map(() => newDevice(t, 'upgrade', { offline: true })),
+  )
+  const old = await work(laptop, "store.setState({ rows: [{ id: 'a', lines: [] }] })")
+  await old.evaluate(`setNetwork(false)
+    store.setState({ rows: [{ id: 'a', lines: ['old'] }] })`)
+  await leave(old)
+  const next = { merge: true, version: 2 }
+  const other = await work(phone, "add({ text: 'phone' })", next)
+  // It edits a line that only its own migrated copy and the stored patch have.
+  const page = await laptop.visit({ ...next, isDown: true })
+  await showsRows(page, [{ id: 'a', lines: ['old'] }])
+  await page.evaluate(`store.setState({ rows: [{ id: 'a', lines: ['old and new'] }] })
+    setNetwork(true)`)
+  await showsRows(other, [{ id: 'a', lines: ['old and new'] }, { text: 'phone' }])
+  assert.deepEqual(await page.evaluate('rejected'), [])
+})
+
+it("reports what no longer fits of an earlier page's stored change", async (t) => {
+  const settings = { merge: true, offline: true }
+  const [laptop, phone] = await Promise.all([0, 1].map(() => newDevice(t, 'stored', settings)))
+  const first = await work(laptop, "add('a')")
+  await first.evaluate("setNetwork(false), add('b'), node.close()")
+  await first.close()
+  await work(phone, 'store.setState({ rows: null })')
+  const page = await laptop.visit()
+  await page.waitForFunction('rejected.length > 0')
+  assert.deepEqual(await page.evaluate('rejected'), [
+    ['SYNC_CONFLICT', [{ path: ['rows'], value: ['b'] }]],
+  ])
+})
+
+/** Whether the browser has a copy of a room. */
+const hasCopy = (page, room) =>
+  page.evaluate(async (name) => {
+    const { platform } = node[Symbol.for('conflux.context')]
+    const database = platform.database(name)
+    const [keys] = await database.read(['keys']).finally(() => database.close())
+    return keys.length > 0
+  }, `conflux:room:${url}:${room}`)
+
+for (const offline of [false, true]) {
+  it(`offline: ${offline}: a store's logout clears its rooms, and its unsent work waits for its owner`, async (t) => {
+    const [room, earlier, other] = ['logout', 'earlier', 'other'].map(
+      (name) => `${name}-${offline}`,
+    )
+    const device = await newDevice(t, room, { merge: true, offline })
+    await leave(await work(device, "add('private')", { room: earlier }))
+    const page = await work(device, "add('saved')")
+    await page.evaluate((room) => {
+      const app = { methods: { add: (n) => n }, reduce: (sum = 0, n) => sum + (n ?? 0) }
+      const channel = { ...globalThis.channel, room, WebSocket }
+      return (globalThis.plain = conflux({ ...app, channel })).perform('add', [1])
+    }, other)
+    for (const name of [room, earlier, other]) while (!(await hasCopy(page, name)));
+    await page.evaluate('setNetwork(false)')
+    await page.waitForFunction('!node.status().connected')
+    await page.evaluate(`add('unsent')
+      store.logout(() => store.setState(store.getInitialState(), true))
+      store.conflux.disconnect()`)
+    const copies = await Promise.all([room, earlier, other].map((name) => hasCopy(page, name)))
+    assert.deepEqual([copies, await rowsOf(page)], [[false, false, true], []])
+    assert.equal(await page.evaluate("plain.perform('add', [2]).then(() => plain.getState())"), 3)
+    await page.close()
+
+    const bob = await work(device, "add('bob')", { user: 'bob' })
+    assert.deepEqual(await rowsOf(bob), ['saved', 'bob'])
+    await bob.evaluate('store.logout(() => {}), store.conflux.disconnect()')
+    await bob.close()
+    await eventually(await device.visit(), "store.getState().rows.join() === 'saved,bob,unsent'")
+  })
+}
