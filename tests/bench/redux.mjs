@@ -4,7 +4,8 @@ import { openSite, openTabs } from './site.mjs'
 export const compares =
   'A production build of one Redux Toolkit app in three Chromium tabs: plain, with redux-state-sync, and with the ' +
   'enhancer (IndexedDB). The shared action updates one of 10,000 entities; with `shared` the enhancer reduces it twice, in the ' +
-  'store and in the node, and with `sync` it compares the states. For the last rows, the tabs concurrently append 1,000 items to one list.'
+  'store and in the node, and with `sync` it compares the states. With `merge` that happens after the dispatch has returned. ' +
+  'Another action updates one of 10,000 rows without ids, which `sync` alone sends whole. For the last rows, the tabs concurrently append 1,000 items to one list.'
 
 const PLAIN = 'Redux Toolkit'
 const WAYS = [
@@ -12,6 +13,7 @@ const WAYS = [
   ['redux-state-sync', 'sync'],
   ['conflux-wasm', 'conflux'],
   ['conflux-wasm, `sync`', 'changes'],
+  ['conflux-wasm, `merge`', 'merge'],
 ]
 
 const call = (page, name, ...args) =>
@@ -32,7 +34,7 @@ export default async ({ results, rounds, quick }) => {
         times.map(({ returned }) => returned),
         PLAIN,
       )
-      if (['conflux', 'changes'].includes(way))
+      if (['conflux', 'changes', 'merge'].includes(way))
         results.add(
           'a shared dispatch, until committed',
           who,
@@ -47,6 +49,16 @@ export default async ({ results, rounds, quick }) => {
           'states',
           new Set(states).size,
         )
+      }
+      if (['plain', 'changes', 'merge'].includes(way)) {
+        const { times, bytes } = await call(pages[0], 'withoutIds', quick ? 10 : 30)
+        const scenario = 'one of 10,000 rows without ids'
+        const [returned, committed] = ['returned', 'committed'].map((key) =>
+          times.map((time) => time[key]),
+        )
+        results.add(`${scenario}: dispatch`, who, 'ms', returned, PLAIN)
+        if (bytes) results.add(`${scenario}: until committed`, who, 'ms', committed)
+        if (bytes) results.add(`${scenario}: the action`, who, 'bytes', bytes)
       }
       await close()
     }

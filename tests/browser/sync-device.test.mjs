@@ -108,7 +108,7 @@ for (const merge of [false, true]) {
     const first = await work(phone, "add({ id: 'p' })")
 
     let page = await laptop.visit({ stored: { rows: [year] } })
-    await showsRows(page, [onPhone])
+    assert.deepEqual(await page.evaluate('node.ready.then(() => store.getState().rows)'), [onPhone])
     assert.doesNotMatch(await page.evaluate("localStorage.getItem('app')"), /a year/)
     await page.close()
     page = await laptop.visit()
@@ -169,6 +169,29 @@ it('shows a lost load only to its owner, until it is discarded', async (t) => {
   assert.deepEqual(await reports({ user: 'bob' }), [])
   assert.deepEqual(await reports({}, 'told[0].discard()'), [['mine']])
   assert.deepEqual(await reports(), [])
+})
+
+it('keeps a load that the room has refused, when it loses on a later visit', async (t) => {
+  const settings = { merge: true, maxActionBytes: 2000 }
+  const laptop = await newDevice(t, 'refused', { ...settings, isPersisted: true })
+  const rows = ['x'.repeat(3000)]
+  const first = await laptop.visit({ stored: { rows } })
+  await first.waitForFunction('rejected.length > 0')
+  await leave(first)
+  await work(await newDevice(t, 'refused', settings), "add('phone')")
+  const page = await laptop.visit()
+  await page.waitForFunction('told.length > 0')
+  assert.deepEqual([await toldOf(page), await rowsOf(page)], [[rows], ['phone']])
+})
+
+it('takes a later `load` for a stale cache, on the device whose first one was shared', async (t) => {
+  const device = await newDevice(t, 'uploader', { storage: 'memory' })
+  const load = (rows) => `store.load(() => store.setState({ rows: ${JSON.stringify(rows)} }))`
+  const first = await work(device, load(['a']))
+  await first.evaluate("store.setState({ rows: ['b'] }), node.settled().then(() => node.read())")
+  const page = await work(device, load(['a', 'stale']))
+  await page.evaluate('node.read()')
+  assert.deepEqual([await rowsOf(page), await toldOf(page)], [['b'], []])
 })
 
 it('keeps showing a lost load that cannot be stored, until the app decides', async (t) => {
@@ -263,3 +286,13 @@ for (const offline of [false, true]) {
     await eventually(await device.visit(), "store.getState().rows.join() === 'saved,bob,unsent'")
   })
 }
+
+it("a logout clears the store's rooms in a page that has not connected", async (t) => {
+  const device = await newDevice(t, 'dashboard', { merge: true })
+  const page = await work(device, "add('private')")
+  await page.evaluate('node.close()')
+  assert.equal(await hasCopy(page, 'dashboard'), true)
+  const dashboard = await device.visit({ autoConnect: false })
+  await dashboard.evaluate('store.logout(() => {}), store.conflux.disconnect()')
+  assert.equal(await hasCopy(page, 'dashboard'), false)
+})

@@ -38,6 +38,7 @@ const PROVOKED = {
     FORBIDDEN: 'tests/node/rooms.test.mjs: who may only read sees everything',
     UNKNOWN_METHOD: 'tests/node/shell-alone.test.mjs: is called with the node and its arguments',
     REJECTED: 'tests/node/enhancer.test.mjs: rolls back what `validate` rejects',
+    SYNC_CONFLICT: 'tests/node/sync-losses.test.mjs: reports what else does not fit',
     LATE_SLICE: 'tests/node/replicated-store.test.mjs: rejects actions for a slice',
     ASYNC_METHOD: 'tests/node/api.test.mjs: rejects when the method returns a Promise',
     METHOD_FAILED: 'tests/node/api.test.mjs: rejects with the message of an Error',

@@ -114,14 +114,15 @@ export const createInventor = (random) => {
     if (isInside || target.list === list || isString !== (target.list.kind === 'strings'))
       return undefined
     if (!hasId && busy.has(root)) return undefined
-    return claim(list, target.list) && { kind, number, to, isLast: !hasId }
+    return claim(list, target.list) && { kind, number, to, isString, isLast: !hasId }
   }
   return { newData, newEdit }
 }
 
 /**
  * The rule: an edit applies unless its item has been removed. A move that cannot apply for another
- * reason must be reported, and this returns `true` for it. `midway` runs while a moving item is in
+ * reason, or that is of a string, must be reported, and this returns `true` for it.
+ * `midway` runs while a moving item is in
  * no list.
  */
 export const applyEdit = (root, edit, midway = () => {}) => {
@@ -135,7 +136,7 @@ export const applyEdit = (root, edit, midway = () => {}) => {
     return false
   }
   const { item, list } = find(edit.number) ?? {}
-  if (!item) return false
+  if (!item) return Boolean(edit.isString)
   if (edit.kind === 'set') {
     if (!edit.field) item.text = edit.value
     else if (edit.value === undefined) delete item.fields[edit.field]

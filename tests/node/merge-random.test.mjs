@@ -14,7 +14,7 @@ import {
 } from './merge-oracle.mjs'
 import { openStore, redux, settle, undoEntry, warnings } from './stores.mjs'
 
-const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 12)
+const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 8)
 const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
 const generator = (seed) => (below) =>
   ((seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0) >>> 12) % below

@@ -11,6 +11,7 @@ import {
   race,
   redux,
   settle,
+  undoEntry,
   warnings,
 } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
@@ -71,6 +72,16 @@ it('follows an item without an id that is moved and edited at once, or is given 
     // What all rows have in common does not make a new row the same as a removed one.
     [data, (d) => d.rows.push({ ...d.rows.shift(), text: 'A' }), note, 'Call Ann,Write,A'],
   ])
+})
+
+it('tells a replaced row from an edited one if the handler has two dispatches', async (t) => {
+  const data = { rows: [{ text: 'milk', count: 1 }] }
+  const replace = [(d) => d.rows.shift(), (d) => d.rows.push({ text: 'bread', count: 3 })]
+  const others = [(d) => (d.rows[0].count = 12), (d) => d.rows.pop()]
+  const cases = [replace, replace.toReversed()].flatMap((one) =>
+    others.map((other) => [data, one, other, 'bread,3']),
+  )
+  await races(t, ({ rows }) => `${rows.map(Object.values)}`, cases)
 })
 
 it('merges lists of strings, and keeps lists of numbers and named paths whole', async (t) => {
@@ -177,6 +188,17 @@ it('forms no cycle, and reports the move that would', async (t) => {
   )
 })
 
+it('reports a string whose move has lost its source, because it may have been a new one', async (t) => {
+  warnings(t)
+  const todos = [['urgent'], []].map((tags, id) => ({ id, tags }))
+  const { ann, bob } = await openRoom(t, { todos }, { merge })
+  await race(
+    [ann, (d) => d.todos.shift()],
+    [bob, (d) => d.todos[1].tags.push(d.todos[0].tags.pop())],
+  )
+  assert.equal(bob.rejected[0].action.dropped[0].value, 'urgent')
+})
+
 it('applies later edits of an item whose move was rejected', async (t) => {
   const validate = (_action, _state, _performer, next) => next.lanes[1].cards.length === 0
   const { ann } = await openRoom(t, board, { merge, validate })
@@ -243,6 +265,21 @@ it('sends only the change, among 2,000 copied rows and in a long string', async 
   assert.ok(sizes.length === 5 && sizes.every((size) => size < 250), `${sizes}`)
   const old = new Set(before.rows)
   assert.equal(texts(judge.get().rows.filter((row) => !old.has(row))), 'edited,inserted')
+})
+
+it('names the path once when it sorts or clears a list, and when that is undone', async (t) => {
+  const rows = Array.from({ length: 1000 }, (_, id) => ({ id }))
+  const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
+  const { judge, ann } = await openRoom(t, { rows }, { merge, undo })
+  const counts = []
+  judge.node.on('commit', ({ action }) => counts.push(action.edits.length))
+  for (const recipe of [(d) => d.rows.reverse(), (d) => (d.rows = [])]) {
+    edit(ann, recipe)
+    await settle(ann)
+  }
+  for (const command of ['undo', 'undo', 'redo']) await ann.undo[command]()
+  await settle(judge)
+  assert.deepEqual([counts, judge.get().rows], [[1, 1, 1, 1, 1], rows.toReversed()])
 })
 
 it('lets the last writer of a long string win, and keeps showing its text meanwhile', async (t) => {
@@ -322,7 +359,7 @@ it('does not trust the page', async (t) => {
   const send = (...edits) => node.perform('dispatch', [{ ...change, edits }])
   const path = ['doc.list']
   await assert.rejects(send({ op: 'set', path, value: [] }), /first value/)
-  const changes = { 'doc.list': { value: [{ id: 'a' }] } }
+  const changes = { 'doc.list': { value: [{ id: 'a', more: [{ id: 'b', isOpen: true }] }] } }
   await node.perform('dispatch', [{ ...change, changes, isLoad: true }])
   const state = node.getState()
   const inItem = (key, value) => ({ op: 'set', path: [...path, ['a'], key], value })
@@ -335,11 +372,26 @@ it('does not trust the page', async (t) => {
     [inItem('__proto__', { polluted: 1 }), /malformed/],
     [inItem('x', JSON.parse('{"__proto__": {"polluted": 1}}')), /reserved key/],
     [{ op: 'add', path, items: [['b', [1], { keys: [] }]] }, /malformed/],
+    [{ op: 'move', path: [...path, ['a'], 'more', ['b']], to: path }, /local property/],
+    [{ op: 'splice', path, start: 2, end: 0, text: '' }, /malformed/],
     [{ op: 'constructor', path }, /malformed/],
     [null, /malformed/],
   ])
     await assert.rejects(send(edit), problem)
   assert.deepEqual([node.getState(), {}.polluted], [state, undefined])
+
+  // Repeated keys would make one item's edits land on another.
+  const value = [{ id: 'x' }, { id: 'y' }]
+  await send({ op: 'set', path, value, ids: { keys: ['x', 'x'] } })
+  await send({ op: 'remove', path, items: [['x']] })
+  assert.deepEqual(node.getState().doc.list, [{ id: 'y' }])
+
+  const nest = (id, inner) => [
+    { op: 'add', path, items: [[id, { id, more: [] }]] },
+    { op: 'move', path: [...path, [inner]], to: [...path, [id], 'more'] },
+  ]
+  const levels = Array.from({ length: 260 }, (_, i) => nest(i, i > 0 ? i - 1 : 'y'))
+  await assert.rejects(send(...levels.flat()), { code: 'NOT_JSON' })
 })
 
 it('names mistakes in the option', (t) => {

@@ -41,6 +41,7 @@ for (const merge of [false, true]) {
     })
 
     it('tells the app of a load that has lost, and adds it without overwriting', async (t) => {
+      warnings(t)
       const initial = { chats: [], settings: { name: '', theme: 'light' } }
       const { judge, ann } = await openRoom(t, initial, { merge })
       edit(ann, (d) => d.chats.push({ id: 'p', lines: ['hi'] }, { text: 'same' }))
@@ -71,6 +72,7 @@ for (const merge of [false, true]) {
         settings: { name: 'Ann', theme: 'blue' },
       }
       assert.deepEqual([ann.get(), laptop.get(), tablet.get()], [all, all, all])
+      assert.deepEqual(droppedBy(laptop), [['SYNC_CONFLICT', 'dark']])
     })
 
     it('tells only the loser of two first loads, and nobody of data that is shared', async (t) => {

@@ -106,6 +106,9 @@ const synced = configureStore({
       confluxEnhancer(conflux, {
         sync: ['cart'],
         local: { 'cart.hovered': false },
+        merge: { 'cart.lines': '_id', 'cart.color': false },
+        derive: (state, previous) => ({ ui: state.cart === previous.cart ? state.ui : {} }),
+        onUnshared: ({ data, add, discard }) => void (data.cart ? add() : discard()),
         load: [createAsyncThunk('cart/fetch', async () => 1), cart.actions.added],
         logout: 'auth/logout',
         validate: ({ paths }, _before, _performer, after) =>
@@ -120,6 +123,7 @@ const useList = create<{ list: string[]; fetch(): void }>()(
   shared((set, _get, { load }) => ({ list: [], fetch: () => load(() => set({ list: ['a'] })) }), {
     conflux,
     sync: ['list'],
+    merge: true,
     ...where,
   }),
 )

@@ -18,6 +18,14 @@ const log = createSlice({
   initialState: [],
   reducers: { added: (list, { payload }) => void list.push({ id: payload }) },
 })
+const rows = createSlice({
+  name: 'rows',
+  initialState: [],
+  reducers: {
+    added: (list, { payload }) => [...list, ...payload],
+    ranked: (list, { payload }) => void (list[payload.index].rank = payload.rank),
+  },
+})
 const ui = createSlice({
   name: 'ui',
   initialState: { hovered: 0 },
@@ -30,11 +38,12 @@ export const start = async (way, name) => {
   const predicate = ({ type }) => !type.startsWith('ui/')
   const parts = {
     conflux: { shared: { jobs: jobs.reducer, log: log.reducer } },
-    changes: { sync: ['jobs', 'log'] },
+    changes: { sync: ['jobs', 'log', 'rows'] },
+    merge: { sync: ['jobs', 'log', 'rows'], merge: true },
   }[way]
   const options = { ...parts, cluster: name, channel: { name: 'broadcast' } }
   store = configureStore({
-    reducer: combineSlices(jobs, log, ui),
+    reducer: combineSlices(jobs, log, rows, ui),
     middleware: (defaults) =>
       defaults().concat(
         way === 'sync' ? createStateSyncMiddleware({ channel: name, predicate }) : [],
@@ -53,20 +62,22 @@ export const local = () =>
     return performance.now() - begin
   }).slice(10)
 
-/** The ms of a dispatch that changes one entity, and until the store has handled its commit. */
+/** The ms of a dispatch, and until the store has handled its commit. */
+const dispatch = async (action) => {
+  const begin = performance.now()
+  store.dispatch(action)
+  const returned = performance.now() - begin
+  if (store.node)
+    await new Promise((resolve) => {
+      const stop = store.node.subscribe(() => resolve(stop()))
+    })
+  const committed = performance.now() - begin
+  await pause(20)
+  return { returned, committed }
+}
+
+/** The times of dispatches that change one entity. */
 export const shared = async (count) => {
-  const dispatch = async (action) => {
-    const begin = performance.now()
-    store.dispatch(action)
-    const returned = performance.now() - begin
-    if (store.node)
-      await new Promise((resolve) => {
-        const stop = store.node.subscribe(() => resolve(stop()))
-      })
-    const committed = performance.now() - begin
-    await pause(20)
-    return { returned, committed }
-  }
   const all = Array.from({ length: ENTITIES }, (_, i) => ({
     id: `job-${i}`,
     title: `Job ${i}`,
@@ -85,6 +96,20 @@ export const shared = async (count) => {
   if (store.getState().jobs.entities['job-7919'].rank !== 1)
     throw new Error('the updates had no effect')
   return times.slice(10)
+}
+
+/** The times of dispatches that change one row of a list without ids, and the bytes of the last. */
+export const withoutIds = async (count) => {
+  const all = Array.from({ length: ENTITIES }, (_, i) => ({ title: `Row ${i}`, rank: 0 }))
+  await dispatch(rows.actions.added(all))
+  let last
+  const stop = store.node?.on('commit', ({ action }) => (last = action))
+  const times = []
+  for (let rank = 1; rank <= count + 10; rank++)
+    times.push(await dispatch(rows.actions.ranked({ index: (rank * 7919) % ENTITIES, rank })))
+  stop?.()
+  if (store.getState().rows[7919].rank !== 1) throw new Error('the updates had no effect')
+  return { times: times.slice(10), bytes: JSON.stringify(last)?.length }
 }
 
 /** Dispatches this tab's third of 1,000 actions. Returns the state once all have arrived. */

@@ -55,11 +55,12 @@ export class Machine {
    * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action. A store's `flush` performs what it
-   * has held back, and `plain` turns a state into the app's.
+   * has held back, `ready` delays the node's promise, and `plain` turns a state into the app's.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
    *   flush?(): void,
+   *   ready?(): Promise<void>,
    *   plain?(state: unknown): unknown,
    *   greeted?(greeting: Greeting): void,
    *   load?(state: unknown): void,

@@ -21,7 +21,7 @@ import { start } from './startup.js'
 export const createConflux = (load, platform) => {
   const handles = new Map()
   /** @param {api.Options<any, any>} options */
-  return function conflux(options) {
+  function conflux(options) {
     const context = new Context(load, platform, handles)
     context.node = new Conflux(context)
     start(context, options)
@@ -34,6 +34,8 @@ export const createConflux = (load, platform) => {
     })
     return context.node
   }
+  // For a store that logs out before it has a node.
+  return Object.defineProperty(conflux, Symbol.for('conflux.platform'), { value: platform })
 }
 
 /** @implements {AnyNode} */
@@ -210,9 +212,12 @@ class Conflux {
   }
 
   get ready() {
-    return (this.#ready ??= this.#catchUp().then(() =>
+    if (this.#ready) return this.#ready
+    const caughtUp = this.#catchUp().then(() =>
       this.status().hasState ? undefined : this.#awaitFirstState(),
-    ))
+    )
+    const { ready } = this.#context.machine.hooks
+    return (this.#ready = ready ? caughtUp.then(ready) : caughtUp)
   }
 
   /** A read that does not count as pending. */

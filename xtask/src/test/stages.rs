@@ -44,11 +44,12 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 7] = [
+const SEEDS: [(&str, &str); 8] = [
     ("tests/core/", "1000"),
     ("sim/tests/sim/", "2000"),
     ("package-sim/seeds.", "300"),
     ("sync-random.", "50"),
+    ("merge-random.", "50"),
     ("enhancer-random.", "50"),
     ("text-random.", "10"),
     ("node/yjs.", "50"),

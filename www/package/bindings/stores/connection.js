@@ -22,7 +22,7 @@ import { map, pick } from './values.js'
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { Undo } from '../../types/undo.js' */
 /** @import { Action, Model, Slices, StoreOptions } from './slices.js' */
-/** @import { Freshness } from './sync.js' */
+/** @import { Dropped, Freshness } from './sync.js' */
 /** @import { Source } from './unshared.js' */
 /**
  * @typedef {object} Host
@@ -137,11 +137,6 @@ export class Connection {
    * @param {StoreOptions} options
    */
   open(conflux, { undo, onUnshared, ...options }) {
-    const { defaults } = this.#host
-    const page = { defaults, wholeOf: this.#paths.writer.wholeOf, flush: () => this.flush() }
-    /** @type {StoreNode<any>} */
-    const node = conflux(nodeOptions(this.model, options, page))
-    const history = undo?.(node)
     /** @param {Freshness} freshness */
     const receive = (freshness) => {
       this.flush()
@@ -149,11 +144,17 @@ export class Connection {
       this.#isPreloaded = false
       this.update()
     }
-    // At once, so that the store has the state when the app's `await node.ready` continues.
-    node.ready.then(
-      () => receive('live'),
-      () => {},
-    )
+    const page = {
+      defaults: this.#host.defaults,
+      wholeOf: this.#paths.writer.wholeOf,
+      flush: () => this.flush(),
+      // So that the store has the state when the app's `await node.ready` continues.
+      ready: () => this.#unshared.settle(() => receive('live')),
+    }
+    /** @type {StoreNode<any>} */
+    const node = conflux(nodeOptions(this.model, options, page))
+    const history = undo?.(node)
+    node.ready.catch(() => {})
     const scheduler = new Scheduler(
       node,
       () => this.update(),
@@ -205,7 +206,9 @@ export class Connection {
   #compare(shown) {
     const node = this.closed ? undefined : this.node
     if (this.#isPreloaded || !(node || this.closed)) return [shown]
-    const state = node && provisionalOf(node)
+    const [state, context] = [node && provisionalOf(node), contextOf(node)]
+    // A node that stops keeps showing this.
+    if (context) context.provisional = state
     if (state && !this.#unshared.allows(state, this.#hasState)) return [shown]
     const values = this.model.parts
       .filter(({ name }) => name in shown)
@@ -326,7 +329,7 @@ export class Connection {
 
   /**
    * Changes synced data beside the store, which then takes the result over.
-   * @param {(shared: Slices) => Slices} change
+   * @param {(shared: Slices) => [Slices, Dropped[]]} change
    */
   async #editShared(change) {
     this.flush()
@@ -337,10 +340,12 @@ export class Connection {
       this.#paths.first.choose(name, state, value),
     )
     this.#paths.writer.show?.(state, before)
-    const after = { ...before, ...change(before) }
-    const sending = this.#paths.write({ before, after, label: '@@conflux/add' })
+    const [values, dropped] = change(before)
+    const label = '@@conflux/add'
+    const sending = this.#paths.write({ before, after: { ...before, ...values }, label })
     this.diverge()
     await sending
+    this.#paths.report({ type: CHANGE, label }, dropped)
   }
 
   #status() {

@@ -90,7 +90,7 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     /** Disconnects, and hides what the browser has stored of this store's rooms. */
     logout() {
       link.connection.flush()
-      const left = leaveRooms([...nodes], link.connection.model)
+      const left = leaveRooms(conflux, [...nodes], link.connection.model)
       nodes.clear()
       link.connection.close(left)
       host.changed([])

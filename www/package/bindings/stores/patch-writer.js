@@ -31,7 +31,7 @@ export class PatchWriter {
   }
 
   /** @type {Writer['write']} */
-  write(parts, before, after, { freshness }) {
+  write(parts, { before, after }, { freshness }) {
     /** @type {RecordChange[]} */
     const records = []
     /** @type {Observer} */

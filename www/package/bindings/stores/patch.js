@@ -119,7 +119,7 @@ const diffLists = (before, after, scope, observer) => {
  * The fewest moves and insertions that turn one order into another.
  * @type {(before: Id[], after: Id[]) => Place[]}
  */
-const placesOf = (before, after) => {
+export const placesOf = (before, after) => {
   if (after.every((id, i) => id === before[i])) return []
   const positions = new Map(before.map((id, position) => [id, position]))
   const isUnmoved = longestIncreasing(after.map((id) => positions.get(id) ?? -1))
@@ -208,7 +208,7 @@ const patchList = (list, { items = [], places = [] }, scope, isStrict) => {
  * Items that were put first or last stay so. Others go beside a neighbor, or last if both are gone.
  * @type {(ids: Id[], places: Place[]) => Id[]}
  */
-const reorder = (ids, places) => {
+export const reorder = (ids, places) => {
   const placed = new Set(places.flatMap((place) => place.ids))
   const unmoved = ids.filter((id) => !placed.has(id))
   const positions = new Map(unmoved.map((id, position) => [id, position]))

@@ -163,3 +163,10 @@ export const toShared = (value, scope) => {
     value === undefined || typeof value === 'number' ? `${value}` : `a ${value.constructor?.name}`,
   )
 }
+
+/**
+ * Whether a value has a property that is local at `scope`. Throws `NOT_JSON` like `toShared`.
+ * @type {(value: unknown, scope: Scope) => boolean}
+ */
+export const hasLocal = (value, scope) =>
+  value !== undefined && !isEqual(toShared(value, scope), value)

@@ -57,8 +57,12 @@ export const invertSync = (action, before) => {
 /**
  * @param {Model} model
  * @param {StoreOptions} options
- * @param {{ defaults?: () => Slices, wholeOf?: Writer['wholeOf'], flush?: () => void }} page What a
- *   store adds. `defaults` returns the app's whole state before any action.
+ * @param {{
+ *   defaults?: () => Slices,
+ *   wholeOf?: Writer['wholeOf'],
+ *   flush?: () => void,
+ *   ready?: () => Promise<void>,
+ * }} page What a store adds. `defaults` returns the app's whole state before any action.
  * @returns {Options<any, any>}
  */
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
@@ -152,6 +156,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     },
     [Symbol.for('conflux.hooks')]: {
       flush: page.flush,
+      ready: page.ready,
       plain,
       /** @param {Slices} state */
       mirror: (state) => setIn(state, [META, 'merge'], undefined),

@@ -2,12 +2,12 @@
 import { contextOf } from '../../common/finishing.js'
 import { forgetUser, readLogin } from '../../common/login.js'
 
-/** @import { AnyNode, Context } from '../../api/context.js' */
+/** @import { AnyNode, Conflux, Context, Runtime } from '../../api/context.js' */
 /** @import { Stamp } from '../../storage/user.js' */
 /** @import { Model, Slices } from './slices.js' */
 /**
  * @typedef {object} Stored
- * @property {string} store The names of the store's shared parts.
+ * @property {string[]} parts The names of the store's shared parts.
  * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
  * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
  *   has loaded on this device. The app's storage has followed the shared data since.
@@ -17,7 +17,7 @@ import { forgetUser, readLogin } from '../../common/login.js'
 const DATABASE = 'conflux:stores'
 
 /** @param {Model} model */
-const nameOf = ({ parts }) => JSON.stringify(parts.map(({ name }) => name).sort())
+const namesOf = ({ parts }) => parts.map(({ name }) => name)
 
 /** @param {Context} context */
 const roomOf = ({ options: { channel, storage, offline } }) =>
@@ -29,11 +29,9 @@ const roomOf = ({ options: { channel, storage, offline } }) =>
 const keyOf = ({ options: { channel, cluster } }) =>
   JSON.stringify([channel?.url, channel?.room, cluster])
 
-/** @param {Context | undefined} context */
-const open = (context) =>
-  context?.platform.missing() || context?.platform.isDenied?.()
-    ? undefined
-    : context?.platform.database?.(DATABASE)
+/** @param {Runtime | undefined} platform */
+const open = (platform) =>
+  platform?.missing() || platform?.isDenied?.() ? undefined : platform?.database?.(DATABASE)
 
 export class StoreRecord {
   #context
@@ -41,7 +39,7 @@ export class StoreRecord {
   /** @type {Stored} */
   stored
   /**
-   * Set until the record has been read. Never rejects: without storage, it stays in memory.
+   * Set until the record has been read. Never rejects: if storage fails, so will the next write.
    * @type {Promise<void> | undefined}
    */
   reading
@@ -52,12 +50,12 @@ export class StoreRecord {
    */
   constructor(node, model) {
     const context = (this.#context = contextOf(node))
-    const fields = { store: nameOf(model), room: context && roomOf(context) }
+    const fields = { parts: namesOf(model), room: context && roomOf(context) }
     this.stored = { ...fields, loads: [], copies: [] }
     const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
-    this.#database = isNeeded ? open(context) : undefined
+    this.#database = isNeeded ? open(context?.platform) : undefined
     this.reading = this.edit((stored) => ({ ...stored, ...fields }))
-      ?.catch(() => void (this.#database = undefined))
+      ?.catch(() => {})
       .then(() => void (this.reading = undefined))
   }
 
@@ -93,13 +91,14 @@ export class StoreRecord {
 /**
  * The storage's side of a store's logout: its nodes finish as the old user, and its rooms, also
  * those of earlier visits, lose their copies. Never rejects.
- * @type {(nodes: AnyNode[], model: Model) => Promise<void>}
+ * @type {(conflux: Conflux, nodes: AnyNode[], model: Model) => Promise<void>}
  */
-export const leaveRooms = async (nodes, model) => {
+export const leaveRooms = async (conflux, nodes, model) => {
   const contexts = nodes.flatMap((node) => contextOf(node) ?? [])
-  const database = open(contexts[0])
+  /** @type {Runtime} */
+  const platform = contexts[0]?.platform ?? Reflect.get(conflux, Symbol.for('conflux.platform'))
+  const database = open(platform)
   if (!database) return
-  const [{ platform }] = contexts
   const login = readLogin()
   /** @param {Stored['room']} room */
   const leave = async (room) => {
@@ -121,7 +120,8 @@ export const leaveRooms = async (nodes, model) => {
   const leaveEarlier = async () => {
     const [keys, records] = await database.read(['keys', 'values'])
     for (const [i, key] of keys.entries()) {
-      if (records[i].store !== nameOf(model)) continue
+      // Another version of the app may have shared other parts as well.
+      if (!namesOf(model).some((name) => records[i].parts.includes(name))) continue
       if (!contexts.some((context) => keyOf(context) === key)) await leave(records[i].room)
       // The logout resets the app's storage, so what it loads next is not from this room.
       await database.edit([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))

@@ -23,8 +23,8 @@ import { getIn, isPlain, setIn } from './values.js'
  * @property {Dropped[]} [dropped] Added by the judge.
  */
 /**
- * @typedef {{ path: string[], value?: unknown, index?: number }} Dropped A part of a change that no
- *   longer fits. `index` is that of its edit.
+ * @typedef {{ path: string[], value?: unknown, string?: import('./merge/identity.js').Path }} Dropped
+ *   A part of a change that no longer fits. `string` is set if it is a range of that string.
  */
 /**
  * @typedef {'early' | 'cached' | 'live'} Freshness What a page showed when it made a change: its

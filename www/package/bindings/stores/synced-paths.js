@@ -10,7 +10,7 @@ import { isEqual } from './scope.js'
 import { CHANGE, readParts } from './sync.js'
 import { getIn, isContainer } from './values.js'
 
-/** @import { Edit } from './merge/operations.js' */
+/** @import { Single } from './merge/operations.js' */
 /** @import { Outbox } from './outbox.js' */
 /** @import { Action, Model, Slices } from './slices.js' */
 /** @import { Dropped, Freshness, Part } from './sync.js' */
@@ -22,13 +22,12 @@ import { getIn, isContainer } from './values.js'
  * @typedef {object} Writer Makes changes in one of the two formats.
  * @property {(
  *   parts: Part[],
- *   before: Slices,
- *   after: Slices,
+ *   dispatch: Dispatch,
  *   page: { freshness: Freshness, unwritten: string[], isConnected: boolean, maxLength?: number },
  * ) => Written | undefined} write Returns nothing if the JSON exceeds `maxLength`. May throw.
  * @property {(state: Slices, shown: Slices) => void} [show] The store takes over this state.
  * @property {(state: Slices, part: Part) => Map<unknown, unknown>} [counterparts] See reconcile.js.
- * @property {(edit: Edit) => Edit | undefined} [wholeOf]
+ * @property {(edit: Single) => Single | undefined} [wholeOf]
  * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends again
  *   what it can of the dropped parts, and returns the others.
  */
@@ -41,7 +40,10 @@ import { getIn, isContainer } from './values.js'
  * @property {() => (() => void) | undefined} group Starts an undo step, and returns its end.
  * @property {(values: Slices) => void} accepted These have become the first values of their paths.
  */
-/** @typedef {{ before: Slices, after: Slices, label: string }} Dispatch */
+/**
+ * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[] }} Dispatch With
+ *   `between`, it is several.
+ */
 
 /** How many dropped parts, and how many characters of each value, an error's message has. */
 const [MAX_NAMED, MAX_QUOTED] = [3, 100]
@@ -147,7 +149,8 @@ export class SyncedPaths {
     if (!this.#batch) return
     const { dispatches, later } = this.#batch
     this.#batch = undefined
-    const all = { ...dispatches[0], after: dispatches[dispatches.length - 1].after }
+    const states = dispatches.map(({ after }) => after)
+    const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
     if (!this.write(all, dispatches.length > 1)) {
       const end = this.#page.group()
       for (const dispatch of dispatches) this.write(dispatch)
@@ -168,13 +171,13 @@ export class SyncedPaths {
    * @returns {Promise<unknown> | undefined}
    */
   write(dispatch, isLimited) {
-    const { before, after, label } = dispatch
+    const { before, label } = dispatch
     const parts = this.#partsOf(dispatch)
     const unwritten = parts.filter(({ name }) => !this.first.isWritten(name))
     const { maxLength, ...status } = this.#page.status()
     let written
     try {
-      written = this.writer.write(parts, before, after, {
+      written = this.writer.write(parts, dispatch, {
         ...status,
         unwritten: unwritten.map(({ name }) => name),
         ...(isLimited && { maxLength }),
@@ -256,6 +259,11 @@ export class SyncedPaths {
     /** @type {Dropped[]} */
     const lost =
       this.writer.recover?.(change, (again) => this.#send(change.label, again)) ?? change.dropped
+    this.report(change, lost)
+  }
+
+  /** @type {(change: Action, lost: Dropped[]) => void} */
+  report(change, lost) {
     const dropped = lost.map(({ path, value }) => ({ path, value }))
     // After the other commits of this turn, which the store takes over with it.
     if (dropped.length > 0)

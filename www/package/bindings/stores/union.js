@@ -1,22 +1,26 @@
 // Adds the data of one device to the shared data, without overwriting anything that is shared.
 import { canonical } from './merge/identity.js'
-import { enter, enterItem, idName, idOf, isEqual, isWhole, sharedKeys } from './scope.js'
+import { enter, enterItem, idName, idOf, isEqual, isWhole, pathOf, sharedKeys } from './scope.js'
 import { isSameKind, own } from './values.js'
 
 /** @import { Scope } from './scope.js' */
+/** @import { Dropped } from './sync.js' */
 
 /**
  * Returns the combined value, and whether `shared` has everything of `mine` already. A value that
- * is still the default counts as missing on either side. If both have another, the shared one stays.
+ * is still the default counts as missing on either side. If both have another, the shared one stays,
+ * and mine is in `dropped`.
  * @type {(
  *   shared: unknown,
  *   mine: unknown,
  *   initial: unknown,
  *   scope: Scope,
- * ) => { value: unknown, isContained: boolean }}
+ * ) => { value: unknown, isContained: boolean, dropped: Dropped[] }}
  */
 export const union = (shared, mine, initial, scope) => {
   let isContained = true
+  /** @type {Dropped[]} */
+  const dropped = []
 
   /** @type {(shared: any, mine: any, initial: any, scope: Scope) => unknown} */
   const combine = (shared, mine, initial, scope) => {
@@ -32,7 +36,9 @@ export const union = (shared, mine, initial, scope) => {
       }
     }
     isContained = false
-    return shared === undefined || isEqual(shared, initial, scope) ? mine : shared
+    if (shared === undefined || isEqual(shared, initial, scope)) return mine
+    dropped.push({ path: pathOf(scope), value: mine })
+    return shared
   }
 
   /** @type {(shared: unknown[], mine: unknown[], scope: Scope) => unknown[]} */
@@ -62,5 +68,5 @@ export const union = (shared, mine, initial, scope) => {
   }
 
   const value = combine(shared, mine, initial, scope)
-  return { value, isContained }
+  return { value, isContained, dropped }
 }

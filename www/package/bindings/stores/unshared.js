@@ -16,15 +16,16 @@ import { META, getIn, own } from './values.js'
 /** @import { Unshared } from '../../types/stores.js' */
 /** @import { Model, Slices } from './slices.js' */
 /** @import { Stored } from './store-record.js' */
-/** @import { Part } from './sync.js' */
+/** @import { Dropped, Part } from './sync.js' */
 /** @typedef {Stored['copies'][number]} Copy */
 /** @typedef {'preload' | 'hydration' | 'load'} Source Each may read another storage. */
-/** @typedef {{ name: string, source: Source, value?: unknown }} Load */
+/** @typedef {{ name: string, source: Source, value?: unknown, isShared?: boolean }} Load */
 /**
  * @typedef {object} Page
  * @property {() => Slices} defaults
  * @property {() => void} update The store may take over the shared data now.
- * @property {(change: (shown: Slices) => Slices) => Promise<unknown>} edit Changes the shared data.
+ * @property {(change: (shown: Slices) => [Slices, Dropped[]]) => Promise<unknown>} edit Changes the
+ *   shared data, and reports what is left out.
  */
 
 /** @type {(state: Slices, name: string) => boolean} */
@@ -77,10 +78,10 @@ export class UnsharedData {
    */
   #firstState
   /**
-   * What the store waits for before it takes over the shared data.
-   * @type {Set<unknown>}
+   * The copies that are not stored yet, with their writes. Meanwhile the store keeps its values.
+   * @type {Map<Copy, Promise<void>>}
    */
-  #holds = new Set()
+  #holds = new Map()
   /**
    * The copies that are being decided, or that the app has been told of.
    * @type {WeakSet<object>}
@@ -119,16 +120,12 @@ export class UnsharedData {
 
   /** @param {Slices} values They have become the first values of their paths. */
   accept(values) {
-    const owner = this.#opened?.record.owner ?? {}
     for (const load of this.#loads) {
-      if (load.value === undefined || load.value !== values[load.name]) continue
-      this.#earlier.push({ owner, name: load.name, source: load.source })
-      load.value = undefined
+      if (load.value !== undefined && load.value === values[load.name])
+        Object.assign(load, { value: undefined, isShared: true })
     }
     const equal = this.#copies.filter((copy) =>
-      this.#partsOf(copy.values).every(({ name, scope }) =>
-        isEqual(copy.values[name], values[name], scope),
-      ),
+      this.#all(copy, ({ name, scope }) => isEqual(copy.values[name], values[name], scope)),
     )
     for (const copy of equal) this.#remove(copy)?.catch(() => {})
   }
@@ -139,6 +136,16 @@ export class UnsharedData {
   }
 
   /**
+   * Resolves when storage no longer delays the store.
+   * @param {() => void} update Compares the store with the node.
+   */
+  async settle(update) {
+    if (this.isHolding) await this.#opened?.record.reading
+    update()
+    if (this.isHolding) await Promise.allSettled(this.#holds.values())
+  }
+
+  /**
    * Returns whether the store may take over this state. If not, `update` is called later.
    * @type {(state: Slices, hasState: boolean) => boolean}
    */
@@ -146,8 +153,13 @@ export class UnsharedData {
     if (hasState) this.#firstState ??= state
     if (!this.#opened) return true
     const { node, record } = this.#opened
-    const replaced = this.#loads.filter(({ name, value }) =>
-      value === undefined ? hasState : isWritten(state, name),
+    // A path whose load has not met shared data yet must be checked again by the next page.
+    const unchecked = this.#loads.filter(
+      ({ name, value }) => value !== undefined && !isWritten(state, name),
+    )
+    const replaced = this.#loads.filter(
+      ({ name, value }) =>
+        (hasState || value !== undefined) && !unchecked.some((load) => load.name === name),
     )
     if (record.reading) return replaced.every(({ value }) => value === undefined)
     if (replaced.length > 0) this.#keep(replaced, record, node.getState())
@@ -166,6 +178,14 @@ export class UnsharedData {
   /** @param {Slices} values */
   #partsOf(values) {
     return this.#model.parts.filter(({ name, isSynced }) => isSynced && name in values)
+  }
+
+  /**
+   * Whether this is true of each path of a copy. An older version of the app may have synced others.
+   * @type {(copy: Copy, test: (part: Part) => boolean) => boolean}
+   */
+  #all({ values }, test) {
+    return this.#partsOf(values).filter(test).length === Object.keys(values).length
   }
 
   /** @type {(part: Part, value: unknown, state: Slices) => boolean} */
@@ -188,9 +208,9 @@ export class UnsharedData {
     if (first.length === 0) return
     /** @type {Slices} */
     const values = {}
-    for (const { name, source, value } of first.filter(({ value }) => value !== undefined)) {
-      this.#earlier.push({ owner, name, source })
-      values[name] = value
+    for (const { name, source, value, isShared } of first) {
+      if (value !== undefined) values[name] = value
+      if (value !== undefined || isShared) this.#earlier.push({ owner, name, source })
     }
     const parts = this.#partsOf(values)
     for (const { name, scope } of parts) values[name] = storable(values[name], scope)
@@ -207,7 +227,7 @@ export class UnsharedData {
       copies: isShared ? stored.copies : including(stored.copies, copy),
     }))
     if (isShared || !storing) return void storing?.catch(() => {})
-    this.#holds.add(copy)
+    this.#holds.set(copy, storing)
     storing.then(
       () => this.#release(copy),
       (error) =>
@@ -246,27 +266,32 @@ export class UnsharedData {
       () => false,
     )
     if (!isReady || !this.#copies.includes(copy)) return
-    const [parts, state] = [this.#partsOf(copy.values), provisionalOf(node)]
-    // An older version of the app may have synced other paths.
-    const isComplete = parts.length === Object.keys(copy.values).length
-    if (isComplete && parts.every((part) => this.#isShared(part, copy.values[part.name], state)))
+    const { values } = copy
+    const state = provisionalOf(node)
+    if (this.#all(copy, (part) => this.#isShared(part, values[part.name], state)))
       return void this.#remove(copy)?.catch(() => {})
-    if (!parts.every(({ name }) => isWritten(state, name))) return void this.#reviewed.delete(copy)
+    const names = Object.keys(values)
+    if (!names.every((name) => isWritten(state, name))) return void this.#reviewed.delete(copy)
+    const paths = names.map((name) => ({ name, path: name.split('.') }))
     const discard = async () => void (await this.#remove(copy))
-    const add = async () => {
-      const defaults = readParts(parts, this.#page.defaults())
-      /** @param {Slices} shared */
-      const change = (shared) =>
-        Object.fromEntries(
-          parts.map(({ name, scope }) => [
-            name,
-            union(shared[name], copy.values[name], defaults[name], scope).value,
-          ]),
-        )
-      await this.#page.edit(change)
-      await discard()
-    }
-    const all = Object.keys(copy.values).map((name) => ({ name, path: name.split('.') }))
-    call(tell, { data: writeParts(all, {}, copy.values), add, discard })
+    const add = () => this.#page.edit((shared) => this.#combine(shared, values)).then(discard)
+    call(tell, { data: writeParts(paths, {}, values), add, discard })
+  }
+
+  /** @type {(shared: Slices, values: Slices) => [Slices, Dropped[]]} */
+  #combine(shared, values) {
+    const parts = this.#partsOf(values)
+    const defaults = readParts(parts, this.#page.defaults())
+    const results = Object.entries(values).map(([name, value]) => {
+      const part = parts.find((part) => part.name === name)
+      const dropped = [{ path: name.split('.'), value }]
+      return part
+        ? { name, ...union(shared[name], value, defaults[name], part.scope) }
+        : { name, value: undefined, dropped }
+    })
+    return [
+      Object.fromEntries(results.map(({ name, value }) => [name, value])),
+      results.flatMap(({ dropped }) => dropped),
+    ]
   }
 }

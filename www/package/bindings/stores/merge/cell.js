@@ -177,17 +177,28 @@ export class Cell {
     this.#touch()
   }
 
+  /** @param {Cell[]} items The same ones. */
+  reorder(items) {
+    this.#items = items
+    this.#touch()
+  }
+
+  /** @returns {Cell[]} */
   #openList() {
     if (this.#items) return this.#items
     /** @type {unknown[]} */
     const list = this.#value
     const { keys: stored, items: ids } = this.#ids ?? {}
-    // An operator may have imported a state whose data was edited by hand.
-    const keys = stored?.length === list.length ? stored : deriveKeys(list, this.scope)
-    this.#items = list.map((item, i) => new Cell(this, keys[i], item, ids?.[i]))
-    this.#byKey = new Map()
-    for (const item of this.#items) this.#byKey.set(item.key, item)
-    return this.#items
+    /** @param {Id[]} keys */
+    const open = (keys) => {
+      this.#items = list.map((item, i) => new Cell(this, keys[i], item, ids?.[i]))
+      this.#byKey = new Map()
+      for (const item of this.#items) this.#byKey.set(item.key, item)
+      return this.#byKey.size === list.length ? this.#items : undefined
+    }
+    // Keys come from pages, and an operator may have edited an exported state by hand.
+    const items = stored?.length === list.length && open(stored)
+    return items || /** @type {Cell[]} */ (open(deriveKeys(list, this.scope)))
   }
 
   #touch() {

@@ -1,9 +1,18 @@
 // Turns the difference between two states of a store into edits.
-import { longestIncreasing } from '../sequence.js'
-import { enterItem, enterShared, idName, isEqual, isLocal, isWhole, toShared } from '../scope.js'
+import { placesOf } from '../patch.js'
+import {
+  enter,
+  enterItem,
+  enterShared,
+  idName,
+  isEqual,
+  isLocal,
+  isWhole,
+  toShared,
+} from '../scope.js'
 import { isContainer, isSameKind, own } from '../values.js'
 import { Cell } from './cell.js'
-import { idKey, nameOf } from './identity.js'
+import { canonical, idKey, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
 
@@ -12,27 +21,32 @@ import { Moves } from './moves.js'
 /** @import { Part } from '../sync.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { Arrival } from './moves.js' */
-/** @import { Add, Edit, Place } from './operations.js' */
-/** @typedef {{ draft: Draft, newKey: () => string }} Context */
+/** @import { Place, Single } from './operations.js' */
+/**
+ * @typedef {object} Context
+ * @property {Draft} draft
+ * @property {() => string} newKey
+ * @property {Slices[]} [between] The store's values after each dispatch but the last.
+ * @property {(old: Cell, item: unknown) => boolean} [mayBeSame]
+ */
+/** @typedef {[value: unknown, index: number, cell: Cell]} Inner */
+
+/** So many of a handler's dispatches are compared on their own, to tell edits from replacements. */
+const MAX_BETWEEN = 20
 
 /** One walk over both states. It does not change the draft. */
 class Comparison {
   #context
   #moves
-  /** @type {Edit[]} */
+  /** @type {Single[]} */
   #edits = []
   /**
    * What is deleted, or replaced by a scalar. That happens last, because items may move out first.
-   * @type {Map<Cell, Edit>}
+   * @type {Map<Cell, Single>}
    */
   removals = new Map()
   /** @type {Arrival[]} */
   arrivals = []
-  /**
-   * The last edit that adds items, which takes those that follow them.
-   * @type {{ list: Cell, edit: Add } | undefined}
-   */
-  #run
 
   /**
    * @param {Context} context
@@ -79,7 +93,7 @@ class Comparison {
     const wasContainer = cell.isList || cell.isObject
     const shared = after === undefined ? undefined : toShared(after, scope)
     const value = this.#moves?.without(shared, scope) ?? shared
-    /** @type {Edit} */
+    /** @type {Single} */
     const edit = {
       op: 'set',
       path: cell.path,
@@ -97,55 +111,74 @@ class Comparison {
   /** @type {(before: unknown[], after: unknown[], list: Cell, scope: Scope) => void} */
   #compareLists(before, after, list, scope) {
     const cells = list.items
-    const sources = matchItems(before, after, scope)
-    const hasStayed = longestIncreasing(sources)
-    /** @type {((item: unknown) => Id) | undefined} */
-    let keyFor
-    /**
-     * What remains to be compared once all items are in place.
-     * @type {[unknown, number, Cell][]}
-     */
+    const { mayBeSame } = this.#context
+    const sources = matchItems(
+      before,
+      after,
+      scope,
+      (i, j) => mayBeSame?.(cells[i], toShared(after[j], enterItem(scope, after[j], j))) ?? true,
+    )
+    const kept = sources.filter((i) => i >= 0)
+    if (kept.some((i, k) => k > 0 && i < kept[k - 1])) {
+      const order = Array.from(kept, (i) => cells[i].key)
+      const old = cells.map(({ key }) => key)
+      this.#edits.push({ op: 'order', path: list.path, places: placesOf(old, order) })
+    }
+    const inner = kept.length < after.length ? this.#insertItems(after, sources, list, scope) : []
+    sources.forEach((i, j) => {
+      if (i >= 0 && before[i] !== after[j]) inner.push([before[i], j, cells[i]])
+    })
+    for (const [old, j, cell] of inner) {
+      // A list has no gaps.
+      const item = after[j] === undefined ? toShared(undefined, enter(scope, j)) : after[j]
+      this.compare(old, item, cell, enterItem(scope, item, j))
+    }
+    if (kept.length === cells.length) return
+    const isKept = new Set(kept)
+    cells.forEach((cell, i) => isKept.has(i) || this.#replace(undefined, cell, scope))
+  }
+
+  /**
+   * Adds the new items of a list, or moves them there. Returns what remains to be compared once all
+   * are in place: a value, the index of what it must become, and its cell.
+   * @type {(items: unknown[], sources: Int32Array, list: Cell, scope: Scope) => Inner[]}
+   */
+  #insertItems(items, sources, list, scope) {
+    const { items: cells, path } = list
+    const keyFor = this.#keysFor(items, list, scope)
+    /** @type {Inner[]} */
     const inner = []
     /** @type {Id | undefined} */
     let previous
     let next = 0
-    for (let j = 0; j < after.length; j++) {
-      const [item, i] = [after[j], sources[j]]
-      // An array has no missing values.
-      if (item === undefined) toShared(item, enterItem(scope, item, j))
-      if (i >= 0 && before[i] !== item) inner.push([before[i], j, cells[i]])
-      if (hasStayed[j]) {
-        previous = cells[i].key
+    for (const [j, item] of items.entries()) {
+      if (sources[j] >= 0) {
+        previous = cells[sources[j]].key
         continue
       }
-      for (next = Math.max(next, j); next < after.length && !hasStayed[next];) next++
+      for (next = Math.max(next, j); next < items.length && sources[next] < 0;) next++
       /** @type {Place} */
       const place = {
         ...(previous !== undefined && { after: previous }),
-        ...(next < after.length && { before: cells[sources[next]].key }),
+        ...(next < items.length && { before: cells[sources[next]].key }),
       }
-      const source = i >= 0 ? cells[i] : this.#moves?.take(item, scope)
+      const source = this.#moves?.take(item, scope)
       if (source) {
-        const { path } = source
-        this.#edits.push({ op: 'move', path, ...(i < 0 && { to: list.path }), ...place })
-        previous = i < 0 ? nameOf(path) : source.key
-        if (i < 0) inner.push([source.value, j, source])
+        const value = typeof item === 'string' && { value: item }
+        this.#edits.push({ op: 'move', path: source.path, to: path, ...value, ...place })
+        previous = nameOf(source.path)
+        inner.push([source.value, j, source])
       } else {
-        previous = (keyFor ??= this.#keysFor(after, list, scope))(item)
         const itemScope = enterItem(scope, item, j)
         const shared = toShared(item, itemScope)
         const value = this.#moves?.without(shared, itemScope) ?? shared
-        this.#add(list, place, previous, value)
+        previous = keyFor(item)
+        this.#edits.push({ op: 'add', path, items: [[previous, value]], ...place })
         this.arrivals.push({ value, scope: itemScope, list: scope })
         if (value !== shared) inner.push([value, j, new Cell(list, previous, value)])
       }
     }
-    for (const [old, j, cell] of inner)
-      this.compare(old, after[j], cell, enterItem(scope, after[j], j))
-
-    const isKept = new Uint8Array(cells.length)
-    for (const i of sources) if (i >= 0) isKept[i] = 1
-    cells.forEach((cell, i) => isKept[i] || this.#replace(undefined, cell, scope))
+    return inner
   }
 
   /**
@@ -165,40 +198,48 @@ class Comparison {
       return isFree ? id : newKey()
     }
   }
+}
 
-  /** @type {(list: Cell, place: Place, key: Id, value: unknown) => void} */
-  #add(list, place, key, value) {
-    const run = this.#run
-    const isNext = run?.edit === this.#edits.at(-1) && run?.list === list
-    if (isNext && run.edit.items.at(-1)?.[0] === place.after) {
-      run.edit.items.push([key, value])
-      return
-    }
-    /** @type {Add} */
-    const edit = { op: 'add', path: list.path, items: [[key, value]], ...place }
-    this.#edits.push(edit)
-    this.#run = { list, edit }
+/** @type {(parts: Part[], before: Slices, after: Slices, context: Context, moves?: Moves) => Comparison} */
+const walk = (parts, before, after, context, moves) => {
+  const comparison = new Comparison(context, moves)
+  for (const { name, scope } of parts)
+    comparison.compare(before[name], after[name], context.draft.root(name), scope)
+  return comparison
+}
+
+/**
+ * A row that takes the place of another is not an edit of it if, between two dispatches, the old one
+ * was gone or the new one was there as well.
+ * @type {(parts: Part[], before: Slices, context: Context) => Context['mayBeSame']}
+ */
+const replacementsIn = (parts, before, { between = [], ...context }) => {
+  /** @type {{ removals: Map<Cell, unknown>, added: Set<string> }[] | undefined} */
+  let states
+  return (old, item) => {
+    states ??= between.slice(0, MAX_BETWEEN).map((state) => {
+      const { removals, arrivals } = walk(parts, before, state, context)
+      const items = arrivals.filter(({ list }) => list)
+      return { removals, added: new Set(items.map(({ value }) => canonical(value))) }
+    })
+    return !states.some(
+      ({ removals, added }) => removals.has(old) || (added.size > 0 && added.has(canonical(item))),
+    )
   }
 }
 
 /**
  * The edits that turn the draft, which shows `before`, into `after`. Throws `NOT_JSON`.
- * @type {(parts: Part[], before: Slices, after: Slices, context: Context) => Edit[]}
+ * @type {(parts: Part[], before: Slices, after: Slices, context: Context) => Single[]}
  */
 export const compareParts = (parts, before, after, context) => {
-  const { draft } = context
-  /** @param {Moves} [moves] */
-  const walk = (moves) => {
-    const comparison = new Comparison(context, moves)
-    for (const { name, scope } of parts)
-      comparison.compare(before[name], after[name], draft.root(name), scope)
-    return comparison
-  }
-  const { edits, removals, arrivals } = walk()
+  if (context.between?.length)
+    context = { ...context, mayBeSame: replacementsIn(parts, before, context) }
+  const { edits, removals, arrivals } = walk(parts, before, after, context)
   if (removals.size === 0 || arrivals.length === 0) return edits
   const states = [before, after].map((values) =>
     parts.map(({ name, scope }) => ({ value: values[name], scope })),
   )
-  const moves = new Moves(draft, [...removals.keys()], arrivals, states)
-  return moves.isEmpty ? edits : walk(moves).edits
+  const moves = new Moves(context.draft, [...removals.keys()], arrivals, states)
+  return moves.isEmpty ? edits : walk(parts, before, after, context, moves).edits
 }

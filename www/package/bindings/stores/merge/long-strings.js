@@ -5,7 +5,7 @@
 // by then, so its first write is whole from the start.
 import { fingerprint } from './identity.js'
 
-/** @import { Edit, Set, Splice } from './operations.js' */
+/** @import { Set, Single } from './operations.js' */
 
 /** A range is sent if it saves at least this many characters. */
 const MIN_SAVING = 200
@@ -15,7 +15,7 @@ const splitsPair = (text, index) => /[\udc00-\udfff]/.test(text.charAt(index))
 
 /**
  * The shorter form of an edit that replaces `before`.
- * @type {(edit: Edit, before: unknown) => Edit}
+ * @type {(edit: Single, before: unknown) => Single}
  */
 export const shorten = (edit, before) => {
   if (edit.op !== 'set' || typeof before !== 'string' || typeof edit.value !== 'string') return edit
@@ -38,20 +38,17 @@ export const shorten = (edit, before) => {
  * @property {number} wholes How many of them were sent whole.
  */
 
-/** @param {Edit} edit */
-const keyOf = ({ path }) => JSON.stringify(path)
-
 export class LongStrings {
   /** @type {Map<string, Writing>} */
   #writings = new Map()
 
   /**
    * Returns the form in which an edit is sent, and what to call once it has settled.
-   * @type {(edit: Edit, before: unknown, isConnected: boolean) => [Edit, (() => void)?]}
+   * @type {(edit: Single, before: unknown, isConnected: boolean) => [Single, (() => void)?]}
    */
   prepare(edit, before, isConnected) {
     if (edit.op !== 'set' || typeof edit.value !== 'string') return [edit]
-    const key = keyOf(edit)
+    const key = JSON.stringify(edit.path)
     const writing = this.#writings.get(key) ?? { latest: edit, pending: 0, wholes: 0 }
     const sent = isConnected || writing.wholes > 0 ? shorten(edit, before) : edit
     const whole = Number(sent === edit)
@@ -68,9 +65,9 @@ export class LongStrings {
 
   /**
    * What this page knows of a string that it has sent a range of.
-   * @param {Pick<Splice, 'path'>} splice
+   * @param {Set['path']} path
    */
-  find({ path }) {
+  find(path) {
     return this.#writings.get(JSON.stringify(path))
   }
 }

@@ -7,6 +7,7 @@ import { isContainer } from '../values.js'
 import { canonical } from './identity.js'
 
 /** @import { Scope } from '../scope.js' */
+/** @typedef {(i: number, j: number) => boolean} MayGuess Whether position may pair two items. */
 
 const NONE = -1
 /** So many unchanged items show which values are usual in a list. */
@@ -40,6 +41,7 @@ class Matching {
   #before
   #after
   #scope
+  #mayGuess
   #isTaken
   #count = 0
 
@@ -47,8 +49,10 @@ class Matching {
    * @param {unknown[]} before
    * @param {unknown[]} after
    * @param {Scope} scope
+   * @param {MayGuess} mayGuess
    */
-  constructor(before, after, scope) {
+  constructor(before, after, scope, mayGuess) {
+    this.#mayGuess = mayGuess
     this.#before = before
     this.#after = after
     this.#scope = scope
@@ -205,7 +209,8 @@ class Matching {
       const id = idOf(this.#before[i], this.#scope)
       const mayBeSame = id === undefined || id === idOf(this.#after[j], this.#scope)
       const isFree = !this.#isTaken[i] && this.sources[j] === NONE
-      if (mayBeSame && isFree && (share > 0.5 || oldGaps[i] === newGaps[j])) this.#pair(i, j)
+      if (!mayBeSame || !isFree) continue
+      if (share > 0.5 || (oldGaps[i] === newGaps[j] && this.#mayGuess(i, j))) this.#pair(i, j)
     }
   }
 
@@ -219,7 +224,7 @@ class Matching {
       for (let j = step > 0 ? 0 : after.length - 1; j >= 0 && j < after.length; j += step) {
         if (sources[j] === NONE && !hasId(after[j])) {
           while (this.#isTaken[i] === 0 && hasId(before[i])) i += step
-          if (this.#isTaken[i] === 0) this.#pair(i, j)
+          if (this.#isTaken[i] === 0 && this.#mayGuess(i, j)) this.#pair(i, j)
         }
         if (sources[j] !== NONE) i = sources[j] + step
       }
@@ -229,10 +234,10 @@ class Matching {
 
 /**
  * For each item of `after`, its index in `before`, or -1 if it is new.
- * @type {(before: unknown[], after: unknown[], scope: Scope) => Int32Array}
+ * @type {(before: unknown[], after: unknown[], scope: Scope, mayGuess: MayGuess) => Int32Array}
  */
-export const matchItems = (before, after, scope) => {
-  const matching = new Matching(before, after, scope)
+export const matchItems = (before, after, scope, mayGuess) => {
+  const matching = new Matching(before, after, scope, mayGuess)
   const passes = [
     () => matching.identicalEnds(),
     () => matching.byReference(),

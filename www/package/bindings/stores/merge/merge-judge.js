@@ -1,6 +1,6 @@
 // Checks a page's edits against the judge's state, and notes which of them no longer fit.
 import { fail } from '../../../common/errors.js'
-import { RESERVED, enterItem, isEqual, isId, isLocal, toShared } from '../scope.js'
+import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../scope.js'
 import { CHANGE, UNDO } from '../sync.js'
 import { META, isPlain, own } from '../values.js'
 import { Cell } from './cell.js'
@@ -8,12 +8,13 @@ import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
 import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
+import { joinRuns, splitRuns } from './runs.js'
 
 /** @import { Scope } from '../scope.js' */
 /** @import { Slices } from '../slices.js' */
 /** @import { Dropped, Part } from '../sync.js' */
 /** @import { Change } from './merge-state.js' */
-/** @import { Edit } from './operations.js' */
+/** @import { Single } from './operations.js' */
 
 /** @param {any} step */
 const isStep = (step) => {
@@ -41,6 +42,9 @@ const isIds = (ids, value) => {
   )
 }
 
+/** @type {(list: unknown, isValid: (item: any) => boolean) => boolean} */
+const isListOf = (list, isValid) => Array.isArray(list) && list.length > 0 && list.every(isValid)
+
 /** @type {(edit: any, parts: Part[]) => void} */
 const checkShape = (edit, parts) => {
   /** @param {any} path */
@@ -53,53 +57,61 @@ const checkShape = (edit, parts) => {
   /** @type {Record<string, () => boolean>} */
   const shapes = {
     set: () => isIds(edit.ids, edit.value),
-    splice: () => typeof edit.text === 'string' && [edit.start, edit.end].every(Number.isInteger),
+    splice: () =>
+      typeof edit.text === 'string' &&
+      [edit.start, edit.end].every(Number.isInteger) &&
+      edit.start >= 0 &&
+      edit.start <= edit.end,
     add: () =>
-      Array.isArray(edit.items) &&
-      edit.items.every(
-        /** @param {any} item */
-        (item) =>
-          Array.isArray(item) && item.length > 1 && isId(item[0]) && isIds(item[2], item[1]),
-      ),
-    move: () => edit.to === undefined || isPath(edit.to),
+      isListOf(
+        edit.items,
+        (item) => item?.length > 1 && isId(item[0]) && isIds(item[2], item[1]),
+      ) && edit.items.every(Array.isArray),
+    remove: () => isListOf(edit.items, (item) => Array.isArray(item) && isId(item[0])),
+    order: () => isListOf(edit.places, (place) => isListOf(place?.ids, isId)),
+    move: () => isPath(edit.to),
   }
   if (!isPath(edit?.path) || !own(shapes, edit.op)?.())
     throw fail('REJECTED', 'a change has a malformed edit')
 }
 
-/** @type {(edit: Edit, draft: Draft) => void} */
-const checkLocal = (edit, draft) => {
+/**
+ * Throws if an edit would share a local property, or nest data too deeply.
+ * @type {(edit: Single, draft: Draft) => void}
+ */
+const checkValues = (edit, draft) => {
   const cell = draft.locate(edit.path)
   if (!(cell instanceof Cell)) return
-  /** @type {(value: unknown, scope: Scope) => boolean} */
-  const hasLocal = (value, scope) => value !== undefined && !isEqual(toShared(value, scope), value)
   const { parent, key, scope } = cell
+  /** @type {(item: unknown, list: Scope) => boolean} */
+  const isLocalItem = (item, list) => hasLocal(item, enterItem(list, item, '*'))
+  const target = edit.op === 'move' && draft.locate(edit.to)
   const isOnLocal = parent?.isObject && isLocal(parent.scope, `${key}`)
   if (
     (edit.op === 'set' && (hasLocal(edit.value, scope) || (isOnLocal && 'value' in edit))) ||
-    (edit.op === 'add' &&
-      edit.items.some(([, item]) => hasLocal(item, enterItem(scope, item, '*'))))
+    (edit.op === 'add' && edit.items.some(([, item]) => isLocalItem(item, scope))) ||
+    (target instanceof Cell && isLocalItem(cell.value, target.scope))
   )
     throw fail('REJECTED', `\`${readable(edit.path).join('.')}\` is local, or has a local property`)
 }
 
-/** @type {(edit: Edit, index: number) => Dropped} */
-const describe = (edit, index) => {
+/** @type {(edit: Single) => Dropped} */
+const describe = (edit) => {
   const path = readable(edit.path)
-  if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item), index }
-  if (edit.op === 'move') return { path, index }
-  return { path, value: edit.op === 'set' ? edit.value : edit.text, index }
+  if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
+  if (edit.op === 'splice') return { path, value: edit.text, string: edit.path }
+  return edit.op === 'order' ? { path } : { path, value: edit.value }
 }
 
 /**
  * Leaves out of an undo the removal of each id whose record stays, because somebody has edited it.
  * `ids` and `entities` would disagree otherwise.
- * @type {(edits: Edit[], state: Slices) => Edit[]}
+ * @type {(edits: Single[], state: Slices) => Single[]}
  */
 const keepReferences = (edits, state) => {
   const draft = new Draft(state)
   const editor = new Editor(draft)
-  /** @param {Edit} edit */
+  /** @param {Single} edit */
   const isRemoval = (edit) => edit.op === 'set' && edit.value === undefined
   const kept = new Set()
   for (const edit of edits) {
@@ -108,7 +120,7 @@ const keepReferences = (edits, state) => {
     const id = cell instanceof Cell && cell.isObject && (cell.value.id ?? cell.key)
     if (isId(id)) kept.add(fingerprint(id))
   }
-  return edits.filter((edit) => !(isRemoval(edit) && 'expects' in edit && kept.has(edit.expects)))
+  return edits.filter((edit) => !(edit.op === 'set' && isRemoval(edit) && kept.has(edit.expects)))
 }
 
 /**
@@ -117,7 +129,7 @@ const keepReferences = (edits, state) => {
  * @param {Change} change
  * @param {Slices} state
  * @param {Part[]} parts
- * @param {(edit: Edit) => Edit | undefined} [wholeOf] Replaces a range of a string that does not
+ * @param {(edit: Single) => Single | undefined} [wholeOf] Replaces a range of a string that does not
  *   fit.
  * @returns {[Change, Draft]}
  */
@@ -131,20 +143,21 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
   const editor = new Editor(draft)
   /** @type {Dropped[]} */
   const dropped = []
-  const judged = (isUndo ? keepReferences(edits, state) : edits).map((edit, index) => {
-    checkLocal(edit, draft)
+  const singles = isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits)
+  const judged = singles.map((edit) => {
+    checkValues(edit, draft)
     const outcome = editor.apply(edit)
     const whole = outcome === 'unfit' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
     // Only a page that has derived its keys from the same data knows that an item has been removed.
     const name = `${edit.path[0]}`
     const isKnown = own(bases, name) === state[META].merge.bases[name]
-    if (outcome === 'unfit' || (outcome === 'removed' && !isKnown))
-      dropped.push(describe(edit, index))
+    const isSilent = isKnown && !(edit.op === 'move' && 'value' in edit)
+    if (outcome === 'unfit' || (outcome === 'removed' && !isSilent)) dropped.push(describe(edit))
     return edit
   })
   if (isUndo && !editor.hasChanged)
     throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
   const isReported = dropped.length > 0 && !isUndo
-  return [{ type: CHANGE, label, edits: judged, ...(isReported && { dropped }) }, draft]
+  return [{ type: CHANGE, label, edits: joinRuns(judged), ...(isReported && { dropped }) }, draft]
 }

@@ -8,11 +8,12 @@ import { Draft } from './draft.js'
 import { fingerprint, keySource } from './identity.js'
 import { shorten } from './long-strings.js'
 import { Editor } from './operations.js'
+import { joinRuns, splitRuns } from './runs.js'
 
 /** @import { Slices } from '../slices.js' */
 /** @import { Part } from '../sync.js' */
 /** @import { MergeMeta } from './draft.js' */
-/** @import { Edit } from './operations.js' */
+/** @import { Edit, Single } from './operations.js' */
 /**
  * @typedef {object} Change
  * @property {string} type Always `CHANGE`.
@@ -43,7 +44,7 @@ export const applyEdits = (state, edits) => {
   requireWritten(state, edits)
   const draft = new Draft(state)
   const editor = new Editor(draft)
-  for (const edit of edits) editor.apply(edit)
+  for (const edit of splitRuns(edits)) editor.apply(edit)
   return draft.state
 }
 
@@ -108,11 +109,13 @@ export const adopt = (slices, parts, rules, old) => {
  * @type {(change: Change, before: Slices) => Change | undefined}
  */
 export const invertEdits = ({ edits }, before) => {
-  /** @type {Edit[]} */
+  /** @type {Single[]} */
   const inverses = []
   const editor = new Editor(new Draft(before), (inverse, replaced) =>
     inverses.push(shorten(inverse, replaced)),
   )
-  for (const edit of edits) editor.apply(edit)
-  return inverses.length > 0 ? { type: CHANGE, label: UNDO, edits: inverses.reverse() } : undefined
+  for (const edit of splitRuns(edits)) editor.apply(edit)
+  return inverses.length > 0
+    ? { type: CHANGE, label: UNDO, edits: joinRuns(inverses.reverse()) }
+    : undefined
 }

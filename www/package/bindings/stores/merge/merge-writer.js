@@ -9,16 +9,17 @@ import { fingerprint, keySource } from './identity.js'
 import { LongStrings } from './long-strings.js'
 import { baseOf } from './merge-state.js'
 import { Editor } from './operations.js'
+import { joinRuns } from './runs.js'
 
 /** @import { Scope } from '../scope.js' */
 /** @import { Action, Model, Slices } from '../slices.js' */
 /** @import { Dropped, Freshness, Part } from '../sync.js' */
 /** @import { Writer, Written } from '../synced-paths.js' */
-/** @import { Edit } from './operations.js' */
+/** @import { Single } from './operations.js' */
 
 /**
  * What was computed from old data must not overwrite a list or object that the page has not seen.
- * @type {(edit: Edit, before: unknown, freshness: Freshness) => Edit}
+ * @type {(edit: Single, before: unknown, freshness: Freshness) => Single}
  */
 const guarded = (edit, before, freshness) => {
   if (freshness === 'live') return edit
@@ -111,63 +112,61 @@ export class MergeWriter {
     }
   }
 
-  /** @type {(parts: Part[], before: Slices, after: Slices) => Edit[]} */
-  #compare(parts, before, after) {
-    return compareParts(parts, before, after, { draft: this.#draft, newKey: this.#newKey })
+  /** @type {(parts: Part[], before: Slices, after: Slices, between?: Slices[]) => Single[]} */
+  #compare(parts, before, after, between) {
+    return compareParts(parts, before, after, { draft: this.#draft, newKey: this.#newKey, between })
   }
 
   /** @type {Writer['write']} */
-  write(parts, before, after, { freshness, unwritten, isConnected, maxLength }) {
+  write(parts, { before, after, between }, { freshness, unwritten, isConnected, maxLength }) {
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
-    const edits = this.#compare(parts, before, after)
-    if (maxLength && JSON.stringify(edits).length > maxLength) return undefined
+    const edits = this.#compare(parts, before, after, between)
+    if (maxLength && JSON.stringify(joinRuns(edits)).length > maxLength) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]
     const paths = edits.flatMap((edit) => [edit.path, (edit.op === 'move' && edit.to) || edit.path])
     const names = [...new Set(paths.map(([name]) => `${name}`))]
     return this.#send(edits, names, freshness, isConnected)
   }
 
-  /** @type {(edits: Edit[], names: string[], freshness: Freshness, isConnected: boolean) => Written} */
+  /** @type {(edits: Single[], names: string[], freshness: Freshness, isConnected: boolean) => Written} */
   #send(edits, names, freshness, isConnected) {
     const editor = new Editor(this.#draft)
     const prepared = edits.map((edit) => {
-      const before = edit.op === 'set' ? this.#read(edit) : undefined
+      const before = edit.op === 'set' ? this.#read(edit.path) : undefined
       editor.apply(edit)
       return this.#strings.prepare(guarded(edit, before, freshness), before, isConnected)
     })
     return {
       names,
-      fields: { edits: prepared.map(([edit]) => edit), bases: pick(this.#bases, names) },
+      fields: { edits: joinRuns(prepared.map(([edit]) => edit)), bases: pick(this.#bases, names) },
       onSettled: () => prepared.forEach(([, settle]) => settle?.()),
     }
   }
 
-  /** @param {Edit} edit */
-  #read({ path }) {
+  /** @param {Single['path']} path */
+  #read(path) {
     const cell = this.#draft.locate(path)
     return cell instanceof Cell ? cell.value : undefined
   }
 
   /**
    * The string that a pending range stands for, so that the page keeps showing it.
-   * @param {Edit} edit
+   * @param {Single} edit
    */
-  wholeOf = (edit) => (edit.op === 'splice' ? this.#strings.find(edit)?.latest : undefined)
+  wholeOf = (edit) => (edit.op === 'splice' ? this.#strings.find(edit.path)?.latest : undefined)
 
   /** @type {(change: Action, send: (again: Written) => void) => Dropped[]} */
-  recover({ edits, dropped }, send) {
+  recover({ dropped }, send) {
     /** @param {Dropped} entry */
-    const isRecovered = ({ index = -1 }) => {
-      /** @type {Edit | undefined} */
-      const edit = edits?.[index]
-      const writing = edit?.op === 'splice' && this.#strings.find(edit)
+    const isRecovered = ({ string: path }) => {
+      const writing = path && this.#strings.find(path)
       if (!writing) return false
       // A later write of the whole string is pending already.
       if (writing.wholes > 0) return true
       // The user may have undone it, or replaced the object that has it.
-      if (this.#read(edit) !== writing.latest.value) return false
-      send(this.#send([writing.latest], [`${edit.path[0]}`], 'live', false))
+      if (this.#read(path) !== writing.latest.value) return false
+      send(this.#send([writing.latest], [`${path[0]}`], 'live', false))
       return true
     }
     return dropped.filter(/** @param {Dropped} entry */ (entry) => !isRecovered(entry))

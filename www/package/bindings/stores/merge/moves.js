@@ -1,5 +1,5 @@
 // Finds the items that a change has taken out of one list and put into another.
-import { enter, enterItem, idOf, isWhole, sharedKeys, toShared } from '../scope.js'
+import { enter, enterItem, hasLocal, idOf, isWhole, sharedKeys, toShared } from '../scope.js'
 import { isContainer, isPlain, map } from '../values.js'
 import { canonical } from './identity.js'
 
@@ -16,16 +16,16 @@ import { canonical } from './identity.js'
 const objectId = (item, list) => (isPlain(item) ? idOf(item, list) : undefined)
 
 /**
- * How often each id occurs in the lists of these values.
+ * The scope of each object in the lists of these values, by its id. It is `null` if the id repeats.
  * @param {Arrival[]} values
  */
-const countIds = (values) => {
-  /** @type {Map<Id | undefined, number>} */
-  const counts = new Map()
+const scopesById = (values) => {
+  /** @type {Map<Id | undefined, Scope | null>} */
+  const scopes = new Map()
   /** @param {Arrival} arrival */
   const visit = ({ value, scope, list }) => {
     const id = list && objectId(value, list)
-    if (id !== undefined) counts.set(id, (counts.get(id) ?? 0) + 1)
+    if (id !== undefined) scopes.set(id, scopes.has(id) ? null : scope)
     if (isWhole(value, scope)) return
     if (Array.isArray(value)) {
       for (const item of value.filter(isContainer))
@@ -36,7 +36,7 @@ const countIds = (values) => {
     }
   }
   values.forEach(visit)
-  return counts
+  return scopes
 }
 
 export class Moves {
@@ -66,15 +66,17 @@ export class Moves {
     // An item cannot move if an earlier one with its id has left the same list: it has its name.
     /** @param {Cell} cell */
     const canMove = (cell) => [undefined, cell].includes(draft.findMoved(cell.path))
-    const arrived = countIds(arrivals)
-    /** @type {Map<Id | undefined, number>[] | undefined} */
-    let counts
+    const arrived = scopesById(arrivals)
+    /** @type {ReturnType<typeof scopesById>[] | undefined} */
+    let all
     /** @param {Id | undefined} id */
-    const isUnique = (id) => (counts ??= states.map(countIds)).every((all) => all.get(id) === 1)
+    const isUnique = (id) => (all ??= states.map(scopesById)).every((scopes) => scopes.get(id))
     /** @param {Cell} cell */
     const visit = (cell) => {
       const id = cell.parent?.isList ? objectId(cell.value, cell.parent.scope) : undefined
-      if (arrived.has(id) && isUnique(id) && canMove(cell)) this.#byId.set(id, cell)
+      const target = arrived.get(id)
+      if (target && isUnique(id) && canMove(cell) && !hasLocal(cell.value, target))
+        this.#byId.set(id, cell)
       cell.children.forEach(visit)
     }
     if (arrived.size > 0) removed.forEach(visit)

@@ -3,6 +3,7 @@
 //
 // With one order for all, the rules for moves are short: the last move of an item wins, and a move
 // into the item itself is skipped.
+import { placesOf, reorder } from '../patch.js'
 import { isEqual, isWhole } from '../scope.js'
 import { Cell } from './cell.js'
 import { fingerprint, isGlobal, nameOf } from './identity.js'
@@ -35,10 +36,17 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   An item that exists already is merged. With `isGuarded`, none of its values is overwritten.
  */
 /**
- * @typedef {{ op: 'move', path: Path, to?: Path, expects?: Place } & Place} Move Without `to` it
- *   reorders a list. With `expects`, the item must still be in that list and between those items.
+ * @typedef {{ op: 'move', path: Path, to: Path, value?: string, expects?: Place } & Place} Move
+ *   With `expects`, the item must still be in its list and between those items. A string names its
+ *   `value`, because the page may have meant to add another one like it.
  */
-/** @typedef {Set | Splice | Add | Move} Edit */
+/**
+ * @typedef {{ op: 'order', path: Path, places: ({ ids: Id[], expects?: Place } & Place)[] }} Order
+ *   Moves items within a list. It does not bring back one that has left.
+ */
+/** @typedef {{ op: 'remove', path: Path, items: [key: Id, expects?: string][] }} Remove */
+/** @typedef {Set | Splice | Add | Move | Order} Single */
+/** @typedef {Single | Remove} Edit See runs.js. */
 /** @typedef {'applied' | Miss} Outcome */
 
 /**
@@ -51,19 +59,17 @@ const isMergeable = (a, b) =>
   a.recordId === b.recordId
 
 /**
- * Those of the neighbors that are in the list. One that has left and come back has its name as key.
- * @type {(list: Cell, place: Place) => (Cell | undefined)[]}
+ * An item that has left its list and come back has its name as key.
+ * @type {(list: Cell, key: Id | undefined) => Cell | undefined}
  */
-const neighborsOf = (list, { after, before }) =>
-  [after, before].map((key) =>
-    key === undefined ? undefined : (list.item(key) ?? list.item(nameOf([...list.path, [key]]))),
-  )
+const itemIn = (list, key) =>
+  key === undefined ? undefined : (list.item(key) ?? list.item(nameOf([...list.path, [key]])))
 
 /** @type {(list: Cell, place: Place) => number} */
 const indexFor = (list, { after, before }) => {
   if (before === undefined) return list.items.length
   if (after === undefined) return 0
-  const [previous, next] = neighborsOf(list, { after, before })
+  const [previous, next] = [itemIn(list, after), itemIn(list, before)]
   if (previous) return list.items.indexOf(previous) + 1
   return next ? list.items.indexOf(next) : list.items.length
 }
@@ -76,14 +82,27 @@ const placeOf = ({ items }, item) => {
 }
 
 /** @type {(list: Cell, item: Cell, place: Place) => boolean} */
-const isBetween = (list, item, place) => {
-  const [previous, next] = neighborsOf(list, place)
+const isBetween = (list, item, { after, before }) => {
+  const [previous, next] = [itemIn(list, after), itemIn(list, before)]
   const index = list.items.indexOf(item)
   return (
     (!previous || list.items.indexOf(previous) < index) &&
     (!next || list.items.indexOf(next) > index)
   )
 }
+
+/**
+ * What restores an order, unless the items are reordered again first.
+ * @type {(list: Cell, old: Id[]) => Order['places']}
+ */
+const placesBack = (list, old) =>
+  placesOf(
+    list.items.map(({ key }) => key),
+    old,
+  ).map((place) => ({
+    ...place,
+    expects: placeOf(list, /** @type {Cell} */ (list.item(place.ids[0]))),
+  }))
 
 export class Editor {
   #draft
@@ -93,7 +112,7 @@ export class Editor {
 
   /**
    * @param {Draft} draft
-   * @param {(inverse: Edit, replaced?: unknown) => void} [inverses] Gets what reverts each effect,
+   * @param {(inverse: Single, replaced?: unknown) => void} [inverses] Gets what reverts each effect,
    *   unless somebody else changes the same value first.
    */
   constructor(draft, inverses) {
@@ -102,7 +121,7 @@ export class Editor {
   }
 
   /**
-   * @param {Edit} edit
+   * @param {Single} edit
    * @returns {Outcome}
    */
   apply(edit) {
@@ -110,7 +129,9 @@ export class Editor {
     if (!(cell instanceof Cell)) return cell
     if (edit.op === 'set') return this.#set(cell, edit)
     if (edit.op === 'splice') return this.#splice(cell, edit)
-    return edit.op === 'add' ? this.#add(cell, edit) : this.#move(cell, edit)
+    if (edit.op === 'move') return this.#move(cell, edit)
+    if (!cell.isList) return cell.isMissing ? 'removed' : 'unfit'
+    return edit.op === 'add' ? this.#add(cell, edit) : this.#order(cell, edit)
   }
 
   /** @type {(cell: Cell, edit: Set) => Outcome} */
@@ -133,7 +154,6 @@ export class Editor {
 
   /** @type {(list: Cell, edit: Add) => Outcome} */
   #add(list, { path, items, isGuarded = false, ...place }) {
-    if (!list.isList) return list.isMissing ? 'removed' : 'unfit'
     let index = indexFor(list, place)
     /** @type {Outcome} */
     let outcome = 'applied'
@@ -147,28 +167,45 @@ export class Editor {
     return outcome
   }
 
+  /** @type {(list: Cell, edit: Order) => Outcome} */
+  #order(list, { places }) {
+    /** @type {<Key extends Id | undefined>(key: Key) => Id | Key} */
+    const current = (key) => itemIn(list, key)?.key ?? key
+    const fitting = places.flatMap(({ ids, after, before, expects }) => {
+      const first = itemIn(list, ids[0])
+      if (expects && first && !isBetween(list, first, expects)) return []
+      return { ids: ids.map(current), after: current(after), before: current(before) }
+    })
+    const old = list.items.map(({ key }) => key)
+    const items = reorder(old, fitting).flatMap((key) => list.item(key) ?? [])
+    if (items.some(({ key }, i) => key !== old[i])) {
+      list.reorder(items)
+      this.hasChanged = true
+      this.#inverses?.({ op: 'order', path: list.path, places: placesBack(list, old) })
+    }
+    return fitting.every(({ ids }) => ids.every((key) => list.item(key))) ? 'applied' : 'removed'
+  }
+
   /** @type {(item: Cell, edit: Move) => Outcome} */
-  #move(item, { path, to, expects, ...place }) {
-    const from = item.parent
-    if (!from?.isList) return 'unfit'
-    const hasStayed = from === this.#draft.locate(path.slice(0, -1))
-    if (!hasStayed && !to) return 'removed'
-    if (expects && !(hasStayed && isBetween(from, item, expects))) return 'unfit'
-    const list = to ? this.#draft.locate(to) : from
-    if (!(list instanceof Cell) || !list.isList || list.isWithin(item)) return 'unfit'
-    const key = list === from ? item.key : nameOf(item.path)
+  #move(item, { path, to, expects, after, before }) {
+    const [from, list] = [item.parent, this.#draft.locate(to)]
+    if (!from?.isList || !(list instanceof Cell) || !list.isList || list.isWithin(item))
+      return 'unfit'
+    const isInPlace = () => from === this.#draft.locate(path.slice(0, -1))
+    if (expects && !(isInPlace() && isBetween(from, item, expects))) return 'unfit'
+    const key = nameOf(item.path)
     const namesake = key === item.key ? list.item(key) : this.#draft.findMoved(item.path)
     if (namesake && namesake !== item) return 'unfit'
 
     const oldPlace = placeOf(from, item)
     from.remove(item)
     item.key = key
-    list.insert(item, indexFor(list, place))
+    list.insert(item, indexFor(list, { after, before }))
     this.#changed(item)
     this.#inverses?.({
       op: 'move',
       path: item.path,
-      ...(list !== from && { to: from.path }),
+      to: from.path,
       ...oldPlace,
       expects: placeOf(list, item),
     })
