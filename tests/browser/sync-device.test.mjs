@@ -41,6 +41,7 @@ const startStore = async ({
   isPersisted,
   stored,
   prepare,
+  answer,
   ...options
 }) => {
   globalThis.conflux = (await import('/conflux-wasm/browser.js')).default
@@ -59,7 +60,7 @@ const startStore = async ({
     conflux,
     sync: ['rows', 'at', 'title'],
     channel,
-    onUnshared: (unshared) => told.push(unshared),
+    onUnshared: (unshared) => told.push({ ...unshared, answer: unshared[answer]?.() }),
     onRejected: (error, action) => rejected.push([error.code, action.dropped]),
     ...options,
   })
@@ -169,6 +170,14 @@ it('shows a lost load only to its owner, until it is discarded', async (t) => {
   assert.deepEqual(await reports({ user: 'bob' }), [])
   assert.deepEqual(await reports({}, 'told[0].discard()'), [['mine']])
   assert.deepEqual(await reports(), [])
+
+  // The app may answer before the copy has been written.
+  const quick = await newDevice(t, 'discard', { merge: true, isPersisted: true })
+  const page = await quick.visit({ stored: { rows: ['mine'] }, answer: 'discard' })
+  await page.waitForFunction('told.length > 0')
+  await page.evaluate('told[0].answer')
+  const next = await work(quick, 'node.read()')
+  assert.deepEqual(await toldOf(next), [])
 })
 
 it('keeps a load that the room has refused, when it loses on a later visit', async (t) => {

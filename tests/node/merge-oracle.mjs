@@ -21,6 +21,9 @@ export const placesOf = (item, list = undefined, above = []) => [
   ),
 ]
 
+const hasTwin = (item, { items }) =>
+  items.some((other) => other !== item && isDeepStrictEqual(render(other), render(item)))
+
 const KINDS = ['ids', 'none', 'mixed', 'foreign', 'strings']
 const LONG = 'All work and no play. '.repeat(12)
 
@@ -88,12 +91,9 @@ export const createInventor = (random) => {
     if (kind === 'add')
       return claim(target.list) && { kind, to, item: newItem(target.list, target.above.length) }
     if (!list) return undefined
-    const hasTwin = list.items.some(
-      (other) => other !== item && isDeepStrictEqual(render(other), render(item)),
-    )
     const { number } = item
     if (kind === 'set') {
-      if ((isString || hasTwin) && !claim(list)) return undefined
+      if ((isString || hasTwin(item, list)) && !claim(list)) return undefined
       if (isString) return { kind, number, value }
       const [field, content] = choose([
         ['title', value],
@@ -103,12 +103,13 @@ export const createInventor = (random) => {
       ])
       return field in item.fields || content ? { kind, number, field, value: content } : undefined
     }
-    if (hasTwin) return undefined
+    if (hasTwin(item, list)) return undefined
     if (kind === 'remove') return claim(list) && { kind, number }
     // Without a unique id, only its content shows that an item has moved.
     const id = item.fields?.id
     const hasId = id && places.filter((other) => other.item.fields?.id === id).length === 1
     if (!hasId && hasChanged) return undefined
+    if (kind === 'reorder' && list.items.some((other) => hasTwin(other, list))) return undefined
     if (kind === 'reorder') return claim(list) && { kind, number, index: to.index, isLast: !hasId }
     const isInside = [...target.above, target.owner].includes(item)
     if (isInside || target.list === list || isString !== (target.list.kind === 'strings'))

@@ -57,6 +57,15 @@ it('merges lists whose items have no id, a missing one or the same one', async (
   await races(t, ({ rows }) => texts(rows), cases)
 })
 
+it('keeps two swaps of neighbors apart', async (t) => {
+  const swap = (i) => (d) => d.rows.splice(i, 2, d.rows[i + 1], d.rows[i])
+  const data = { rows: [...'abcdef'] }
+  await races(t, ({ rows }) => rows.join(''), [
+    [data, swap(0), swap(2), 'badcef'],
+    [data, swap(1), swap(3), 'acbedf'],
+  ])
+})
+
 it('follows an item without an id that is moved and edited at once, or is given an id', async (t) => {
   const data = { rows: ['Buy milk', 'Call Ann', 'Write'].map((text) => ({ text, isDone: false })) }
   const note = (d) => (d.rows[0].note = '!')
@@ -145,6 +154,20 @@ it('moves an item once, to where it was moved last, with its concurrent edits', 
     [board, intoNewLane, write, '|||new'],
     [ids, moveId(1), moveId(2), '||k', '|k|'],
   ])
+})
+
+it('follows an item without a unique id that changes as it moves, but not into a log', async (t) => {
+  const note = (d) => (d.todo[0].note = '!')
+  const describe = ({ doing, log }) => `${doing.map(({ note }) => note)}|${log.map(Object.keys)}`
+  const cases = [{}, { id: 1 }].flatMap((more) => {
+    const card = { ...more, title: 'Write the report', status: 'todo', note: '' }
+    const data = { todo: [card], doing: [], log: [], archive: [{ ...card, title: 'Old' }] }
+    return [
+      [data, (d) => d.doing.push({ ...d.todo.pop(), status: 'doing' }), note, '!|'],
+      [data, (d) => d.log.push({ title: d.todo.pop().title }), note, '|title'],
+    ]
+  })
+  await races(t, describe, cases)
 })
 
 it('does not take another item with the same id for a moved one', async (t) => {

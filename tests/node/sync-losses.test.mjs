@@ -75,6 +75,18 @@ for (const merge of [false, true]) {
       assert.deepEqual(droppedBy(laptop), [['SYNC_CONFLICT', 'dark']])
     })
 
+    it('keeps the edits of a load that has lost with it', async (t) => {
+      warnings(t)
+      const { judge } = await openRoom(t, { chats: [{ id: 'shared' }] }, { merge })
+      const channel = { name: 'memory', room: judge.node.room }
+      const { data } = await new Promise((onUnshared) => {
+        const store = openStore(t, 'zustand', { chats: [] }, { merge, channel, onUnshared })
+        store.load(() => ({ chats: [{ id: 'mine' }] }))
+        edit(store, (d) => (d.chats[0].text = 'typed'))
+      })
+      assert.deepEqual(data.chats, [{ id: 'mine', text: 'typed' }])
+    })
+
     it('tells only the loser of two first loads, and nobody of data that is shared', async (t) => {
       const channel = { name: 'memory', room: `loads-${merge}` }
       const told = []

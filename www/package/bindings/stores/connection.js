@@ -154,7 +154,11 @@ export class Connection {
     /** @type {StoreNode<any>} */
     const node = conflux(nodeOptions(this.model, options, page))
     const history = undo?.(node)
-    node.ready.catch(() => {})
+    // An app's test may have a mock, which calls no hooks.
+    node.ready.then(
+      () => contextOf(node) ?? receive('live'),
+      () => {},
+    )
     const scheduler = new Scheduler(
       node,
       () => this.update(),
@@ -209,7 +213,7 @@ export class Connection {
     const [state, context] = [node && provisionalOf(node), contextOf(node)]
     // A node that stops keeps showing this.
     if (context) context.provisional = state
-    if (state && !this.#unshared.allows(state, this.#hasState)) return [shown]
+    if (state && !this.#unshared.allows(state, shown, this.#hasState)) return [shown]
     const values = this.model.parts
       .filter(({ name }) => name in shown)
       .map((part) => {

@@ -36,6 +36,8 @@ const open = (platform) =>
 export class StoreRecord {
   #context
   #database
+  /** @type {Promise<unknown>} */
+  #lastEdit = Promise.resolve()
   /** @type {Stored} */
   stored
   /**
@@ -77,14 +79,18 @@ export class StoreRecord {
     this.stored = change(known)
     if (!database || !this.#context) return undefined
     const key = keyOf(this.#context)
-    const editing = database.edit([key], (all) => (all[key] = change(all[key] ?? known)))
+    // An edit reads before it writes, and must not miss the last one's write.
+    const editing = this.#lastEdit.then(() =>
+      database.edit([key], (all) => (all[key] = change(all[key] ?? known))),
+    )
+    this.#lastEdit = editing.catch(() => {})
     return editing.then((stored) => {
       if (this.reading) this.stored = stored
     })
   }
 
   close() {
-    this.#database?.close()
+    this.#lastEdit.then(() => this.#database?.close())
   }
 }
 

@@ -147,22 +147,29 @@ export class UnsharedData {
 
   /**
    * Returns whether the store may take over this state. If not, `update` is called later.
-   * @type {(state: Slices, hasState: boolean) => boolean}
+   * @type {(state: Slices, shown: Slices, hasState: boolean) => boolean}
    */
-  allows(state, hasState) {
+  allows(state, shown, hasState) {
     if (hasState) this.#firstState ??= state
     if (!this.#opened) return true
     const { node, record } = this.#opened
-    // A path whose load has not met shared data yet must be checked again by the next page.
-    const unchecked = this.#loads.filter(
-      ({ name, value }) => value !== undefined && !isWritten(state, name),
-    )
-    const replaced = this.#loads.filter(
-      ({ name, value }) =>
-        (hasState || value !== undefined) && !unchecked.some((load) => load.name === name),
-    )
-    if (record.reading) return replaced.every(({ value }) => value === undefined)
-    if (replaced.length > 0) this.#keep(replaced, record, node.getState())
+    if (this.#loads.length > 0) {
+      const committed = node.getState()
+      /** @param {Part} part */
+      const isReplaced = ({ name, path, scope }) =>
+        isWritten(committed, name) ||
+        (isWritten(state, name) && !isEqual(getIn(state, path), shown[name], scope))
+      const loaded = this.#loads.filter(({ value }) => value !== undefined).map(({ name }) => name)
+      // If this page closes first, the next one must check these.
+      const unchecked = this.#model.parts
+        .filter((part) => loaded.includes(part.name) && !isReplaced(part))
+        .map(({ name }) => name)
+      const due = this.#loads.filter(
+        ({ name, value }) => (hasState || value !== undefined) && !unchecked.includes(name),
+      )
+      if (record.reading) return due.every(({ value }) => value === undefined)
+      this.#keep(due, shown, record, committed)
+    }
     for (const copy of this.#copies) {
       const isDue = Object.keys(copy.values).every((name) => isWritten(state, name))
       if (isDue && !this.#reviewed.has(copy)) this.#review(copy)
@@ -197,8 +204,8 @@ export class UnsharedData {
     return union(shared, value, getIn(this.#page.defaults(), path), scope).isContained
   }
 
-  /** @type {(loads: Load[], record: StoreRecord, committed: Slices) => void} */
-  #keep(loads, record, committed) {
+  /** @type {(loads: Load[], shown: Slices, record: StoreRecord, committed: Slices) => void} */
+  #keep(loads, shown, record, committed) {
     const { owner } = record
     const known = this.#earlier.filter(record.isMine)
     const first = loads.filter(
@@ -217,7 +224,12 @@ export class UnsharedData {
     const isShared = [committed, this.#firstState ?? committed].some((state) =>
       parts.every((part) => this.#isShared(part, values[part.name], state)),
     )
-    const copy = { owner, values }
+    // With the edits that the user has made to it meanwhile.
+    const edited = parts.map(({ name, scope }) => [
+      name,
+      storable(shown[name] ?? values[name], scope),
+    ])
+    const copy = { owner, values: Object.fromEntries(edited) }
     const storing = record.edit((stored) => ({
       ...stored,
       loads: first.reduce(

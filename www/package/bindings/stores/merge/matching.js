@@ -5,37 +5,12 @@
 import { enterItem, idOf, isEqual, toShared } from '../scope.js'
 import { isContainer } from '../values.js'
 import { canonical } from './identity.js'
+import { SAMPLE, similarPairs } from './similarity.js'
 
 /** @import { Scope } from '../scope.js' */
 /** @typedef {(i: number, j: number) => boolean} MayGuess Whether position may pair two items. */
 
 const NONE = -1
-/** So many unchanged items show which values are usual in a list. */
-const SAMPLE = 20
-
-/**
- * The scalars in a value, each with the name of its property, and their sizes.
- * @type {(value: any, name?: string, leaves?: Map<string, number>) => Map<string, number>}
- */
-const leavesOf = (value, name = '', leaves = new Map()) => {
-  if (!isContainer(value)) return leaves.set(`${name}:${value}`, `${value}`.length + 1)
-  for (const [key, part] of Object.entries(value))
-    leavesOf(part, Array.isArray(value) ? name : `${name}.${key}`, leaves)
-  return leaves
-}
-
-/**
- * Which of these items has each leaf, or `NONE` if several have it.
- * @param {Map<string, number>[]} items
- */
-const ownersOf = (items) => {
-  /** @type {Map<string, number>} */
-  const owners = new Map()
-  items.forEach((leaves, index) => {
-    for (const leaf of leaves.keys()) owners.set(leaf, owners.has(leaf) ? NONE : index)
-  })
-  return owners
-}
 
 class Matching {
   #before
@@ -156,48 +131,6 @@ class Matching {
   }
 
   /**
-   * For each old item without a partner, how much of its content only one new item has.
-   * @returns {{ i: number, j: number, share: number }[]} The largest shares come first.
-   */
-  #similarities() {
-    const [old, now] = this.#left()
-    const [oldLeaves, newLeaves] = [
-      old.map((i) => leavesOf(this.#shared(this.#before[i]))),
-      now.map((j) => leavesOf(this.#shared(this.#after[j]))),
-    ]
-    const [oldOwners, newOwners] = [ownersOf(oldLeaves), ownersOf(newLeaves)]
-    const sample = this.#before.filter((_, i) => this.#isTaken[i]).slice(0, SAMPLE)
-    const usual = leavesOf(sample.map((item) => this.#shared(item)))
-    /**
-     * What several items have in common, such as `done: false`, says nothing either way.
-     * @param {Map<string, number>} leaves
-     */
-    const telling = (leaves) =>
-      [...leaves].filter(
-        ([leaf]) =>
-          oldOwners.get(leaf) !== NONE && newOwners.get(leaf) !== NONE && !usual.has(leaf),
-      )
-    /** @param {Map<string, number>} leaves */
-    const sizeOf = (leaves) => telling(leaves).reduce((sum, [, size]) => sum + size, 0)
-    const newSizes = newLeaves.map(sizeOf)
-    const pairs = oldLeaves.flatMap((leaves, k) => {
-      /** @type {Map<number, number>} */
-      const common = new Map()
-      for (const [leaf, size] of telling(leaves)) {
-        const owner = newOwners.get(leaf)
-        if (owner !== undefined) common.set(owner, (common.get(owner) ?? 0) + size)
-      }
-      const oldSize = sizeOf(leaves)
-      return [...common].map(([owner, size]) => ({
-        i: old[k],
-        j: now[owner],
-        share: size / Math.min(oldSize, newSizes[owner]),
-      }))
-    })
-    return pairs.sort((a, b) => b.share - a.share)
-  }
-
-  /**
    * Pairs an item with one that has most of its content, or some of it between the same neighbors.
    * It has been edited while the list has changed, or has been given an id.
    */
@@ -205,12 +138,22 @@ class Matching {
     let [oldAnchor, newAnchor] = [NONE, NONE]
     const oldGaps = this.#before.map((_, i) => (oldAnchor = this.#isTaken[i] ? i : oldAnchor))
     const newGaps = this.sources.map((i) => (newAnchor = i === NONE ? newAnchor : i))
-    for (const { i, j, share } of this.#similarities()) {
+    const [old, now] = this.#left()
+    const pairs = similarPairs(
+      old.map((i) => this.#shared(this.#before[i])),
+      now.map((j) => this.#shared(this.#after[j])),
+      this.#before
+        .filter((_, i) => this.#isTaken[i])
+        .slice(0, SAMPLE)
+        .map((item) => this.#shared(item)),
+    )
+    for (const { from, to, isMost } of pairs) {
+      const [i, j] = [old[from], now[to]]
       const id = idOf(this.#before[i], this.#scope)
       const mayBeSame = id === undefined || id === idOf(this.#after[j], this.#scope)
       const isFree = !this.#isTaken[i] && this.sources[j] === NONE
       if (!mayBeSame || !isFree) continue
-      if (share > 0.5 || (oldGaps[i] === newGaps[j] && this.#mayGuess(i, j))) this.#pair(i, j)
+      if (isMost || (oldGaps[i] === newGaps[j] && this.#mayGuess(i, j))) this.#pair(i, j)
     }
   }
 

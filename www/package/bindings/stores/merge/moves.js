@@ -2,6 +2,7 @@
 import { enter, enterItem, hasLocal, idOf, isWhole, sharedKeys, toShared } from '../scope.js'
 import { isContainer, isPlain, map } from '../values.js'
 import { canonical } from './identity.js'
+import { SAMPLE, similarPairs } from './similarity.js'
 
 /** @import { Id, Scope } from '../scope.js' */
 /** @import { Cell } from './cell.js' */
@@ -39,6 +40,16 @@ const scopesById = (values) => {
   return scopes
 }
 
+/**
+ * An entry of a log that quotes a removed item has other properties, or another id.
+ * @type {(cell: Cell, arrival: Arrival) => boolean}
+ */
+const mayBecome = ({ value: old, parent }, { value, scope, list = scope }) =>
+  isPlain(value) &&
+  `${Object.keys(old).sort()}` === `${Object.keys(value).sort()}` &&
+  objectId(old, parent?.scope ?? list) === objectId(value, list) &&
+  !hasLocal(old, scope)
+
 export class Moves {
   /**
    * The items that have left, and whose id is unique and has arrived elsewhere.
@@ -46,7 +57,7 @@ export class Moves {
    */
   #byId = new Map()
   /**
-   * The other items that have left, by their content.
+   * The other items that have left, by the content with which they have arrived.
    * @type {Map<string, Cell[]>}
    */
   #byContent = new Map()
@@ -82,14 +93,43 @@ export class Moves {
     if (arrived.size > 0) removed.forEach(visit)
 
     const moved = new Set(this.#byId.values())
-    const contents = new Set(
-      arrivals.flatMap(({ value, scope, list }) => (list ? canonical(toShared(value, scope)) : [])),
+    const others = arrivals.filter(
+      ({ value, list }) => list && !this.#byId.has(objectId(value, list)),
     )
-    for (const cell of contents.size > 0 ? removed : []) {
-      if (!cell.parent?.isList || moved.has(cell)) continue
+    if (others.length > 0)
+      this.#pairByContent(
+        removed.filter((cell) => cell.parent?.isList && !moved.has(cell) && canMove(cell)),
+        others,
+      )
+  }
+
+  /** @type {(cells: Cell[], arrivals: Arrival[]) => void} */
+  #pairByContent(cells, arrivals) {
+    const contents = arrivals.map(({ value }) => canonical(value))
+    /** @type {(content: string, cell: Cell) => void} */
+    const pair = (content, cell) => {
+      if (!this.#byContent.get(content)?.push(cell)) this.#byContent.set(content, [cell])
+    }
+    const arrived = new Set(contents)
+    const left = cells.filter((cell) => {
       const content = canonical(cell.value)
-      if (contents.has(content) && canMove(cell))
-        this.#byContent.set(content, [...(this.#byContent.get(content) ?? []), cell])
+      if (arrived.has(content)) pair(content, cell)
+      return cell.isObject && !arrived.has(content)
+    })
+
+    // A card often gets another `status` when it moves.
+    const changed = arrivals.filter((_, j) => !this.#byContent.has(contents[j]))
+    const siblings = left.slice(0, 1).flatMap(({ parent }) => parent?.items.slice(0, SAMPLE) ?? [])
+    const usual = siblings.filter((cell) => !left.includes(cell))
+    const [oldValues, newValues, usualValues] = [left, changed, usual].map((all) =>
+      all.map(({ value }) => value),
+    )
+    const paired = new Set()
+    for (const { from, to, isMost } of similarPairs(oldValues, newValues, usualValues)) {
+      const [cell, arrival] = [left[from], changed[to]]
+      if (!isMost || paired.has(cell) || paired.has(arrival) || !mayBecome(cell, arrival)) continue
+      paired.add(cell).add(arrival)
+      pair(canonical(arrival.value), cell)
     }
   }
 

@@ -174,7 +174,12 @@ export class Editor {
     const fitting = places.flatMap(({ ids, after, before, expects }) => {
       const first = itemIn(list, ids[0])
       if (expects && first && !isBetween(list, first, expects)) return []
-      return { ids: ids.map(current), after: current(after), before: current(before) }
+      // If others have come between its neighbors, an item stays beside the one that it has passed.
+      // `reorder` looks at `before` if `after` is an item that moves.
+      const next = itemIn(list, before)
+      const movesUp = first && next && list.items.indexOf(next) < list.items.indexOf(first)
+      const anchor = movesUp && after !== undefined ? first.key : current(after)
+      return { ids: ids.map(current), after: anchor, before: current(before) }
     })
     const old = list.items.map(({ key }) => key)
     const items = reorder(old, fitting).flatMap((key) => list.item(key) ?? [])

@@ -1,0 +1,85 @@
+// Edits and keys are stored, so this log must give this state in every release.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { redux } from './stores.mjs'
+
+const lanes = [
+  { id: 'p', cards: [{ text: 'a' }, { text: 'a' }, { id: 1, tags: ['x'] }] },
+  { id: 'q', cards: [] },
+]
+/** Two concurrent changes, of which the first moves a card that the second edits; a removal; its undo. */
+const LOG = [
+  [
+    {
+      op: 'add',
+      path: ['lanes', ['p'], 'cards'],
+      items: [['~+n5j3hrng6f.1', { text: 'b' }]],
+      after: '~107n88gcxmn.1',
+    },
+    { op: 'move', path: ['lanes', ['p'], 'cards', [1]], to: ['lanes', ['q'], 'cards'] },
+  ],
+  [
+    { op: 'order', path: ['lanes'], places: [{ ids: ['q'], before: 'p' }] },
+    { op: 'set', path: ['lanes', ['p'], 'cards', ['~107n88gcxmn.1'], 'text'], value: 'second' },
+    {
+      op: 'add',
+      path: ['lanes', ['p'], 'cards', [1], 'tags'],
+      items: [['~+2ab7dypvq6r.0', 'y']],
+      before: '~1rhdgfe2d5r',
+    },
+  ],
+  [{ op: 'remove', path: ['lanes', ['p'], 'cards'], items: [['~107n88gcxmn']] }],
+  [
+    {
+      op: 'add',
+      path: ['lanes', ['p'], 'cards'],
+      items: [['~107n88gcxmn', { text: 'a' }]],
+      before: '~107n88gcxmn.1',
+      isGuarded: true,
+    },
+  ],
+]
+const STATE = {
+  '@@conflux': {
+    keys: [],
+    merge: {
+      paths: ['lanes'],
+      rules: {},
+      ids: {
+        lanes: {
+          items: [
+            {
+              cards: {
+                keys: ['~>4m3tqnyq5n'],
+                items: [{ tags: { keys: ['~+2ab7dypvq6r.0', '~1rhdgfe2d5r'] } }],
+              },
+            },
+            { cards: { keys: ['~107n88gcxmn', '~107n88gcxmn.1', '~+n5j3hrng6f.1'] } },
+          ],
+        },
+      },
+      bases: { lanes: '29dptvpo8dn' },
+    },
+    unused: [],
+    missed: [],
+  },
+  lanes: [
+    { id: 'q', cards: [{ id: 1, tags: ['y', 'x'] }] },
+    { id: 'p', cards: [{ text: 'a' }, { text: 'second' }, { text: 'b' }] },
+  ],
+}
+
+it('reduces a stored log of edits to the same data and keys', () => {
+  const { reduce } = redux.sharedOptions({ sync: ['lanes'], merge: true })
+  const actions = [
+    { isLoad: true, changes: { lanes: { value: lanes } } },
+    ...LOG.map((edits) => ({ edits })),
+  ]
+  const state = actions.reduce(
+    // Any node may have loaded the state from a snapshot.
+    (state, action) =>
+      JSON.parse(JSON.stringify(reduce(state, { type: '@@conflux/change', ...action }))),
+    reduce(),
+  )
+  assert.deepEqual(state, STATE)
+})
