@@ -27,7 +27,7 @@ const CONTESTS = {
   services: [100, 10],
   wakeups: [300, 60],
   history: [90, 30],
-  redux: [90, 15],
+  redux: [180, 40],
   editor: [900, 120],
   'first-page': [25, 8],
   website: [25, 8],

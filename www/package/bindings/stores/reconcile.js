@@ -46,6 +46,11 @@ export const reconcile = (shown, next, scope, pass) => {
 
 /** @type {(old: any[] | undefined, next: any[], scope: Scope, pass: Pass) => any[]} */
 const reconcileList = (old, next, scope, pass) => {
+  pass.rechecks -= next.length
+  const isInPlace = next.map((item, index) => {
+    const here = old?.[index]
+    return here && (here === item || (pass.rechecks <= 0 && pass.twins.get(item) === here))
+  })
   /** @type {Map<unknown, unknown> | undefined} */
   let oldItems
   /**
@@ -62,16 +67,19 @@ const reconcileList = (old, next, scope, pass) => {
       (item.id !== undefined && item.id === here?.id)
     )
       return here
-    oldItems ??= new Map(old.map((item) => [item?.id ?? item, item]))
+    oldItems ??= new Map(
+      old.filter((_, i) => !isInPlace[i]).map((item) => [item?.id ?? item, item]),
+    )
     // Another item's local properties must not pass to a new one.
     return (
       oldItems.get(item.id ?? pass.twins.get(item) ?? item) ??
       (item.id === undefined ? here : undefined)
     )
   }
-  pass.rechecks -= next.length
   const items = next.map((item, index) =>
-    reconcile(counterpart(item, index), item, enterItem(scope, item, index), pass),
+    isInPlace[index]
+      ? old?.[index]
+      : reconcile(counterpart(item, index), item, enterItem(scope, item, index), pass),
   )
   /** @param {any[]} list */
   const equals = (list) =>

@@ -14,6 +14,17 @@ import { deriveKeys, idKey } from './identity.js'
  *   `items` those of each item. Whatever would be empty is absent.
  */
 
+const MAX_SEARCHES = 8
+
+/**
+ * The lists of keys that have no repetition.
+ * @type {WeakSet<Id[]>}
+ */
+const distinct = new WeakSet()
+/** @param {Id[]} keys */
+const areDistinct = (keys) =>
+  distinct.has(keys) || (new Set(keys).size === keys.length && Boolean(distinct.add(keys)))
+
 export class Cell {
   /** @type {Cell | undefined} */ parent
   /** @type {any} */ #value
@@ -23,6 +34,7 @@ export class Cell {
   /** @type {Map<string, Cell> | undefined} */ #fields
   /** @type {Cell[] | undefined} */ #items
   /** @type {Map<Id, Cell> | undefined} */ #byKey
+  #searches = 0
   /** @type {Scope | undefined} */ #rootScope
 
   /**
@@ -95,7 +107,7 @@ export class Cell {
   get isAttached() {
     const { parent, key } = this
     if (!parent) return true
-    const child = parent.#byKey?.get(key) ?? parent.#fields?.get(`${key}`)
+    const child = parent.#items ? parent.item(key) : parent.#fields?.get(`${key}`)
     return child === this && parent.isAttached
   }
 
@@ -129,8 +141,11 @@ export class Cell {
    * @returns {Cell | undefined}
    */
   item(key) {
-    this.#openList()
-    return this.#byKey?.get(key)
+    const items = this.#openList()
+    // Most changes look for one item, and an index takes longer to build than a few searches.
+    if (!this.#byKey && ++this.#searches <= MAX_SEARCHES)
+      return items.find((item) => item.key === key)
+    return (this.#byKey ??= new Map(items.map((item) => [item.key, item]))).get(key)
   }
 
   /** @returns {Cell[]} */
@@ -189,16 +204,10 @@ export class Cell {
     /** @type {unknown[]} */
     const list = this.#value
     const { keys: stored, items: ids } = this.#ids ?? {}
-    /** @param {Id[]} keys */
-    const open = (keys) => {
-      this.#items = list.map((item, i) => new Cell(this, keys[i], item, ids?.[i]))
-      this.#byKey = new Map()
-      for (const item of this.#items) this.#byKey.set(item.key, item)
-      return this.#byKey.size === list.length ? this.#items : undefined
-    }
     // Keys come from pages, and an operator may have edited an exported state by hand.
-    const items = stored?.length === list.length && open(stored)
-    return items || /** @type {Cell[]} */ (open(deriveKeys(list, this.scope)))
+    const isValid = stored?.length === list.length && areDistinct(stored)
+    const keys = isValid ? stored : deriveKeys(list, this.scope)
+    return (this.#items = list.map((item, i) => new Cell(this, keys[i], item, ids?.[i])))
   }
 
   #touch() {
@@ -218,11 +227,13 @@ export class Cell {
     const { scope } = this
     const hasKeys = items.some(({ key, value }) => key !== idKey(value, scope))
     const hasInner = items.some(({ ids }) => ids)
+    const old = this.#ids?.keys
+    const isSame = old?.length === items.length && items.every(({ key }, i) => key === old[i])
     this.#value = items.map(({ value }) => value)
     this.#ids =
       hasKeys || hasInner
         ? {
-            ...(hasKeys && { keys: items.map(({ key }) => key) }),
+            ...(hasKeys && { keys: isSame ? old : items.map(({ key }) => key) }),
             ...(hasInner && { items: items.map(({ ids }) => ids ?? null) }),
           }
         : undefined

@@ -19,6 +19,8 @@ class Matching {
   #mayGuess
   #isTaken
   #count = 0
+  /** @type {number[][]} */
+  #unpaired = [[], []]
 
   /**
    * @param {unknown[]} before
@@ -53,10 +55,11 @@ class Matching {
 
   /** The indexes that have no partner yet, before and after. */
   #left() {
-    return [
-      [...this.#before.keys()].filter((i) => !this.#isTaken[i]),
-      [...this.#after.keys()].filter((j) => this.sources[j] === NONE),
+    this.#unpaired = [
+      this.#unpaired[0].filter((i) => !this.#isTaken[i]),
+      this.#unpaired[1].filter((j) => this.sources[j] === NONE),
     ]
+    return this.#unpaired
   }
 
   /** @param {unknown} item */
@@ -67,12 +70,16 @@ class Matching {
   /** @type {(a: unknown, b: unknown) => boolean} */
   #isEqual = (a, b) => isEqual(a, b, enterItem(this.#scope, a, '*'))
 
-  /** Pairs what has not changed at both ends. Usually that is all but one item. */
+  /** Pairs what has not changed at both ends. Usually that is all but one item. It runs first. */
   identicalEnds() {
     const [before, after] = [this.#before, this.#after]
-    for (let i = 0; !this.isDone && before[i] === after[i]; i++) this.#pair(i, i)
+    let front = 0
+    for (; !this.isDone && before[front] === after[front]; front++) this.#pair(front, front)
     let [i, j] = [before.length - 1, after.length - 1]
     while (!this.isDone && before[i] === after[j]) this.#pair(i--, j--)
+    this.#unpaired = [i, j].map((last) =>
+      Array.from({ length: last + 1 - front }, (_, k) => front + k),
+    )
   }
 
   /** Pairs equal items from both ends, and in the same place if the length has not changed. */
