@@ -522,17 +522,19 @@ it('names changes in the DevTools, whose replays send nothing', async (t) => {
 })
 
 it('gives a slice that is injected later its data before its first action', async (t) => {
-  const [one, other] = members(2)
-  const reducer = combineSlices({ ui: (state = 0) => state })
-  const [a, b] = [reduxStore(t, one), reduxStore(t, other, { reducer })]
-  a.dispatch(added('a'))
-  await settle(a, b)
-  assert.deepEqual(b.getState(), { ui: 0 })
-  reducer.inject(notes)
-  b.dispatch(added('b'))
-  assert.equal(b.ids(), 'ab')
-  await settle(a, b)
-  assert.equal(a.ids(), 'ab')
+  for (const merge of [false, true]) {
+    const [one, other] = members(2).map((member) => ({ ...member, merge }))
+    const reducer = combineSlices({ ui: (state = 0) => state })
+    const [a, b] = [reduxStore(t, one), reduxStore(t, other, { reducer })]
+    a.dispatch(added('a'))
+    await settle(a, b)
+    assert.deepEqual(b.getState(), { ui: 0 })
+    reducer.inject(notes)
+    b.dispatch(added('b'))
+    assert.equal(b.ids(), 'ab')
+    await settle(a, b)
+    assert.equal(a.ids(), 'ab')
+  }
 })
 
 it('starts another room from the defaults, not from the last room or `preloadedState`', async (t) => {

@@ -82,6 +82,8 @@ it(`passes the API tests of ${name}`, { skip }, async (t) => {
   await patch('yjs', /=> code, backend\)$/m, '$&; await service.ready')
   // This one lists all methods of a node, so it must know the added ones.
   await patch('api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'")
+  // This one is a size budget. The current one is in the same file of this repository.
+  await patch('redux-page', 'bytes < 10_000', 'bytes < 26_000')
   // The package must find the same copy of React as the release's tests.
   const copy = path.join(source, 'target/npm/conflux-wasm')
   await rm(copy, { recursive: true, force: true })
