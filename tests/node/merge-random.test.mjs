@@ -62,8 +62,15 @@ it('every change survives unless its item was removed, and what else is dropped 
     await settle(...pages)
 
     const reconnect = async (page) => {
+      // A handler is one change, which moves items before it removes any.
+      const inOrder = (edits) =>
+        edits.toSorted((a, b) => (a.kind === 'remove') - (b.kind === 'remove'))
       const expected = page.away.handlers.flatMap(({ label, edits }) =>
-        edits.map((edit) => applyEdit(shared, edit)).includes(true) ? label : [],
+        inOrder(edits)
+          .map((edit) => applyEdit(shared, edit))
+          .includes(true)
+          ? label
+          : [],
       )
       page.away = undefined
       page.node.simulate({ isolated: false })
@@ -136,7 +143,7 @@ it('a store alone shows what its reducer has made, and undo and redo walk throug
         await page.undo[command]()
       }
     }
+    assert.deepEqual(warned, [], `seed ${seed}`)
     await page.node.close()
   }
-  assert.deepEqual(warned, [])
 })

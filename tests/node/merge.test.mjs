@@ -57,6 +57,17 @@ it('merges lists whose items have no id, a missing one or the same one', async (
   await races(t, ({ rows }) => texts(rows), cases)
 })
 
+it('tells the rows of `Array(n).fill(row)` apart', async (t) => {
+  const { ann, bob } = await openRoom(t, { rows: Array(4).fill({}) }, { merge })
+  const row = {}
+  ann.set(() => ({ rows: Array(4).fill(row) }))
+  await undefined
+  ann.set(() => ({ rows: [{ a: 1 }, row, row, { a: 2 }] }))
+  bob.set(({ rows }) => ({ rows: rows.with(1, { b: 1 }) }))
+  await settle(ann, bob)
+  assert.deepEqual(bob.get().rows, [{ a: 1 }, { b: 1 }, {}, { a: 2 }])
+})
+
 it('keeps two swaps of neighbors apart', async (t) => {
   const swap = (i) => (d) => d.rows.splice(i, 2, d.rows[i + 1], d.rows[i])
   const data = { rows: [...'abcdef'] }

@@ -250,7 +250,7 @@ export class Connection {
     const [values, state] = this.#compare(shown)
     if (this.#hasState && !state) return
     const isChanged = !isIdentical(shown, values)
-    if (isChanged) this.#explainDifference()
+    if (isChanged) this.#explainDifference(shown, values)
     else if (state) this.#paths.writer.show?.(state, shown)
     if (this.#hasState) {
       this.#onlyOwn = undefined
@@ -262,13 +262,14 @@ export class Connection {
 
   /**
    * Warns if nothing but the store's own action can have caused a difference. Class instances
-   * always differ.
+   * always differ, and equal rows may only have swapped places.
+   * @type {(shown: Slices, values: Slices) => void}
    */
-  #explainDifference() {
+  #explainDifference(shown, values) {
     const action = this.#onlyOwn
     if (!action || !this.#session || this.#session.options.deserialize) return
     const { node } = this.#session
-    if (provisionalOf(node) !== contextOf(node)?.state) return
+    if (provisionalOf(node) !== contextOf(node)?.state || isEqual(shown, values)) return
     this.#host.warn(
       `${action.label ?? action.type} had a different result in the store than in the shared state, so the store was corrected. A shared ` +
         'reducer must be pure and store only JSON, and no root reducer may change its slice. Name a logout in `logout`, or use `sync`',

@@ -23,7 +23,7 @@ import { getIn, isPlain, own } from './values.js'
  */
 const leavesOf = ({ fields, items, places = [], value }, path) => {
   const parts = items ?? (fields && Object.entries(fields))
-  if (!parts) return [{ path, value }]
+  if (!parts) return [value === undefined ? { path } : { path, value }]
   const moved = places.flatMap(({ ids }) => ids).filter((id) => !parts.some(([key]) => key === id))
   return [
     ...parts.flatMap(([key, patch]) => leavesOf(patch, [...path, `${key}`])),

@@ -125,7 +125,7 @@ class Matching {
   }
 
   byReference() {
-    this.#byKey((item) => (isContainer(item) ? item : undefined))
+    this.#byKey((item) => (isContainer(item) ? item : undefined), true)
   }
 
   /** @param {boolean} isUniqueOnly */
@@ -190,11 +190,13 @@ export const matchItems = (before, after, scope, mayGuess) => {
   const matching = new Matching(before, after, scope, mayGuess)
   const passes = [
     () => matching.identicalEnds(),
-    () => matching.byReference(),
+    // References tell which of two equal rows is gone. If none is, equal rows have not swapped.
+    () => before.length !== after.length && matching.byReference(),
     () => matching.byId(true),
     () => matching.equalEnds(),
     // The usual edit of one item. The next passes would serialize it, however large it is.
     () => matching.hasOnePairLeft && matching.byPosition(),
+    () => matching.byReference(),
     () => matching.byContent(),
     () => matching.bySimilarity(),
     () => matching.byId(false),

@@ -100,7 +100,7 @@ const describe = (edit) => {
   const path = readable(edit.path)
   if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
   if (edit.op === 'splice') return { path, value: edit.text, string: edit.path }
-  return edit.op === 'order' ? { path } : { path, value: edit.value }
+  return edit.op === 'order' || edit.value === undefined ? { path } : { path, value: edit.value }
 }
 
 /**
