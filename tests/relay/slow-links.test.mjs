@@ -87,7 +87,11 @@ describe('on a slow link', { concurrency: true }, () => {
     const server = await relay(t, ['--memory'])
     const owner = await guest(t, server)
     const shape = (i) => ({ id: noise(10, i), type: 'note', x: i % 997, text: `Card ${i}` })
-    await owner.perform('put', ['shapes', numbers(1, 8_000).map(shape)])
+    // In parts: a snapshot also has the result of a perform that its page has not confirmed yet.
+    for (const page of numbers(0, 39)) {
+      const shapes = numbers(1, 200).map((i) => shape(200 * page + i))
+      await owner.perform('put', [`page ${page}`, shapes])
+    }
     await eventually(() => owner.status().snapshotIndex > 0)
     for (const i of numbers(1, 100)) await owner.perform('put', ['moved', shape(i)])
     const node = await guest(t, server, { rtt: 40, down: 5 })
