@@ -42,6 +42,9 @@ for (const [size, burst] of [
 ]) {
   it(`${burst} dispatches on a list of ${size} items are each reduced once by a node, and once more by their own store`, async (t) => {
     const stores = await trio(t, size)
+    // A store whose commit takes over 50 ms predicts it, which runs the method once more. The
+    // nodes have their own timers.
+    t.mock.timers.enable({ apis: ['setTimeout'] })
     const parse = JSON.parse
     let parses = 0
     JSON.parse = (text, ...rest) => {
