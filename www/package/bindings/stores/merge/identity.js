@@ -25,7 +25,7 @@ const [HIDDEN, ADDED, MOVED] = ['~', '~+', '~>']
 const startsWith = (key, prefix) => typeof key === 'string' && key.startsWith(prefix)
 
 /** @param {Id} key */
-export const isHidden = (key) => startsWith(key, HIDDEN)
+const isHidden = (key) => startsWith(key, HIDDEN)
 
 /** @param {Id} key */
 export const isMoved = (key) => startsWith(key, MOVED)
