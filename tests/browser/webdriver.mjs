@@ -1,9 +1,11 @@
 // The part of Playwright's page API that the tests need, over WebDriver, for browsers that Playwright cannot drive
 // here. A WebDriver session does one thing at a time, in one tab, so commands are queued.
 import { spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { EventEmitter, once } from 'node:events'
 import { readdirSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../node/support.mjs'
+import { recordEvents, toEvent } from './page-events.mjs'
 
 const TIMEOUT = 60_000
 /** WebDriver's codes for the keys that the tests press. */
@@ -14,13 +16,25 @@ const KEYS = {
 
 /** Runs in the page: evaluates an expression, or calls a function with an argument. Returns the value or the error. */
 const script = `
-  const done = arguments[arguments.length - 1]
+  const takeEvents = (${recordEvents})()
+  const done = (result) => arguments[arguments.length - 1]({ ...result, events: takeEvents() })
   const [source, isFunction, arg] = arguments
   const run = async () => {
     const value = (0, eval)(isFunction ? '(' + source + ')' : source)
     return isFunction ? value(arg) : value
   }
   run().then((value) => done({ value }), (error) => done({ error: String(error) + (error?.stack ?? '') }))`
+
+/** Calls `attempt` until its result is truthy, and returns that. */
+const poll = async (what, attempt) => {
+  const until = performance.now() + TIMEOUT
+  for (;;) {
+    const result = await attempt()
+    if (result) return result
+    if (performance.now() > until) throw new Error(`Timeout ${TIMEOUT} ms: ${what}`)
+    await sleep(20)
+  }
+}
 
 class Session {
   #url
@@ -45,6 +59,11 @@ class Session {
     return result
   }
 
+  /** Closes the browser without waiting for queued commands. */
+  end() {
+    return this.#send('DELETE', '').catch(() => {})
+  }
+
   forget() {
     this.#current = undefined
   }
@@ -61,21 +80,63 @@ class Session {
   }
 }
 
-class Page {
+class Page extends EventEmitter {
   #session
   #handle
+  #context
+  #isClosed = false
 
-  constructor(session, handle) {
+  constructor(session, handle, context) {
+    super()
     this.#session = session
     this.#handle = handle
+    this.#context = context
   }
 
   #command(method, path, body) {
     return this.#session.command(method, path, body, this.#handle)
   }
 
-  // Page events are not supported: a test notices an error in the page by its consequences.
-  on() {}
+  context() {
+    return this.#context
+  }
+
+  isClosed() {
+    return this.#isClosed
+  }
+
+  /** Waits for `popup`, `close`, or one of the events in page-events.mjs. */
+  async waitForEvent(name, matches = () => true) {
+    const handles = () => this.#session.command('GET', '/window/handles')
+    if (name === 'popup') {
+      const known = await handles()
+      const handle = await poll(name, async () => (await handles()).find((it) => !known.includes(it)))
+      return this.#context.adopt(handle)
+    }
+    if (name === 'close') {
+      await poll(name, async () => !(await handles()).includes(this.#handle))
+      this.#isClosed = true
+      return this
+    }
+    let found
+    const listener = (event) => (found ??= matches(event) ? event : undefined)
+    this.on(name, listener)
+    return poll(name, () => this.evaluate('0').then(() => found)).finally(() => this.off(name, listener))
+  }
+
+  waitForURL(url) {
+    return poll(url, async () => (await this.#command('GET', '/url')) === url)
+  }
+
+  waitForTimeout(ms) {
+    return sleep(ms)
+  }
+
+  /** Unlike a classic script, a module may not have run yet when this resolves. */
+  addScriptTag({ content, type = '' }) {
+    const add = (fields) => void document.head.append(Object.assign(document.createElement('script'), fields))
+    return this.evaluate(add, { text: content, type })
+  }
 
   goto(url) {
     return this.#command('POST', '/url', { url })
@@ -92,6 +153,13 @@ class Page {
   async click(selector) {
     const element = await this.#command('POST', '/element', { using: 'css selector', value: selector })
     await this.#command('POST', `/element/${Object.values(element)[0]}/click`, {})
+  }
+
+  mouse = {
+    click: (x, y) => {
+      const actions = [{ type: 'pointerMove', x, y }, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }]
+      return this.#command('POST', '/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] })
+    },
   }
 
   keyboard = {
@@ -113,7 +181,11 @@ class Page {
   async evaluate(source, arg) {
     const isFunction = typeof source === 'function'
     const args = [String(source), isFunction, arg ?? null]
-    const { value, error } = await this.#command('POST', '/execute/async', { script, args })
+    const { value, error, events } = await this.#command('POST', '/execute/async', { script, args })
+    // As in Playwright, what a listener throws is uncaught. `waitForFunction` would swallow it.
+    for (const event of events.map(toEvent)) {
+      for (const target of [this, this.#context]) queueMicrotask(() => target.emit(...event))
+    }
     if (error) throw new Error(error)
     return value
   }
@@ -129,45 +201,78 @@ class Page {
     }
   }
 
+  /** Emits the events that the page has recorded since the last `evaluate`. */
+  async flushEvents() {
+    if (this.listenerCount('pageerror') > 0) await this.evaluate('0').catch(() => {})
+  }
+
   async close() {
+    await this.flushEvents()
+    this.#isClosed = true
     await this.#command('DELETE', '/window')
     this.#session.forget()
   }
 }
 
-class Context {
+class Context extends EventEmitter {
   #session
   #spare
+  #type
+  #stopDriver
+  #pages = []
 
-  constructor(session, spare) {
+  constructor(session, spare, type, stopDriver) {
+    super()
     this.#session = session
+    this.#type = type
+    this.#stopDriver = stopDriver
     // Keep the window with which the browser starts, so that closing all pages does not end the browser.
     this.#spare = spare
   }
 
   async newPage() {
-    const { handle } = await this.#session.command('POST', '/window/new', { type: 'tab' }, this.#spare)
+    const { handle } = await this.#session.command('POST', '/window/new', { type: this.#type }, this.#spare)
     this.#session.forget()
-    return new Page(this.#session, handle)
+    return this.adopt(handle)
+  }
+
+  /** Returns a page for a new window of this browser. */
+  adopt(handle) {
+    this.#pages.push(new Page(this.#session, handle, this))
+    return this.#pages.at(-1)
+  }
+
+  pages() {
+    return this.#pages.filter((page) => !page.isClosed())
+  }
+
+  /** WebDriver sets cookies only for the current document, so this navigates the first window. */
+  async addCookies(cookies) {
+    const command = (...args) => this.#session.command(...args, this.#spare)
+    for (const { url, ...cookie } of cookies) {
+      const blank = new URL('/blank.html', url).href
+      if ((await command('GET', '/url', undefined)) !== blank) await command('POST', '/url', { url: blank })
+      await command('POST', '/cookie', { cookie })
+    }
   }
 
   /** The window with which the browser started, the only visible one. */
   front() {
-    return new Page(this.#session, this.#spare)
+    return new Page(this.#session, this.#spare, this)
   }
 
-  close() {
-    return this.#session.command('DELETE', '')
+  async close() {
+    for (const page of this.pages()) await page.flushEvents()
+    await this.#session.command('DELETE', '').finally(this.#stopDriver)
   }
 }
 
-/** Launches WebKitGTK's MiniBrowser. Each context is a separate browser. */
-export const launchWebKit = async () => {
-  const folders = readdirSync('/usr/lib').filter((name) => name.endsWith('-linux-gnu'))
-  const binary = `/usr/lib/${folders[0]}/webkit2gtk-4.1/MiniBrowser`
+/** Starts a WebKitWebDriver, which serves one session at a time. */
+const startDriver = async () => {
   const port = await freePort()
   const env = { ...process.env, WEBKIT_DISABLE_DMABUF_RENDERER: '1' }
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { env, stdio: 'ignore' })
+  const ended = once(driver, 'exit')
   const url = `http://127.0.0.1:${port}`
   for (let tries = 0; ; tries++) {
     try {
@@ -178,21 +283,43 @@ export const launchWebKit = async () => {
       await new Promise((resolve) => setTimeout(resolve, 50))
     }
   }
+  const stop = async () => {
+    driver.kill()
+    await ended
+  }
+  return { url, stop }
+}
+
+/**
+ * Launches WebKitGTK's MiniBrowser. Each context is a separate browser. Its pages are hidden tabs, or with
+ * `newContext({ windows: true })` visible windows, like Playwright's pages. Only a visible page can open a popup.
+ */
+export const launchWebKit = async () => {
+  const folders = readdirSync('/usr/lib').filter((name) => name.endsWith('-linux-gnu'))
+  const binary = `/usr/lib/${folders[0]}/webkit2gtk-4.1/MiniBrowser`
+  const args = ['--automation', '--javascript-can-open-windows-automatically=true']
+  const open = new Map()
   return {
-    newContext: async () => {
-      const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } } }
+    newContext: async ({ windows = false } = {}) => {
+      const driver = await startDriver()
+      const { url } = driver
+      open.set(driver, undefined)
+      const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': { binary, args } } }
       const response = await fetch(`${url}/session`, { method: 'POST', body: JSON.stringify({ capabilities }) })
       const { value } = await response.json()
       if (!response.ok) throw new Error(`WebKit does not start: ${value?.message}`)
       const session = new Session(`${url}/session/${value.sessionId}`)
+      open.set(driver, session)
       await session.command('POST', '/timeouts', { script: TIMEOUT, pageLoad: TIMEOUT })
       const spare = await session.command('GET', '/window')
-      return new Context(session, spare)
+      return new Context(session, spare, windows ? 'window' : 'tab', () => open.delete(driver) && driver.stop())
     },
     close: async () => {
-      const ended = once(driver, 'exit')
-      driver.kill()
-      await ended
+      // A test that fails may leave its context open, and the browser would outlive its driver.
+      for (const [driver, session] of open) {
+        if (session) await Promise.race([session.end(), sleep(5000, null, { ref: false })])
+        await driver.stop()
+      }
     },
   }
 }
