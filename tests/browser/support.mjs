@@ -147,11 +147,22 @@ export const openSite = async () => {
   return { site, browser }
 }
 
+/** Options for a context whose pages are visible. Playwright's always are, but WebKit's are hidden tabs by default. */
+export const VISIBLE = engine === 'webkit' ? { windows: true } : {}
+
+/** Opens a browser profile with visible pages, until the end of the test. */
+export const openContext = async (t, browser) => {
+  const context = await browser.newContext(VISIBLE)
+  t.after(() => context.close())
+  return context
+}
+
 /** Opens a page. An uncaught error in the page fails the test. */
 export const openPage = async (context, address) => {
   const page = await context.newPage()
-  // Firefox logs this when a navigation closes a WebSocket, and its driver reports it as an exception.
-  const isNotice = ({ message }) => engine === 'firefox' && message.endsWith('was interrupted while the page was loading.')
+  // Firefox logs these when a WebSocket fails or a navigation closes it, and its driver reports them as exceptions.
+  const notices = /^Firefox can’t establish a connection to the server at ws|was interrupted while the page was loading\.$/
+  const isNotice = ({ message }) => engine === 'firefox' && notices.test(message)
   page.on('pageerror', (error) => assert.ok(isNotice(error), `the page threw: ${error.stack || error}`))
   await page.goto(address)
   return page
@@ -177,6 +188,12 @@ export const eventually = async (page, source, arg) => {
 /** Waits until no Web Lock with `part` in its name is held. Browsers release a page's locks some time after it has closed. */
 export const unlocked = (page, part = '') =>
   eventually(page, async (part) => !(await navigator.locks.query()).held.some(({ name }) => name.includes(part)), part)
+
+/** Closes a tab as a user does. In Firefox, `page.close()` alone skips `beforeunload`. */
+export const closePage = async (page) => {
+  if (engine !== 'firefox') return page.close()
+  await Promise.all([page.waitForEvent('close'), page.close({ runBeforeUnload: true })])
+}
 
 /** Kills a tab without any event in the page, as the system would. In engines where that is impossible, closes it. */
 export const crash = async (page) => {

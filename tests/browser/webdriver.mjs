@@ -246,13 +246,14 @@ class Context extends EventEmitter {
     return this.#pages.filter((page) => !page.isClosed())
   }
 
-  /** WebDriver sets cookies only for the current document, so this navigates the first window. */
+  /** Sets cookies from a script in the first window, because the driver's own command rejects empty values. */
   async addCookies(cookies) {
-    const command = (...args) => this.#session.command(...args, this.#spare)
-    for (const { url, ...cookie } of cookies) {
+    const page = this.front()
+    for (const { url, name, value } of cookies) {
       const blank = new URL('/blank.html', url).href
-      if ((await command('GET', '/url', undefined)) !== blank) await command('POST', '/url', { url: blank })
-      await command('POST', '/cookie', { cookie })
+      if ((await page.evaluate('location.href')) !== blank) await page.goto(blank)
+      // Reading the cookies back waits until the network process, which all pages ask, has the new one.
+      await page.evaluate((cookie) => ((document.cookie = cookie), document.cookie), `${name}=${value}`)
     }
   }
 
