@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { snippets } from '../node/support.mjs'
-import { ROUNDS, crash, launch, openPage, startSite, unlocked } from './support.mjs'
+import { startConnection } from './connection.mjs'
+import { ROUNDS, crash, launch, openContext, openPage, startSite, unlocked } from './support.mjs'
 
 describe('performs that outlive their page', () => {
   let browser, site
@@ -20,8 +21,8 @@ describe('performs that outlive their page', () => {
    * Opens a page of the room. `node` is there at once, `refused` has what was refused of earlier
    * pages.
    */
-  const open = async (context, room, offline = true) => {
-    const page = await openPage(context, `${site.origin}/blank.html`)
+  const open = async (context, room, { offline = true, origin = site.origin } = {}) => {
+    const page = await openPage(context, `${origin}/blank.html`)
     await start(page, room, offline)
     return page
   }
@@ -29,8 +30,8 @@ describe('performs that outlive their page', () => {
    * The same after the room's earlier pages have closed: the new node can take their queues at
    * once.
    */
-  const reopen = async (context, room) => {
-    const page = await openPage(context, `${site.origin}/blank.html`)
+  const reopen = async (context, room, { origin } = site) => {
+    const page = await openPage(context, `${origin}/blank.html`)
     await unlocked(page, room)
     await start(page, room)
     return page
@@ -91,8 +92,8 @@ describe('performs that outlive their page', () => {
   const settled = (page) =>
     page.waitForFunction("node.status().phase === 'member' && node.status().pending === 0")
 
-  it('closed in the train, opened at home: they arrive in order, and a refusal is told', async () => {
-    const context = await browser.newContext()
+  it('closed in the train, opened at home: they arrive in order, and a refusal is told', async (t) => {
+    const context = await openContext(t, browser)
     const page = await open(context, 'train')
     await page.evaluate(() => globalThis.node.perform('append', ['a']))
     await site.restart('SIGKILL', async () => {
@@ -110,42 +111,35 @@ describe('performs that outlive their page', () => {
       await stored(page, 'c')
       await page.close()
     })
-    const other = await browser.newContext()
+    const other = await openContext(t, browser)
     const elsewhere = await open(other, 'train')
     await elsewhere.evaluate(() => globalThis.node.perform('append', ['meanwhile']))
     const later = await reopen(context, 'train')
     await settled(later)
     assert.deepEqual(await state(later), ['a', 'meanwhile', 'b', 'c'])
     assert.deepEqual(await later.evaluate('refused'), [['once', ['a'], 'a is there already']])
-    await Promise.all([context.close(), other.close()])
   })
 
-  it('what is done while nobody has noticed that the network is gone arrives, too, although the page was closed', async () => {
-    const context = await browser.newContext()
-    let isGone = false
-    await context.routeWebSocket(/./, (near) => {
-      const far = near.connectToServer()
-      near.onMessage((message) => isGone || far.send(message))
-      far.onMessage((message) => isGone || near.send(message))
-    })
-    const page = await open(context, 'tunnel')
+  it('what is done while nobody has noticed that the network is gone arrives, too, although the page was closed', async (t) => {
+    const context = await openContext(t, browser)
+    const connection = await startConnection(t, site.origin)
+    const page = await open(context, 'tunnel', connection)
     await page.evaluate(() => globalThis.node.perform('append', ['a']))
-    isGone = true
+    connection.set('silent')
     await page.evaluate(() => {
       for (const word of ['b', 'c']) globalThis.node.perform('append', [word]).catch(() => {})
     })
     assert.ok(await page.evaluate('node.status().connected'))
     await stored(page, 'c')
     await page.close()
-    isGone = false
-    const later = await reopen(context, 'tunnel')
+    connection.set('up')
+    const later = await reopen(context, 'tunnel', connection)
     await settled(later)
     assert.deepEqual([await state(later), await later.evaluate('refused')], [['a', 'b', 'c'], []])
-    await context.close()
   })
 
-  it('what a page performs while it is left arrives', async () => {
-    const context = await browser.newContext()
+  it('what a page performs while it is left arrives', async (t) => {
+    const context = await openContext(t, browser)
     const page = await open(context, 'left')
     await page.evaluate(() => globalThis.node.perform('append', ['a']))
     await page.evaluate(() =>
@@ -155,18 +149,14 @@ describe('performs that outlive their page', () => {
     await start(page, 'left')
     await settled(page)
     assert.deepEqual(await state(page), ['a', 'b'])
-    await context.close()
   })
 
-  it('a page shows and sends what all closed pages have left, the oldest page first', async () => {
-    const context = await browser.newContext()
+  it('a page shows and sends what all closed pages have left, the oldest page first', async (t) => {
+    const context = await openContext(t, browser)
+    const connection = await startConnection(t, site.origin)
     const pages = []
-    for (let i = 0; i < 4; i++) pages.push(await open(context, 'own'))
+    for (let i = 0; i < 4; i++) pages.push(await open(context, 'own', connection))
     for (const page of pages) await page.evaluate('node.ready')
-    let isOffline = true
-    await context.routeWebSocket(/./, (socket) =>
-      isOffline ? socket.close() : socket.connectToServer(),
-    )
     for (const [i, page] of pages.entries()) {
       await page.evaluate((word) => {
         globalThis.node.simulate({ isolated: true })
@@ -177,18 +167,18 @@ describe('performs that outlive their page', () => {
     const last = pages.pop()
     for (const page of pages) await page.close()
     await last.reload()
+    connection.set('down')
     await unlocked(last, 'own')
     await start(last, 'own')
     await last.waitForFunction('node.getProvisionalState().length === 4')
     assert.deepEqual(await last.evaluate('node.getProvisionalState()'), [...'0123'])
-    isOffline = false
+    connection.set('up')
     await settled(last)
     assert.deepEqual(await state(last), [...'0123'])
-    await context.close()
   })
 
-  it('a refusal is told by the page that was refused, or by the next one', async () => {
-    const context = await browser.newContext()
+  it('a refusal is told by the page that was refused, or by the next one', async (t) => {
+    const context = await openContext(t, browser)
     for (let round = 0; round < 5 * ROUNDS; round++) {
       const room = `refusals-${round}`
       const page = await open(context, room)
@@ -219,11 +209,10 @@ describe('performs that outlive their page', () => {
       assert.equal(new Set(told).size, 20)
       await page.close()
     }
-    await context.close()
   })
 
-  it('a page that closes before anything has arrived leaves it to the next one, and reports no refusal', async () => {
-    const context = await browser.newContext()
+  it('a page that closes before anything has arrived leaves it to the next one, and reports no refusal', async (t) => {
+    const context = await openContext(t, browser)
     const [one, two, three] = [
       await open(context, 'relayed'),
       await open(context, 'relayed'),
@@ -251,10 +240,9 @@ describe('performs that outlive their page', () => {
     const last = await reopen(context, 'relayed')
     await last.waitForFunction('node.getState().length === 2')
     assert.deepEqual(await state(last), ['a', 'b'])
-    await context.close()
   })
 
-  it('does so with the code of docs/saving.md', async () => {
+  it('does so with the code of docs/saving.md', async (t) => {
     const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
       code.startsWith('// offline.js'),
     )
@@ -263,11 +251,12 @@ describe('performs that outlive their page', () => {
     const open = async (context) => {
       const page = await openPage(context, `${site.origin}/blank.html`)
       await unlocked(page)
+      await page.evaluate('globalThis.alerts = []; void (alert = (text) => alerts.push(text))')
       await page.addScriptTag({ type: 'module', content })
       await page.waitForFunction('globalThis.node')
       return page
     }
-    const [ann, bob] = [await browser.newContext(), await browser.newContext()]
+    const [ann, bob] = [await openContext(t, browser), await openContext(t, browser)]
     const page = await open(ann)
     await page.evaluate(async () => {
       await globalThis.node.ready
@@ -277,20 +266,17 @@ describe('performs that outlive their page', () => {
     await stored(page, '8')
     await page.close()
     await (await open(bob)).evaluate(() => globalThis.node.perform('book', ['7']))
-    const told = new Promise((resolve) => {
-      ann.once('dialog', (dialog) => dialog.accept().then(() => resolve(dialog.message())))
-    })
     const again = await open(ann)
-    assert.equal(await told, 'Seat 7 is taken. You wanted to book: 7')
+    await again.waitForFunction('alerts.length > 0')
+    assert.deepEqual(await again.evaluate('alerts'), ['Seat 7 is taken. You wanted to book: 7'])
     await settled(again)
     assert.deepEqual(await state(again), ['7', '8'])
-    await Promise.all([ann.close(), bob.close()])
   })
 
-  it('nobody else sends them, and destroy() deletes them', async () => {
-    const context = await browser.newContext()
+  it('nobody else sends them, and destroy() deletes them', async (t) => {
+    const context = await openContext(t, browser)
     for (const end of ['close', 'destroy']) {
-      const ann = await open(context, end, 'ann')
+      const ann = await open(context, end, { offline: 'ann' })
       await ann.evaluate(() => globalThis.node.ready)
       await ann.evaluate(() => {
         globalThis.node.simulate({ isolated: true })
@@ -299,19 +285,18 @@ describe('performs that outlive their page', () => {
       await stored(ann, 'of Ann')
       await ann.evaluate((end) => globalThis.node[end](), end)
       await ann.close()
-      const bob = await open(context, end, 'bob')
+      const bob = await open(context, end, { offline: 'bob' })
       await bob.evaluate(() => globalThis.node.perform('append', ['of Bob']))
       assert.deepEqual(await state(bob), ['of Bob'])
       await bob.close()
-      const again = await open(context, end, 'ann')
+      const again = await open(context, end, { offline: 'ann' })
       await settled(again)
       assert.deepEqual(await state(again), end === 'close' ? ['of Bob', 'of Ann'] : ['of Bob'])
     }
-    await context.close()
   })
 
-  it('pages that are killed at any moment lose nothing that was stored, and do nothing twice', async () => {
-    const context = await browser.newContext()
+  it('pages that are killed at any moment lose nothing that was stored, and do nothing twice', async (t) => {
+    const context = await openContext(t, browser)
     const pages = 10 * ROUNDS
     for (let page = 0; page < pages; page++) {
       const tab = await open(context, 'killed')
@@ -339,11 +324,10 @@ describe('performs that outlive their page', () => {
       next.set(page, count + 1)
     }
     assert.ok(next.size >= pages / 2, 'half of the pages have got something done')
-    await context.close()
   })
 
-  it('says when storage fails, and leaves no half of what happened, of which the next page would do something twice', async () => {
-    const context = await browser.newContext()
+  it('says when storage fails, and leaves no half of what happened, of which the next page would do something twice', async (t) => {
+    const context = await openContext(t, browser)
     const page = await open(context, 'full')
     const left = await page.evaluate(async () => {
       const { put } = IDBObjectStore.prototype
@@ -370,11 +354,10 @@ describe('performs that outlive their page', () => {
       ]
     })
     assert.deepEqual(left, ['STORAGE_FAILED', 0])
-    await context.close()
   })
 
-  it('is for rooms', async () => {
-    const context = await browser.newContext()
+  it('is for rooms', async (t) => {
+    const context = await openContext(t, browser)
     const page = await openPage(context, `${site.origin}/blank.html`)
     const why = await page.evaluate(async () => {
       const { default: conflux } = await import('/conflux-wasm/browser.js')
@@ -391,6 +374,5 @@ describe('performs that outlive their page', () => {
       }
     })
     assert.match(why, /`offline` is for rooms/)
-    await context.close()
   })
 })
