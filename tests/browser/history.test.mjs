@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { Random } from '../package-sim/random.mjs'
-import { ROUNDS, crash, eventually, openPage, openSite } from './support.mjs'
+import { ROUNDS, crash, eventually, openContext, openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
 
@@ -39,8 +39,7 @@ const startNode = async ({ version, maxBytes, ballast }) => {
 }
 
 const world = async (t, options) => {
-  const context = await browser.newContext()
-  t.after(() => context.close())
+  const context = await openContext(t, browser)
   const self = {
     id: 0,
     version: 1,
@@ -141,13 +140,15 @@ it('has a gap after storage has failed, and the cluster continues', async (t) =>
   await app.add(page, 50)
   await written(page)
   await page.evaluate(() => {
-    const real = indexedDB.open.bind(indexedDB)
-    indexedDB.open = (name, version) =>
-      name.includes('-history:') ? real(name, 0) : real(name, version)
+    // On the prototype, because WebKit's garbage collector drops properties of `indexedDB`.
+    const { open } = IDBFactory.prototype
+    IDBFactory.prototype.open = (name, version) =>
+      open.call(indexedDB, name, name.includes('-history:') ? 0 : version)
+    globalThis.repair = () => void (IDBFactory.prototype.open = open)
   })
   await app.add(page, 50)
   assert.equal(await page.evaluate('open().catch(({ code }) => code)'), 'STORAGE_FAILED')
-  await page.evaluate('delete indexedDB.open')
+  await page.evaluate('repair()')
   await app.add(page, 50)
   const { ids, gaps } = await app.check(page, some)
   assert.deepEqual([ids, gaps.length], [[...upTo(50), ...upTo(150, 101)], 1])
@@ -206,7 +207,7 @@ it('of the next cluster is not touched by a tab that learns of destroy() late', 
   const deletes = await stale.evaluate(
     () =>
       new Promise((resolve) => {
-        indexedDB.deleteDatabase = () => resolve(true)
+        IDBFactory.prototype.deleteDatabase = () => resolve(true)
         const { close } = IDBDatabase.prototype
         IDBDatabase.prototype.close = function () {
           if (this.name.includes('-history:')) setTimeout(resolve, 0, false)
