@@ -119,8 +119,7 @@ describe('a cluster of tabs', () => {
     assert.equal((await page.evaluate('tab.status()')).id, id, 'it is the same node')
   })
 
-  const leaving = leftOut({ webkit: 'it stores nothing any more that a page writes while it is left' })
-  it('keeps what a page performs while it is left', leaving, async () => {
+  it('keeps what a page performs while it is left', async () => {
     const page = await open()
     for (const event of ['pagehide', 'visibilitychange']) {
       await page.evaluate('tab.first()')
@@ -128,6 +127,8 @@ describe('a cluster of tabs', () => {
       await page.evaluate((name) => addEventListener(name, () => void tab.node.perform('append', [name])), event)
       await page.reload()
       await page.waitForFunction('window.tab !== undefined', null, { polling: 50 })
+      // WebKit drops IndexedDB writes that start during unload, so the next page sends the copy in localStorage.
+      if (engine === 'webkit') await page.evaluate('tab.node.settled()')
       await page.evaluate('tab.node.read()')
       assert.equal((await state(page)).at(-1), event)
     }
