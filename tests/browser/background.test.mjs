@@ -4,10 +4,10 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { snippets } from '../node/support.mjs'
-import { openPage, openSite } from './support.mjs'
+import { VISIBLE, openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
-const context = await browser.newContext()
+const context = await browser.newContext(VISIBLE)
 const openTab = async () => {
   const tab = await openPage(context, `${site.origin}/blank.html`)
   await tab.evaluate(async () => {

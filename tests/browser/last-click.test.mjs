@@ -15,7 +15,7 @@ import {
   refusals,
   room,
 } from './saving.mjs'
-import { ROUNDS, unlocked } from './support.mjs'
+import { ROUNDS, closePage, unlocked } from './support.mjs'
 
 const CLICKS = {
   ready: ['start().ready', "node.perform('append', ['a'])"],
@@ -41,7 +41,7 @@ for (const [kind, optionsFor] of Object.entries(KINDS)) {
             await page.evaluate('start().ready')
           }
           await expectState(page, ['a'])
-          await page.close()
+          await closePage(page)
         }
       })
     }
@@ -111,7 +111,7 @@ it('reports a stored perform after a minute, or after its timeout', async (t) =>
     room('timeout'),
     `${past(31_000)}; ${PAUSED}; node.perform('append', ['a'], 30_000, () => {}); ${append('b')}`,
   )
-  await page.close()
+  await closePage(page)
   assert.deepEqual(await refusals(await open(context, room('timeout'))), [
     [['NOT_SENT', 'a']],
     ['b'],
@@ -133,7 +133,7 @@ it('reports a stored perform once if its page ended before it had deleted the pr
     ${append('b')}
     void (Storage.prototype.setItem = () => {})`)
   assert.equal(await page.evaluate('stored()'), 2)
-  await page.close()
+  await closePage(page)
   assert.deepEqual(await refusals(await open(context, room('versions'))), [
     [['NOT_SENT', 'a']],
     ['b'],
@@ -199,7 +199,7 @@ it('room: sends what was pending after a lost connection, and keeps the id of th
     room('lost'),
     `start().perform('append', ['a']).then(() => { node.simulate({ isolated: true }); ${append('b')} })`,
   )
-  await page.close()
+  await closePage(page)
   await expectState(other, ['a', 'b'])
   assert.deepEqual(await other.evaluate('[...ids]'), [id])
 })
@@ -219,7 +219,7 @@ it('sends journals oldest first, and leaves those of a newer version', async (t)
   )
   await gone.evaluate(`options.version = 2; ${PAUSED}; ${append('newer')}`)
   for (const word of 'abcd') await gone.evaluate(`options.version = 1; ${PAUSED}; ${append(word)}`)
-  await gone.close()
+  await closePage(gone)
   const page = await open(context, room('order'), '0')
   await page.waitForFunction('stored() === 5')
   await page.evaluate('start().settled()')
@@ -336,7 +336,7 @@ it('offline: a full localStorage and sessionStorage lose nothing', async (t) => 
     ),
     [true, []],
   )
-  await page.close()
+  await closePage(page)
   await expectState(await open(context, options, 'start().settled()'), ['a'])
 })
 
@@ -416,7 +416,7 @@ it('room: keeps a click made while the first state of a new room is not committe
   })()`),
     false,
   )
-  await page.close()
+  await closePage(page)
   await expectState(await open(context, room('founding')), ['a'])
 })
 
@@ -434,7 +434,7 @@ it('elastic: keeps a click made while an outdated tab leads', async (t) => {
     return node.status().leaderId
   })`)
   assert.equal(leader, await old.evaluate('node.status().id'))
-  await page.close()
+  await closePage(page)
   await expectState(await open(context, options, `${upgrade}; start().ready`), ['a'])
 })
 

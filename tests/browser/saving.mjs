@@ -1,6 +1,6 @@
 // Pages with a small app, for the tests of saving pending performs.
 import assert from 'node:assert/strict'
-import { openPage, openSite } from './support.mjs'
+import { closePage, openContext, openPage, openSite } from './support.mjs'
 
 export const { site, browser } = await openSite()
 export const blank = `${site.origin}/blank.html`
@@ -18,17 +18,15 @@ export const KINDS = {
   offline: (name) => ({ ...room(name), offline: true }),
 }
 
-export const newContext = async (t) => {
-  const context = await browser.newContext()
-  t.after(() => context.close())
-  return context
-}
+export const newContext = (t) => openContext(t, browser)
 
 /** Defines `start()` in a page, which creates `node`. */
 export const prepare = (page, options) =>
   page.evaluate(async (options) => {
     const { default: conflux } = await import('/conflux-wasm/browser.js')
     if (options.channel.token === 'never') options.channel.token = () => new Promise(() => {})
+    // Tests replace its `request`. WebKit's garbage collector undoes that without a reference.
+    globalThis.locks = navigator.locks
     globalThis.refused = []
     globalThis.errors = []
     globalThis.options = options
@@ -96,7 +94,7 @@ export const append = (word) => `node.perform('append', ['${word}'], () => {})`
 /** Leaves a stored perform behind, from a page that never gets to send. */
 export const leaveUnsent = async (context, options, before = '') => {
   const page = await open(context, options, `${before}; ${PAUSED}; ${append('a')}`)
-  await page.close()
+  await closePage(page)
 }
 
 export const refusals = async (page) => {

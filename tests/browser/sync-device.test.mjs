@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { buildSync } from 'esbuild'
 import { relayWithTokens, sign } from '../node/tokens.mjs'
-import { eventually, openPage, openSite } from './support.mjs'
+import { closePage, eventually, openContext, openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
 const url = await relayWithTokens('--allow-origin', site.origin)
@@ -20,8 +20,7 @@ const [{ text: library }] = buildSync({
 
 /** A browser profile. `visit` opens a page with a store, which can be without a network. */
 const newDevice = async (t, room, settings = {}) => {
-  const context = await browser.newContext()
-  t.after(() => context.close())
+  const context = await openContext(t, browser)
   const visit = async ({ user = 'ann', ...options } = {}) => {
     const page = await openPage(context, `${site.origin}/blank.html`)
     await page.addScriptTag({ content: library })
@@ -89,7 +88,7 @@ const showsRows = (page, rows) =>
   )
 const leave = async (page) => {
   await page.evaluate('node.close()')
-  await page.close()
+  await closePage(page)
 }
 /** A page that has run `script` and saved the result. */
 const work = async (device, script, options) => {
@@ -111,7 +110,7 @@ for (const merge of [false, true]) {
     let page = await laptop.visit({ stored: { rows: [year] } })
     assert.deepEqual(await page.evaluate('node.ready.then(() => store.getState().rows)'), [onPhone])
     assert.doesNotMatch(await page.evaluate("localStorage.getItem('app')"), /a year/)
-    await page.close()
+    await closePage(page)
     page = await laptop.visit()
     await page.waitForFunction('told.length > 0')
     assert.deepEqual(await toldOf(page), [[year]])
@@ -246,7 +245,7 @@ it("reports what no longer fits of an earlier page's stored change", async (t) =
   const [laptop, phone] = await Promise.all([0, 1].map(() => newDevice(t, 'stored', settings)))
   const first = await work(laptop, "add('a')")
   await first.evaluate("setNetwork(false), add('b'), node.close()")
-  await first.close()
+  await closePage(first)
   await work(phone, 'store.setState({ rows: null })')
   const page = await laptop.visit()
   await page.waitForFunction('rejected.length > 0')
@@ -286,12 +285,12 @@ for (const offline of [false, true]) {
     const copies = await Promise.all([room, earlier, other].map((name) => hasCopy(page, name)))
     assert.deepEqual([copies, await rowsOf(page)], [[false, false, true], []])
     assert.equal(await page.evaluate("plain.perform('add', [2]).then(() => plain.getState())"), 3)
-    await page.close()
+    await closePage(page)
 
     const bob = await work(device, "add('bob')", { user: 'bob' })
     assert.deepEqual(await rowsOf(bob), ['saved', 'bob'])
     await bob.evaluate('store.logout(() => {}), store.conflux.disconnect()')
-    await bob.close()
+    await closePage(bob)
     await eventually(await device.visit(), "store.getState().rows.join() === 'saved,bob,unsent'")
   })
 }

@@ -3,16 +3,12 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { relayWithTokens, sign } from '../node/tokens.mjs'
-import { eventually, openPage, openSite, unlocked } from './support.mjs'
+import { closePage, eventually, openContext, openPage, openSite, unlocked } from './support.mjs'
 
 const { site, browser } = await openSite()
 const url = await relayWithTokens('--allow-origin', site.origin)
 
-const newContext = async (t) => {
-  const context = await browser.newContext()
-  t.after(() => context.close())
-  return context
-}
+const newContext = (t) => openContext(t, browser)
 
 /**
  * Opens a page whose `start(room)` creates `node`. The token is in a cookie, and the network is
@@ -102,14 +98,14 @@ const visit = async (context, offline, room) => {
     await node.close()
     return node.getState()
   }, room)
-  await page.close()
+  await closePage(page)
   return state
 }
 
 for (const offline of [false, true, 'named']) {
   it(`offline: ${offline}: a closed page's work waits for its user's next login`, async (t) => {
     const [context, room] = [await newContext(t), `closed-${offline}`]
-    await (await workOffline(context, offline, room)).close()
+    await closePage(await workOffline(context, offline, room))
     const page = await open(context, offline)
     await unlocked(page)
     await logOut(page)
@@ -141,7 +137,7 @@ for (const offline of [false, true, 'named']) {
         : 'node.status().connected',
     )
     assert.deepEqual(await visit(context, offline, room), ['ann:saved'])
-    await page.close()
+    await closePage(page)
     await logOut(other)
     await logIn(context, 'ann')
     await unlocked(other)
@@ -151,7 +147,7 @@ for (const offline of [false, true, 'named']) {
 
 it('offline: true: clearing localStorage after the logout does not hand the work to the next user', async (t) => {
   const context = await newContext(t)
-  await (await workOffline(context, true, 'cleared')).close()
+  await closePage(await workOffline(context, true, 'cleared'))
   const page = await open(context, true)
   await unlocked(page)
   await page.evaluate('background.logout().then(() => localStorage.clear())')
@@ -162,7 +158,7 @@ it('offline: true: clearing localStorage after the logout does not hand the work
 
 it('offline: true: without a logout, work is sent under a new `sub`, with one warning', async (t) => {
   const context = await newContext(t)
-  await (await workOffline(context, true, 'visits')).close()
+  await closePage(await workOffline(context, true, 'visits'))
   await logIn(context, 'visit-2')
   await setNetwork(context, true)
   const warnings = []
@@ -277,7 +273,7 @@ for (const offline of [false, true]) {
   it(`offline: ${offline}: work for a deleted room is reported, and never reaches the next room of that name`, async (t) => {
     const [context, room] = [await newContext(t), `recreated-${offline}`]
     const page = await workOffline(context, offline, room)
-    await page.close()
+    await closePage(page)
     await change('DELETE', room)
     await change('PUT', room)
     await setNetwork(context, true)
