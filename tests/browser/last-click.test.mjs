@@ -492,8 +492,9 @@ it("room: sends a click that waits behind the judge's snapshot after an update",
     Object.assign(options, { version: 2, migrate: (state) => state })
     const { send } = WebSocket.prototype
     WebSocket.prototype.send = function (data) {
-      // The first large message after the migration is a chunk of the snapshot.
-      if (data.length > 60_000 && isReady) resolve(void (${STALL}))
+      // The first large message after the migration is a chunk of the snapshot. Chunks start at
+      // 2 KB, and on a busy machine they stay small.
+      if (data.length > 2_000 && isReady) resolve(void (${STALL}))
       else send.call(this, data)
     }
     let isReady = false
