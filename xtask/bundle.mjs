@@ -14,12 +14,14 @@ const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
-  './errors.js': 'cannotLoad, fail, report',
+  './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
-  './database.js': 'Database, OVER, within',
+  './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
   './indexeddb.js': 'claim',
   './journal.js': 'lockName',
-  './tails.js': 'keysWith, readAll, readTails, removeTail, toBytes, toText, writeTail',
+  './journal-state.js': 'transition',
+  './user.js': 'User',
+  './tails.js': 'keysWith, queueName, readAll, readTails, removeTail, toBytes, toText, writeTail',
   './weblock.js': 'tryLock',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */

@@ -113,6 +113,12 @@ impl Journal {
         self.first.saturating_add(self.slots.len() as Seq)
     }
 
+    /// The number of the first pending perform, or else the end.
+    pub(super) fn first_pending(&self) -> Seq {
+        let settled = self.slots.iter().take_while(|slot| slot.is_none()).count();
+        self.first.saturating_add(settled as Seq)
+    }
+
     /// Removes the performs before this number.
     fn settle(&mut self, seq: Seq) {
         let count = usize::try_from(seq.saturating_sub(self.first)).unwrap_or(usize::MAX);

@@ -38,8 +38,15 @@ impl Client {
     }
 
     /// Sets whether the page may go away without notice. Nothing is held back then.
+    ///
+    /// A browser may suspend such a page, and another one may send its stored performs meanwhile. So a
+    /// page that is back does not replace them.
     pub fn set_leaving(&mut self, is_leaving: bool) {
-        self.is_leaving = is_leaving;
+        let was_leaving = std::mem::replace(&mut self.is_leaving, is_leaving);
+        let own = self.own_mut();
+        if was_leaving && own.queue.is_some() {
+            own.fixed = own.performs.next();
+        }
     }
 
     /// Whether the newest perform, or all pending ones together, exceed 75 % of their size limit.
@@ -55,7 +62,8 @@ impl Session {
     fn replaceable(&self, key: Key) -> Option<&Perform> {
         let seq = self.performs.next() - 1;
         let marked = self.queue.as_ref().map_or(0, Queue::sent);
-        let unsent = marked.max(self.unsent).max(self.shared.map_or(0, |shared| shared.end));
+        let sealed = self.shared.map_or(0, |shared| shared.end);
+        let unsent = marked.max(self.unsent).max(sealed).max(self.fixed);
         let is_series = key != 0 && key != DEPENDENT;
         self.performs.get(seq).filter(|it| is_series && it.key == key && seq >= unsent)?.to_run()
     }

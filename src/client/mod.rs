@@ -93,6 +93,8 @@ pub struct Client {
     may_seal: bool,
     /// See [`Client::hold`].
     is_held: bool,
+    /// See [`Client::must_restart`].
+    has_left_earlier: bool,
     /// See [`Client::set_leaving`].
     is_leaving: bool,
     settled: Vec<Settled>,
@@ -135,6 +137,7 @@ impl Client {
             silent_since: None,
             may_seal: false,
             is_held: false,
+            has_left_earlier: false,
             is_leaving: false,
             settled: Vec::new(),
             held: Vec::new(),
@@ -225,8 +228,11 @@ impl Client {
         let part = |session: &'a Session| {
             let is_hidden = match session.phase {
                 // What was sent may have run in a session that is closed by now. That takes longer
-                // than a journal without `offline` lasts.
-                Phase::Sought { .. } => session.recovery.is_none_or(|it| !it.expires),
+                // than a journal without `offline` lasts. A cached copy that lacks the session is
+                // older than that.
+                Phase::Sought { .. } => {
+                    self.last_leader.is_some() && session.recovery.is_none_or(|it| !it.expires)
+                }
                 Phase::Early(early) => early.is_hidden,
                 Phase::Idle | Phase::Opening | Phase::Open(_) => false,
             };
@@ -372,7 +378,7 @@ impl Client {
             self.give_up_suspect(at);
             let session = &mut self.sessions[at];
             // Nobody waits for a promise, so the report can wait until the outcome is certain.
-            if session.recovery.is_some_and(|recovery| recovery.expires) {
+            if session.recovery.is_some_and(|it| it.expires && !it.has_promises) {
                 session.performs.withdraw_expired(now);
             }
             while let Some(pending) = session.performs.take_expired(now) {

@@ -83,8 +83,9 @@ impl Client {
                 Command::Action { session, seq, verdicts, action, .. }
                     if mine.id() == Some(*session) =>
                 {
-                    let pending = mine.performs.get(*seq).filter(|_| !mine.is_followed());
-                    ticket = pending.map(|pending| pending.perform.ticket);
+                    let is_own = mine.recovery.is_none_or(|it| it.has_promises || !it.is_followed);
+                    let pending = mine.performs.get(*seq).filter(|_| is_own);
+                    ticket = ticket.or(pending.map(|pending| pending.perform.ticket));
                     for (seq, verdict) in verdicts {
                         let recorded = Recorded::Verdict(verdict.clone());
                         self.decide(at, *seq, applied_here(index), outcome_of(recorded));

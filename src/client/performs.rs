@@ -94,11 +94,7 @@ impl Performs {
         for slot in slots {
             match slot {
                 Some(perform) => performs.push(now, perform, 0),
-                None => {
-                    performs.slots.push_back(None);
-                    performs.empty_slots += 1;
-                    performs.next += 1;
-                }
+                None => performs.skip(),
             }
         }
         performs.drop_settled();
@@ -207,6 +203,59 @@ impl Performs {
         }
         self.bytes -= later.bytes;
         later
+    }
+
+    /// These performs come from a journal that `original` has written. Moves its pending ones here,
+    /// with their tickets and timeouts, and returns how the other tickets end. A perform that was changed
+    /// after it was stored fails with `changed`, because the stored version may have run.
+    pub(super) fn inherit(&mut self, original: &mut Self, changed: &Failure) -> Vec<Settled> {
+        let mut settled = Vec::new();
+        let known = original.next;
+        let (first, slots) = (self.first(), std::mem::take(&mut self.slots));
+        *self = Self { next: first, ..Self::new() };
+        for (seq, stored) in (first..).zip(slots) {
+            let Some(stored) = stored else {
+                self.skip();
+                continue;
+            };
+            let (ticket, call) = (stored.perform.ticket, &stored.perform);
+            let is_changed =
+                |it: &Pending| (&it.perform.method, &it.perform.args) != (&call.method, &call.args);
+            match original.remove(seq).filter(|it| !it.timed_out) {
+                None if seq >= known => self.insert(stored),
+                Some(own) if is_changed(&own) => {
+                    let outcome = Outcome::Failed(changed.clone());
+                    settled.push(Settled { ticket: own.perform.ticket, outcome });
+                    self.insert(stored);
+                }
+                own => {
+                    settled.push(Settled { ticket, outcome: Outcome::Nothing });
+                    match own {
+                        Some(own) => self.insert(Pending { outcome: None, ..own }),
+                        None => self.skip(),
+                    }
+                }
+            }
+        }
+        self.drop_settled();
+        settled
+    }
+
+    fn remove(&mut self, seq: Seq) -> Option<Pending> {
+        let at = self.slot(seq)?;
+        let pending = self.slots.get_mut(at)?.take()?;
+        self.edits += 1;
+        self.empty_slots += 1;
+        self.bytes -= pending.perform.size();
+        self.drop_settled();
+        Some(pending)
+    }
+
+    /// Uses up the next number.
+    fn skip(&mut self) {
+        self.slots.push_back(None);
+        self.empty_slots += 1;
+        self.next += 1;
     }
 
     fn insert(&mut self, pending: Pending) {

@@ -7,6 +7,7 @@
 use std::collections::VecDeque;
 
 use super::journal::{Change, JournalId};
+use super::performs::Performs;
 use crate::encode::encode;
 use crate::store::Seq;
 
@@ -18,11 +19,12 @@ const MOST_OLD: usize = 64;
 pub struct Record {
     /// The journal to which it belongs.
     pub journal: JournalId,
-    /// Its number. Call [`super::Client::kept`] when the record and all before it are durable.
+    /// Its number. Call [`super::Client::kept`] when the record and all before it are durable. With
+    /// 0, the journal is finished, and may be deleted instead.
     pub number: u64,
     /// Whether it replaces all earlier records.
     pub begins: bool,
-    /// The bytes. If there are none, the journal is finished and must be deleted.
+    /// The bytes.
     pub bytes: Vec<u8>,
 }
 
@@ -35,6 +37,8 @@ struct Marks {
     settled: Seq,
     /// The first perform that the record adds or replaces.
     changed: Seq,
+    /// The number after the journal's last perform.
+    end: Seq,
 }
 
 /// See the [module](self).
@@ -59,7 +63,7 @@ pub(super) struct Queue {
 impl Queue {
     /// For a session whose first pending perform is `first`, and whose first unsent one is `sent`.
     pub(super) fn new(first: Seq, sent: Seq) -> Self {
-        let next = Marks { sent, settled: first, changed: first };
+        let next = Marks { sent, settled: first, changed: first, end: first };
         let (bytes, writing, durable) = (Vec::new(), VecDeque::new(), Marks { sent: 0, ..next });
         Self { bytes, changes: 0, begins: true, number: 0, next, writing, durable }
     }
@@ -111,9 +115,16 @@ impl Queue {
         self.writing.iter().fold(self.next.changed, |first, (_, marks)| first.min(marks.changed))
     }
 
-    /// The performs before `first` are settled, and `pending` are not. Returns the number of the next
-    /// record, if there is something to write, and its bytes unless it must replace all others.
-    pub(super) fn take(&mut self, first: Seq, pending: usize) -> Option<(u64, Option<Vec<u8>>)> {
+    /// Storage has some version of the performs before this number.
+    pub(super) fn end(&self) -> Seq {
+        self.durable.end
+    }
+
+    /// The performs before `first` are settled. Returns the number of the next record, if there is
+    /// something to write, and its bytes unless it must replace all others.
+    pub(super) fn take(&mut self, first: Seq, all: &Performs) -> Option<(u64, Option<Vec<u8>>)> {
+        let pending = all.len();
+        self.next.end = all.next();
         if first > self.next.settled {
             self.next.settled = first;
             self.add(&Change::Settled(first));

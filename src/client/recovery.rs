@@ -4,7 +4,8 @@
 //! [resumes](Client::resume) it as an *earlier* session: it sends the performs through the ordinary
 //! path under their original numbers, and never adds any. Two pages may therefore hold one journal, or
 //! different versions of it, without harm. Earlier sessions are sent one after the other, before the
-//! page's own. One that another page is sending is only [followed](Client::follow).
+//! page's own. One that another page is sending is only [followed](Client::follow), and one that is no
+//! longer in storage is only [watched](Client::watch).
 //!
 //! Everything rests on the session still being in the state. So a session whose journal another page
 //! may have is never closed on purpose. If it is missing all the same, it is opened only when the log
@@ -12,11 +13,11 @@
 
 use rand::Rng;
 
-use super::journal::{Journal, JournalId};
+use super::journal::{Journal, JournalId, next_nonce};
 use super::performs::Performs;
 use super::queue::{Queue, Record};
 use super::session::{Phase, Recovery, Session, Shared};
-use super::{Client, Perform, Reader};
+use super::{Client, Outcome, Perform, Reader};
 use crate::order::Order;
 use crate::raft::{Index, Payload, Time};
 use crate::store::{Command, Failure, Seq, Sessions, session_nonce};
@@ -48,9 +49,9 @@ impl Client {
         let is_finished = |it: &Session| it.recovery.is_some() && !it.has_work();
         while let Some(at) = self.sessions.iter().position(is_finished) {
             let session = self.sessions.remove(at);
-            if session.queue.is_some() && !session.is_followed() {
-                let journal = session.journal;
-                return Some(Record { journal, number: 0, begins: true, bytes: Vec::new() });
+            if session.queue.is_some() {
+                let bytes = session.encode(self.now, self.config.version, 0);
+                return Some(Record { journal: session.journal, number: 0, begins: true, bytes });
             }
         }
         let (now, version) = (self.now, self.config.version);
@@ -97,18 +98,30 @@ impl Client {
         self.own_mut().shared.iter_mut().for_each(|shared| shared.first = Seq::MAX);
     }
 
-    /// The sealed performs belong to another page now. They settle from the log, or else fail with
-    /// `OUTCOME_UNKNOWN`. Later performs move to a new session, which is stored as `journal`.
-    pub fn give_up(&mut self, journal: JournalId) {
+    /// The stored performs become an earlier session, which is [watched](Self::watch) until this page
+    /// [resumes](Self::resume) it. Later performs move to a new session, which is stored as `journal`.
+    /// `kept` is the number of the last durable record.
+    pub fn give_up(&mut self, journal: JournalId, kept: u64) {
+        self.kept(self.own().journal, kept);
         let nonce = session_nonce(self.rng.next_u64(), false);
         let read = self.insert_read(Reader::Recovery);
         let own = self.own_mut();
-        let later = own.performs.split_off(own.shared.map_or(own.unsent, |shared| shared.end));
-        own.recovery = Some(Recovery { read, due: 0, expires: false, is_followed: false });
+        let sealed = own.shared.map_or(0, |shared| shared.end);
+        let logged = own.queue.as_ref().map_or(0, Queue::end);
+        let later = own.performs.split_off(own.unsent.max(sealed).max(logged));
+        own.recovery = Some(Recovery { read, has_promises: true, ..Recovery::default() });
+        own.shared.get_or_insert(Shared { end: own.performs.next(), first: own.performs.first() });
         own.must_acknowledge = false;
-        let keeps = own.queue.take().is_some();
+        let queue = own.queue.take();
+        // Another page may send the version that storage has, and the log would take it for this one.
+        let changed = queue.as_ref().map(Queue::stored).filter(|seq| (sealed..logged).contains(seq));
+        if let Some(pending) = changed.and_then(|seq| own.performs.get_mut(seq)) {
+            let ticket = std::mem::take(&mut pending.perform.ticket);
+            self.settle(ticket, Outcome::Failed(taken_over()));
+        }
+        self.recoveries().for_each(|recovery| recovery.after = None);
         self.sessions.push(Session::new(journal, nonce, later));
-        if keeps {
+        if queue.is_some() {
             self.keep();
         }
     }
@@ -117,7 +130,7 @@ impl Client {
 /// The sessions of earlier pages.
 impl Client {
     /// Takes over a journal that was written `age` ms ago. Each perform gets the next of the `tickets`.
-    /// A session with the same `id` is [discarded](Self::discard).
+    /// A perform that this page has made keeps its first ticket, and the new one settles at once.
     pub fn resume(
         &mut self,
         now: Time,
@@ -126,13 +139,6 @@ impl Client {
         tickets: impl IntoIterator<Item = u64>,
     ) {
         let Journal { nonce, first, slots, sent, unopened } = journal;
-        self.discard(id);
-        // This page has given the journal up, and has it again.
-        let own = self.sessions.len() - 1;
-        if let Some(at) = self.sessions[..own].iter().position(|it| it.nonce == nonce) {
-            self.fail_performs(at, &taken_over());
-            self.sessions.remove(at);
-        }
         let expires = slots.iter().flatten().any(|(_, left)| left.is_some());
         let mut tickets = tickets.into_iter();
         let slots = slots.into_iter().map(|slot| {
@@ -142,7 +148,10 @@ impl Client {
             Some(Perform { ticket: tickets.next()?, method, args, timeout, optimistic })
         });
         let mut session = Session::new(id, nonce, Performs::beginning_with(now, first, slots));
-        session.performs.withdraw_expired(now);
+        let has_promises = self.return_promises(&mut session);
+        if !has_promises {
+            session.performs.withdraw_expired(now);
+        }
         session.unsent = sent.max(first);
         session.unopened = unopened.unwrap_or(0);
         session.phase = Phase::Sought { was_seen: unopened.is_none() && sent > 1 };
@@ -151,7 +160,7 @@ impl Client {
         let in_flight = session.unsent >= session.performs.next();
         let due = now + if in_flight { self.config.retry.saturating_sub(age) } else { 0 };
         let read = self.insert_read(Reader::Recovery);
-        session.recovery = Some(Recovery { read, due, expires, is_followed: false });
+        session.recovery = Some(Recovery { read, due, expires, has_promises, ..Recovery::default() });
         session.rewind();
         self.sessions.insert(self.sessions.len() - 1, session);
         if let Some(failure) = self.refusal().cloned() {
@@ -159,23 +168,76 @@ impl Client {
         }
     }
 
-    /// Another page has the lock of this earlier session's journal. Its performs are shown and keep their
-    /// place before newer ones. Nothing is sent or written until it is [resumed](Self::resume) again.
+    /// If this page has given up the journal of a `resumed` session, moves the promises there, and
+    /// returns `true`.
+    fn return_promises(&mut self, resumed: &mut Session) -> bool {
+        let is_same = |nonce| {
+            [nonce, next_nonce(nonce)].contains(&resumed.nonce) || nonce == next_nonce(resumed.nonce)
+        };
+        let has_promises = |session: &Session| session.recovery.is_some_and(|it| it.has_promises);
+        let found = self.sessions.iter_mut().find(|it| has_promises(it) && is_same(it.nonce));
+        let Some(given_up) = found else { return false };
+        // What the journal no longer lists stays there, and is watched.
+        given_up.recovery.iter_mut().for_each(|recovery| recovery.has_promises = false);
+        self.settled.extend(resumed.performs.inherit(&mut given_up.performs, &taken_over()));
+        true
+    }
+
+    fn recoveries(&mut self) -> impl Iterator<Item = &mut Recovery> {
+        self.sessions.iter_mut().filter_map(|session| session.recovery.as_mut())
+    }
+
+    fn earlier(&self, journal: JournalId) -> Option<usize> {
+        self.sessions.iter().position(|it| it.journal == journal && it.recovery.is_some())
+    }
+
+    /// Another page sends this earlier session. Its performs are shown and keep their place before
+    /// newer ones. Nothing of it is sent or written.
     pub fn follow(&mut self, journal: JournalId) {
-        let session = self.sessions.iter_mut().find(|session| session.journal == journal);
-        if let Some(recovery) = session.and_then(|session| session.recovery.as_mut()) {
-            recovery.is_followed = true;
+        let Some(at) = self.earlier(journal) else { return };
+        self.sessions[at].recovery.iter_mut().for_each(|recovery| recovery.is_followed = true);
+    }
+
+    /// Whether the page that sends a followed session has settled all that is known of it here.
+    /// `stored` is what its journal has now.
+    pub fn has_passed(&self, journal: JournalId, stored: &Journal) -> bool {
+        let end = self.earlier(journal).map_or(0, |at| self.sessions[at].performs.next());
+        stored.first_pending() >= end
+    }
+
+    /// Nothing waits for this earlier session any more, because another page has finished it. After a
+    /// read, its performs settle from the log, or else fail with `OUTCOME_UNKNOWN`.
+    pub fn watch(&mut self, journal: JournalId) {
+        let Some(at) = self.earlier(journal) else { return };
+        let read = self.insert_read(Reader::Recovery);
+        let session = &mut self.sessions[at];
+        (session.queue, session.must_acknowledge) = (None, false);
+        session.recovery.iter_mut().for_each(|recovery| recovery.read = read);
+    }
+
+    /// Leaves an earlier session to other pages. It is [watched](Self::watch) if it has this page's
+    /// promises, and else [discarded](Self::discard).
+    pub fn release(&mut self, journal: JournalId) {
+        let recovery = self.earlier(journal).and_then(|at| self.sessions[at].recovery);
+        if recovery.is_some_and(|it| it.has_promises) {
+            self.watch(journal);
+        } else {
+            self.discard(journal);
         }
     }
 
     /// Moves an earlier session behind the other earlier ones. Pages that follow each other's journals
     /// must have them in the same order, or each would wait for the other.
-    pub fn postpone(&mut self, journal: JournalId) {
-        let own = self.sessions.len() - 1;
-        if let Some(at) = self.sessions[..own].iter().position(|it| it.journal == journal) {
-            let session = self.sessions.remove(at);
-            self.sessions.insert(own - 1, session);
+    ///
+    /// `is_younger`: its page began after this one, and may have shown this page's pending performs. It
+    /// is sent after those.
+    pub fn postpone(&mut self, journal: JournalId, is_younger: bool) {
+        let Some(at) = self.earlier(journal) else { return };
+        let (mut session, next) = (self.sessions.remove(at), self.own().performs.next());
+        if let Some(recovery) = session.recovery.as_mut().filter(|_| is_younger) {
+            recovery.after.get_or_insert(next);
         }
+        self.sessions.insert(self.sessions.len() - 1, session);
     }
 
     /// Drops an earlier session without settling its performs. Its journal stays in storage.
@@ -190,12 +252,21 @@ impl Client {
         while self.sessions.len() > 1 {
             self.fail_performs(0, failure);
             self.sessions.remove(0);
+            self.has_left_earlier = true;
         }
     }
 
-    /// Sets whether no perform may be sent, because storage may have older ones.
+    /// Whether the node works again after it has left earlier sessions. It sends nothing until the
+    /// caller has [held](Self::hold) it and [resumed](Self::resume) them again.
+    pub fn must_restart(&self) -> bool {
+        self.has_left_earlier && self.refusal().is_none()
+    }
+
+    /// Sets whether no perform may be sent, because storage may have older ones. Watched sessions wait
+    /// too, because storage may have their journals.
     pub fn hold(&mut self, is_held: bool) {
         self.is_held = is_held;
+        self.has_left_earlier &= !is_held;
     }
 
     /// The journal whose performs are next. A room's judge takes a session's performs only from the
@@ -214,7 +285,7 @@ impl Client {
     pub(super) fn sender(&self) -> Option<usize> {
         let is_connected =
             |at: &usize| self.guest.is_none_or(|it| it == self.sessions[*at].journal);
-        self.next_sender().filter(|at| !self.is_held && is_connected(at))
+        self.next_sender().filter(|at| !self.is_held && !self.has_left_earlier && is_connected(at))
     }
 
     fn next_sender(&self) -> Option<usize> {
@@ -224,11 +295,14 @@ impl Client {
         let session = &self.sessions[at];
         let is_sought = matches!(session.phase, Phase::Sought { .. });
         let is_due = session.recovery.is_some_and(|it| self.has_read(it) && self.now >= it.due);
-        match is_due && !is_sought && !session.is_followed() {
-            true => Some(at),
-            // A page that is at work does not stop for a journal that may turn out to be finished.
-            false => self.own().address().map(|_| own),
+        let after = session.recovery.and_then(|it| it.after);
+        let is_next = after.is_none_or(|seq| self.own().performs.first_undecided() >= seq);
+        if is_due && is_next && !is_sought && !session.is_followed() {
+            return Some(at);
         }
+        // A page that is at work does not stop for a journal that may turn out to be finished, and no
+        // page waits for a younger one.
+        (self.own().address().is_some() || after.is_some()).then_some(own)
     }
 
     fn has_read(&self, recovery: Recovery) -> bool {
@@ -277,8 +351,10 @@ impl Client {
             return;
         }
         let session = &self.sessions[at];
-        if session.queue.is_none() {
-            self.fail_performs(at, &taken_over());
+        if session.is_watched() {
+            if !self.is_held {
+                self.fail_performs(at, &taken_over());
+            }
         } else if let Some(failure) = self.forbidden.clone() {
             self.fail_performs(at, &failure);
         } else if let Phase::Sought { was_seen } = session.phase {

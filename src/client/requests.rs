@@ -237,7 +237,9 @@ impl Client {
             | Body::Close { session } => session,
             _ => return Some(message),
         };
-        let Some(at) = self.sessions.iter().position(|it| it.nonce == named.nonce) else {
+        // A watched session may have the same nonce as the one that sends.
+        let is_named = |it: &Session| it.nonce == named.nonce && !it.is_watched();
+        let Some(at) = self.sessions.iter().position(is_named) else {
             return Some(message);
         };
         let mine = &mut self.sessions[at];

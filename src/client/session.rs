@@ -67,7 +67,7 @@ pub(super) struct Shared {
 }
 
 /// How a session of an earlier page is finished.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Recovery {
     /// The read after which the state is newer than the journal.
     pub(super) read: u64,
@@ -77,6 +77,10 @@ pub(super) struct Recovery {
     pub(super) expires: bool,
     /// See [`super::Client::follow`].
     pub(super) is_followed: bool,
+    /// This page has made its performs, and the user waits for their promises.
+    pub(super) has_promises: bool,
+    /// It is sent after the own session's performs before this number ([`super::Client::postpone`]).
+    pub(super) after: Option<Seq>,
 }
 
 /// See the [module](self).
@@ -92,6 +96,8 @@ pub(super) struct Session {
     pub(super) upload: Upload,
     /// The first request that no leader was sent. If the session is lost, those before it may have run.
     pub(super) unsent: Seq,
+    /// The performs before this number are not replaced any more ([`super::Client::set_leaving`]).
+    pub(super) fixed: Seq,
     /// The first perform that had no outcome at the leader's last acknowledgement.
     pub(super) oldest: Seq,
     /// The results of this session take so much space that they should be acknowledged.
@@ -116,6 +122,7 @@ impl Session {
             performs,
             upload: Upload::new(first),
             unsent: first,
+            fixed: first,
             oldest: first,
             must_acknowledge: false,
             suspicion: Suspicion::default(),
@@ -148,6 +155,11 @@ impl Session {
     /// Whether another page sends it.
     pub(super) fn is_followed(&self) -> bool {
         self.recovery.is_some_and(|recovery| recovery.is_followed)
+    }
+
+    /// See [`super::Client::watch`].
+    pub(super) fn is_watched(&self) -> bool {
+        self.recovery.is_some() && self.queue.is_none()
     }
 
     /// Whether a pending perform may have been sent.
@@ -218,7 +230,7 @@ impl Session {
     /// What the queue has to write now.
     pub(super) fn take_record(&mut self, now: Time, version: u32) -> Option<Record> {
         let first = self.first_listed();
-        let (number, changes) = self.queue.as_mut()?.take(first, self.performs.len())?;
+        let (number, changes) = self.queue.as_mut()?.take(first, &self.performs)?;
         // localStorage cannot append.
         let changes = changes.filter(|_| self.recovery.is_none_or(|recovery| !recovery.expires));
         let begins = changes.is_none();

@@ -44,8 +44,8 @@ impl CoreNode {
 
     /// See [`Client::give_up`].
     #[wasm_bindgen(js_name = giveUp)]
-    pub fn give_up(&self, next: JournalId) {
-        self.0.with_client(|client, _| client.give_up(next));
+    pub fn give_up(&self, next: JournalId, kept: f64) {
+        self.0.with_client(|client, _| client.give_up(next, kept as u64));
     }
 
     /// A journal's performs: the method, the arguments in JSON and the app version of each, one after
@@ -78,9 +78,33 @@ impl CoreNode {
         self.0.with_client(|client, _| client.follow(journal));
     }
 
+    /// See [`Client::has_passed`].
+    #[wasm_bindgen(js_name = hasPassed)]
+    pub fn has_passed(&self, journal: JournalId, log: &[u8], tail: &[u8]) -> bool {
+        let stored = Journal::read(log, tail).unwrap_or_default();
+        self.0.core().client().has_passed(journal, &stored)
+    }
+
+    /// See [`Client::watch`].
+    #[wasm_bindgen(js_name = watchJournal)]
+    pub fn watch_journal(&self, journal: JournalId) {
+        self.0.with_client(|client, _| client.watch(journal));
+    }
+
+    /// See [`Client::release`].
+    pub fn release(&self, journal: JournalId) {
+        self.0.with_client(|client, _| client.release(journal));
+    }
+
     /// See [`Client::postpone`].
-    pub fn postpone(&self, journal: JournalId) {
-        self.0.with_client(|client, _| client.postpone(journal));
+    pub fn postpone(&self, journal: JournalId, is_younger: bool) {
+        self.0.with_client(|client, _| client.postpone(journal, is_younger));
+    }
+
+    /// See [`Client::must_restart`].
+    #[wasm_bindgen(js_name = mustRestart)]
+    pub fn must_restart(&self) -> bool {
+        self.0.core().client().must_restart()
     }
 
     /// See [`Client::discard`].

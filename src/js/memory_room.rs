@@ -5,13 +5,14 @@ use wasm_bindgen::prelude::*;
 
 use crate::room::Position;
 use crate::room::service::{
-    Config, Effect, Input, MemoryLog, Received, Service, Visitor, connection_id,
+    Config, Effect, Input, Life, MemoryLog, Received, Service, Visitor, connection_id,
 };
 
 /// One room. The caller numbers its guests and sockets. Inputs wait for [`CoreRoom::run`].
 #[wasm_bindgen]
 pub struct CoreRoom {
     service: Service,
+    life: Life,
     log: MemoryLog,
     inputs: Vec<Input>,
 }
@@ -25,9 +26,7 @@ impl CoreRoom {
     /// An empty room.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str) -> Self {
-        let seed = Math::random().to_bits();
-        let service = Service::owning(name, Config::default(), Position::default(), None, seed);
-        Self { service, log: MemoryLog::default(), inputs: Vec::new() }
+        Self::with_life(name, Life::default())
     }
 
     /// Connects a guest. Only the role `judge` may judge.
@@ -37,6 +36,23 @@ impl CoreRoom {
         let (name, claims) = (name.into(), claims.into());
         let visitor = Visitor { guest, connection, may_write, may_judge, name, claims };
         self.inputs.push(Input::Connected(visitor, 0));
+    }
+
+    /// The empty room that has this one's name after it was deleted.
+    pub fn successor(&self, name: &str) -> Self {
+        let life = self.life.delete(self.service.end().unwrap_or_default()).reset(Life::TOMBSTONE);
+        Self::with_life(name, life)
+    }
+
+    fn with_life(name: &str, life: Life) -> Self {
+        let (config, seed) = (Config { life, ..Config::default() }, Math::random().to_bits());
+        let service = Service::owning(name, config, Position::default(), None, seed);
+        Self { service, life, log: MemoryLog::default(), inputs: Vec::new() }
+    }
+
+    /// A guest brings pending work from this epoch.
+    pub fn remember(&mut self, socket: u32, epoch: f64) {
+        self.inputs.push(Input::Remembers(socket_id(socket), epoch as u64));
     }
 
     /// A guest has sent a frame.
@@ -55,7 +71,8 @@ impl CoreRoom {
         self.service.deadline().map(|at| at as f64)
     }
 
-    /// Handles all inputs. Returns `[socket, frame]` pairs; no frame means that the socket is closed.
+    /// Handles all inputs. Returns `[socket, frame]` pairs; no frame means that the socket is closed,
+    /// and its close code follows.
     pub fn run(&mut self, now: f64) -> Vec<js_sys::Array> {
         let pair = |socket, frame: &JsValue| js_sys::Array::of2(&(socket as u32).into(), frame);
         let mut output = Vec::new();
@@ -68,7 +85,11 @@ impl CoreRoom {
                         let frame = Uint8Array::from(frame.as_slice());
                         output.extend(to.into_iter().map(|socket| pair(socket, &frame)));
                     }
-                    Effect::Close(socket, _) => output.push(pair(socket, &JsValue::UNDEFINED)),
+                    Effect::Close(socket, reason) => {
+                        let closed = pair(socket, &JsValue::UNDEFINED);
+                        closed.push(&reason.code_and_reason().0.into());
+                        output.push(closed);
+                    }
                     Effect::Replay(_, it) => {
                         self.inputs.extend(it.step(&self.log).map(Input::Replayed))
                     }

@@ -389,6 +389,7 @@ impl World {
             }
         }
         self.look_at_state(page)?;
+        self.restart_recovery(page)?;
         self.write_queue(page);
         self.arm(page);
         Ok(())

@@ -48,7 +48,9 @@ impl Queue {
             if record.begins {
                 file.clear();
             }
-            file.extend(record.bytes);
+            if record.number > 0 {
+                file.extend(record.bytes);
+            }
             (record.journal, record.number)
         });
         done.last()
@@ -58,10 +60,24 @@ impl Queue {
 impl World {
     /// The page resumes the journals of the earlier pages in its place, and may send from then on.
     pub(super) fn recover(&mut self, page: usize) -> Check {
-        let before = self.histories[0].ops().len() as OpId;
+        self.pages[page].queue.before = self.histories[0].ops().len() as OpId;
+        self.resume_journals(page)
+    }
+
+    /// A page that has left its earlier journals takes them again once it works.
+    pub(super) fn restart_recovery(&mut self, page: usize) -> Check {
+        let it = &mut self.pages[page];
+        if !it.asked.must_restart() || !it.queue.writes.is_empty() {
+            return Ok(());
+        }
+        it.asked.hold(true);
+        self.resume_journals(page)
+    }
+
+    fn resume_journals(&mut self, page: usize) -> Check {
         let it = &mut self.pages[page];
         let now = it.clock.read(self.now);
-        for (id, file) in (0..).zip(&it.queue.files).skip(1) {
+        for (id, file) in (0..).zip(&it.queue.files).skip(1).filter(|(_, it)| !it.is_empty()) {
             let journal =
                 Journal::read(file, &[]).ok_or("a page has stored an unreadable journal")?;
             let op = |it: &client::Queued| postcard::from_bytes::<Args>(it.args.as_slice());
@@ -71,7 +87,6 @@ impl World {
             it.asked.resume(now, (id, journal), 0, ops.iter().copied().map(u64::from));
             it.queue.inherited.extend(ops);
         }
-        it.queue.before = before;
         it.asked.hold(false);
         let inherited = it.queue.inherited.clone();
         self.stats.inherited += inherited.len() as u64;

@@ -125,7 +125,12 @@ export class Context {
   /** @type {Tabs | undefined} */ tabs
   /** @type {Pick<Records, 'write' | 'close'> & Partial<RoomCopy> | undefined} */ files
   /** @type {ReturnType<typeof browser.watchPage> | undefined} */ page
-  /** @type {import('../storage/journals.js').Journals | undefined} */ journals
+  /** @type {import('../storage/journals/journals.js').Journals | undefined} */ journals
+  /**
+   * Creates another node with the same options.
+   * @type {() => AnyNode}
+   */
+  reopen = () => this.node
   /**
    * Called after the core's next notice.
    * @type {Callback | undefined}
@@ -192,6 +197,11 @@ export class Context {
     Object.fromEntries(EVENTS.map((event) => [event, new Set()]))
   )
   tickets = new Tickets()
+  /**
+   * The tickets of `catchUp`.
+   * @type {Set<number>}
+   */
+  ownReads = new Set()
   delay = new Delay()
   people = new Presence()
 
@@ -205,5 +215,15 @@ export class Context {
     this.load = load
     this.platform = platform
     this.handles = handles
+  }
+
+  /** A read that does not count as pending, because the user has not asked for it. */
+  catchUp() {
+    const { tickets } = this
+    const [ticket, promise] = tickets.add()
+    for (const read of this.ownReads) if (!tickets.waits(read)) this.ownReads.delete(read)
+    this.ownReads.add(ticket)
+    this.core.read(ticket)
+    return /** @type {Promise<unknown>} */ (promise)
   }
 }

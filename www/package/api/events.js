@@ -37,11 +37,13 @@ export const notifySubscribers = (context) => {
 }
 
 /**
- * Emits `rejected`, unless an equal error has just occurred.
+ * Emits `rejected`, unless an equal error has just occurred, or the perform is stored and will be
+ * sent.
  * @type {(context: Context, refusal: Refusal) => void}
  */
 export const emitRejected = (context, refusal) => {
-  const { rejections } = context
+  const { rejections, tickets } = context
+  if (tickets.stored.has(refusal.error)) return
   const now = Date.now()
   for (const [message, time] of rejections) if (now - time > SAME_CAUSE) rejections.delete(message)
   const isNew = !rejections.has(refusal.error.message)

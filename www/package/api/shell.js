@@ -25,6 +25,10 @@ export const createConflux = (load, platform) => {
     const context = new Context(load, platform, handles)
     context.node = new Conflux(context)
     start(context, options)
+    if (context.journals?.database) {
+      const same = { ...options, channel: { ...options.channel }, hot: undefined }
+      context.reopen = () => conflux(same)
+    }
     // Writable, because apps may have put their own `room` on a node.
     Object.defineProperty(context.node, 'room', {
       value: context.options.kind === 'room' ? context.options.channel.room : null,
@@ -42,7 +46,6 @@ export const createConflux = (load, platform) => {
 class Conflux {
   #context
   /** @type {Promise<void> | undefined} */ #ready
-  /** @type {number | undefined} */ #readyTicket
   /** @type {api.Presence | undefined} */ #presence
   /** @type {string | null} */ room = null
 
@@ -213,19 +216,11 @@ class Conflux {
 
   get ready() {
     if (this.#ready) return this.#ready
-    const caughtUp = this.#catchUp().then(() =>
-      this.status().hasState ? undefined : this.#awaitFirstState(),
-    )
+    const caughtUp = this.#context
+      .catchUp()
+      .then(() => (this.status().hasState ? undefined : this.#awaitFirstState()))
     const { ready } = this.#context.machine.hooks
     return (this.#ready = ready ? caughtUp.then(ready) : caughtUp)
-  }
-
-  /** A read that does not count as pending. */
-  #catchUp() {
-    const [ticket, promise] = this.#context.tickets.add()
-    this.#readyTicket = ticket
-    this.#context.core.read(ticket)
-    return /** @type {Promise<unknown>} */ (promise)
   }
 
   /**
@@ -238,7 +233,7 @@ class Conflux {
       const hadNoJudge = this.status().waitingForJudge
       if (!hadNoJudge && !this.#context.closing)
         await new Promise((resolve) => (this.#context.onNotice = resolve))
-      if (!this.status().hasState) await this.#catchUp()
+      if (!this.status().hasState) await this.#context.catchUp()
       if (hadNoJudge && this.status().waitingForJudge) return
     }
   }
@@ -254,8 +249,8 @@ class Conflux {
       reason: core.connected ? null : (this.#context.channel?.reason ?? null),
     }
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
-    // `ready` waits for the cluster, and not for anything that the user has done.
-    if (status.pending > 0 && this.#context.tickets.waits(this.#readyTicket)) status.pending -= 1
+    for (const ticket of this.#context.ownReads)
+      if (status.pending > 0 && this.#context.tickets.waits(ticket)) status.pending -= 1
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
     if (JSON.stringify(status) !== JSON.stringify(this.#context.status))
       this.#context.status = status

@@ -143,7 +143,14 @@ export const start = (context, options) => {
     context.files = context.platform.copy?.(
       checked,
       context.core,
-      () => context.channel?.connected,
+      {
+        isConnected: () => context.channel?.connected,
+        catchUp: () =>
+          context.catchUp().then(
+            () => true,
+            () => false,
+          ),
+      },
       context.journals,
     )
   if (options.offline && !checked.offline)

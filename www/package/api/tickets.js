@@ -1,5 +1,5 @@
 // Performs and reads that wait for their outcome. The core knows each by its ticket, a number.
-import { call, withApplied } from '../common/errors.js'
+import { INTERRUPTIONS, call, withApplied } from '../common/errors.js'
 
 /** @import { ConfluxError } from '../types/index.js' */
 
@@ -42,6 +42,13 @@ export class Tickets {
    * @type {Map<number, { name: string, args: unknown[], isStored?: boolean }>}
    */
   performs = new Map()
+  /** With `offline`: the pending performs with a lower ticket are in storage. */
+  storedBefore = 0
+  /**
+   * The errors of performs that stay in storage, and will be sent.
+   * @type {WeakSet<Error>}
+   */
+  stored = new WeakSet()
 
   /**
    * Makes a ticket and its promise; with a callback, `undefined` instead.
@@ -120,14 +127,20 @@ export class Tickets {
    */
   settle(ticket, error, value) {
     withApplied(error)
+    const isStored = ticket < this.storedBefore && this.performs.has(ticket)
+    if (error && isStored && INTERRUPTIONS.includes(error.code ?? '')) {
+      // A copy, because performs that are not stored may get the same error.
+      error = withApplied(Object.assign(new Error(error.message), error))
+      this.stored.add(error)
+    }
     const joined = this.#joined.get(ticket)
     if (joined) {
       const [series, earlier] = joined
       this.#joined.delete(ticket)
       // Equal rejections in a row share one Error, so that the app can show it once.
-      if (error && error.message === series.error?.message && error.code === series.error.code)
-        error = series.error
-      series.error = error
+      const isSame = error?.message === series.error?.message && error?.code === series.error?.code
+      if (error && series.error && isSame && !this.stored.has(error)) error = series.error
+      series.error = error && this.stored.has(error) ? null : error
       for (const replaced of earlier) this.settle(replaced, error, value)
     }
     const settle = this.#waiting.get(ticket)

@@ -82,9 +82,9 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       greeted: (greeting) => context.machine.hooks.greeted?.(greeting),
       async deleted(error, isReplaced) {
         if (context.closing) return false
-        if (await context.journals?.handleDeletion(error, isReplaced)) return true
-        context.files?.refuse?.(true)
-        return false
+        const lost = (await context.journals?.handleDeletion(error, isReplaced)) ?? 'node'
+        if (lost !== 'journal') context.files?.refuse?.(true)
+        return lost !== 'node'
       },
       token: (token) => context.journals?.useToken(token),
       lost: () => context.journals?.handleOutage(),

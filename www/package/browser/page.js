@@ -1,7 +1,9 @@
 // A page's events, timers that go on while it is hidden, and ports to other pages. This file lies
 // where its workers do, because bundlers find them by their place.
+import { listen } from '../common/listen.js'
 import { wrapWorker } from './workers.js'
 
+/** @import { Listeners } from '../common/listen.js' */
 /** @import { Core } from '../types/asks.js' */
 
 /** @type {Worker | null | undefined} */
@@ -28,18 +30,6 @@ const wake = (id, ms) => {
     }
   }
   worker?.postMessage({ id, ms })
-}
-
-/** @typedef {[EventTarget, string, (event: any) => void][]} Listeners */
-
-/**
- * Adds event listeners, and returns a function that removes them.
- * @param {Listeners} listeners
- */
-const listen = (listeners) => {
-  for (const [target, name, listener] of listeners) target.addEventListener(name, listener)
-  return () =>
-    listeners.forEach(([target, name, listener]) => target.removeEventListener(name, listener))
 }
 
 /**

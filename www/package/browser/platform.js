@@ -2,8 +2,8 @@
 import { introduce, onReturn, watchPage } from './page.js'
 import { RoomCopy } from '../storage/copy.js'
 import { Database } from '../storage/database.js'
-import { Journals } from '../storage/journals.js'
-import { leaveRoom } from '../storage/leave.js'
+import { Journals } from '../storage/journals/journals.js'
+import { leaveRoom } from '../storage/journals/leave.js'
 import { Tabs } from './tabs.js'
 
 /** @import { Core, Report } from '../types/asks.js' */
@@ -41,7 +41,16 @@ const isDenied = () => {
   }
 }
 
+let hasWarned = false
+
+/** Older apps may treat `error` as fatal, so an insecure page only logs that it cannot save. */
 const hasJournals = () => {
+  if (globalThis.isSecureContext === false && !hasWarned) {
+    hasWarned = true
+    console.warn(
+      'conflux: pending performs are lost when this page closes, because saving them needs Web Locks: use https: or localhost (STORAGE_FAILED)',
+    )
+  }
   try {
     return Boolean(localStorage && navigator.locks)
   } catch {
@@ -72,12 +81,15 @@ export const browser = {
   tabs: (options, core, report) => new Tabs(options, core, report),
   /**
    * Returns `undefined` in workers and insecure pages, and where cookies are blocked.
-   * @param {Omit<import('../storage/journals.js').Host, 'load'>} host
+   * @param {Omit<import('../storage/journals/journals.js').Host, 'load'>} host
    * @param {Promise<unknown> | undefined} predecessors
    */
   journals: (host, predecessors) =>
     hasJournals()
-      ? new Journals({ ...host, load: () => import('../storage/offline.js') }, predecessors)
+      ? new Journals(
+          { ...host, load: () => import('../storage/journals/offline.js') },
+          predecessors,
+        )
       : undefined,
   /** @param {ConstructorParameters<typeof RoomCopy>} how */
   copy: (...how) => new RoomCopy(...how),

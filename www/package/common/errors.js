@@ -18,6 +18,9 @@ const UNCERTAIN = [
   'ROOM_DELETED',
 ]
 
+/** These errors stop a node, and leave its stored performs to the next one. */
+export const INTERRUPTIONS = ['CLOSED', 'CRASHED', 'OUTDATED']
+
 /**
  * Says on an error whether its perform was applied. Like `message`, the property is not enumerable.
  * @template T

@@ -6,6 +6,7 @@
 /**
  * @typedef {object} Job
  * @property {AnyNode} node
+ * @property {boolean} [isResend] It sends what a closed node has left in storage.
  * @property {() => void} end Closes the node without waiting any longer.
  * @property {Promise<void>} closed
  * @property {(options: PlainOptions) => Promise<void> | false} blocks Called for each new node,
@@ -13,9 +14,13 @@
  */
 
 /**
- * The page's jobs, how often it has logged out, and what to call with the next login's id. Global,
- * because each entry bundles its own copy of this file.
- * @returns {Set<Job> & { logouts?: number, onLogout?: Set<(login: string) => void> }}
+ * The page's jobs, how often it has logged out, what to call with the next login's id, and the
+ * journals of its open nodes. Global, because each entry bundles its own copy of this file.
+ * @returns {Set<Job> & {
+ *   logouts?: number,
+ *   onLogout?: Set<(login: string) => void>,
+ *   journals?: Set<{ database?: string }>,
+ * }}
  */
 export const jobs = () => {
   const shared = /** @type {Record<symbol, Set<Job>>} */ (globalThis)
@@ -36,6 +41,9 @@ export const contextOf = (node) =>
  */
 const HANDOVER = 1000
 
+/** The pause before a new node tries again what a closed one could not send, in ms. */
+const RESEND_AFTER = 5_000
+
 /**
  * Identifies a room, an elastic cluster or one member of a fixed cluster.
  * @param {PlainOptions} options
@@ -44,8 +52,18 @@ const address = (options) =>
   JSON.stringify([options.cluster, options.channel, options.clusterSize && options.id])
 
 /**
+ * Whether a new node belongs to another user than a node with `offline`.
+ * @type {(options: PlainOptions, next: PlainOptions) => boolean}
+ */
+const isOtherUser = (options, next) => Boolean(next.offline) && next.offline !== options.offline
+
+/** @type {(options: PlainOptions, next: PlainOptions) => boolean} */
+const isSameRoom = ({ channel }, next) =>
+  next.channel?.url === channel.url && next.channel.room === channel.room
+
+/**
  * Closes a node once `done` resolves, or after `timeout` ms. A new node of the same room or cluster
- * waits for that, which keeps the performs in order.
+ * waits for that, which keeps the performs in order. What is stored at the time limit is sent later.
  * @param {AnyNode} node
  * @param {Promise<unknown>} done
  * @param {number} timeout
@@ -53,38 +71,38 @@ const address = (options) =>
  * @returns {Promise<void>}
  */
 export const finish = (node, done, timeout, onLoss) => {
-  const { options, journals, files, page } = /** @type {Context} */ (contextOf(node))
+  const context = /** @type {Context} */ (contextOf(node))
+  const { options, journals, files, page, tickets } = context
+  journals?.user.pin()
+  /** A logout or a new node has made this one's stored performs somebody else's concern. */
+  let isRelieved = false
   /** @type {(value?: unknown) => void} */
-  let end = () => {}
-  const closed = new Promise((resolve) => (end = resolve)).then(async () => {
+  let close = () => {}
+  const closed = new Promise((resolve) => (close = resolve)).then(async () => {
     clearTimeout(timer)
-    if (!(journals?.database && (await journals.stored()))) onLoss?.()
+    const isStored = journals?.database && (await journals.stored())
+    if (!isStored) onLoss?.()
+    const hasWork = isStored && tickets.performs.size > 0
     await node.close()
     jobs().delete(job)
+    if (hasWork && !isRelieved) resend(context)
   })
-  const timer = setTimeout(end, timeout)
-  /**
-   * With `offline`, the node ends early if a new node belongs to another user, or can take over its
-   * journal.
-   * @param {PlainOptions} next
-   */
-  const yieldTo = (next) => {
-    const handOver = async () => (await journals?.stored()) && end()
-    if (next.offline && next.offline !== options.offline) end()
-    else if (
-      next.channel?.url === options.channel.url &&
-      next.channel.room === options.channel.room
-    ) {
-      setTimeout(handOver, node.status().connected ? HANDOVER : 0)
-    }
-  }
+  const timer = timeout < Infinity ? setTimeout(close, timeout) : undefined
   /** @type {Job} */
   const job = {
     node,
-    end,
     closed,
+    end() {
+      isRelieved = true
+      close()
+    },
     blocks(next) {
-      if (journals?.database) yieldTo(next)
+      if (journals?.database && isOtherUser(options, next)) job.end()
+      else if (journals?.database && isSameRoom(options, next)) {
+        isRelieved ||= Boolean(next.offline)
+        const handOver = async () => (await journals.stored()) && close()
+        setTimeout(handOver, node.status().connected ? HANDOVER : 0)
+      }
       if (address(next) !== address(options)) return false
       // The new node reads the room's copy now, before this one closes.
       if (files) page?.writeCopy?.()
@@ -92,8 +110,46 @@ export const finish = (node, done, timeout, onLoss) => {
     },
   }
   jobs().add(job)
-  done.then(end)
+  done.then(close)
   return closed
+}
+
+/**
+ * Reopens the room of a closed node, and sends its stored performs whenever a connection succeeds.
+ * @param {Context} context
+ */
+const resend = ({ node, options, journals, listeners, reopen }) => {
+  const end = () => {
+    clearTimeout(timer)
+    removeEventListener('online', start)
+    jobs().delete(waiting)
+  }
+  const start = () => {
+    end()
+    if (!journals?.user.isLoggedIn) return
+    const next = reopen()
+    contextOf(next)?.journals?.user.pin(journals.user.subject)
+    // The outage is nothing new to the app.
+    next.on('error', () => {})
+    for (const { callback } of listeners.rejected) next.on('rejected', callback)
+    for (const { callback } of listeners.refused) next.on('refused', callback)
+    finish(next, next.settled(), Infinity)
+    for (const job of jobs()) job.isResend ||= job.node === next
+  }
+  const timer = setTimeout(start, RESEND_AFTER)
+  addEventListener('online', start)
+  /** @type {Job} */
+  const waiting = {
+    node,
+    isResend: true,
+    end,
+    closed: Promise.resolve(),
+    blocks(next) {
+      if (isOtherUser(options, next) || (next.offline && isSameRoom(options, next))) end()
+      return false
+    },
+  }
+  jobs().add(waiting)
 }
 
 /**

@@ -1,5 +1,6 @@
 // The browser's current login, shared by all tabs through localStorage. It lasts from one
 // `logout()` to the next.
+import { local } from './local.js'
 
 /** Only `logout()` writes this key, so a page with a stale view of localStorage cannot undo it. */
 export const LOGIN_KEY = 'conflux:login'
@@ -21,7 +22,7 @@ export const ENDED = 'ended'
 /** @param {string} key */
 const read = (key) => {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? '{}') ?? {}
+    return JSON.parse(local().getItem(key) ?? '{}') ?? {}
   } catch {
     return {}
   }
@@ -41,8 +42,8 @@ export const readLogin = () => {
  * @param {Login} login
  */
 export const writeUsers = (login) => {
-  localStorage.removeItem(USERS_KEY)
-  localStorage.setItem(USERS_KEY, JSON.stringify(login))
+  local().removeItem(USERS_KEY)
+  local().setItem(USERS_KEY, JSON.stringify(login))
 }
 
 /**
@@ -62,8 +63,8 @@ export const forgetUser = (url) => {
  */
 export const beginLogin = (id) => {
   const { earlier, ...ended } = readLogin()
-  localStorage.removeItem(USERS_KEY)
-  localStorage.setItem(
+  local().removeItem(USERS_KEY)
+  local().setItem(
     LOGIN_KEY,
     JSON.stringify({ id, earlier: [ended, ...earlier].slice(0, REMEMBERED) }),
   )

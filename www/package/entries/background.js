@@ -5,15 +5,10 @@ import { contextOf, jobs } from '../common/finishing.js'
 import { beginLogin, readLogin } from '../common/login.js'
 import { describe } from '../common/options.js'
 import { acquire } from '../common/release.js'
-import {
-  clearCopies,
-  endJournals,
-  isInUse,
-  queueDatabases,
-  readJournals,
-} from '../storage/unsent.js'
+import { queueName } from '../storage/journals/tails.js'
+import { clearCopies, countUnsent, endJournals } from '../storage/journals/unsent.js'
 
-/** @import { Conflux, Context } from '../api/context.js' */
+/** @import { Context } from '../api/context.js' */
 /** @import { Core } from '../types/asks.js' */
 /** @import * as api from '../types/background.js' */
 
@@ -97,26 +92,37 @@ export const closeInBackground = async (node, options) => {
 
 /** @type {typeof api.pendingInBackground} */
 export const pendingInBackground = () =>
-  [...jobs()].reduce(
-    (sum, { node }) => sum + /** @type {Context} */ (contextOf(node)).tickets.performs.size,
-    0,
-  )
+  [...jobs()]
+    .filter(({ isResend }) => !isResend)
+    .reduce((sum, { node }) => sum + (contextOf(node)?.tickets.performs.size ?? 0), 0)
 
 /** @type {(name: string, expected: string, value: unknown) => Error} */
 const badArgument = (name, expected, value) =>
   fail('INVALID_ARGUMENT', `\`${name}\` must be ${expected}, and is ${describe(value)}`)
 
 /**
- * @param {Conflux} conflux
- * @param {Partial<api.Owner>} [owner]
+ * Returns the `offline` value of the nodes that have stored this owner's performs.
+ * @param {Partial<api.Owner>} owner
  */
-const findUnsent = async (conflux, { url, user } = {}) => {
-  if (typeof conflux !== 'function')
-    throw badArgument('conflux', 'the default export of conflux-wasm', conflux)
-  if (typeof url !== 'string') throw badArgument('url', "the relay's URL", url)
+const offlineOf = ({ user, offline }) => {
+  if (offline !== undefined && typeof offline !== 'boolean')
+    throw badArgument('offline', 'true or false', offline)
+  if (offline && user !== undefined && typeof user !== 'string')
+    throw badArgument('user', "the token's `sub`", user)
+  if (offline) return offline
   // `offline: true` stores its queues under the name "true".
   if (typeof user !== 'string' || ['', 'true'].includes(user))
     throw badArgument('user', 'the user name passed as `offline`', user)
+  return user
+}
+
+/** @type {typeof api.listUnsent} */
+export const listUnsent = async (conflux, owner) => {
+  const { url, user } = owner ?? {}
+  if (typeof conflux !== 'function')
+    throw badArgument('conflux', 'the default export of conflux-wasm', conflux)
+  if (typeof url !== 'string') throw badArgument('url', "the relay's URL", url)
+  const offline = offlineOf(owner)
   if (!globalThis.indexedDB?.databases)
     throw fail('UNSUPPORTED', 'listing unsent work needs a browser with indexedDB.databases()')
   // Only the core can decode a queue.
@@ -127,17 +133,9 @@ const findUnsent = async (conflux, { url, user } = {}) => {
     methods: {},
     reduce: () => null,
   })
-  // `left` returns three values per perform.
-  /** @param {Uint8Array[]} journal */
-  const count = ([log, tail]) =>
-    /** @type {Context & { core: Core }} */ (contextOf(decoder)).core.left(log, tail).length / 3
   try {
-    const found = []
-    for (const { name, room } of await queueDatabases(url, user)) {
-      const pending = (await readJournals(name)).reduce((sum, journal) => sum + count(journal), 0)
-      if (pending > 0) found.push({ name, room, pending })
-    }
-    return found
+    const { core } = /** @type {Context & { core: Core }} */ (contextOf(decoder))
+    return await countUnsent(core, { url, user, offline })
   } catch (error) {
     throw fail('STORAGE_FAILED', `the offline queues cannot be read (${error})`)
   } finally {
@@ -145,28 +143,30 @@ const findUnsent = async (conflux, { url, user } = {}) => {
   }
 }
 
-/** @type {typeof api.listUnsent} */
-export const listUnsent = async (conflux, owner) =>
-  (await findUnsent(conflux, owner)).map(({ room, pending }) => ({ room, pending }))
-
 /** @type {typeof api.sendUnsent} */
 export const sendUnsent = async (conflux, settings) => {
   const { logouts } = jobs()
   if (typeof settings?.open !== 'function')
     throw badArgument('open', "a function that creates a room's node", settings?.open)
-  for (const { name, room } of await findUnsent(conflux, settings)) {
-    // A live node of the room sends its other queues too.
-    if (await isInUse(name)) continue
+  const [unsent, offline] = [await listUnsent(conflux, settings), offlineOf(settings)]
+  for (const { room } of unsent) {
+    const resends = [...jobs()].filter(({ isResend, node }) => isResend && node.room === room)
+    await Promise.all(resends.map((job) => (job.end(), job.closed)))
     if (logouts !== jobs().logouts) break
+    // An open node sends its room's other journals too.
+    const database = queueName(settings.url, room, offline)
+    if ([...(jobs().journals ?? [])].some((journals) => journals.database === database)) continue
     const [node, release] = acquire(() => settings.open(room), settings)
-    const { offline, channel } = contextOf(node)?.options ?? {}
-    if (offline !== settings.user || channel?.url !== settings.url || channel.room !== room) {
+    const { options, journals } = contextOf(node) ?? {}
+    const { url, room: opened } = options?.channel ?? {}
+    if (options?.offline !== offline || url !== settings.url || opened !== room) {
       await node?.close?.()
       throw fail(
         'INVALID_ARGUMENT',
-        `\`open\` must return a node of the room ${describe(room)} at \`url\`, with \`offline: ${describe(settings.user)}\``,
+        `\`open\` must return a node of the room ${describe(room)} at \`url\`, with \`offline: ${describe(offline)}\``,
       )
     }
+    if (offline === true) journals?.user.pin(settings.user)
     await release()
   }
   return listUnsent(conflux, settings)

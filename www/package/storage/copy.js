@@ -1,12 +1,13 @@
 // A copy of a room's log in the browser, with which a page shows the last state before it is
 // connected. It is labelled with its owner, and shown only to that user and until the next logout.
 import { ENDED, readLogin } from '../common/login.js'
+import { listen } from '../common/listen.js'
 import { requestLock } from '../common/weblock.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { PlainOptions } from '../common/options.js' */
 /** @import { Core } from '../types/asks.js' */
-/** @import { Journals } from './journals.js' */
+/** @import { Journals } from './journals/journals.js' */
 
 export const COPY_PREFIX = 'conflux:room:'
 
@@ -25,7 +26,10 @@ export const clearCopy = (name) => {
   return records.clear().finally(() => records.close())
 }
 
-/** Of all pages of the room one writes: the one that has the lock. */
+/**
+ * Of all pages of the room one writes: the one that has the lock. A page takes it from the others
+ * when it opens or is shown, because they may be frozen, and most browsers do not tell them.
+ */
 export class RoomCopy {
   #storage
   #core
@@ -34,7 +38,14 @@ export class RoomCopy {
    * @type {(() => void) | undefined}
    */
   #release
-  #end = new AbortController()
+  /** Cancels the request that waits for the lock. */
+  #request = new AbortController()
+  /** @type {'reading' | 'read' | 'stopped'} */
+  #state = 'reading'
+  #mayWrite = false
+  #node
+  #name
+  #unlisten = () => {}
   #written = Promise.resolve()
   #journals
   /**
@@ -46,11 +57,13 @@ export class RoomCopy {
   /**
    * @param {PlainOptions} options
    * @param {Core} core
-   * @param {() => boolean | undefined} isConnected
+   * @param {{ isConnected(): boolean | undefined, catchUp(): Promise<boolean> }} node
    * @param {Journals} [journals]
    */
-  constructor({ channel: { url, room }, durability }, core, isConnected, journals) {
+  constructor({ channel: { url, room }, durability }, core, node, journals) {
     const name = `${COPY_PREFIX}${url}:${room}`
+    this.#name = name
+    this.#node = node
     this.#journals = journals
     this.#core = core
     this.#storage = new IndexedDbRecords(name, durability ?? 'relaxed', () => {
@@ -59,23 +72,21 @@ export class RoomCopy {
       this.close()
       core.broken('DESTROYED', 'the copy of this room was deleted in another tab: reload the page')
     })
-    this.#begin(name, isConnected)
+    this.#begin()
   }
 
-  /**
-   * @param {string} name
-   * @param {() => boolean | undefined} isConnected
-   */
-  async #begin(name, isConnected) {
+  async #begin() {
     // Without the queued performs, a field would show older text, and the next keystroke would
     // overwrite theirs.
     if (this.#journals?.database) await this.#journals.opened
-    const { signal } = this.#end
     /** @type {ReturnType<typeof setInterval> | undefined} */
     let look
     /** @type {Promise<void>} */
     const late = new Promise((resolve) => {
-      look = setInterval(() => (signal.aborted || isConnected()) && resolve(), LONGEST_READ)
+      look = setInterval(
+        () => (this.#state === 'stopped' || this.#node.isConnected()) && resolve(),
+        LONGEST_READ,
+      )
     })
     // What cannot be read is of no use, and the relay has it.
     const file = await Promise.race([
@@ -84,14 +95,59 @@ export class RoomCopy {
     ])
     clearInterval(look)
     this.#core.restored(/** @type {Uint8Array | undefined} */ (file))
-    /** @returns {Promise<void>} */
-    const hold = () =>
-      new Promise((resolve) => {
-        this.#release = resolve
-        // The second call says that this page may write.
-        this.#core.restored()
-      })
-    requestLock(name, { signal }, hold).catch(() => {})
+    if (this.#state === 'stopped') return
+    this.#state = 'read'
+    this.#unlisten = listen([
+      [document, 'visibilitychange', () => this.#acquire()],
+      [document, 'freeze', () => this.#unlock()],
+      [document, 'resume', () => this.#acquire()],
+    ])
+    this.#lock('ifAvailable')
+  }
+
+  /** Waits for the lock. A visible page steals it, once its state is known to be the newest. */
+  async #acquire() {
+    if (this.#state !== 'read' || this.#release) return
+    const signal = this.#lock('wait')
+    if (document.hidden || !(await this.#node.catchUp())) return
+    if (!signal.aborted && !this.#release) this.#lock('steal')
+  }
+
+  /**
+   * Requests the lock, in place of an earlier request.
+   * @param {'ifAvailable' | 'wait' | 'steal'} how
+   */
+  #lock(how) {
+    this.#request.abort()
+    const { signal } = (this.#request = new AbortController())
+    /** @param {Lock | null} lock */
+    const hold = async (lock) => {
+      if (signal.aborted) return
+      if (!lock) return void this.#acquire()
+      const released = new Promise((resolve) => (this.#release = () => resolve(undefined)))
+      // The last holder may have written a newer state than this page has.
+      const mayWrite = how !== 'wait' || (await Promise.race([this.#node.catchUp(), released]))
+      if (mayWrite && this.#release) {
+        this.#mayWrite = true
+        // Any later call says that this page may write, and must begin the copy anew.
+        this.#core.restored?.()
+      }
+      await released
+    }
+    requestLock(this.#name, how === 'wait' ? { signal } : { [how]: true }, hold).catch((error) => {
+      if (signal.aborted || error?.name !== 'AbortError') return
+      // Another page has stolen it.
+      this.#unlock()
+      if (this.#state === 'read') this.#lock('wait')
+    })
+    return signal
+  }
+
+  #unlock() {
+    this.#request.abort()
+    this.#release?.()
+    this.#release = undefined
+    this.#mayWrite = false
   }
 
   /** @param {string | undefined} label */
@@ -115,7 +171,7 @@ export class RoomCopy {
     const label = this.#label
     // After a logout nothing is added to the copy until the next user's replaces it.
     if (
-      !this.#release ||
+      !this.#mayWrite ||
       stamp?.login === ENDED ||
       (label && JSON.parse(label).login !== stamp?.login)
     )
@@ -142,20 +198,21 @@ export class RoomCopy {
 
   /** Writes nothing more, because the user has logged out. */
   stop() {
-    this.#end.abort()
-    this.#release?.()
-    this.#release = undefined
+    this.#state = 'stopped'
+    this.#unlisten()
+    this.#unlock()
     return this.#written.catch(() => {})
   }
 
   async close() {
-    this.#end.abort()
+    this.#state = 'stopped'
+    this.#request.abort()
     // The last write holds up to a second of actions, which the next page may need offline.
     await new Promise((resolve) => {
       this.#written.then(resolve, resolve)
       setTimeout(resolve, LONGEST_READ)
     })
-    this.#release?.()
+    this.stop()
     // A write that failed is not tried again: it would bring back what is deleted.
     this.#storage.close()
   }

@@ -55,6 +55,9 @@ export const within = (answer, blocked) =>
 /** Thrown by what was under way when this page let go of the database. Nobody waits for it. */
 export const OVER = new Error('storage is closed')
 
+/** Thrown by a conditional write if another page has written first. */
+export const CONFLICT = new Error('another page has written first')
+
 /**
  * The names of the databases that start with `prefix`, without that prefix.
  * @param {string} prefix
@@ -74,10 +77,30 @@ export const historyName = (cluster) => `conflux-history:${cluster}`
 export const deleteDatabase = (name) => within(done(indexedDB.deleteDatabase(name)))
 
 /**
- * The keys that begin with a group's name, or with several parts.
+ * The keys that begin with a group's name, or with several parts. With `last`, those of all groups
+ * up to that one.
  * @param {string | IDBValidKey[]} group
  */
-const range = (group) => IDBKeyRange.bound([group].flat(), [...[group].flat(), []])
+const range = (group, last = group) => IDBKeyRange.bound([group].flat(), [...[last].flat(), []])
+
+/**
+ * Deletes the groups from `clear` to `until` (everything if `true`), and stores a record. All parts
+ * are optional.
+ * @typedef {object} Change
+ * @property {string | IDBValidKey[] | boolean} [clear]
+ * @property {IDBValidKey[]} [until]
+ * @property {IDBValidKey} [key]
+ * @property {Uint8Array} [value]
+ */
+
+/** @type {(store: IDBObjectStore, changes: Change[]) => void} */
+const apply = (store, changes) => {
+  for (const { clear, until, key, value } of changes) {
+    if (clear === true) store.clear()
+    else if (clear) store.delete(range(clear, until))
+    if (value) store.put(value, key)
+  }
+}
 
 /**
  * One database, opened on first use and after a lost connection. Only `run` reaches stores other
@@ -206,22 +229,49 @@ export class Database {
   }
 
   /**
-   * Makes changes atomically. Each deletes the group `clear` (everything if `true`) and stores a
-   * record. Both are optional.
-   * @param {{
-   *   clear?: string | IDBValidKey[] | boolean,
-   *   key?: IDBValidKey,
-   *   value?: Uint8Array,
-   * }[]} changes
+   * Makes changes atomically.
+   * @param {Change[]} changes
    */
   write(...changes) {
-    return this.run('readwrite', ([store]) => {
-      for (const { clear, key, value } of changes) {
-        if (clear === true) store.clear()
-        else if (clear) store.delete(range(clear))
-        if (value) store.put(value, key)
-      }
+    return this.run('readwrite', ([store]) => apply(store, changes))
+  }
+
+  /**
+   * Adds a record and makes changes, or throws `CONFLICT` if its key is taken. Resolves with whether
+   * the key `previous` was there.
+   * @param {{ key: IDBValidKey, value: Uint8Array, previous: IDBValidKey[] }} record
+   * @param {Change[]} changes
+   */
+  async add({ key, value, previous }, ...changes) {
+    try {
+      const [keys] = await this.run('readwrite', ([store]) => {
+        const requests = [store.getAllKeys(range(previous)), store.add(value, key)]
+        apply(store, changes)
+        return requests
+      })
+      return keys.length > 0
+    } catch (/** @type {any} */ error) {
+      if (error?.name !== 'ConstraintError') throw error
+      // An attempt that seemed to fail may have added it.
+      const [stored] = await this.run('readonly', ([store]) => store.get(key))
+      if (stored?.length === value.length && value.every((byte, at) => byte === stored[at]))
+        return true
+      throw CONFLICT
+    }
+  }
+
+  /**
+   * Makes changes, or throws `CONFLICT` unless `accepts` the keys of a group. Unlike `add`, this
+   * transaction waits for its page.
+   * @param {string} group
+   * @param {(keys: any[]) => boolean} accepts
+   * @param {Change[]} changes
+   */
+  async writeIf(group, accepts, ...changes) {
+    const isWritten = await this.run('readwrite', ([store]) => store.getAllKeys(range(group)), {
+      update: ([keys], [store]) => accepts(keys) && (apply(store, changes), true),
     })
+    if (!isWritten) throw CONFLICT
   }
 
   /**

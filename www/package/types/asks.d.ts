@@ -85,7 +85,7 @@ export interface Core {
   kept(journal: number, number: number): void
   seal(): Uint8Array | undefined
   reclaim(): void
-  giveUp(next: number): void
+  giveUp(next: number, kept: number): void
   left(log: Uint8Array, tail: Uint8Array): any[]
   recover(
     journal: number,
@@ -96,7 +96,11 @@ export interface Core {
     firstTicket: number,
   ): void
   follow(journal: number): void
-  postpone(journal: number): void
+  hasPassed(journal: number, log: Uint8Array, tail: Uint8Array): boolean
+  watchJournal(journal: number): void
+  release(journal: number): void
+  postpone(journal: number, isYounger: boolean): void
+  mustRestart(): boolean
   discard(journal: number): void
   status(): Omit<Status, 'access' | 'reason'>
   hold(isHeld: boolean): void

@@ -4,8 +4,16 @@ import type { conflux } from './index.js'
 export interface Owner {
   /** The rooms' `channel.url`. */
   url: string
-  /** The user name passed as `offline`. Queues of `offline: true` are never listed or sent. */
-  user: string
+  /**
+   * The user name passed as `offline`. With `offline: true` it is the token's `sub`, and by default
+   * that of the last login.
+   */
+  user?: string
+  /**
+   * Selects the queues of `offline: true` instead: that user's, and those from before the first
+   * login.
+   */
+  offline?: boolean
 }
 
 /** A room with stored performs. */
@@ -18,7 +26,8 @@ export interface Unsent {
 /** The settings of `sendUnsent`. */
 export interface SendSettings extends Owner {
   /**
-   * Creates a room's node as the app usually does, with `offline: user` and a `rejected` listener.
+   * Creates a room's node as the app usually does, with the owner's `offline` value and a
+   * `rejected` listener.
    */
   open(room: string): { close(): unknown }
   /** The time limit per room, in ms. Default 30,000. */
@@ -27,8 +36,9 @@ export interface SendSettings extends Owner {
 
 /**
  * Closes a node once its pending performs have settled, as `useNode` does. After `timeout` ms
- * (default 30,000), it emits `rejected` for those that are not stored. A new node of the same room
- * or cluster waits for this one.
+ * (default 30,000), it emits `rejected` for those that are not stored. Those that are stored with
+ * `offline` are sent when the connection returns. A new node of the same room or cluster waits for
+ * this one.
  */
 export declare function closeInBackground(
   node: { close(): unknown },
@@ -46,7 +56,7 @@ export declare function listUnsent(create: typeof conflux, owner: Owner): Promis
 
 /**
  * Sends a user's stored performs, one room at a time, and resolves with what remains. Skips rooms
- * that are open.
+ * that are open in this page.
  */
 export declare function sendUnsent(
   create: typeof conflux,

@@ -90,6 +90,8 @@ export class ConfluxProvider {
   #isAhead
   /** The document has got updates while performs were pending. */
   #hasPreviewed = false
+  /** The node has dropped a cached copy that the document has got. */
+  #hasLostCopy = false
   /**
    * Resolves when the last perform has settled, and its rejection is handled.
    * @type {Promise<unknown> | undefined}
@@ -187,6 +189,9 @@ export class ConfluxProvider {
     if (this.#destroyed) return
     this.#receive(this.node.getState())
     this.synced = true
+    // A document cannot forget updates, and `retry()` would bring deleted content back.
+    const deleted = 'the document has the content of a deleted room: reload the page'
+    if (this.#hasLostCopy && this.#unsent()) this.#stop(fail('ROOM_DELETED', deleted))
     if (this.#isAhead && !this.error) this.retry()
     // If another tab sends an earlier page's update, only that tab learns of a rejection.
     const lost = fail(
@@ -210,6 +215,7 @@ export class ConfluxProvider {
     const [before, log] = [this.#applied, logOf(this.#select(state))]
     if (this.#destroyed || log.updates === before.updates) return
     this.#applied = log
+    this.#hasLostCopy ||= !this.synced && log.count < before.count && !this.node.status().hasState
     const known = log.updates.length - (log.count - before.count)
     // Otherwise they were compacted, or the log is another. Applying an update twice does nothing.
     const continues = known > 0 && log.updates[known - 1] === before.updates.at(-1)

@@ -5,7 +5,7 @@
 // - Between comparisons (scheduler.js), the store differs from the node's provisional state only by
 //   what it has sent, or will send at the end of the running handler.
 // - Whatever is taken back from the store is reported: as a rejection, or with a warning.
-import { call, fail } from '../../common/errors.js'
+import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { contextOf, finish, jobs } from '../../common/finishing.js'
 import { provisionalOf } from './judge.js'
 import { Outbox } from './outbox.js'
@@ -47,8 +47,6 @@ import { map, pick } from './values.js'
 const CLOSE_DELAY = 10_000
 /** The default of `maxActionBytes`. */
 const MAX_ACTION_BYTES = 2 ** 20
-/** After these errors, what is stored stays visible and is sent by the next page. */
-const KEPT = ['CLOSED', 'CRASHED', 'OUTDATED']
 
 /** @type {(a: Slices, b: Slices) => boolean} */
 const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], b[name]))
@@ -380,7 +378,8 @@ export class Connection {
     // A logout withholds what is pending for its user's next login.
     const isWithheld =
       error.code === 'OUTCOME_UNKNOWN' && this.closed && !this.node?.status().connected
-    if (isStored && (KEPT.includes(error.code) || isWithheld)) this.#session?.scheduler.cancel()
+    if (isStored && (INTERRUPTIONS.includes(error.code) || isWithheld))
+      this.#session?.scheduler.cancel()
     // A node on a server only renders.
     else if (this.#hasState || error.code !== 'UNSUPPORTED') this.#reject(action, error)
   }

@@ -1,9 +1,9 @@
 // What a browser remembers of a store in each room or cluster, in IndexedDB.
-import { contextOf } from '../../common/finishing.js'
+import { contextOf, jobs } from '../../common/finishing.js'
 import { forgetUser, readLogin } from '../../common/login.js'
 
 /** @import { AnyNode, Conflux, Context, Runtime } from '../../api/context.js' */
-/** @import { Stamp } from '../../storage/user.js' */
+/** @import { Stamp } from '../../storage/journals/ownership.js' */
 /** @import { Model, Slices } from './slices.js' */
 /**
  * @typedef {object} Stored
@@ -110,6 +110,7 @@ export const leaveRooms = async (conflux, nodes, model) => {
   const leave = async (room) => {
     if (!room) return
     forgetUser(room.url)
+    for (const job of jobs()) if (job.isResend && job.node.room === room.room) job.end()
     await platform.leaveRoom?.(room, login)
   }
   /** @param {Context} context */

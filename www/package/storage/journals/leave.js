@@ -1,9 +1,10 @@
 // A logout from one room, as a store makes it. `logout()` in entries/background.js ends the whole
 // login instead.
-import { ENDED } from '../common/login.js'
-import { COPY_PREFIX, clearCopy } from './copy.js'
+import { ENDED } from '../../common/login.js'
+import { COPY_PREFIX, clearCopy } from '../copy.js'
+import { queueName } from './tails.js'
 
-/** @import { Login } from '../common/login.js' */
+/** @import { Login } from '../../common/login.js' */
 
 /**
  * Empties the room's copy, and keeps the journals of `offline: true` from the next user. All other
@@ -14,8 +15,8 @@ import { COPY_PREFIX, clearCopy } from './copy.js'
 export const leaveRoom = async ({ url, room, offline }, { id, users }) => {
   const cleared = clearCopy(`${COPY_PREFIX}${url}:${room}`)
   const endJournals = async () => {
-    const { QUEUE_PREFIX, Queues } = await import('./offline.js')
-    const queues = new Queues(`${QUEUE_PREFIX}${url}:${room}:true`)
+    const { Queues } = await import('./offline.js')
+    const queues = new Queues(queueName(url, room, true))
     await queues.endLogin(id, users[url] ?? null, ENDED).finally(() => queues.close())
   }
   await Promise.all([cleared, offline === true && endJournals()])

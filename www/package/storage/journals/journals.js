@@ -3,21 +3,25 @@
 // no timer or lock decides whether it has run.
 //
 // This file follows the page's life cycle and its user. journal.js has the node's own journal,
-// recovery.js takes over those of other pages, and src/client/recovery.rs sends them.
-import { fail } from '../common/errors.js'
-import { jobs } from '../common/finishing.js'
-import { LOGIN_KEY } from '../common/login.js'
-import { within } from './database.js'
+// recovery.js finds those of other pages, journal-state.js decides what happens to each, and
+// src/client/recovery.rs sends them.
+import { fail } from '../../common/errors.js'
+import { jobs } from '../../common/finishing.js'
+import { listen } from '../../common/listen.js'
+import { LOGIN_KEY } from '../../common/login.js'
+import { CONFLICT, within } from '../database.js'
 import { Journal } from './journal.js'
-import { keysWith, tailPrefix } from './tails.js'
+import { watchLifeCycle } from './life-cycle.js'
+import { keysWith, queueName, readTails, tailPrefix } from './tails.js'
 import { User } from './user.js'
 
-/** @import { AppOptions } from '../common/options.js' */
-/** @import { AnyNode } from '../api/context.js' */
-/** @import { Tickets } from '../api/tickets.js' */
-/** @import { Core, Report } from '../types/asks.js' */
+/** @import { AppOptions } from '../../common/options.js' */
+/** @import { AnyNode } from '../../api/context.js' */
+/** @import { Tickets } from '../../api/tickets.js' */
+/** @import { Core, Report } from '../../types/asks.js' */
+/** @import { Header } from './queue.js' */
+/** @import { Call } from './stored-journals.js' */
 /** @typedef {import('./offline.js').Recovery} Recovery Loaded on demand. */
-/** @typedef {{ name: string, args: unknown[], version: number }} Call */
 /**
  * What the journals need of their node.
  * @typedef {object} Host
@@ -50,13 +54,9 @@ export class Journals {
   #guest = 0
   #lastId = 0
   /**
-   * The secrets of this node's earlier journals. The core still has their performs.
-   * @type {Set<string>}
-   */
-  givenUp = new Set()
-  /**
-   * `starting` until the node's predecessors have closed. `away` from `pagehide` or `freeze` until
-   * the page is back.
+   * `starting` until the node's predecessors have closed. `suspended` while the page is frozen or
+   * cached, and `leaving` after any other `pagehide`.
+   * @type {'starting' | 'open' | 'suspended' | 'leaving' | 'closed'}
    */
   #phase = 'starting'
   /**
@@ -69,7 +69,11 @@ export class Journals {
   /** The last `#save()` has worked. */
   #isSaved = true
   #isReading = false
+  /** The page was away, and has not looked at what other pages have stored meanwhile. */
+  #hasReturned = false
   #wasConnected = false
+  /** The relay has let this node into the room, so its state is more than the cached copy. */
+  #hasEntered = false
   /** Cleared when the node has withheld the work of a user who has logged out. */
   #hasUser = true
   #unlisten
@@ -77,10 +81,18 @@ export class Journals {
   #onStop = () => {}
   #stopped = new Promise((resolve) => (this.#onStop = resolve))
   /**
-   * Resolves when the node has the journals that it found when it started or came back.
+   * The latest `#open()`.
    * @type {Promise<void>}
    */
-  opened
+  #opening
+  /** Resolves when the node has the journals that it found when it started or came back. */
+  get opened() {
+    const wait = async () => {
+      // A token or an event can replace an attempt with the next one.
+      for (let seen; seen !== this.#opening;) await (seen = this.#opening)
+    }
+    return wait()
+  }
   /**
    * Set while there are journals to read. Resolves when they are read, or the node closes.
    * @type {Promise<unknown> | undefined}
@@ -107,9 +119,7 @@ export class Journals {
     /** The prefix of what release 65ffa68 has stored (legacy.js). */
     this.outbox = this.prefix.replace(':journal:', ':outbox:')
     const database =
-      offline || offline === ''
-        ? `conflux:queue:${channel.url}:${channel.room}:${offline}`
-        : undefined
+      offline || offline === '' ? queueName(channel.url, channel.room, offline) : undefined
     this.database = database
     this.#own = new Journal(0, this.prefix, database, this.user)
     host.core().useJournals(database !== undefined)
@@ -117,38 +127,38 @@ export class Journals {
     if (host.isRoom) host.core().connectAs(0)
     this.#unlisten = this.#listen()
     const start = () => (this.#phase === 'starting' ? this.#open() : undefined)
-    this.opened = Promise.resolve(predecessors ? predecessors.then(start) : start())
+    this.#opening = Promise.resolve(predecessors ? predecessors.then(start) : start())
   }
 
   #listen() {
-    /** @type {[EventTarget | undefined, string, (event: any) => void][]} */
-    const listeners = [
-      [globalThis, 'pagehide', ({ persisted }) => this.#leave(persisted)],
-      [globalThis, 'pageshow', () => this.#return()],
-      [globalThis.document, 'freeze', () => this.#leave(true)],
-      [globalThis.document, 'resume', () => this.#return()],
-      [
-        globalThis,
-        'storage',
-        ({ key, newValue }) => {
-          // The app may have cleared localStorage since.
-          if (key === LOGIN_KEY) handleLogin(JSON.parse(newValue ?? '{}').id)
-          else if (newValue && (key.startsWith(this.prefix) || key.startsWith(this.outbox)))
-            this.#look()
-        },
-      ],
-    ]
+    const unwatch = watchLifeCycle({
+      leave: (mayReturn) => this.#leave(mayReturn),
+      resume: () => this.#return(),
+      show: () => this.#handleShow(),
+    })
+    /** @param {StorageEvent} event */
+    const handleStorage = ({ key, newValue }) => {
+      // The app may have cleared localStorage since.
+      if (key === LOGIN_KEY) handleLogin(JSON.parse(newValue ?? '{}').id)
+      else if (newValue && (key?.startsWith(this.prefix) || key?.startsWith(this.outbox)))
+        this.#look()
+    }
+    const unlisten = listen([[globalThis, 'storage', handleStorage]])
     const handleLogin = (id = '') => {
       this.user.refresh(id)
       this.#hasUser = true
+      for (const job of jobs()) if (job.isResend && !this.user.isLoggedIn) job.end()
       if (!this.#host.channel.connected) this.handleOutage()
     }
     const logouts = (jobs().onLogout ??= new Set())
+    const all = (jobs().journals ??= new Set())
     logouts.add(handleLogin)
-    for (const [target, type, listener] of listeners) target?.addEventListener(type, listener)
+    all.add(this)
     return () => {
       logouts.delete(handleLogin)
-      for (const [target, type, listener] of listeners) target?.removeEventListener(type, listener)
+      all.delete(this)
+      unlisten()
+      unwatch()
     }
   }
 
@@ -174,6 +184,19 @@ export class Journals {
     return secret === this.#own.secret
   }
 
+  /**
+   * Whether a journal has begun after this node's own. One from the future has not: the clock was set
+   * back.
+   * @param {Header} header
+   */
+  isYounger({ created = 0 }) {
+    return created > this.#own.created && created <= Date.now()
+  }
+
+  get #isAway() {
+    return this.#phase === 'suspended' || this.#phase === 'leaving'
+  }
+
   #hasLeftovers() {
     return (
       this.database !== undefined ||
@@ -193,27 +216,29 @@ export class Journals {
   }
 
   /**
-   * Takes this node's journal and those of closed pages. Nothing is sent until then, so that older
-   * performs go first.
+   * Takes this node's journal, and loads all that this user has stored. Nothing is sent until then,
+   * so that older performs go first.
    */
   async #open() {
     const { core } = this.#host
     const attempt = (this.#attempt = {})
     const isCurrent = () => this.#attempt === attempt
+    this.#hasReturned ||= this.#isAway
     this.#phase = 'open'
     this.#openedAs = JSON.stringify(this.user.stamp)
+    core().hold(true)
     try {
       this.#isReading = this.#hasLeftovers()
-      if (this.#own.isTaken) this.#giveUp()
-      if (this.#own.needsLock) {
-        core().hold(true)
-        await within(this.#acquire(isCurrent))
-      }
+      if (this.#hasReturned && this.#isReading) await within(this.#queueBehindOthers(isCurrent))
       if (!isCurrent()) return
+      this.#hasReturned = false
+      if (this.#own.isTaken) this.#giveUp()
+      if (this.#own.needsLock) await within(this.#acquire(isCurrent))
+      if (!isCurrent()) return
+      this.#own.handle('verify')
       this.#own.dropTail()
       core().reclaim()
       if (this.#hasLeftovers()) {
-        core().hold(true)
         const recovery = await within(this.#load())
         if (isCurrent()) await recovery.start()
       }
@@ -231,6 +256,22 @@ export class Journals {
     core().hold(false)
   }
 
+  /**
+   * Journals are sent in the order of their age. So a page that returns to the work of other pages
+   * begins a new journal, and loads its old one with theirs.
+   * @param {() => boolean} isCurrent
+   */
+  async #queueBehindOthers(isCurrent) {
+    const own = this.#own
+    own.handle('suspend')
+    const hasOthers =
+      this.database || [...readTails(this.prefix).keys()].some((secret) => secret !== own.secret)
+    // If this fails, so does the scan that follows, which reports it.
+    const recovery = hasOthers && (await this.#load().catch(() => undefined))
+    const hasWork = recovery && (await recovery.hasWork().catch(() => false))
+    if (hasWork && this.#isSaved && isCurrent() && own === this.#own) await this.#giveUp()
+  }
+
   /** @param {() => boolean} isCurrent */
   async #acquire(isCurrent) {
     const queues = this.#own.database ? (await this.#load()).queues : undefined
@@ -241,14 +282,19 @@ export class Journals {
     }
   }
 
-  /** Leaves the stored performs to another page. Later ones get a new session, and a new secret. */
+  /**
+   * Treats the own journal like any other from now on. Performs that it lacks get a new session, and
+   * a new secret. Resolves when its lock is free.
+   */
   #giveUp() {
-    const { database, secret } = this.#own
-    this.givenUp.add(secret)
-    this.#own.release(true)
-    this.#own = new Journal(this.nextId(), this.prefix, database, this.user)
-    this.#host.core().giveUp(this.#own.id)
+    const old = this.#own
+    const released = old.release()
+    this.#hasReturned = false
+    this.#own = new Journal(this.nextId(), this.prefix, old.database, this.user)
+    this.#host.tickets.storedBefore = 0
+    this.#host.core().giveUp(this.#own.id, old.kept)
     this.#switchGuest()
+    return released
   }
 
   /**
@@ -256,13 +302,13 @@ export class Journals {
    *   other pages meanwhile.
    */
   #leave(mayReturn) {
-    this.#phase = 'away'
+    this.#phase = mayReturn ? 'suspended' : 'leaving'
     this.#attempt = undefined
     if (mayReturn) this.#giveBack()
     this.#save()
     // An idle page with `offline` stays the same guest.
     if (mayReturn && (this.#host.tickets.performs.size > 0 || !this.#own.database))
-      this.#own.release()
+      this.#own.suspend()
   }
 
   /** Leaves the older journals to other pages. This node's performs must not overtake them. */
@@ -271,17 +317,29 @@ export class Journals {
   }
 
   #return() {
-    if (this.#phase === 'away') this.opened = this.#open()
+    if (this.#isAway) this.#opening = this.#open()
+  }
+
+  /** A page that is shown again may have been suspended, so it resumes. */
+  async #handleShow() {
+    if (!this.#own.database) return
+    // A journal can be given up only when it is known what its log has.
+    while (this.#own.isWriting) await this.#own.written()
+    if (this.#phase !== 'open') return
+    this.#hasReturned = true
+    this.#reopen()
   }
 
   /** Stores what the own journal lacks. */
   #save() {
-    if (this.#own.isTaken) this.#giveUp()
+    // There is no time to find out whether its newest performs must follow another page's.
+    if (this.#own.isTaken || (this.#hasReturned && this.#isSaved)) this.#giveUp()
     try {
       // A perform in a callback may save meanwhile.
       const bytes = this.#host.core().seal?.()
-      this.#own.saveTail(bytes)
+      this.#own.saveTail(bytes, this.#phase === 'suspended')
       this.#isSaved = true
+      if (this.#own.database) this.#host.tickets.storedBefore = this.#host.tickets.next
     } catch (error) {
       const wasSaved = this.#isSaved
       this.#isSaved = false
@@ -296,8 +354,9 @@ export class Journals {
   /** Called after each perform, and after each turn of the core. */
   update() {
     if (this.#phase === 'closed') return
-    if (this.#host.isRoom && this.#own.epoch === 0) this.#noteEpoch()
-    if (this.#phase === 'away') this.#save()
+    if (this.#host.isRoom && (!this.#hasEntered || this.#own.epoch === 0)) this.#noteEpoch()
+    if (this.#isAway) this.#save()
+    else if (this.#lastId > 0 && this.#host.core().mustRestart?.()) this.#reopen()
     if (this.#lastId > 0) this.#switchGuest()
     const isConnected = this.#host.channel.connected !== false
     if (isConnected && !this.#wasConnected) this.#look()
@@ -305,36 +364,55 @@ export class Journals {
     this.#hasUser ||= isConnected
   }
 
-  /** Any epoch will do, because a node stops when its room is deleted. */
+  #reopen() {
+    if (this.#phase === 'open') this.#opening = this.#open()
+  }
+
+  /** Any epoch will do, because a journal ends when its room is deleted. */
   #noteEpoch() {
-    const own = this.#own
-    own.epoch = this.#host.core().status().term
-    if (own.epoch > 0 && own.database && this.#host.tickets.performs.size > 0)
+    const [own, { term, phase }] = [this.#own, this.#host.core().status()]
+    this.#hasEntered ||= phase === 'member' && term > 0
+    if (own.epoch > 0 || term === 0) return
+    own.epoch = term
+    if (own.database && this.#host.tickets.performs.size > 0)
       own.write((log) => log.restamp()).catch(() => {})
   }
 
   /**
    * The relay refuses the connection, because its work was meant for a room that has been deleted.
-   * Resolves with whether the node can go on: it can if that was only an earlier page's work.
+   * Resolves with who has to give up: an earlier page's `journal`, the `copy` that this node has
+   * shown and the work on it, or the `node`.
    * @param {Error} error
    * @param {boolean} isReplaced The room has been created again, so journals with a later epoch may
    *   be for the new one.
+   * @returns {Promise<'journal' | 'copy' | 'node'>}
    */
   async handleDeletion(error, isReplaced) {
-    const [guest, own] = [this.#guest, this.#own]
-    if (isReplaced && guest !== own.id) {
+    const [guest, { core }] = [this.#guest, this.#host]
+    // The relay also refuses a connection for the state that it starts from.
+    const mayBeCopy = !this.#hasEntered && this.#own.epoch > 0 && this.epoch > this.#own.epoch
+    if (isReplaced && guest !== this.#own.id && !mayBeCopy) {
       await this.#recovery?.reject(error, (id) => id === guest)
       this.#switchGuest()
-      return true
+      return 'journal'
     }
     await this.opened
-    await this.#recovery?.reject(error, (_, epoch) => !isReplaced || epoch <= own.epoch)
-    this.#stop()
+    await this.#recovery?.reject(error, (_, epoch) => !isReplaced || epoch <= this.#own.epoch)
+    const own = this.#own
+    const goesOn = isReplaced && !this.#hasEntered && this.#phase !== 'closed'
+    if (goesOn) {
+      this.#hide()
+      // Sealed performs do not move to the next session.
+      core().seal()
+      this.#abandon(error, false)
+      core().hold(true)
+    } else this.#stop()
     own.saveTail()
     await own.written()
     if (own.database) await this.#recovery?.queues?.remove(own.secret).catch(() => {})
     own.dropLog()
-    return false
+    if (goesOn) this.#reopen()
+    return goesOn ? 'copy' : 'node'
   }
 
   /** Connects as the guest whose performs are next. */
@@ -367,12 +445,25 @@ export class Journals {
   async write(id, number, begins, bytes) {
     const own = this.#own
     if (id !== own.id) return this.#recovery?.write(id, number, begins, bytes)
+    const { core, tickets } = this.#host
+    const ticket = tickets.next
     try {
-      await own.write((log) => log.write(number, begins, bytes))
-      this.#host.core().kept?.(id, number)
+      await own.write((log) => log.write(begins, bytes).then(() => (own.kept = number)))
+      if (own === this.#own) tickets.storedBefore = Math.max(tickets.storedBefore, ticket)
+      core().kept?.(id, number)
     } catch (error) {
-      await this.#failWrite(own, error)
+      if (error !== CONFLICT) return this.#failWrite(own, error)
+      if (own !== this.#own || this.#phase === 'closed') return
+      this.#giveUp()
+      this.#reopen()
     }
+  }
+
+  /** The browser has closed the database, perhaps because the site's data was cleared. */
+  checkLog() {
+    const own = this.#own
+    if (this.#host.tickets.performs.size > 0)
+      own.write((log) => log.checkPresence()).catch((error) => this.#failWrite(own, error))
   }
 
   /**
@@ -380,8 +471,9 @@ export class Journals {
    * @param {any} error
    */
   async #failWrite(own, error) {
-    if (!own.database || own !== this.#own || this.#phase === 'closed') return
+    if (error === CONFLICT || !own.database || own !== this.#own || this.#phase === 'closed') return
     own.dropLog()
+    this.#host.tickets.storedBefore = 0
     // First, because the page may die once the log is deleted.
     const message = `pending performs cannot be saved in IndexedDB (${error?.message ?? error}): this node continues without \`offline\``
     this.#host.report(error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED', message)
@@ -405,7 +497,7 @@ export class Journals {
     this.user.useToken(token)
     this.#hasUser = true
     if (change === 'same' && JSON.stringify(this.user.stamp) === this.#openedAs) return
-    if (this.#phase === 'open') this.opened = this.#open()
+    this.#reopen()
     if (this.#own.database) this.#own.write((log) => log.restamp()).catch(() => {})
   }
 
@@ -417,7 +509,7 @@ export class Journals {
     this.user.forget()
     // A connection that is being opened has the last user's token.
     this.#host.channel.changeSecret?.()
-    if (this.#phase === 'open') this.opened = this.#open()
+    this.#reopen()
   }
 
   /**
@@ -425,18 +517,25 @@ export class Journals {
    * user any more.
    */
   #withhold() {
-    const { core, tickets } = this.#host
     this.#hide()
     this.#save()
+    const fate = this.#isSaved ? "it is saved for its user's next login" : 'it could not be saved'
+    const why = `the user changed while this perform was pending, and ${fate}`
+    this.#abandon(fail('OUTCOME_UNKNOWN', why), this.#isSaved)
+  }
+
+  /**
+   * Takes all journals from the core, rejects the pending performs, and begins a new journal.
+   * @param {Error} error
+   * @param {boolean} isStored They will be sent all the same.
+   */
+  #abandon(error, isStored) {
+    const { core, tickets } = this.#host
     const pending = [...tickets.performs.keys()]
     this.#giveUp()
     for (let id = 0; id < this.#own.id; id++) core().discard?.(id)
-    const fate = this.#isSaved ? "it is saved for its user's next login" : 'it could not be saved'
-    for (const ticket of pending)
-      tickets.settle(
-        ticket,
-        fail('OUTCOME_UNKNOWN', `the user changed while this perform was pending, and ${fate}`),
-      )
+    if (isStored) tickets.stored.add(error)
+    for (const ticket of pending) tickets.settle(ticket, error)
   }
 
   #hide() {
@@ -461,7 +560,7 @@ export class Journals {
   closing() {
     if (this.#phase === 'closed') return
     if (this.#own.database) this.#save()
-    else if (this.#phase !== 'away') this.#own.saveTail()
+    else if (!this.#isAway) this.#own.saveTail()
     this.#giveBack()
     this.#stop()
   }
@@ -477,7 +576,7 @@ export class Journals {
   /** The node has closed or crashed. What is stored is for another page. */
   close() {
     this.#stop()
-    this.#own.release(true)
+    this.#own.release()
     this.#loading?.then(
       (recovery) => recovery.close(),
       () => {},
@@ -486,6 +585,7 @@ export class Journals {
 
   /** Deletes all of this user's journals of the cluster or room. The node stores nothing more. */
   async destroy() {
+    this.#host.tickets.storedBefore = 0
     this.#own.saveTail()
     this.close()
     if (this.#hasLeftovers())

@@ -4,7 +4,8 @@
 // Each page reads its own, possibly stale, view of localStorage. So a tail is never changed: a new
 // version gets a new key, and a page deletes only the version that it has read. A browser may end a
 // page between those two steps, so a version names the one that it replaces.
-import { drawSecret } from '../common/channel.js'
+import { drawSecret } from '../../common/channel.js'
+import { local } from '../../common/local.js'
 
 /**
  * @typedef {object} Fields
@@ -16,9 +17,12 @@ import { drawSecret } from '../common/channel.js'
  * @property {number} [epoch] See `Journal`.
  * @property {string} [database] With `offline`: the database that has the rest of the journal.
  * @property {boolean} [hasLog] The page had written to that database.
+ * @property {boolean} [isFenced] See `Header` in queue.js.
+ * @property {boolean} [mayReturn] The page was frozen or cached. If it comes back before it sees that
+ *   the tail was taken, it sends the performs too.
  */
 /**
- * @typedef {Fields & import('./user.js').Stamp & {
+ * @typedef {Fields & import('./ownership.js').Stamp & {
  *   key: string,
  *   time: number,
  *   text: string,
@@ -35,9 +39,16 @@ export const TAIL_PREFIX = 'conflux:journal:'
 export const tailPrefix = ({ cluster, channel }) =>
   TAIL_PREFIX + JSON.stringify([cluster, channel.channel, channel.url, channel.room])
 
+export const QUEUE_PREFIX = 'conflux:queue:'
+
+/**
+ * The database with the logs of one room and `offline` value.
+ * @type {(url: unknown, room: unknown, offline: unknown) => string}
+ */
+export const queueName = (url, room, offline) => `${QUEUE_PREFIX}${url}:${room}:${offline}`
+
 /** @param {string} prefix */
-export const keysWith = (prefix) =>
-  Object.keys(localStorage).filter((key) => key.startsWith(prefix))
+export const keysWith = (prefix) => Object.keys(local()).filter((key) => key.startsWith(prefix))
 
 /**
  * The values under a prefix, each with its key. What is not JSON is left out.
@@ -47,7 +58,7 @@ export const keysWith = (prefix) =>
 export const readAll = (prefix) =>
   keysWith(prefix).flatMap((key) => {
     try {
-      return { ...JSON.parse(localStorage.getItem(key) ?? ''), key }
+      return { ...JSON.parse(local().getItem(key) ?? ''), key }
     } catch {
       return []
     }
@@ -99,13 +110,13 @@ export const toBytes = (text = '') => {
 export const writeTail = (prefix, fields, previous) => {
   const key = prefix + drawSecret()
   const tail = { ...fields, key, time: Date.now(), replaces: previous?.key }
-  localStorage.setItem(key, JSON.stringify({ ...tail, key: undefined }))
+  local().setItem(key, JSON.stringify({ ...tail, key: undefined }))
   removeTail(previous)
   return tail
 }
 
 /** @param {{ key: string, replaces?: string }} [tail] */
 export const removeTail = (tail) => {
-  if (tail?.replaces) localStorage.removeItem(tail.replaces)
-  if (tail) localStorage.removeItem(tail.key)
+  if (tail?.replaces) local().removeItem(tail.replaces)
+  if (tail) local().removeItem(tail.key)
 }

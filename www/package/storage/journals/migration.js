@@ -1,7 +1,7 @@
 // Converts the performs that an older version of the app has stored.
-import { fail } from '../common/errors.js'
+import { fail } from '../../common/errors.js'
 
-/** @import { AppOptions } from '../common/options.js' */
+/** @import { AppOptions } from '../../common/options.js' */
 
 /** @typedef {[name: string, args: unknown[]]} Call */
 

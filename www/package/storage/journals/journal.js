@@ -2,13 +2,15 @@
 // sent (queue.js). Whatever is pending and not stored when the page leaves goes to localStorage
 // (tails.js).
 //
-// A journal that has been stored is written and sent only under its Web Lock. A page gives the lock
-// up before it may be frozen, and `acquire` finds out whether the journal is still its own
-// afterwards.
-import { drawSecret } from '../common/channel.js'
-import { tryLock } from '../common/weblock.js'
+// A page writes a journal that has been stored only under its Web Lock. It gives the lock up before
+// it may be frozen, and `acquire` finds out whether the journal is still its own afterwards.
+import { drawSecret } from '../../common/channel.js'
+import { local } from '../../common/local.js'
+import { tryLock } from '../../common/weblock.js'
+import { transition } from './journal-state.js'
 import { TAIL_PREFIX, removeTail, toText, writeTail } from './tails.js'
 
+/** @import { JournalEvent, State } from './journal-state.js' */
 /** @import { Log, Queues } from './queue.js' */
 /** @import { Tail } from './tails.js' */
 /** @import { User } from './user.js' */
@@ -28,7 +30,11 @@ export class Journal {
    * been deleted since.
    */
   epoch = 0
-  #created = Date.now()
+  created = Date.now()
+  /** The core's number for the last durable record. */
+  kept = 0
+  /** @type {State} */
+  #state = 'suspended'
   #revision = 0
   #prefix
   #user
@@ -36,7 +42,7 @@ export class Journal {
   #tail
   /**
    * Set while this page holds the lock.
-   * @type {(() => void) | undefined}
+   * @type {(() => Promise<unknown>) | undefined}
    */
   #unlock
   /**
@@ -51,8 +57,8 @@ export class Journal {
   /** See `dropTail`. */
   #isBack = false
   /**
-   * The writes that wait for the lock.
-   * @type {((log: Log) => void)[]}
+   * The writes that wait while it is suspended.
+   * @type {(() => void)[]}
    */
   #waiting = []
   /**
@@ -74,6 +80,12 @@ export class Journal {
     this.#user = user
   }
 
+  /** @param {Exclude<JournalEvent['type'], 'scan'>} type */
+  handle(type) {
+    ;[this.#state] = transition(this.#state, { type })
+    if (this.#state === 'own') for (const write of this.#waiting.splice(0)) write()
+  }
+
   /** Whether `acquire` must succeed before the node sends any more. */
   get needsLock() {
     return !this.#unlock && (this.database !== undefined || this.#tail !== undefined)
@@ -81,7 +93,7 @@ export class Journal {
 
   /** Whether another page has taken the tail, as far as this page can see. */
   get isTaken() {
-    return this.#tail !== undefined && localStorage.getItem(this.#tail.key) === null
+    return this.#tail !== undefined && local().getItem(this.#tail.key) === null
   }
 
   /**
@@ -104,42 +116,45 @@ export class Journal {
     let isMine = false
     try {
       isMine =
-        unlock !== undefined &&
-        !this.isTaken &&
-        (!this.#hasLog || Boolean(await this.#log?.isUntouched()))
+        unlock !== undefined && !this.isTaken && (!this.#log || (await this.#log.isUntouched()))
     } finally {
       if (isMine && isWanted()) this.#unlock = unlock
       else unlock?.()
     }
-    const log = (this.#log ??= this.database
-      ? queues?.open(this.secret, () => ({
-          ...this.#user.stamp,
-          created: this.#created,
-          epoch: this.epoch,
-        }))
-      : undefined)
-    if (log && this.#unlock) for (const write of this.#waiting.splice(0)) write(log)
+    if (this.database)
+      this.#log ??= queues?.open(this.secret, () => ({
+        ...this.#user.stamp,
+        created: this.created,
+        epoch: this.epoch,
+        isFenced: true,
+      }))
     return isMine
   }
 
-  /**
-   * Lets other pages take the journal, unless a write is unfinished that could overwrite theirs.
-   * `isFinal`: no write will follow.
-   */
-  release(isFinal = false) {
-    if (isFinal) this.#log?.close()
-    else if (this.#writing.size > 0) return
+  /** Lets other pages take the journal, unless a write is unfinished that could overwrite theirs. */
+  suspend() {
+    if (this.isWriting) return
+    this.handle('suspend')
     this.#unlock?.()
     this.#unlock = undefined
   }
 
+  /** Leaves the journal to other pages for good. Resolves when its lock is free. */
+  release() {
+    const unlock = this.#unlock
+    this.handle('release')
+    this.#log?.close()
+    this.#unlock = undefined
+    return unlock?.()
+  }
+
   /**
-   * Writes to the log once this page holds the lock.
+   * Writes to the log once the journal is known to be this page's.
    * @param {(log: Log) => Promise<unknown>} write
    * @returns {Promise<unknown>}
    */
   async write(write) {
-    const log = this.#unlock && this.#log
+    const log = this.#state === 'own' && this.#log
     if (!log) return new Promise((resolve) => this.#waiting.push(() => resolve(this.write(write))))
     const writing = write(log)
     this.#writing.add(writing)
@@ -154,6 +169,10 @@ export class Journal {
     this.#isBack = true
   }
 
+  get isWriting() {
+    return this.#writing.size > 0
+  }
+
   /** Resolves when the unfinished writes have ended. */
   written() {
     return Promise.allSettled(this.#writing)
@@ -162,8 +181,9 @@ export class Journal {
   /**
    * Replaces the tail, or without `bytes` deletes it. Throws if localStorage is full.
    * @param {Uint8Array} [bytes]
+   * @param {boolean} [mayReturn] See `Fields` in tails.js.
    */
-  saveTail(bytes) {
+  saveTail(bytes, mayReturn) {
     const text = bytes && toText(bytes)
     this.#isBack = false
     if (text === undefined) this.#tail = void removeTail(this.#tail)
@@ -171,11 +191,13 @@ export class Journal {
       const fields = {
         ...this.#user.stamp,
         secret: this.secret,
-        created: this.#created,
+        created: this.created,
         revision: ++this.#revision,
         epoch: this.epoch,
         database: this.database,
         hasLog: this.#hasLog,
+        isFenced: true,
+        mayReturn,
         text,
       }
       this.#tail = writeTail(this.#prefix, fields, this.#tail)

@@ -1,0 +1,166 @@
+// A stored journal that the core has: the tickets of its performs, and the writing of its records.
+import { INTERRUPTIONS, fail } from '../../common/errors.js'
+import { removeBackup } from './legacy.js'
+import { migratePerform } from './migration.js'
+import { removeTail, toText, writeTail } from './tails.js'
+
+/** @import { Host, Journals } from './journals.js' */
+/** @import { Call, Stored, StoredJournals } from './stored-journals.js' */
+/** @import { State } from './journal-state.js' */
+
+/**
+ * A rejection is not in the log, so it does not bind another page that sends the same perform.
+ * @param {Error & { code?: string }} error
+ */
+const withoutProof = (error) =>
+  error.code === 'NOT_SENT'
+    ? fail('OUTCOME_UNKNOWN', 'it has expired, but its suspended page may have sent it')
+    : Object.defineProperty(error, 'applied', { value: 'unknown' })
+
+export class LoadedJournal {
+  #host
+  #journals
+  #storage
+  #log
+  /**
+   * The newest version of its tail.
+   * @type {Stored['tail']}
+   */
+  #tail
+  /**
+   * Resolves when the unfinished writes have ended.
+   * @type {Promise<unknown>}
+   */
+  written = Promise.resolve()
+
+  /**
+   * Hands a journal to the core.
+   * @param {{ host: Host, journals: Journals, storage: StoredJournals }} page
+   * @param {Stored} stored
+   * @param {Call[]} calls
+   * @param {{ state(): State, onSettled(isInterrupted: boolean): void }} holder
+   */
+  constructor({ host, journals, storage }, stored, calls, holder) {
+    const { secret, header, tail, last, database, bytes } = stored
+    this.#host = host
+    this.#journals = journals
+    this.#storage = storage
+    this.#tail = tail
+    this.id = journals.nextId()
+    this.stored = stored
+    const stamped = () => {
+      const { user, login } = journals.user.stamp
+      return { login, ...header, user: header.user ?? user, isLeft: true, isFenced: true }
+    }
+    this.#log = database ? storage.queues?.open(secret, stamped, last) : undefined
+    this.tickets = calls.map((call) => this.#addTicket(call, holder))
+    const age = Math.abs(Date.now() - (tail?.time ?? 0))
+    // Whoever has deleted the log may have sent more of it than the tail says.
+    const isInDoubt = Boolean(tail?.hasLog) && bytes[0].length === 0
+    host.core().recover(this.id, ...bytes, age, isInDoubt, this.tickets[0])
+  }
+
+  /**
+   * The promise of a stored perform is gone, so a rejection becomes a `refused` event.
+   * @param {Call} call
+   * @param {{ state(): State, onSettled(isInterrupted: boolean): void }} holder
+   */
+  #addTicket(call, holder) {
+    const { tickets, refuse } = this.#host
+    const [ticket] = tickets.add((error) => {
+      const [state, isInterrupted] = [holder.state(), INTERRUPTIONS.includes(error?.code ?? '')]
+      holder.onSettled(isInterrupted)
+      if (!error || isInterrupted || (state !== 'taken' && state !== 'assisted')) return
+      const hasRival = state === 'assisted' || this.stored.tail?.mayReturn
+      refuse({ ...call, error: hasRival ? withoutProof(error) : error })
+    })
+    tickets.performs.set(ticket, { ...call, isStored: true })
+    return ticket
+  }
+
+  /**
+   * Must run before the core's next write, which stores every perform as one of this version.
+   * @param {Call[]} calls
+   */
+  migrate(calls) {
+    if (this.#host.options.migratePerform)
+      calls.forEach((call, i) => this.#migrate(this.tickets[i], call))
+  }
+
+  /**
+   * @param {number} ticket
+   * @param {Call} call
+   */
+  #migrate(ticket, call) {
+    const { core, options, tickets } = this.#host
+    if (!tickets.waits(ticket)) return
+    let error = null
+    try {
+      const migrated = migratePerform(options, call)
+      if (migrated) return core().amend(ticket, migrated[0], JSON.stringify(migrated[1]))
+    } catch (/** @type {any} */ thrown) {
+      error = thrown
+    }
+    core().amend(ticket, '', '')
+    tickets.settle(ticket, error)
+  }
+
+  /**
+   * Rejects its performs.
+   * @param {Error} error
+   */
+  reject(error) {
+    const { core, tickets } = this.#host
+    for (const ticket of this.tickets) if (tickets.waits(ticket)) tickets.settle(ticket, error)
+    core().release?.(this.id)
+  }
+
+  /** Takes it from the core, without an outcome for its performs. */
+  unload() {
+    const { core, tickets } = this.#host
+    core().release?.(this.id)
+    // After the core's own outcomes of this turn.
+    queueMicrotask(() =>
+      this.tickets.forEach((ticket) => tickets.waits(ticket) && tickets.settle(ticket, null)),
+    )
+    for (const ticket of this.tickets) tickets.performs.delete(ticket)
+  }
+
+  /**
+   * Stores a record of the core. The last one has the number 0.
+   * @param {boolean} hasLock
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
+  write(hasLock, number, begins, bytes) {
+    const remove = () => this.#storage.remove({ ...this.stored, tail: this.#tail })
+    const writing =
+      this.#log && !hasLock
+        ? this.#log.append(bytes)
+        : number === 0
+          ? this.written.then(remove)
+          : this.#replace(begins, bytes)
+    this.written = writing.catch(() => {})
+    return writing
+  }
+
+  /**
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
+  async #replace(begins, bytes) {
+    const [tail, { secret, database }] = [this.#tail, this.stored]
+    if (this.#log) {
+      await this.#log.write(begins, bytes)
+      this.#tail = void removeTail(tail)
+      if (begins && database) removeBackup(database, secret)
+    } else if (tail) {
+      try {
+        this.#tail = writeTail(this.#journals.prefix, { ...tail, text: toText(bytes) }, tail)
+      } catch {
+        // localStorage is full. The previous version is as safe to resend until it expires.
+      }
+    }
+  }
+}

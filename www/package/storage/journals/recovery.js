@@ -1,0 +1,427 @@
+// Finds the journals of this user's other pages, and carries out what journal-state.js decides for
+// each. A journal is taken under its Web Lock, which is never stolen.
+//
+// The order is the journals' age. A page that opens or resumes comes after all journals that are
+// stored then, and a journal that it takes later comes after all older ones.
+import { tryLock } from '../../common/weblock.js'
+import { CONFLICT, within } from '../database.js'
+import { lockName } from './journal.js'
+import { transition } from './journal-state.js'
+import { recoverOutbox, removeOutbox } from './legacy.js'
+import { LoadedJournal } from './loaded.js'
+import { noteOwner, reportGuestWork, withhold } from './others.js'
+import { StoredJournals, byAge, callsOf } from './stored-journals.js'
+import { keysWith } from './tails.js'
+
+/** @import { JournalEvent, Sight, State } from './journal-state.js' */
+/** @import { Host, Journals } from './journals.js' */
+/** @import { Call, Found, Stored } from './stored-journals.js' */
+/** @typedef {() => Promise<unknown>} Unlock */
+/**
+ * @typedef {object} Entry
+ * @property {State} state
+ * @property {LoadedJournal} [loaded]
+ * @property {Unlock} [unlock] Set while it is `taken`, or a scan has its lock.
+ */
+/**
+ * @typedef {object} Finding
+ * @property {string} secret
+ * @property {Sight} sight
+ * @property {Stored} [stored]
+ * @property {Call[]} calls
+ * @property {() => boolean} isValid The journal's state has not changed since it was read.
+ */
+
+/** The first pause before the next scan, the longest while this page waits, and else, in ms. */
+const [FIRST_PAUSE, WAITING_PAUSE, LONGEST_PAUSE] = [250, 1_000, 30_000]
+/**
+ * A reloaded page may start before its predecessor's last write is visible, so it scans this long
+ * even while it is offline, in ms.
+ */
+const STARTUP = 2_000
+/** A holder has stalled if none of its performs settles in this time, in ms. */
+const PATIENCE = 8_000
+
+/**
+ * `tryLock` with a time limit. A lock that is granted after that is released, or no page could take
+ * its journal.
+ * @param {string} name
+ */
+const tryLockInTime = (name) => {
+  const locking = tryLock(name)
+  return within(locking).catch((error) => {
+    locking.then(
+      (unlock) => unlock?.(),
+      () => {},
+    )
+    throw error
+  })
+}
+
+export class Recovery {
+  #host
+  #journals
+  #storage
+  /**
+   * By secret. A journal without an entry is `elsewhere`.
+   * @type {Map<string, Entry>}
+   */
+  #entries = new Map()
+  /**
+   * Identifies the time between `start` and `stop`.
+   * @type {object | undefined}
+   */
+  #run
+  /**
+   * A scan waits for this, or it would find locks that this page has not released yet.
+   * @type {Promise<unknown>}
+   */
+  #busy = Promise.resolve()
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer
+  /** Since when the followed journals could have been sent, and none of their performs has settled. */
+  #waitingSince = 0
+  /** Doubles whenever a holder turns out to be at work, so that two pages do not take turns for ever. */
+  #patience = PATIENCE
+
+  /**
+   * @param {Host} host
+   * @param {Journals} journals
+   */
+  constructor(host, journals) {
+    const { prefix, database } = journals
+    this.#host = host
+    this.#journals = journals
+    this.#storage = new StoredJournals(prefix, database, () => journals.checkLog())
+    this.queues = this.#storage.queues
+    if (!database) return
+    noteOwner(database, host.options)
+    reportGuestWork(host, prefix).catch(() => {})
+  }
+
+  /** The journals that the core has, oldest first. */
+  #loaded() {
+    return [...this.#entries.values()]
+      .flatMap(({ loaded }) => loaded ?? [])
+      .sort((a, b) => byAge(a.stored, b.stored))
+  }
+
+  /**
+   * The secret, the owner and the epoch of a journal that the core has.
+   * @param {number} id
+   */
+  get(id) {
+    const stored = this.#loaded().find((loaded) => loaded.id === id)?.stored
+    const { user, epoch = 0 } = stored?.header ?? {}
+    return stored && { secret: stored.secret, user, epoch }
+  }
+
+  /** Whether other pages of this user have stored performs. */
+  async hasWork() {
+    /** @param {Found} found */
+    const accepts = (found) => !this.#journals.isOwn(found.secret) && this.#isMine(found)
+    return (await this.#storage.count(this.#host.core(), accepts)) > 0
+  }
+
+  /** Loads all stored work of this user, and goes on looking for more. */
+  start() {
+    this.#run ??= {}
+    for (const [secret, { state }] of this.#entries)
+      if (state === 'skipped') this.#handle(secret, { type: 'release' })
+    return this.#scanNext(FIRST_PAUSE, STARTUP, true)
+  }
+
+  /** Another page may have left a journal. */
+  look() {
+    if (this.#run) this.#scanNext(FIRST_PAUSE, 0).catch((error) => this.#fail(error))
+    else this.start().catch((error) => this.#fail(error))
+  }
+
+  /** @param {any} error */
+  #fail(error) {
+    if (this.#run)
+      this.#host.report(
+        'STORAGE_FAILED',
+        `saved performs cannot be read or updated (${error?.message ?? error}): they stay in storage`,
+      )
+  }
+
+  /**
+   * @param {number} pause Until the scan after this one, if a journal is locked.
+   * @param {number} eager Scans whose pause is shorter also run without a connection.
+   */
+  #scanNext(pause, eager, isOpening = false) {
+    const run = this.#run
+    if (!run) return Promise.resolve()
+    const scan = this.#busy.then(async () => {
+      let isPending = true
+      try {
+        const { connected, leaderId } = this.#host.node.status()
+        if (!connected || !leaderId || !this.#isWaiting()) this.#waitingSince = performance.now()
+        if (run === this.#run && (pause < eager || connected))
+          isPending = await this.#scan(() => run === this.#run, isOpening)
+      } finally {
+        if (run === this.#run) this.#schedule(isPending ? pause : LONGEST_PAUSE, eager, isPending)
+      }
+    })
+    this.#busy = scan.catch(() => {})
+    return scan
+  }
+
+  #isWaiting() {
+    return [...this.#entries.values()].some(({ state }) => state === 'followed')
+  }
+
+  /**
+   * @param {number} pause
+   * @param {number} eager
+   * @param {boolean} isPending
+   */
+  #schedule(pause, eager, isPending) {
+    clearTimeout(this.#timer)
+    // No event tells of a page with `offline` that crashes, or that has stored everything when it
+    // closes.
+    if (!isPending && !this.queues) return
+    const next = Math.min(2 * pause, LONGEST_PAUSE)
+    this.#timer = setTimeout(
+      () => this.#scanNext(next, eager).catch((error) => this.#fail(error)),
+      this.#isWaiting() ? Math.min(pause, WAITING_PAUSE) : pause,
+    )
+  }
+
+  /** @param {Found} found */
+  #isMine({ header, database }) {
+    // A named database has only one user's journals.
+    const isNamed = database !== undefined && this.#host.options.offline !== true
+    return isNamed || this.#journals.user.owns(header, database !== undefined)
+  }
+
+  /**
+   * Reads all journals, and then changes the core in one step. Returns whether to scan again soon.
+   * @param {() => boolean} isCurrent
+   * @param {boolean} isOpening
+   */
+  async #scan(isCurrent, isOpening) {
+    const { user } = this.#journals
+    const owner = user.stamp.user
+    const listed = await this.#storage.list()
+    const missing = this.#loaded()
+      .map(({ stored }) => stored)
+      .filter(({ secret }) => !listed.some((found) => found.secret === secret))
+    /** @type {Finding[]} */
+    const findings = []
+    try {
+      // Youngest first, so that each journal is read after those that may depend on it.
+      for (const found of [...listed, ...missing].sort(byAge).reverse()) {
+        if (!isCurrent()) return false
+        const comesFirst =
+          (isOpening && !this.#journals.isYounger(found.header)) ||
+          findings.some(({ sight }) => !sight.isLocked && sight.content === 'work')
+        findings.push(...(await this.#inspect(found, comesFirst)))
+      }
+      // After a logout, only a connection shows that the user is still there.
+      const isThere = !user.hasLoggedOut || this.#host.channel.connected
+      if (!isCurrent() || !isThere || owner !== user.stamp.user) return true
+      for (const finding of findings.reverse())
+        if (finding.isValid()) this.#handle(finding.secret, finding.sight, finding)
+      for (const { id, stored } of this.#loaded())
+        this.#host.core().postpone(id, this.#journals.isYounger(stored.header))
+    } finally {
+      for (const secret of this.#entries.keys()) this.#tidy(secret)
+    }
+    const hasOutbox = await recoverOutbox(this.#host, this.#journals, isCurrent)
+    return hasOutbox || findings.some(({ sight }) => sight.isLocked)
+  }
+
+  /**
+   * Takes a journal's lock if it is free, and reads the journal if this page may need it.
+   * @param {Found} found
+   * @param {boolean} comesFirst
+   * @returns {Promise<Finding[]>}
+   */
+  async #inspect(found, comesFirst) {
+    const { secret, database, tail } = found
+    const entry = this.#entry(secret)
+    const { state, loaded } = entry
+    const isValid = () => entry === this.#entries.get(secret) && entry.state === state
+    // A tail that has become visible only now may replace a perform of the log.
+    const hasNewTail = database && tail && !loaded?.stored.tail
+    if (this.#journals.isOwn(secret) || state === 'skipped') return []
+    if (state === 'taken' && !hasNewTail) return []
+    const unlock = entry.unlock ?? (await tryLockInTime(lockName(database, secret)))
+    if (state !== 'taken') this.#entry(secret).unlock = unlock
+    const isLocked = !unlock
+    await loaded?.written
+    const isNeeded = !isLocked || comesFirst || state === 'followed'
+    const stored = isNeeded ? await this.#storage.read(found, !isLocked) : undefined
+    if (!isValid()) return []
+    const core = this.#host.core()
+    const calls = stored ? callsOf(core, stored) : []
+    /** @type {Sight} */
+    const sight = {
+      type: 'scan',
+      content: this.#contentOf(stored, calls),
+      isLocked,
+      comesFirst,
+      hasPassed: Boolean(loaded && stored && core.hasPassed(loaded.id, ...stored.bytes)),
+      hasStalled: performance.now() - this.#waitingSince >= this.#patience,
+      isFenced: !database || Boolean(stored?.header.isFenced),
+    }
+    return [{ secret, sight, stored, calls, isValid }]
+  }
+
+  /** @type {(stored: Stored | undefined, calls: Call[]) => Sight['content']} */
+  #contentOf(stored, calls) {
+    if (!stored) return 'missing'
+    if (calls.length === 0) return 'empty'
+    if (!this.#isMine(stored)) return 'foreign'
+    // This node would store a newer version's performs as its own, and they would be migrated again.
+    const { version: own = 1 } = this.#host.options
+    return calls.some(({ version }) => version > own) ? 'newer' : 'work'
+  }
+
+  /** @param {string} secret */
+  #entry(secret) {
+    const entry = this.#entries.get(secret) ?? { state: 'elsewhere' }
+    this.#entries.set(secret, entry)
+    return entry
+  }
+
+  /**
+   * Changes a journal's state, and carries out the effect.
+   * @param {string} secret
+   * @param {JournalEvent} event
+   * @param {Finding} [finding]
+   */
+  #handle(secret, event, { stored, calls = [] } = /** @type {Finding} */ ({})) {
+    const [entry, core] = [this.#entry(secret), this.#host.core()]
+    const [state, effect] = transition(entry.state, event)
+    const { loaded } = entry
+    entry.state = state
+    if (effect && effect !== 'follow') {
+      entry.loaded = undefined
+      if (effect !== 'watch' && effect !== 'delete') loaded?.unload()
+      else if (loaded) core.watchJournal(loaded.id)
+    }
+    if (stored && effect === 'load') this.#load(entry, stored, calls)
+    if (stored && effect === 'withhold') withhold(this.#host, this.#journals.user, stored, calls)
+    if (entry.loaded && effect && state === 'followed') core.follow(entry.loaded.id)
+    const isDeleted = stored && effect === 'delete'
+    const removed = isDeleted && this.#storage.remove(stored).catch((error) => this.#fail(error))
+    this.#tidy(secret, Promise.all([loaded?.written, removed]))
+  }
+
+  /**
+   * @param {Entry} entry
+   * @param {Stored} stored
+   * @param {Call[]} calls
+   */
+  #load(entry, stored, calls) {
+    const page = { host: this.#host, journals: this.#journals, storage: this.#storage }
+    const run = this.#run
+    /** @type {LoadedJournal} */
+    const loaded = new LoadedJournal(page, stored, calls, {
+      state: () => (entry.loaded === loaded ? entry.state : 'elsewhere'),
+      onSettled: (isInterrupted) => {
+        this.#waitingSince = performance.now()
+        if (isInterrupted) queueMicrotask(() => run === this.#run && this.stop())
+      },
+    })
+    entry.loaded = loaded
+    loaded.migrate(calls)
+  }
+
+  /**
+   * Only a `taken` journal keeps its lock.
+   * @param {string} secret
+   * @param {Promise<unknown>} [writes] An unfinished write could overwrite the next holder's.
+   */
+  #tidy(secret, writes) {
+    const entry = this.#entry(secret)
+    const { state, unlock } = entry
+    if (state === 'elsewhere') this.#entries.delete(secret)
+    if (state === 'taken' || !unlock) return
+    entry.unlock = undefined
+    this.#busy = Promise.allSettled([this.#busy, Promise.resolve(writes).then(unlock)])
+  }
+
+  /**
+   * Writes a record of the core. The number 0 ends the journal.
+   * @param {number} id
+   * @param {number} number
+   * @param {boolean} begins
+   * @param {Uint8Array} bytes
+   */
+  async write(id, number, begins, bytes) {
+    // The app learns this turn's outcomes before storage does.
+    await undefined
+    const [secret, entry] = [...this.#entries].find(([, { loaded }]) => loaded?.id === id) ?? []
+    if (!secret || !entry?.loaded) return
+    const { loaded, state } = entry
+    /** @type {JournalEvent['type'] | undefined} */
+    let type = number === 0 ? 'finish' : undefined
+    try {
+      if (state !== 'followed') {
+        await loaded.write(state === 'taken', number, begins, bytes)
+        if (!type) this.#host.core().kept?.(id, number)
+      }
+    } catch (error) {
+      if (error !== CONFLICT) this.#fail(error)
+      type ??= error === CONFLICT ? 'conflict' : 'release'
+    }
+    if (!type || entry.loaded !== loaded) return
+    if (type === 'conflict' && entry.state !== 'followed') this.#patience *= 2
+    this.#handle(secret, { type })
+    // A failed write is tried again, and a journal may have had a second tail.
+    if (this.#run && (type !== 'finish' || keysWith(this.#journals.prefix).length > 0))
+      this.#schedule(type === 'release' ? LONGEST_PAUSE : FIRST_PAUSE, 0, true)
+  }
+
+  /**
+   * Rejects and deletes journals of a room that was deleted.
+   * @param {Error} error
+   * @param {(id: number, epoch: number) => boolean} isMeant
+   */
+  async reject(error, isMeant) {
+    for (const loaded of this.#loaded()) {
+      const { secret, header } = loaded.stored
+      if (!isMeant(loaded.id, header.epoch ?? 0)) continue
+      loaded.reject(error)
+      if (this.#entry(secret).state === 'taken')
+        await this.write(loaded.id, 0, true, new Uint8Array())
+      else this.#handle(secret, { type: 'release' })
+    }
+  }
+
+  /** Resolves when the unfinished writes have ended. */
+  written() {
+    return Promise.all(this.#loaded().map(({ written }) => written))
+  }
+
+  /** Gives all journals back, and stops looking for more. Returns whether the core had any. */
+  stop() {
+    const hadAny = this.#loaded().length > 0
+    this.#run = undefined
+    this.#patience = PATIENCE
+    clearTimeout(this.#timer)
+    for (const secret of [...this.#entries.keys()]) this.#handle(secret, { type: 'release' })
+    return hadAny
+  }
+
+  close() {
+    this.stop()
+    this.#storage.close()
+  }
+
+  /** Deletes this user's journals, also those of open pages. */
+  async destroy() {
+    const { outbox, user } = this.#journals
+    try {
+      removeOutbox(outbox, user)
+      for (const found of await this.#storage.list())
+        if (this.#isMine(found) || user.hasServed(found.header)) await this.#storage.remove(found)
+    } finally {
+      this.close()
+    }
+  }
+}
