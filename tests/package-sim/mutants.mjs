@@ -63,6 +63,12 @@ const FILES = {
   'slim.js': ['entries'],
   'inline.js': ['entries'],
   'node.cjs': ['entries', 'api', 'files'],
+  'journal-state.js': ['journal-state'],
+  'ownership.js': ['ownership'],
+  ...Object.fromEntries(
+    ['journal', 'journals', 'life-cycle', 'loaded', 'others', 'queue', 'recovery', 'stored-journals', 'tails', 'user']
+      .map((name) => [`${name}.js`, ['saving-few', 'saving-all']]),
+  ),
 }
 /** How many seeds are few. */
 const FEW = 12
@@ -125,10 +131,10 @@ const failureOf = (args, failure, env = {}) =>
     })
   })
 
-const sim = async (file, folder, seed, seeds) => {
+const sim = async (file, folder, seed, seeds, ...flags) => {
   if (seeds <= 0) return undefined
   const args = ['--seed', String(seed), '--seeds', String(seeds), '--progress', '--change', `${file}=${path.join(folder, file)}`]
-  return failureOf([path.join(here, 'run.mjs'), ...args], /^(seed \d+: (?!passed).*)\n/m)
+  return failureOf([path.join(here, 'run.mjs'), ...args, ...flags], /^(seed \d+: (?!passed).*)\n/m)
 }
 
 const test = async (name, folder) => {
@@ -155,6 +161,8 @@ const makeCopy = async (folder, file, source) => {
 const failureIn = (check, file, folder, seeds) => {
   if (check === 'few') return sim(file, folder, 1, Math.min(FEW, seeds))
   if (check === 'all') return sim(file, folder, FEW + 1, seeds - FEW)
+  if (check === 'saving-few') return sim(file, folder, 1, Math.min(FEW, seeds), '--saving')
+  if (check === 'saving-all') return sim(file, folder, FEW + 1, seeds - FEW, '--saving')
   return test(check, folder)
 }
 

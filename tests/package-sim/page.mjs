@@ -235,7 +235,8 @@ export class Page {
   /** Dispatches an event of the document or the window. */
   dispatch(target, name, fields = {}) {
     const listeners = (target === 'document' ? this.#document : this.#window).listenersOf(name)
-    for (const listener of listeners) this.enter(() => listener({ type: name, ...fields }))
+    const event = { type: name, ...fields }
+    for (const listener of listeners) this.enter(() => listener(event))
   }
 
   /** The user leaves the page. A visible one is also told that it is hidden now. */

@@ -1,7 +1,7 @@
 // The application of the runs about saving: a list of operations, each with the user who was its
 // performer and its id.
 import { conflux } from 'conflux-wasm'
-import { logout } from 'conflux-wasm/background'
+import { closeInBackground, logout } from 'conflux-wasm/background'
 
 const methods = {
   add(op, padding) {
@@ -13,12 +13,12 @@ const methods = {
 const reduce = (state = [], action) =>
   action ? [...state, { op: action.op, by: action.by, id: action.id }] : state
 
-globalThis.logout = logout
+Object.assign(globalThis, { closeInBackground, logout })
 
 /** Makes the page's node. `observe` gets what happens to it. */
 globalThis.start = (options, observe) => {
   const node = conflux({ ...options, methods, reduce, optimistic: true })
-  for (const event of ['error', 'refused', 'provisional', 'divergence'])
+  for (const event of ['error', 'refused', 'rejected', 'provisional', 'divergence'])
     node.on(event, (value) => observe(event, value))
   return node
 }

@@ -4,7 +4,7 @@ export class Faults {
   #remote
 
   constructor(world) {
-    const { isRoom, users, quota, absences } = world.conditions
+    const { isRoom, users, quota, absences, offline, stalls, wipes } = world.conditions
     this.world = world
     // How often each is drawn. It gets a page that is running.
     this.kinds = [
@@ -20,6 +20,10 @@ export class Faults {
       [isRoom && 2, () => this.#toggleRemote()],
       [users !== 'none' && 2, () => this.logIn(world.user === 'ann' ? 'bob' : 'ann')],
       [quota && 2, (page) => this.#fill(page)],
+      [stalls && 2, (page) => this.#stall(page)],
+      [offline && 1, (page) => this.#leaveDocument(page)],
+      [wipes === 'site' && 1, () => this.#clearSiteData()],
+      [wipes === 'room' && 1, () => this.#recreateRoom()],
       [absences && 1, () => this.#leaveForLong()],
     ].flatMap(([times, fault]) => Array(times || 0).fill(fault))
   }
@@ -41,9 +45,10 @@ export class Faults {
       page.enter(() => world.oracle.checkView(page) ?? world.oracle.checkLoggedOut(page))
   }
 
-  async #open() {
+  /** With `extra`, there may be so many more tabs than usual. */
+  async #open(extra = 0) {
     const { world } = this
-    if (world.tabs().length >= world.conditions.tabs) return undefined
+    if (world.tabs().length >= world.conditions.tabs + extra) return undefined
     if (world.conditions.tabs === 1) await world.calm()
     const page = await world.open()
     if (page.node && world.random.chance(1, 2)) this.#click(page)
@@ -60,6 +65,7 @@ export class Faults {
     if (
       page.isStale ||
       page.isClosing ||
+      page.hasStopped ||
       (conditions.users === 'switch' && !page.hasToken) ||
       (conditions.isPrivate && page.user === 'bob')
     )
@@ -94,6 +100,7 @@ export class Faults {
   }
 
   #closeNode(page) {
+    if (page.isInBackground) return
     this.world.note(`page ${page.name} closes its node`)
     page.isClosing = true
     page.enter(() =>
@@ -118,6 +125,7 @@ export class Faults {
     await world.pass(0)
     if (page.isDead) return
     world.oracle.left(page)
+    world.oracle.checkFrozen(page)
     Object.assign(page, { isTold: true, isCached, mayHaveHandedOver: true }).freeze('all')
     if (world.random.chance(1, 2)) world.relay.cut((other) => other === page)
   }
@@ -129,6 +137,75 @@ export class Faults {
     page.isBlocked = true
     page.freeze('all')
     world.schedule(world.random.between(300_000, 4_000_000), () => this.#thaw(page))
+  }
+
+  /**
+   * The browser suspends a page in the background without telling it, so it keeps its locks. The
+   * user goes on in a new tab, which must save its work meanwhile.
+   */
+  async #stall(page) {
+    const { world } = this
+    const show = (isShown) => {
+      page.hidden = !isShown
+      for (const target of ['document', 'window']) page.dispatch(target, 'visibilitychange')
+    }
+    this.#click(page)
+    // A page can also stop while it is visible: in a debugger, or in `alert()`.
+    const isHidden = world.random.chance(3, 4)
+    if (isHidden) show(false)
+    await world.pass(world.random.pick([0, 5, 200]))
+    if (page.isDead) return
+    world.note(`page ${page.name} stalls${isHidden ? ' in the background' : ''}`)
+    world.stats.stalls += 1
+    world.oracle.stalled(page)
+    Object.assign(page, { mayHaveHandedOver: true }).freeze('all')
+    if (world.random.chance(1, 2)) world.relay.cut((other) => other === page)
+    const next = await this.#open(1)
+    if (world.isOffline && world.random.chance(2, 3)) this.#toggleNetwork()
+    const { isRoom, isPrivate } = world.conditions
+    const mustWork = next?.node && isRoom && !world.isOffline && !(isPrivate && next.user === 'bob')
+    if (mustWork && !world.isStorageBlocked()) {
+      await world.until(() => next.hasToken || !next.user, next, 'gets no token')
+      await world.expectWork(next, 'beside a stalled page')
+    } else await world.pass(world.random.pick([100, 2_000]))
+    // The system ends it without any event.
+    if (world.random.chance(1, 4)) return world.kill(page, 'crashes')
+    this.#thaw(page)
+    if (isHidden) {
+      // A page with an unfinished write resumes when that has ended.
+      if (world.conditions.offline) await world.pass((10 * world.conditions.storage) / 1000)
+      if (world.conditions.offline) world.oracle.order.arrived(page)
+      show(true)
+    }
+    if (world.random.chance(1, 2)) this.#click(page)
+  }
+
+  /** The user goes to another document, and the app stays open. */
+  #leaveDocument(page) {
+    const { world } = this
+    if (page.isClosing || page.hasStopped) return
+    if (world.random.chance(2, 3)) this.#click(page)
+    world.note(`page ${page.name} leaves its document`)
+    Object.assign(page, { isInBackground: true, hasStopped: true })
+    const timeout = world.random.pick([0, 50, 2_000])
+    page.enter(() => page.global.closeInBackground(page.node, { timeout }))
+  }
+
+  async #clearSiteData() {
+    const { world } = this
+    world.note("the site's data is cleared")
+    world.oracle.cleared()
+    world.storage.clear()
+    world.local.clear()
+    await world.calm()
+    world.oracle.cleared()
+  }
+
+  #recreateRoom() {
+    const { world } = this
+    if (!world.relay.recreate()) return
+    world.note('the room is deleted and created again')
+    world.oracle.recreated()
   }
 
   #wake() {
@@ -144,13 +221,16 @@ export class Faults {
     this.world.note(`page ${page.name} runs again`)
     page.isBlocked = false
     page.thaw()
+    if (isTold) this.world.oracle.order.arrived(page)
     if (isTold) page.dispatch('document', 'resume')
     if (isCached) page.dispatch('window', 'pageshow', { persisted: true })
+    if (isTold) this.world.oracle.order.awaitFirstView(page)
   }
 
   #toggleNetwork() {
     const { world } = this
     world.isOffline = !world.isOffline
+    world.offlineSince = world.now
     world.note(`the network is ${world.isOffline ? 'down' : 'up'}`)
     if (world.isOffline)
       world.relay.cut((page) => !page.isRemote, world.random.pick([0, 0, 500_000]))

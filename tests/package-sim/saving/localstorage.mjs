@@ -43,6 +43,11 @@ export class LocalStorage {
     return view.items
   }
 
+  /** The user clears the site's data. */
+  clear() {
+    for (const key of [...this.items.keys()]) this.#store(undefined, key, undefined)
+  }
+
   /** Schedules a step after the delay, and not before `earlier`. Returns its time. */
   #after(earlier, step) {
     const { now, random, conditions } = this.world

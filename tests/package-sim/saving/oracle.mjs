@@ -1,20 +1,8 @@
 // What users have done, recorded outside the pages, and what must be true of it.
+import { Order, namesIn } from './order.mjs'
 
 /** Errors that a node may emit while the network or the login is away. */
 const PASSING = ['RELAY', 'UNAUTHORIZED', 'FORBIDDEN']
-
-/**
- * The names of the operations in the journals among localStorage's entries, without the versions
- * that a page has replaced.
- */
-const namesIn = (entries) => {
-  const tails = entries
-    .filter(([key]) => key.startsWith('conflux:journal:'))
-    .map(([key, value]) => ({ ...JSON.parse(value), key }))
-  return tails
-    .filter(({ key }) => !tails.some(({ replaces }) => replaces === key))
-    .flatMap(({ text }) => text.match(/op\d+\./g) ?? [])
-}
 
 export class Oracle {
   /** By name. */
@@ -26,6 +14,7 @@ export class Oracle {
 
   constructor(world) {
     this.world = world
+    this.order = new Order(world, this.ops)
   }
 
   /** Records an operation that a page is about to perform. */
@@ -41,8 +30,14 @@ export class Oracle {
       isLatest,
       expires,
       codes: [],
+      life: this.world.relay.life,
     }
     this.ops.set(op.name, op)
+    this.order.performed(op)
+    const lives = page.node.getState().map((entry) => this.ops.get(entry.op).appliedIn)
+    Object.defineProperty(op, 'isOnDeletedState', {
+      get: () => lives.some((life) => life < this.world.relay.life),
+    })
     return op
   }
 
@@ -59,10 +54,45 @@ export class Oracle {
 
   /** A page opens. It inherits the operations that its user's closed pages have in localStorage. */
   opened(page) {
+    this.order.arrived(page)
+    page.life = this.world.relay.life
     const ops = namesIn([...this.world.local.items]).map((name) => this.ops.get(name))
     page.inherited = page.isRemote
       ? []
       : ops.filter((op) => op?.page.isDead && !op.page.hasCrashed && op.user === page.user)
+  }
+
+  /** What a page has not stored when its journal is taken moves to a new one, with a new id. */
+  stalled(page) {
+    for (const op of this.ops.values()) if (op.page === page && !op.isStored) op.id = undefined
+  }
+
+  /** The site's data is gone, so what the pages have done so far may be lost. */
+  cleared() {
+    for (const op of this.ops.values()) op.isCleared = true
+    for (const page of this.world.pages) page.inherited = []
+  }
+
+  /** The room was deleted. Pages that are open now may stop. */
+  recreated() {
+    this.#hasLostSession = true
+  }
+
+  /** The stored operations of a page that has left its document, which it must still send. */
+  dueOf(page) {
+    if (page.hasFailedToStore || this.world.conditions.wipes) return []
+    const isDue = (op) => op.page === page && op.isStored && op.method === 'add' && !op.isLatest
+    return [...this.ops.values()].filter(isDue)
+  }
+
+  /** A page that was told of its freeze does not keep the lock of the cached copy. */
+  checkFrozen(page) {
+    const { world } = this
+    world.schedule(10 * world.conditions.lock, () => {
+      const isCopy = (name) => name.startsWith('conflux:room:')
+      if (page.isTold && !page.isDead && world.locks.heldBy(page).some(isCopy))
+        world.fail(page, 'is frozen with the lock of the cached copy')
+    })
   }
 
   settled(op, error) {
@@ -74,7 +104,7 @@ export class Oracle {
     else op.isAcknowledged = true
   }
 
-  #reported(op, { code, message }) {
+  #reported(op, { code, message, applied }) {
     const { conditions, stats } = this.world
     const expected = [
       'OUTCOME_UNKNOWN',
@@ -82,6 +112,7 @@ export class Oracle {
       'TIMEOUT',
       ...(op.method === 'refuse' ? ['METHOD_FAILED'] : []),
       ...(conditions.offline ? [] : ['NOT_SENT']),
+      ...(this.world.relay.life > 0 ? ['ROOM_DELETED'] : []),
     ]
     if (!expected.includes(code) && !(code === 'NOT_SENT' && op.page.hasFailedToStore))
       this.world.fail(op.page, `${op.name} fails with ${code}`, message)
@@ -89,12 +120,28 @@ export class Oracle {
     if (code in stats) stats[code] += 1
     // What is withheld for its user must still arrive.
     if (/is saved/.test(message)) op.isLeft = op.isWithheld = true
+    else if (code === 'CLOSED' && this.#isKept(op)) op.isLeft = true
     else op.codes.push(code)
+    if (applied === 'no') op.denial = code
+  }
+
+  /** Whether an operation outlives its node. */
+  #isKept({ page }) {
+    const { offline, quota, wipes } = this.world.conditions
+    return offline && !page.hasFailedToStore && !quota && !wipes
+  }
+
+  /** Work that is stored is not reported as rejected. */
+  #checkRejected(page, { args, error }) {
+    const op = this.ops.get(args[0])
+    if (/is saved/.test(error.message) || (error.code === 'CLOSED' && this.#isKept(op)))
+      this.world.fail(page, `emits \`rejected\` for ${op.name}, which is stored`, error.message)
   }
 
   observe(page, event, value) {
     const { world } = this
     if (event === 'provisional') return this.checkView(page)
+    if (event === 'rejected') return this.#checkRejected(page, value)
     if (event === 'refused') {
       const op = this.ops.get(value.args[0])
       world.note(
@@ -106,7 +153,10 @@ export class Oracle {
       return this.#reported(op, value.error)
     }
     world.note(`page ${page.name} emits ${value.code}: ${value.message}`)
-    if (value.code === 'STORAGE_FAILED' && world.conditions.quota) page.hasFailedToStore = true
+    const { quota, wipes } = world.conditions
+    if (value.code === 'STORAGE_FAILED' && (quota || wipes === 'site')) page.hasFailedToStore = true
+    // A cached copy never makes a page refuse a room that was created again.
+    else if (value.code === 'ROOM_DELETED' && page.life < world.relay.life) page.hasStopped = true
     else if (!PASSING.includes(value.code)) world.fail(page, `emits ${value.code}`, value.message)
   }
 
@@ -146,6 +196,7 @@ export class Oracle {
     )
       return
     const [shown, committed] = [page.node.getProvisionalState(), page.node.getState()]
+    for (const { op } of committed) this.ops.get(op).appliedIn ??= this.world.relay.life
     if (new Set(shown.map(({ op }) => op)).size < shown.length)
       this.world.fail(page, 'shows an operation twice')
     if (page.node.status().hasState && !page.isLeaving) {
@@ -167,8 +218,10 @@ export class Oracle {
       )
   }
 
-  #mustSurvive({ page, isAcknowledged, isStored, isLeft, isWithheld }) {
+  #mustSurvive({ page, isAcknowledged, isStored, isLeft, isWithheld, isCleared, life }) {
+    if (life < this.world.relay.life) return false
     if (isAcknowledged) return true
+    if (isCleared) return false
     if (page.hasFailedToStore || (this.#hasUnknownUser && !page.hasToken)) return false
     // Without `offline`, a page that comes back deletes its journal, and a crash may lose what is
     // pending.
@@ -212,19 +265,21 @@ export class Oracle {
       const op = this.ops.get(name)
       if (applied.has(op)) world.fail(op.page, `${name} is applied twice`)
       if (by !== (op.user ?? null)) world.fail(op.page, `${name} of ${op.user} is applied as ${by}`)
-      if (op.codes.includes('NOT_SENT'))
-        world.fail(op.page, `${name} is applied, and was reported as NOT_SENT`)
+      if (op.denial) world.fail(op.page, `${name} is applied, and was reported as ${op.denial}`)
+      if (op.isOnDeletedState) world.fail(op.page, `${name} was made for a deleted room`)
       if (op.id && id !== op.id && !this.#hasLostSession && !world.conditions.absences)
         world.fail(op.page, `${name} has changed its performId`)
       // With one tab, each page finds all earlier ones closed.
-      const author = world.conditions.tabs === 1 && !world.conditions.quota ? op.user : op.page
+      const { tabs, quota, stalls, wipes } = world.conditions
+      const author = tabs === 1 && !quota && !stalls && wipes !== 'site' ? op.user : op.page
       const later = newest.get(author)
-      if (later?.number > op.number && !later.page.mayHaveHandedOver)
+      if (later?.number > op.number && !later.page.isStale)
         world.fail(op.page, `${name} is applied after ${later.name}`)
       newest.set(author, op)
       applied.set(op)
     }
     for (const page of world.pages) this.#checkInherited(page, [...applied.keys()])
+    this.order.checkEnd([...applied.keys()])
     const ops = [...this.ops.values()]
     for (const op of ops.filter((op) => !applied.has(op))) {
       const isReplaced =

@@ -5,18 +5,23 @@ import { packageDir } from '../bundle.mjs'
 
 const { CoreRoom } = createRequire(import.meta.url)(path.join(packageDir, 'conflux.cjs'))
 
+const DELETED = 4404
+
 export const tokenOf = (sub) =>
   `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`
 const subjectOf = (token) => token && JSON.parse(Buffer.from(token.split('.')[1], 'base64url')).sub
 
 export class Relay {
   #room
+  #name
   /** By number. */
   #sockets = new Map()
   #lastSocket = 0
   /** Guest ids, by secret and subject. */
   #guests = new Map()
   #due
+  /** How often the room has been deleted and created again. */
+  life = 0
 
   constructor(world) {
     this.world = world
@@ -97,24 +102,42 @@ export class Relay {
     this.#run()
   }
 
-  #admit(link, { secret, token }) {
-    const { random, conditions } = this.world
+  #admit(link, { secret, token, epoch }) {
+    const { conditions } = this.world
     const sub = subjectOf(token)
     if (conditions.users !== 'none' && !sub) return this.#close(link, 4401)
     if (conditions.isPrivate && sub === 'bob') return this.#close(link, 4403)
-    if (!this.#room) {
-      // The service takes its seed from there.
-      const original = Math.random
-      Math.random = () => random.next() / 2 ** 32
-      this.#room = new CoreRoom(link.name)
-      Math.random = original
-    }
+    this.#name = link.name
+    this.#room ??= this.#seeded(() => new CoreRoom(link.name))
     const key = `${secret} ${sub}`
     if (!this.#guests.has(key)) this.#guests.set(key, this.#guests.size + 2)
     link.guest = this.#guests.get(key)
     this.world.note(`page ${link.page.name} connects as guest ${link.guest} (${sub})`)
     this.#send(link, { max: 4 << 20, access: 'write' })
     this.#room.connect(link.number, link.guest, 'judge', '', JSON.stringify({ sub }))
+    this.#room.remember(link.number, epoch)
+  }
+
+  /** The service takes its seed from `Math.random`. */
+  #seeded(create) {
+    const original = Math.random
+    Math.random = () => this.world.random.next() / 2 ** 32
+    const room = create()
+    Math.random = original
+    return room
+  }
+
+  /** Deletes the room and creates it again. Returns whether there was one. */
+  recreate() {
+    const old = this.#room
+    if (!old) return false
+    this.#room = undefined
+    for (const link of [...this.#sockets.values()])
+      if (link.guest) this.#close(Object.assign(link, { guest: undefined }), DELETED)
+    this.#room = this.#seeded(() => old.successor(this.#name))
+    old.free()
+    this.life += 1
+    return true
   }
 
   #close(link, code = 1001) {
@@ -131,10 +154,10 @@ export class Relay {
   #run() {
     const { world } = this
     if (!this.#room) return
-    for (const [number, frame] of this.#room.run(world.now / 1000)) {
+    for (const [number, frame, code] of this.#room.run(world.now / 1000)) {
       const link = this.#sockets.get(number)
       if (link && frame) this.#send(link, frame)
-      else if (link) this.#close(link)
+      else if (link) this.#close(link, code)
     }
     const due = this.#room.deadline() * 1000
     if (!due || (this.#due > world.now && this.#due <= due)) return

@@ -42,6 +42,10 @@ const conditionsOf = (random) => {
     absences: random.chance(1, 12),
     padding: random.chance(1, 25) ? 70_000 : 0,
     holdsFrozenRequests: random.chance(1, 2),
+    // Pages are suspended without an event, as in Safari.
+    stalls: random.chance(1, 4),
+    // At most one of them, because each takes away what the checks of the other rely on.
+    wipes: isRoom && users === 'none' && random.pick([false, offline && 'site', 'room']),
     latency: 2_000,
     loss: 0,
     repeats: 0,
@@ -57,8 +61,19 @@ export class SavingWorld extends Timeline {
   user
   /** The browser has no network. */
   isOffline = false
-  stats = { ops: 0, recovered: 0, opened: 0, logins: 0, NOT_SENT: 0, OUTCOME_UNKNOWN: 0 }
-  ledger = { droppedDeletion() {} }
+  stats = {
+    ops: 0,
+    ordered: 0,
+    shown: 0,
+    stalls: 0,
+    resent: 0,
+    recovered: 0,
+    opened: 0,
+    logins: 0,
+    NOT_SENT: 0,
+    OUTCOME_UNKNOWN: 0,
+  }
+  ledger = { droppedDeletion() {}, end() {} }
 
   constructor(script, { seed, steps, conditions, trace = false }) {
     super()
@@ -79,9 +94,12 @@ export class SavingWorld extends Timeline {
     }
     this.local.onStore = (text) => this.oracle.stored(text)
     this.storage.onCommit = ({ name, stores }, { isWrite }) => {
-      if (isWrite && name.startsWith('conflux:queue:'))
-        for (const bytes of stores.get('records').values())
-          this.oracle.stored(Buffer.from(bytes).toString('latin1'))
+      if (!isWrite || !name.startsWith('conflux:queue:')) return
+      // What is appended to a log that was cleared has no header, and cannot be read.
+      const records = [...stores.get('records')]
+      const begun = records.filter(([[, number]]) => number === 0).map(([[secret]]) => secret)
+      for (const [[secret], bytes] of records)
+        if (begun.includes(secret)) this.oracle.stored(Buffer.from(bytes).toString('latin1'))
     }
   }
 
@@ -99,6 +117,13 @@ export class SavingWorld extends Timeline {
   /** The browser's open pages. */
   tabs() {
     return this.pages.filter((page) => !page.isDead && !page.isRemote)
+  }
+
+  /** A page that froze while it opened or changed a database keeps that busy. */
+  isStorageBlocked() {
+    return [...this.storage.databases.values()].some(({ transactions, queue }) =>
+      [...transactions, ...queue].some(({ page }) => page.frozen !== 'no'),
+    )
   }
 
   /** Opens a page for the present user; with `isRemote`, on another device. */
@@ -131,6 +156,7 @@ export class SavingWorld extends Timeline {
         .catch((error) => page.isDead || this.fail(page, 'cannot start', error)),
     )
     await this.pass(0)
+    if (!isRemote && page.node) this.oracle.order.awaitFirstView(page)
     return page
   }
 
@@ -174,6 +200,7 @@ export class SavingWorld extends Timeline {
         options,
         (error) => page.isDead || this.oracle.settled(op, error),
       )
+      // Until a page knows that its journal was taken, it numbers new performs in that one.
       if (!page.mayHaveHandedOver)
         op.id = page.node.getProvisionalState().find((entry) => entry.op === op.name)?.id
     })
@@ -234,6 +261,7 @@ export class SavingWorld extends Timeline {
       const faults = new Faults(this)
       for (let step = 0; step < this.steps && !this.failure; step++) await faults.step()
       await faults.heal()
+      await this.#awaitLeftWork()
       await this.#finish(faults)
       await turn()
     } finally {
@@ -252,6 +280,19 @@ export class SavingWorld extends Timeline {
     }
   }
 
+  /** What the user has left in the background is sent without any page opening the room. */
+  async #awaitLeftWork() {
+    const left = this.tabs().filter((page) => page.isInBackground && !page.isStale)
+    const ops = left.flatMap((page) => this.oracle.dueOf(page))
+    if (ops.length === 0) return
+    const other = await this.open(true)
+    const isDone = ({ name, codes }) =>
+      codes.length > 0 || other.node.getState().some(({ op }) => op === name)
+    await this.until(() => ops.every(isDone), left[0], 'never sends the document that it has left')
+    this.stats.resent += ops.length
+    this.kill(other, 'leaves')
+  }
+
   /** Each user comes back, and Ann last. Every page of that user must still work. */
   async #finish(faults) {
     const { users, isPrivate } = this.conditions
@@ -265,12 +306,10 @@ export class SavingWorld extends Timeline {
           : ['bob', 'ann']) {
       if (user !== this.user) await faults.logIn(user, true)
       for (const page of this.tabs().filter(
-        (page) => page.user === user && page.viewer === user && !page.isStale,
+        (page) => page.user === user && page.viewer === user && !page.isStale && !page.hasStopped,
       )) {
         await this.until(() => users !== 'switch' || page.hasToken, page, 'gets no token')
-        const op = this.perform(page)
-        await this.until(() => op.isSettled, page, 'does not work any more')
-        if (!op.isAcknowledged) this.fail(page, `rejects ${op.name} after the faults`)
+        await this.expectWork(page, 'after the faults')
       }
       for (const page of this.tabs()) await faults.close(page)
       await this.calm()
@@ -293,6 +332,18 @@ export class SavingWorld extends Timeline {
       )
     }
     if (!this.failure) this.oracle.checkEnd(last.node.getState())
+  }
+
+  /** A new perform of the page is acknowledged. */
+  async expectWork(page, when) {
+    const op = this.perform(page)
+    await this.until(() => op.isSettled || page.isDead, page, `does not work ${when}`)
+    if (op.isAcknowledged || page.isDead || page.hasStopped) return
+    // It was made on the deleted room's copy, and the next one is not.
+    if (op.codes.includes('ROOM_DELETED') && !page.hasDroppedCopy) {
+      page.hasDroppedCopy = true
+      await this.expectWork(page, when)
+    } else this.fail(page, `rejects ${op.name} ${when}`)
   }
 
   #hasTail(user = this.conditions.offline === 'named' ? 'ann' : '') {

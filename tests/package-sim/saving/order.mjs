@@ -1,0 +1,104 @@
+// The rule of order: a page that opens or resumes comes after all of its user's stored work that it
+// can read at that moment, whoever holds it. It shows that work, and its performs go behind it.
+
+/**
+ * The names of the operations in the journals among localStorage's entries, without the versions
+ * that a page has replaced.
+ */
+export const namesIn = (entries) => {
+  const tails = entries
+    .filter(([key]) => key.startsWith('conflux:journal:'))
+    .map(([key, value]) => ({ ...JSON.parse(value), key }))
+  return tails
+    .filter(({ key }) => !tails.some(({ replaces }) => replaces === key))
+    .flatMap(({ text }) => text.match(/op\d+\./g) ?? [])
+}
+
+export class Order {
+  /** `ops` has all operations, by name. */
+  constructor(world, ops) {
+    Object.assign(this, { world, ops })
+  }
+
+  /** The names of the operations in the logs of IndexedDB. */
+  #logged() {
+    const { databases } = this.world.storage
+    const queues = [...databases.values()].filter(({ name }) => name.startsWith('conflux:queue:'))
+    const records = queues.flatMap(({ stores }) => [...(stores?.get('records')?.values() ?? [])])
+    return records.flatMap(
+      (bytes) =>
+        Buffer.from(bytes)
+          .toString('latin1')
+          .match(/op\d+\./g) ?? [],
+    )
+  }
+
+  /** A page opens or resumes. */
+  arrived(page) {
+    const { local } = this.world
+    page.hasReturned = page.readable !== undefined
+    const view = page.global.localStorage
+      ? Object.entries(page.global.localStorage)
+      : [...local.items]
+    const inBrowser = namesIn([...local.items])
+    const names = [...this.#logged(), ...namesIn(view).filter((name) => inBrowser.includes(name))]
+    const stored = [...new Set(names)].map((name) => this.ops.get(name))
+    page.readable = stored.filter((op) => op.user === page.user)
+  }
+
+  performed(op) {
+    op.after = op.page.readable
+    op.offlineSince = this.world.isOffline ? this.world.offlineSince : undefined
+  }
+
+  /** Whether storage has kept an operation for the pages that could read it. */
+  #wasKept(op) {
+    const { offline, quota } = this.world.conditions
+    // Without `offline`, a page that comes back takes its work out of storage.
+    return !op.isCleared && !quota && (offline || !op.page.hasReturned)
+  }
+
+  /** Checks what a page shows once it has read its storage. */
+  awaitFirstView(page) {
+    const [{ readable }, since] = [page, this.world.now]
+    const { journals } = page.node[Symbol.for('conflux.context')]
+    const check = () => {
+      const { world } = this
+      const isCurrent =
+        page.readable === readable && !page.isLeaving && !page.isTold && page.awakeSince <= since
+      if (!isCurrent || page.isStale || page.isClosing || page.hasStopped) return
+      if (world.conditions.users === 'switch' || world.conditions.isPrivate) return
+      // After a logout, only a token tells a page whose work to read.
+      if (world.stats.logins > 0 && (!page.hasToken || journals.reading)) return
+      if (world.isStorageBlocked()) return
+      const shown = page.node.getProvisionalState().map(({ op }) => op)
+      // Nobody can have sent these, so they are pending, unless they were replaced or have expired.
+      const pending = readable.filter(
+        (op) =>
+          world.isOffline &&
+          op.offlineSince === world.offlineSince &&
+          op.method === 'add' &&
+          !op.isLatest &&
+          op.codes.length === 0 &&
+          world.now < op.expires &&
+          this.#wasKept(op),
+      )
+      const missing = pending.find(({ name }) => !shown.includes(name))
+      if (missing) world.fail(page, `does not show ${missing.name} of page ${missing.page.name}`)
+      world.stats.shown += pending.length
+    }
+    // The cached copy is read after the journals.
+    journals.opened.then(() => page.task('check', 30 * this.world.conditions.storage, check))
+  }
+
+  /** `applied` has the operations in the order of the room. */
+  checkEnd(applied) {
+    for (const [at, op] of applied.entries()) {
+      const earlier = op.after.filter((other) => applied.includes(other) && this.#wasKept(other))
+      const overtaken = earlier.find((other) => applied.indexOf(other) > at)
+      if (overtaken)
+        this.world.fail(op.page, `${op.name} overtakes ${overtaken.name}, which it could read`)
+      this.world.stats.ordered += earlier.length
+    }
+  }
+}
