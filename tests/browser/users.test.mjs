@@ -1,106 +1,22 @@
 // Two people share a browser: neither sees, sends or loses the other's work.
-/* global conflux, errors, node, start */
+/* global node, start */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { relayWithTokens, sign } from '../node/tokens.mjs'
-import { closePage, eventually, openContext, openPage, openSite, unlocked } from './support.mjs'
-
-const { site, browser } = await openSite()
-const url = await relayWithTokens('--allow-origin', site.origin)
-
-const newContext = (t) => openContext(t, browser)
-
-/**
- * Opens a page whose `start(room)` creates `node`. The token is in a cookie, and the network is
- * down while `down` is in one.
- */
-const open = async (context, offline) => {
-  const page = await openPage(context, `${site.origin}/blank.html`)
-  await page.evaluate(
-    async ([url, offline]) => {
-      const cookie = (name) => new RegExp(`${name}=([^;]+)`).exec(document.cookie)?.[1]
-      const sockets = []
-      class Socket extends WebSocket {
-        constructor(address) {
-          sockets.push(super(cookie('down') ? address.replace('/ws?', '/nothing?') : address))
-        }
-      }
-      const methods = {
-        add(word) {
-          return this.optimistic ? word : `${this.performer.claims.sub}:${word}`
-        },
-      }
-      Object.assign(globalThis, {
-        conflux: (await import('/conflux-wasm/browser.js')).default,
-        background: await import('/conflux-wasm/background.js'),
-        errors: [],
-        cut: () => sockets.forEach((socket) => socket.close()),
-        start(room) {
-          const channel = {
-            name: 'websocket',
-            url,
-            room,
-            token: async () => cookie('token'),
-            WebSocket: Socket,
-          }
-          const reduce = (state = [], word) => (word ? [...state, word] : state)
-          globalThis.node = conflux({
-            channel,
-            offline: offline === 'named' ? cookie('user') : offline,
-            optimistic: true,
-            methods,
-            reduce,
-          })
-          node.on('error', ({ code }) => errors.push(code))
-          return node
-        },
-      })
-    },
-    [url, offline],
-  )
-  return page
-}
-
-const setCookies = (context, cookies) =>
-  context.addCookies(
-    Object.entries(cookies).map(([name, value]) => ({ name, value, url: site.origin })),
-  )
-const logIn = async (context, user, claims = { roomPrefix: '' }) =>
-  setCookies(context, { user, token: await sign({ sub: user, role: 'judge', ...claims }) })
-const logOut = (page) => page.evaluate('background.logout()')
-const setNetwork = (context, isUp) => setCookies(context, { down: isUp ? '' : '1' })
-const stored = (page) => page.evaluate("node[Symbol.for('conflux.context')].journals.stored()")
-
-/** Ann commits one word, and adds another without a connection. */
-const workOffline = async (context, offline, room) => {
-  await logIn(context, 'ann')
-  const page = await open(context, offline)
-  await page.evaluate((room) => start(room).perform('add', ['saved']), room)
-  await setNetwork(context, false)
-  await page.evaluate('cut()')
-  await page.waitForFunction('!node.status().connected')
-  await page.evaluate(
-    "void (globalThis.outcome = node.perform('add', ['unsent']).catch((error) => error.code))",
-  )
-  await stored(page)
-  return page
-}
-
-/**
- * Opens the room in a new page, and returns its state once everything that the page may send is
- * there.
- */
-const visit = async (context, offline, room) => {
-  const page = await open(context, offline)
-  const state = await page.evaluate(async (room) => {
-    await start(room).ready
-    await node.settled()
-    await node.close()
-    return node.getState()
-  }, room)
-  await closePage(page)
-  return state
-}
+import { sign } from '../node/tokens.mjs'
+import {
+  cache,
+  change,
+  logIn,
+  logOut,
+  newContext,
+  open,
+  setCookies,
+  setNetwork,
+  stored,
+  visit,
+  workOffline,
+} from './accounts.mjs'
+import { closePage, eventually, unlocked } from './support.mjs'
 
 for (const offline of [false, true, 'named']) {
   it(`offline: ${offline}: a closed page's work waits for its user's next login`, async (t) => {
@@ -182,23 +98,6 @@ it("a page that performs before its first token sends as that token's user", asy
   assert.equal(await page.evaluate("start('first').perform('add', ['hello'])"), 'visit-2:hello')
 })
 
-/** Ann leaves a cached copy of a room. Returns a page that shows it without a connection. */
-const cache = async (context, room) => {
-  await logIn(context, 'ann')
-  const page = await open(context, false)
-  await page.evaluate(
-    (room) =>
-      start(room)
-        .perform('add', ['private'])
-        .then(() => node.close()),
-    room,
-  )
-  await setNetwork(context, false)
-  await page.evaluate((room) => void start(room), room)
-  await page.waitForFunction('node.getState().length === 1')
-  return page
-}
-
 /** The bytes of all cached rooms. */
 const cachedBytes = async () => {
   const done = (request) =>
@@ -247,15 +146,6 @@ it('a page that the relay refuses stops showing its copy, but not one whose toke
   await eventually(page, `(${cachedBytes})().then((text) => !text.includes('private'))`)
 })
 
-const change = async (method, room) => {
-  const headers = { authorization: `Bearer ${await sign({ sub: 'server', role: 'judge', room })}` }
-  assert.equal(
-    (await fetch(new URL(`/api/rooms/${room}`, url.replace('ws', 'http')), { method, headers }))
-      .status,
-    200,
-  )
-}
-
 it('an open page drops its copy of a deleted room', async (t) => {
   const context = await newContext(t)
   const page = await cache(context, 'deleted')
@@ -286,7 +176,7 @@ for (const offline of [false, true]) {
         ({ code }) => node.close().then(() => code),
       )
     }
-    // A node that has shown the deleted room's copy stops, and the next one starts empty.
+    // A perform on the deleted room's copy is rejected too.
     let outcome = await next.evaluate(visit, room)
     if (outcome === 'ROOM_DELETED') outcome = await next.evaluate(visit, room)
     await next.waitForFunction('refused.length > 0')
