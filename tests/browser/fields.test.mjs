@@ -67,26 +67,23 @@ const open = async (t, tag, text, hasUndo = false) => {
         await other.read()
         return shared.plainText(other.getState())
       }
-      const remote = async (at, insert, count = 0) => {
-        const old = await saved()
+      /** Makes replacements `[at, insert, count]` in one edit, each in the result of the last. */
+      const remoteAll = async (replacements) => {
+        let old = await saved()
         const view = { revision: JSON.parse(other.getState().history ?? '[0]')[0], seen: [] }
-        await other.perform('write', [
-          {
-            id: `${Math.random()}`,
-            steps: [
-              {
-                length: old.length,
-                at,
-                remove: old.slice(at, at + count),
-                insert,
-                before: '',
-                after: '',
-                view,
-              },
-            ],
-          },
-        ])
+        const steps = replacements.map(([at, insert, count = 0]) => {
+          const [length, remove] = [old.length, old.slice(at, at + count)]
+          old = old.slice(0, at) + insert + old.slice(at + count)
+          return { length, at, remove, insert, before: '', after: '', view }
+        })
+        await other.perform('write', [{ id: Math.random().toString(36).slice(2), steps }])
         await node.read()
+      }
+      const remote = (...replacement) => remoteAll([replacement])
+      /** The scroll size of a field with this value. */
+      const measure = (value) => {
+        plain.value = value
+        return { scrollTop: plain.scrollHeight, scrollLeft: plain.scrollWidth }
       }
       const look = async ({ id }) => {
         const field = document.getElementById(id)
@@ -109,7 +106,7 @@ const open = async (t, tag, text, hasUndo = false) => {
           hasFocus: document.activeElement === field,
         }
       }
-      Object.assign(globalThis, { saved, remote, look })
+      Object.assign(globalThis, { saved, remote, remoteAll, measure, look, undo })
     },
     [tag, text, hasUndo, `fields-${++clusters}`],
   )
@@ -201,6 +198,13 @@ for (const [tag, text] of Object.entries(TEXTS)) {
         await page.evaluate(`remote(${at}, '${digit}')`)
         const after = await page.evaluate('look(bound)')
         const shift = (offset) => offset + (at < offset ? 1 : 0)
+        // The view stays, or follows its text if the digit is before it.
+        const [old, grown] = await page.evaluate(
+          (values) => values.map(globalThis.measure),
+          [before.value, after.value],
+        )
+        const axis = tag === 'input' ? 'scrollLeft' : 'scrollTop'
+        const hasScrolled = before[axis] > 0 && after[axis] !== before[axis]
         assert.deepEqual(
           after,
           {
@@ -208,6 +212,7 @@ for (const [tag, text] of Object.entries(TEXTS)) {
             value: before.value.slice(0, at) + digit + before.value.slice(at),
             start: shift(before.start),
             end: shift(before.end),
+            [axis]: before[axis] + (hasScrolled ? grown[axis] - old[axis] : 0),
           },
           key,
         )
@@ -241,14 +246,97 @@ it('a form reset and a script that sets the value delete nothing', async (t) => 
   await expect('filled')
 })
 
+it('the caret returns to where the user has moved it after a script sets the value', async (t) => {
+  const { page, press, select, expect } = await open(t, 'textarea', 'keep this')
+  await select(9)
+  await press('!', 'Shift+ArrowLeft', 'Control+c')
+  for (const [key, text] of [
+    ['1', 'k1eep this!'],
+    ['Control+v', 'k!1eep this!'],
+  ]) {
+    await page.evaluate(`new Promise((resolve) => {
+      bound.onselectionchange = () => bound.selectionStart === 1 && resolve()
+      bound.setSelectionRange(1, 1)
+    })`)
+    await page.evaluate("bound.value = 'something else'")
+    await press(key)
+    await expect(text)
+  }
+})
+
+const LINES = Array.from({ length: 100 }, (_, i) => `line ${i}\n`).join('')
+const lineAt = (number) => LINES.indexOf(`line ${number}\n`)
+
+it('textarea: remote edits leave the same lines in view', async (t) => {
+  const { page, select } = await open(t, 'textarea', LINES)
+  const topLine = async () => {
+    await page.evaluate('look(bound)')
+    const { value, scrollTop } = await page.evaluate('look(bound)')
+    // Each `wide` wraps once.
+    return value.replaceAll('wide', '\n').split('\n')[scrollTop / 20]
+  }
+  const cases = {
+    'lines above': [[[0, '\n'.repeat(12)]]],
+    'a line break just above': [[[lineAt(40) - 1, '\nnew']]],
+    'a line that wraps above': [[[lineAt(3) - 1, ` wide${'_'.repeat(10)}`]]],
+    'a deletion that ends at the view': [[[lineAt(30), '', lineAt(40) - lineAt(30)]]],
+    'a line break in the first visible line': [[[lineAt(41) - 1, '\nnew']]],
+    'lines below': [[[lineAt(60), 'a\nb\n']]],
+    'lines above and below at once': [
+      [
+        [lineAt(80), 'a\n'],
+        [lineAt(60), 'b\nc\n'],
+        [lineAt(20), '', lineAt(23) - lineAt(20)],
+        [lineAt(10), 'd\n'],
+      ],
+    ],
+    'a deletion of the view': [[[lineAt(30), '', lineAt(70) - lineAt(30)]], 'line 70'],
+  }
+  // The selection is out of view, because a browser may scroll to it.
+  const places = {
+    'a caret': () => select(3),
+    'a range': () => page.evaluate("bound.focus(), bound.setSelectionRange(1, 3, 'backward')"),
+    'no focus': () => page.evaluate('bound.blur()'),
+  }
+  for (const [name, [replacements, expected = 'line 40']] of Object.entries(cases)) {
+    for (const [place, prepare] of Object.entries(places)) {
+      await page.evaluate((text) => globalThis.remote(0, text, Infinity), LINES)
+      await prepare()
+      await page.evaluate('look(bound).then(() => void (bound.scrollTop = 800))')
+      await page.evaluate((replacements) => globalThis.remoteAll(replacements), replacements)
+      assert.equal(await topLine(), expected, `${name}, with ${place}`)
+    }
+  }
+})
+
+for (const [direction, letter, sign] of [
+  ['ltr', 'a', 1],
+  ['rtl', 'א', -1],
+]) {
+  it(`input, ${direction}: remote edits leave the same characters in view`, async (t) => {
+    const { page } = await open(t, 'input', letter.repeat(100))
+    const look = () =>
+      page.evaluate('look(bound).then(() => bound.scrollWidth - Math.abs(bound.scrollLeft))')
+    await page.evaluate(`bound.dir = '${direction}', void (bound.scrollLeft = ${sign * 300})`)
+    const distanceToEnd = await look()
+    await page.evaluate(`remote(2, ' ${letter} ')`)
+    assert.equal(await look(), distanceToEnd)
+    const { scrollLeft } = await page.evaluate('look(bound)')
+    assert.ok(sign * scrollLeft > 300)
+    await page.evaluate(`remote(90, ' ${letter} ')`)
+    assert.equal((await page.evaluate('look(bound)')).scrollLeft, scrollLeft)
+  })
+}
+
 it(
   'the value that a browser restores is not an edit',
-  leftOut({ others: 'the test needs Playwright’s routes' }),
+  leftOut({ webkit: 'the driver cannot turn off the back/forward cache' }),
   async (t) => {
     const context = await browser.newContext()
     t.after(() => context.close())
     const page = await context.newPage()
-    // The field is bound before the browser restores it, at the end of the document.
+    // Firefox restores the field when it parses it. Chromium does at the end of the document, when
+    // the field is bound.
     const body = `<input id="bound"><script>
     globalThis.edits = []
     let text = sessionStorage.text ?? ''
@@ -257,7 +345,10 @@ it(
       edits.push(edit)
       text = bound.value
     }
-    addEventListener('pageshow', () => (globalThis.restored = bound.value))
+    // This keeps the page out of Firefox's back/forward cache, so that it loads again.
+    navigator.locks.request('page', () => new Promise(() => {}))
+    const parsed = bound.value
+    addEventListener('pageshow', () => (globalThis.restored = parsed || bound.value))
     text_.bindText(bound, { node, select: (state) => state, method: 'write' })
   </script>`
     const { buildSync } = await import('esbuild')
@@ -271,7 +362,8 @@ it(
       '/restored.html': `<!doctype html><script>${script}</script>${body}`,
     })
     await page.goto(`${origin}/restored.html`)
-    await page.fill('input', 'stale')
+    await page.click('input')
+    await page.keyboard.type('stale')
     await page.evaluate("sessionStorage.text = 'current'")
     await page.goto(origin)
     await page.goBack()
@@ -287,7 +379,9 @@ it(
 it('a remote edit leaves the focus in another field, also where setSelectionRange takes it, as in older Safari', async (t) => {
   const { page, select, expect } = await open(t, 'input', 'text')
   await select(2)
-  await page.evaluate('plain.focus(), void (bound.setSelectionRange = () => bound.focus())')
+  await page.evaluate(
+    'plain.focus(), void (bound.setSelectionRange = bound.setRangeText = () => bound.focus())',
+  )
   await page.evaluate("remote(0, 'new ')")
   await expect('new text')
   assert.equal(await page.evaluate('document.activeElement.id'), 'plain')
@@ -319,5 +413,44 @@ for (const hasUndo of [false, true]) {
     await page.evaluate("addEventListener('keydown', (event) => event.preventDefault())")
     await press('Control+y')
     await expect('# Keep this sentence.')
+  })
+
+  it(`undo and redo restore the selection ${hasUndo ? 'with' : 'without'} the option \`undo\``, async (t) => {
+    const text = 'Dear team, see you soon'
+    const { page, press, select, expect } = await open(t, 'textarea', text, hasUndo)
+    const selection = () => page.evaluate('[bound.selectionStart, bound.selectionEnd]')
+    // The selection, the keys, and the selection after them.
+    for (const [[start, end], keys, caret] of [
+      [[23, 23], [...'est'], 26],
+      [[5, 9], [...'tribe'], 10],
+      [[12, 12], [...'ee'], 14],
+      [[9, 9], ['Backspace', 'Backspace'], 7],
+      [[5, 5], ['Delete', 'Delete'], 5],
+    ]) {
+      await select(start, end)
+      await press(...keys, 'Home')
+      await page.evaluate("remote(0, '# ')")
+      await press('Control+z')
+      await expect(`# ${text}`)
+      assert.deepEqual(await selection(), [start + 2, end + 2], `undo of ${keys}`)
+      // An app also calls its history itself.
+      await press('Home')
+      await (hasUndo ? page.evaluate('undo.redo()') : press('Control+y'))
+      assert.deepEqual(await selection(), [caret + 2, caret + 2], `redo of ${keys}`)
+      await press('Control+z')
+      await page.evaluate("remote(0, '', 2)")
+    }
+  })
+
+  it(`undo scrolls to its change ${hasUndo ? 'with' : 'without'} the option \`undo\``, async (t) => {
+    const { page, press, select, expect } = await open(t, 'textarea', LINES, hasUndo)
+    await select(lineAt(50))
+    await press('x', 'Control+Home')
+    await page.waitForFunction('bound.scrollTop < 20')
+    await press('Control+z')
+    await expect(LINES)
+    const { start, scrollTop } = await page.evaluate('look(bound)')
+    assert.equal(start, lineAt(50))
+    assert.ok(scrollTop > 48 * 20 && scrollTop <= 50 * 20, `line 50 is in view at ${scrollTop}`)
   })
 }

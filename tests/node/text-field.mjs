@@ -1,7 +1,11 @@
 // A text field without a DOM, and an app with one shared text.
+import { setMaxListeners } from 'node:events'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { packageDir } from './support.mjs'
+
+// A field's listeners share one `AbortSignal`, and Node.js warns of more than ten.
+setMaxListeners(20)
 
 export const text = await import(pathToFileURL(path.join(packageDir, 'text.js')).href)
 
@@ -53,6 +57,11 @@ export class Field extends EventTarget {
   setSelectionRange(start, end = start) {
     Object.assign(this, { selectionStart: start, selectionEnd: end })
     return this
+  }
+
+  setRangeText(text, start, end) {
+    this.value = this.value.slice(0, start) + text + this.value.slice(end)
+    this.setSelectionRange(start + text.length)
   }
 
   /** The value, with a bar at the caret. */

@@ -6,8 +6,7 @@
  * @typedef {object} Handlers
  * @property {(type: string) => void} input The user has changed the value, with this `inputType`.
  * @property {(isComposing: boolean) => void} compose
- * @property {() => void} remember Notes the selection, because the value is about to be
- *   overwritten.
+ * @property {() => void} remember Notes the user's place, unless the value has been overwritten.
  * @property {() => void} repair Puts the shared text back if something else has changed the value.
  * @property {(isRedo: boolean) => void} reverse
  */
@@ -74,6 +73,7 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
   })
   on('beforeinput', (event) => {
     repair()
+    remember()
     const isRedo = HISTORY_INPUTS[event.inputType]
     if (isRedo !== undefined && event.cancelable) reverseInstead(event, isRedo)
   })
@@ -87,7 +87,11 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
   on('compositionstart', () => compose(true))
   on('compositionend', () => compose(false))
   on('blur', () => compose(false))
-  on('focus', repair)
+  // WebKit decides where an input goes before `beforeinput`, so a repair at that time is too late.
+  for (const type of /** @type {const} */ (['focus', 'keydown', 'paste', 'cut'])) on(type, repair)
+  // A script that sets the value moves the caret and the view, without an event before.
+  on('selectionchange', remember)
+  on('scroll', remember)
   // After the Back button, Chromium restores a form just before this event, and without an `input`
   // event.
   field.ownerDocument?.defaultView?.addEventListener('pageshow', repair, { signal })

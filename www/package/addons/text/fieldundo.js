@@ -7,7 +7,8 @@
 import { align } from './align.js'
 
 /** @import { Replacement } from './align.js' */
-/** @typedef {{ isUndone: boolean }} Step */
+/** @import { Bookmarks } from './fieldcaret.js' */
+/** @typedef {Bookmarks & { isUndone: boolean }} Step */
 /** @typedef {{ text: string, added?: Step, removed?: Step }} Piece */
 
 const MAX_STEPS = 200
@@ -41,20 +42,23 @@ export class FieldUndo {
    * Records the user's edit.
    * @param {Replacement} edit
    * @param {string} type Its `inputType`.
+   * @param {Bookmarks} bookmarks
    */
-  record(edit, type) {
+  record(edit, type, { before, after }) {
     const [last, time] = [this.#last, performance.now()]
     const isComposing = type === 'insertCompositionText'
     const continues =
       last?.type === type &&
       CONTINUES.test(type) &&
       (isComposing || (time - last.time < PAUSE && [edit.at, edit.end].includes(last.caret)))
-    if (!continues) this.#done.push({ isUndone: false })
+    if (!continues) this.#done.push({ isUndone: false, before })
     this.#forget([
       ...this.#undone.splice(0),
       ...this.#done.splice(0, this.#done.length - MAX_STEPS),
     ])
-    this.#replace(edit, this.#done.at(-1))
+    const step = this.#done[this.#done.length - 1]
+    step.after = after
+    this.#replace(edit, step)
     this.#last = { type, caret: edit.at + edit.insert.length, time }
   }
 
@@ -81,7 +85,7 @@ export class FieldUndo {
 
   /**
    * Undoes or redoes the last step that still has an effect. Returns its replacements, each in the
-   * result of the one before.
+   * result of the one before, and the selection to restore.
    * @param {boolean} isRedo
    */
   reverse(isRedo) {
@@ -90,9 +94,10 @@ export class FieldUndo {
     for (let step; (step = from.pop());) {
       to.push(step)
       const replacements = this.#toggle(step)
-      if (replacements.length > 0) return replacements
+      if (replacements.length > 0)
+        return { replacements, bookmark: isRedo ? step.after : step.before }
     }
-    return []
+    return undefined
   }
 
   /** @param {Step} step */

@@ -4,36 +4,23 @@
 // before the next input at the latest.
 import { maxActionBytes } from '../../common/limits.js'
 import { combineEdits, diff, editOf, match, stepIn, withBase } from './edits.js'
+import { Reversals, bookmark, findBookmark } from './fieldcaret.js'
 import { listen } from './fieldevents.js'
+import { placeOf, selectionOf, setPlace } from './fieldplace.js'
+import { scrollToKeep, scrollToShow } from './fieldscroll.js'
 import { FieldUndo } from './fieldundo.js'
 import { revise, splice, withHistory } from './spans.js'
 
 /** @import { TextEdit, TextFieldOptions } from '../../types/text.js' */
 /** @import { Replacement } from './align.js' */
+/** @import { Bookmark } from './fieldcaret.js' */
 /** @import { Field } from './fieldevents.js' */
+/** @import { Place } from './fieldplace.js' */
 /** @import { View } from './spans.js' */
 /** @typedef {TextFieldOptions<any, any, any>} Options */
-/**
- * @typedef {{
- *   start: number | null,
- *   end: number | null,
- *   direction?: 'forward' | 'backward' | 'none',
- *   top: number,
- *   left: number,
- * }} Place
- */
 
 /** @type {View} */
 const NO_VIEW = { revision: 0, seen: [] }
-
-/** @type {(field: Field) => Place} */
-const placeOf = ({ selectionStart, selectionEnd, selectionDirection, scrollTop, scrollLeft }) => ({
-  start: selectionStart,
-  end: selectionEnd,
-  direction: selectionDirection ?? undefined,
-  top: scrollTop,
-  left: scrollLeft,
-})
 
 /**
  * What a field shows. It outlives a binding, because frameworks bind again on every render, also
@@ -55,6 +42,7 @@ class BoundField {
    * @type {FieldUndo | undefined}
    */
   #history
+  #reversals = new Reversals()
   #isComposing = false
   #isPerforming = false
   #unbind = () => {}
@@ -87,7 +75,7 @@ class BoundField {
       {
         input: (type) => this.#input(type),
         compose: (isComposing) => this.#compose(isComposing),
-        remember: () => (this.#place = placeOf(this.#field)),
+        remember: () => this.#remember(),
         repair: () => this.#repair(),
         reverse: (isRedo) => this.#reverse(isRedo),
       },
@@ -119,15 +107,21 @@ class BoundField {
     field.value = this.#display(this.#text)
     this.#value = field.value
     this.#place = place
-    if (!place) return
-    // Older Safari would take the focus from the field in which the user is typing.
-    const isTypingElsewhere =
-      field.ownerDocument?.activeElement?.matches('input, textarea, [contenteditable]') &&
-      field.ownerDocument.activeElement !== field
-    // Some input types, such as `email`, have no selection.
-    if (place.start !== null && !isTypingElsewhere)
-      field.setSelectionRange(place.start, place.end, place.direction)
-    Object.assign(field, { scrollTop: place.top, scrollLeft: place.left })
+    if (place) setPlace(field, place)
+  }
+
+  /**
+   * Shows the text after an undo or redo, with the selection that belongs to it in view.
+   * @param {Bookmark | undefined} saved
+   */
+  #writeReversed(saved) {
+    const place = { ...placeOf(this.#field), ...(saved && findBookmark(this.#text, saved)) }
+    this.#write(place)
+    this.#write({ ...place, ...scrollToShow(this.#field, place.start ?? 0) })
+  }
+
+  #remember() {
+    if (this.#field.value === this.#value) this.#place = placeOf(this.#field)
   }
 
   #repair() {
@@ -146,7 +140,9 @@ class BoundField {
     const shared = select(node.getProvisionalState()) ?? ''
     const { text, revision, edits } = withHistory(shared)
     const old = this.#text
+    const reversed = this.#reversals.take(edits)
     if (text !== old) {
+      this.#repair()
       /** @param {number | null} at */
       const follow = (at) => {
         const step = at !== null && stepIn(old, at, at, '')
@@ -157,7 +153,12 @@ class BoundField {
       const place = this.#view === NO_VIEW ? undefined : placeOf(this.#field)
       this.#history?.follow(old, text)
       this.#text = text
-      this.#write(place && { ...place, start: follow(place.start), end: follow(place.end) })
+      if (reversed) this.#writeReversed(reversed)
+      else if (!place) this.#write()
+      else {
+        const scroll = scrollToKeep(this.#field, this.#display(text))
+        this.#write({ ...place, ...scroll, start: follow(place.start), end: follow(place.end) })
+      }
     }
     // The revision numbers of pending edits can still change, so they are named by id.
     const seen = edits.slice(edits.indexOf(this.#editsIn(node.getState()).at(-1) ?? '') + 1)
@@ -175,16 +176,13 @@ class BoundField {
     this.#value = field.value
     if (!remove && !insert) return
     const replacement = { at, end: at + remove.length, insert }
+    const before = bookmark(this.#text, this.#place)
     // Reading the scroll position would force a layout on every key.
-    this.#place = {
-      top: 0,
-      left: 0,
-      ...this.#place,
-      start: field.selectionStart,
-      end: field.selectionEnd,
-    }
-    this.#history?.record(replacement, type)
-    this.#perform(replacement)
+    this.#place = { top: 0, left: 0, ...this.#place, ...selectionOf(field) }
+    const id = this.#perform(replacement)
+    const bookmarks = { before, after: bookmark(this.#text, this.#place) }
+    if (this.#history) this.#history.record(replacement, type, bookmarks)
+    else this.#reversals.record(id, bookmarks)
     this.#render()
   }
 
@@ -203,18 +201,15 @@ class BoundField {
   #reverse(isRedo) {
     const { undo, onError = console.warn } = this.#options
     if (undo) return void (isRedo ? undo.redo() : undo.undo()).catch(onError)
-    const replacements = this.#history?.reverse(isRedo) ?? []
-    const last = replacements.at(-1)
-    if (!last) return
-    for (const replacement of replacements) this.#perform(replacement)
-    const { start, top, left } = placeOf(this.#field)
-    const caret = start === null ? null : last.at + last.insert.length
-    this.#write({ start: caret, end: caret, top, left })
+    const step = this.#history?.reverse(isRedo)
+    if (!step) return
+    for (const replacement of step.replacements) this.#perform(replacement)
+    this.#writeReversed(step.bookmark)
     this.#render()
   }
 
   /**
-   * Sends a replacement in the text that the field shows.
+   * Sends a replacement in the text that the field shows. Returns the id of the edit that has it.
    * @param {Replacement} replacement
    */
   #perform({ at, end, insert }) {
@@ -252,6 +247,7 @@ class BoundField {
     this.#isPerforming = false
     this.#text = next
     this.#view = { ...view, seen: earlier ? view.seen : [...view.seen, edit.id] }
+    return (earlier ?? edit).id
   }
 }
 
