@@ -1,5 +1,6 @@
 // Tiptap and CodeMirror with the Yjs provider: the examples of docs/editors.md, and the workspace
 // example with 200 ms of latency. `CONFLUX_SHOTS=FOLDER` saves screenshots.
+// `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -9,9 +10,19 @@ import { connect, createServer } from 'node:net'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { launch, openPage } from '../browser/support.mjs'
+import { launch } from '../browser/support.mjs'
 import { freePort, snippets, startRelay } from '../node/support.mjs'
 import { folderWith } from '../relay/support.mjs'
+import {
+  acceptDialogs,
+  activate,
+  click,
+  load,
+  openProfile,
+  type,
+  valueOf,
+  waitFor,
+} from './pages.mjs'
 
 const folder = process.env.CONFLUX_PACKAGING
 const vite = await import(
@@ -45,10 +56,18 @@ const slowLink = async (t, port) => {
   return Object.assign(link, { url: `ws://127.0.0.1:${server.address().port}/ws` })
 }
 
-/**
- * Builds an app and serves it, with a relay. A page's `globalThis.relay` is its address of the
- * relay.
- */
+/** A Vite plugin that sets a page's `globalThis.relay` to the `relay` in its query. */
+const relayFromQuery = {
+  name: 'relay-from-query',
+  transformIndexHtml: () => [
+    {
+      tag: 'script',
+      children: "globalThis.relay = new URLSearchParams(location.search).get('relay') ?? undefined",
+    },
+  ],
+}
+
+/** Builds an app and serves it, with a relay. Each device has its own link to the relay. */
 const serve = async (t, root, hasServer) => {
   const port = await freePort()
   const address = `http://127.0.0.1:${port}`
@@ -76,7 +95,7 @@ const serve = async (t, root, hasServer) => {
   t.after(() => relay.stop())
   const options = {
     root,
-    plugins,
+    plugins: [...plugins, relayFromQuery],
     configFile: false,
     logLevel: 'error',
     define: { 'import.meta.env.VITE_RELAY': 'globalThis.relay' },
@@ -88,15 +107,11 @@ const serve = async (t, root, hasServer) => {
   })
   t.after(() => server.close())
 
-  const newProfile = async () => {
-    const context = await browser.newContext({ viewport: { width: 1100, height: 720 } })
-    t.after(() => context.close())
-    return context
-  }
+  const newProfile = (t) => openProfile(t, browser, { viewport: { width: 1100, height: 720 } })
   const newDevice = async () => {
-    const [context, link] = [await newProfile(), await slowLink(t, relay.port)]
-    await context.addInitScript((url) => (globalThis.relay = url), link.url)
-    return Object.assign(await openPage(context, address), { link })
+    const [{ firstPage }, link] = [await newProfile(t), await slowLink(t, relay.port)]
+    const page = await load(await firstPage(), `${address}/?relay=${link.url}`)
+    return Object.assign(page, { link })
   }
   return { address, newProfile, newDevice }
 }
@@ -114,21 +129,22 @@ const expectLines = async (pages, editor, expected) => {
     return expected ? String(lines) === String(expected) : lines
   }
   for (const page of pages) {
-    await page.waitForSelector(editor)
-    await page.waitForFunction(read, [editor, expected], { timeout: 30_000 }).catch(() => {})
+    await waitFor(page, editor)
+    await page
+      .waitForFunction(read, [editor, expected], { timeout: 30_000, polling: 50 })
+      .catch(() => {})
     assert.deepEqual(await page.evaluate(read, [editor]), expected)
   }
 }
-const type = (page, text) => page.keyboard.type(text, { delay: 30 })
 /** Not with keys, because ProseMirror ignores a move to the start just after it gets the focus. */
 const moveTo = (page, place) =>
-  page.$eval(
-    TEXT,
-    ({ editor }, place) => {
+  page.evaluate(
+    ([selector, place]) => {
+      const { editor } = document.querySelector(selector)
       editor.view.focus()
       editor.commands.focus(place)
     },
-    place,
+    [TEXT, place],
   )
 const shot = (page, name) =>
   process.env.CONFLUX_SHOTS &&
@@ -154,35 +170,35 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
   const pages = [await newDevice(), await newDevice()]
   const [ann, ben] = pages
 
-  await ann.click(TEXT)
+  await click(ann, TEXT)
   await type(ann, 'before')
   await expectLines(pages, TEXT, ['before'])
-  await ben.waitForSelector('.collaboration-carets__label:text("Ann")')
+  await waitFor(ben, '.collaboration-carets__label', { text: 'Ann' })
 
   // In base64 this is more than `maxActionBytes`.
   await ben.evaluate(
     "app.view.dispatch({ changes: { from: 0, insert: 'a line\\n'.repeat(120_000) } })",
   )
   await ann.waitForFunction('app.view.state.doc.length === 840_000')
-  await ben.click('.cm-line')
+  await click(ben, '.cm-line')
   await ben.keyboard.press('Control+z')
   await type(ben, 'a day of work')
   await expectLines(pages, CODE, ['a day of work'])
 
-  const asked = once(ann, 'dialog').then(([dialog]) => dialog.accept())
+  await acceptDialogs(ann)
   await ann.evaluate(
     "void app.editor.chain().selectAll().setLink({ href: 'https://example.com/' + 'x'.repeat(13e6) }).run()",
   )
-  await asked
+  await ann.waitForFunction('dialogs.length === 1')
   await ann.waitForFunction('app.editor.isEditable && !app.provider.error')
   await moveTo(ann, 'end')
   await type(ann, ' and after')
   await expectLines(pages, TEXT, ['before and after'])
-  assert.equal(await ben.locator(`${TEXT} a`).count(), 0)
+  assert.equal(await ben.evaluate(`document.querySelectorAll('${TEXT} a').length`), 0)
 
   await ann.evaluate('app.provider.node.simulate({ isolated: true })')
   await type(ann, ' and offline')
-  await ann.click('.cm-line')
+  await click(ann, '.cm-line')
   await type(ann, ' offline')
   await ann.reload()
   await expectLines(pages, TEXT, ['before and after and offline'])
@@ -195,66 +211,76 @@ it('workspace', async (t) => {
     path.join(folder, 'examples/workspace'),
     true,
   )
-  const status = (page, text) => page.waitForSelector(`output:text-is("${text}")`)
+  const status = (page, text) => waitFor(page, 'output', { text })
+  const welcome = (page) =>
+    page.waitForFunction("location.hash === '#welcome'", null, { polling: 50 })
+  const rename = async (page, name) => {
+    // The app starts after the page has loaded, and then sets the name.
+    await waitFor(page, TEXT)
+    await click(page, '#name')
+    await page.evaluate("document.querySelector('#name').select()")
+    await type(page, name)
+  }
   const deleteDocument = async (page, viewers, title) => {
-    page.once('dialog', (dialog) => dialog.accept())
-    await page.click('#delete')
+    await acceptDialogs(page)
+    await click(page, '#delete')
     for (const viewer of viewers) {
-      await viewer.waitForURL(/#welcome/)
-      await viewer.waitForSelector(`nav >> text=${title}`, { state: 'detached' })
+      await welcome(viewer)
+      await waitFor(viewer, 'nav span', { text: title, isGone: true })
     }
   }
 
-  await t.test('tabs share it without a server, and it outlives them', async () => {
-    const context = await newProfile()
-    const tabs = [await openPage(context, address), await openPage(context, address)]
+  await t.test('tabs share it without a server, and it outlives them', async (t) => {
+    const { context } = await newProfile(t)
+    const openTab = async () => load(await context.newPage(), address)
+    const tabs = [await openTab(), await openTab()]
     await status(tabs[0], 'Saved')
     await shot(tabs[0], 'empty')
-    await tabs[0].click(TEXT)
+    await click(tabs[0], TEXT)
     await type(tabs[0], 'No server')
     await expectLines(tabs, TEXT, ['No server'])
     await Promise.all(tabs.map((tab) => tab.close()))
-    const tab = await openPage(context, address)
+    const tab = await openTab()
     await expectLines([tab], TEXT, ['No server'])
-    await tab.click('#add')
+    await click(tab, '#add')
     await type(tab, 'Draft')
     await status(tab, 'Saved')
     await deleteDocument(tab, [tab], 'Draft')
-    await context.close()
   })
 
-  const pages = [await newDevice(), await newDevice()]
-  const [ann, ben] = pages
+  // CodeMirror shares a caret only from a window with the focus. In WebKit that is the last one.
+  const [ben, ann] = [await newDevice(), await newDevice()]
+  const pages = [ann, ben]
 
   await t.test(
     'two users type at once, see each other’s carets, and undo only their own typing',
     async () => {
-      await ann.fill('#name', 'Ann')
-      await ben.fill('#name', 'Ben')
-      await ann.click('#add')
+      await rename(ann, 'Ann')
+      await rename(ben, 'Ben')
+      await click(ann, '#add')
       await type(ann, 'Launch plan')
-      await ann.click(TEXT)
+      await click(ann, TEXT)
       await type(ann, 'we ship on Friday.\n## Still open\n- Write the announcement')
-      await ben.click('nav >> text=Launch plan')
+      await activate(ben, 'nav span', 'Launch plan')
       await expectLines(pages, TEXT, ['we ship on Friday.', 'Still open', 'Write the announcement'])
       await moveTo(ben, 'start')
       await Promise.all([type(ann, '\nRecord the demo'), type(ben, 'If all tests pass, ')])
       const rest = ['Still open', 'Write the announcement', 'Record the demo']
       await expectLines(pages, TEXT, ['If all tests pass, we ship on Friday.', ...rest])
-      await ann.waitForSelector('.collaboration-carets__label:text("Ben")')
+      await waitFor(ann, '.collaboration-carets__label', { text: 'Ben' })
 
-      await ann.click(CODE)
+      await click(ann, CODE)
       await type(ann, "const day = 'Friday'\nship(day)")
       await expectLines(pages, CODE, ["const day = 'Friday'", 'ship(day)'])
-      await ben.waitForSelector('.cm-ySelectionInfo:text("Ann")')
-      await ben.waitForSelector('nav [aria-current] abbr[title=Ann]')
+      await waitFor(ben, '.cm-ySelectionInfo', { text: 'Ann' })
+      await waitFor(ben, 'nav [aria-current] abbr[title=Ann]')
       await shot(ann, 'ann')
       await shot(ben, 'ben')
 
       // A slow machine may have paused between keys, which ends a step.
       for (let i = 0; i < 20; i++) await ben.keyboard.press('Control+z')
       await expectLines(pages, TEXT, ['we ship on Friday.', ...rest])
-      await ben.click(CODE)
+      await click(ben, CODE)
       await ben.keyboard.press('Control+End')
       await type(ben, ' // soon')
       await expectLines(pages, CODE, ["const day = 'Friday'", 'ship(day) // soon'])
@@ -275,7 +301,7 @@ it('workspace', async (t) => {
     await expectLines([ann], TEXT, ['we ship on Friday.', ...rest, 'Record the demo on the train'])
     await moveTo(ann, 'end')
     await type(ann, ' home')
-    await ann.setViewportSize({ width: 390, height: 760 })
+    await ann.setViewportSize?.({ width: 390, height: 760 })
     await shot(ann, 'offline')
     await moveTo(ben, 'start')
     await type(ben, 'Good news: ')
@@ -294,33 +320,38 @@ it('workspace', async (t) => {
       'Write the announcement',
       'Record the demo on the train home',
     ]
-    await ben.$eval(TEXT, ({ editor }) => void editor.commands.setContent('<p>vandalized</p>'))
+    await ben.evaluate(
+      `void document.querySelector('${TEXT}').editor.commands.setContent('<p>vandalized</p>')`,
+    )
     await expectLines(pages, TEXT, ['vandalized'])
     await status(ben, 'Saved')
-    await ben.click('#versions')
+    await click(ben, '#versions')
     await expectLines([ben], '#past .tiptap', ['vandalized'])
-    const slider = ben.getByRole('slider')
-    await slider.fill(String(Number(await slider.inputValue()) - 1))
+    const timeline = "document.querySelector('#timeline > *').shadowRoot"
+    await ben.waitForFunction(`${timeline}.querySelector('[type=range]').max > 0`)
+    await ben.evaluate(`${timeline}.querySelector('[type=range]').focus()`)
+    await ben.keyboard.press('ArrowLeft')
     await expectLines([ben], '#past .tiptap', lines)
     await shot(ben, 'history')
-    await ben.getByText('Restore this version').click()
+    await ben.evaluate(`${timeline}.querySelector('.now button').focus()`)
+    await ben.keyboard.press('Enter')
     await expectLines(pages, TEXT, lines)
     await moveTo(ben, 'start')
   })
 
   await t.test('a caret disappears when its user opens another document', async () => {
-    await ann.waitForSelector('.collaboration-carets__label:text("Ben")')
-    await ben.click('nav >> text=Welcome')
-    await ann.waitForSelector('.collaboration-carets__label', { state: 'detached' })
+    await waitFor(ann, '.collaboration-carets__label', { text: 'Ben' })
+    await activate(ben, 'nav span', 'Welcome')
+    await waitFor(ann, '.collaboration-carets__label', { isGone: true })
     await expectLines([ben], TEXT, [''])
-    assert.equal(await ben.inputValue('#title'), 'Welcome')
+    assert.equal(await valueOf(ben, '#title'), 'Welcome')
   })
 
   await t.test('a deleted document closes for everybody, and its link leads nowhere', async () => {
-    const link = ann.url()
-    await ben.click('nav >> text=Launch plan')
+    const link = await ann.evaluate('location.href')
+    await activate(ben, 'nav span', 'Launch plan')
     await deleteDocument(ben, pages, 'Launch plan')
     await ann.goto(link)
-    await ann.waitForURL(/#welcome/)
+    await welcome(ann)
   })
 })
