@@ -1,13 +1,14 @@
 // The text fields of docs/collaborative-text.md, instant.md and undo.md, each in a Vite app and on
-// a slow connection.
+// a slow connection. `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { launch } from '../browser/support.mjs'
+import { engine, launch, leftOut } from '../browser/support.mjs'
 import { docSnippets } from '../node/support.mjs'
+import { acceptDialogs, click, insert, openProfile, valueOf } from './pages.mjs'
 
 const folder = path.join(process.env.CONFLUX_PACKAGING, 'fields')
 const require = createRequire(path.join(folder, 'package.json'))
@@ -60,7 +61,8 @@ const plugins = {
   solid: async () => [(await tool('vite-plugin-solid')).default()],
 }
 
-describe('a text field on a slow line', { concurrency: true }, () => {
+// Only Chromium's driver lets several pages have the focus at once.
+describe('a text field on a slow line', { concurrency: engine === 'chromium' }, () => {
   let browser
   before(async () => {
     browser = await launch()
@@ -90,63 +92,73 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     })
     await server.listen()
     test.after(() => server.close())
-    const tab = await browser.newPage()
+    const tab = await (await openProfile(test, browser)).firstPage()
     // The examples do not catch rejections.
     tab.on('pageerror', (error) =>
       assert.equal(error.message, 'no exclamation marks', `the page threw: ${error.stack}`),
     )
     await tab.goto(`http://127.0.0.1:${server.httpServer.address().port}/`)
-    await tab.waitForFunction(() => globalThis.cluster)
-    await tab.evaluate(() => globalThis.cluster.node.ready)
+    await tab.waitForFunction(() => Boolean(globalThis.cluster))
+    await tab.evaluate(() => globalThis.cluster.node.ready.then(() => {}))
     return tab
   }
 
   const shows = (tab, value) =>
     tab.waitForFunction((value) => document.querySelector('input').value === value, value)
   const seen = (tab) =>
-    tab.locator('input').evaluate((input) => [input.value, input.selectionStart])
+    tab.evaluate(() => {
+      const { value, selectionStart } = document.querySelector('input')
+      return [value, selectionStart]
+    })
 
   for (const name of ['react', 'vue', 'svelte', 'solid', 'plain']) {
-    it(`${name}: keeps everybody's characters, the caret and a composition`, async (test) => {
+    it(`${name}: keeps everybody's characters and the caret`, async (test) => {
       const tab = await open(test, name)
-      const prepend = (characters) =>
-        tab.evaluate((characters) => globalThis.cluster.prepend('title', characters), characters)
-      await tab.click('input')
+      await click(tab, 'input')
       await tab.keyboard.type('hello world', { delay: 20 })
       for (let i = 0; i < 5; i++) await tab.keyboard.press('ArrowLeft')
       await tab.evaluate(() => globalThis.cluster.node.settled())
-      await Promise.all([prepend('Oh, '), tab.keyboard.type('big ', { delay: 40 })])
+      await tab.evaluate(() => void globalThis.cluster.prepend('title', 'Oh, '))
+      await tab.keyboard.type('big ', { delay: 40 })
       await shows(tab, 'Oh, hello big world')
       assert.deepEqual(await seen(tab), ['Oh, hello big world', 14])
-      // With an input method, the text changes several times before it is confirmed. An
-      // interruption would leave 'か' behind.
-      const session = await tab.context().newCDPSession(tab)
-      for (const text of ['k', 'か', 'かn', 'かん']) {
-        await session.send('Input.imeSetComposition', {
-          text,
-          selectionStart: text.length,
-          selectionEnd: text.length,
-        })
-        if (text === 'か') await prepend('😀 ')
-      }
-      await session.send('Input.insertText', { text: '漢' })
-      const expected = '😀 Oh, hello big 漢world'
-      assert.deepEqual(await seen(tab), [expected, 18])
-      await tab.evaluate(() => globalThis.cluster.node.settled())
-      assert.equal(
-        await tab.evaluate(() => globalThis.cluster.node.getState().title.text),
-        expected,
-      )
       for (const length of [5_000, 1_200_000]) {
-        await tab.keyboard.insertText('x'.repeat(length))
-        assert.deepEqual(await seen(tab), [expected, 18], 'a rejected paste disappears')
+        await insert(tab, 'x'.repeat(length))
+        assert.deepEqual(
+          await seen(tab),
+          ['Oh, hello big world', 14],
+          'a rejected paste disappears',
+        )
       }
+
+      const needsInputMethod = leftOut({ others: 'the driver cannot simulate an input method' })
+      await test.test('a composition', needsInputMethod, async () => {
+        // With an input method, the text changes several times before it is confirmed. An
+        // interruption would leave 'か' behind.
+        const session = await tab.context().newCDPSession(tab)
+        for (const text of ['k', 'か', 'かn', 'かん']) {
+          await session.send('Input.imeSetComposition', {
+            text,
+            selectionStart: text.length,
+            selectionEnd: text.length,
+          })
+          if (text === 'か') await tab.evaluate(() => globalThis.cluster.prepend('title', '😀 '))
+        }
+        await session.send('Input.insertText', { text: '漢' })
+        const expected = '😀 Oh, hello big 漢world'
+        assert.deepEqual(await seen(tab), [expected, 18])
+        await tab.evaluate(() => globalThis.cluster.node.settled())
+        assert.equal(
+          await tab.evaluate(() => globalThis.cluster.node.getState().title.text),
+          expected,
+        )
+      })
     })
   }
 
   it('a control with a whole value keeps its caret, shows what others write, and drops a rejected character', async (test) => {
     const tab = await open(test, 'whole')
-    await tab.click('input')
+    await click(tab, 'input')
     await tab.keyboard.type('hello world', { delay: 20 })
     for (let i = 0; i < 5; i++) await tab.keyboard.press('ArrowLeft')
     await tab.keyboard.type('big ', { delay: 20 })
@@ -162,34 +174,31 @@ describe('a text field on a slow line', { concurrency: true }, () => {
     const tab = await open(test, 'undo')
     await tab.evaluate(() => globalThis.undo.perform('paint', ['red']))
     await tab.evaluate(() => globalThis.cluster.others[0].perform('paint', ['blue']))
-    await tab.click('input')
-    await tab.keyboard.insertText('mine')
+    await click(tab, 'input')
+    await insert(tab, 'mine')
     await tab.keyboard.press('Control+z')
     assert.deepEqual(await seen(tab), ['', 0])
     await tab.keyboard.press('Control+Shift+z')
-    assert.equal(await tab.inputValue('input'), 'mine')
+    assert.equal(await valueOf(tab, 'input'), 'mine')
     await tab.evaluate(() => globalThis.cluster.node.settled())
     await tab.evaluate(() => globalThis.cluster.prepend(undefined, 'theirs '))
     await tab.keyboard.press('Control+z')
-    assert.equal(await tab.inputValue('input'), 'theirs ')
-    const [dialog] = await Promise.all([
-      tab.waitForEvent('dialog'),
-      tab.keyboard.press('Control+z'),
-    ])
-    assert.equal(dialog.message(), 'Somebody else has changed the color.')
-    await dialog.dismiss()
+    assert.equal(await valueOf(tab, 'input'), 'theirs ')
+    await acceptDialogs(tab)
+    await tab.keyboard.press('Control+z')
+    await tab.waitForFunction('dialogs.length > 0')
+    assert.deepEqual(await tab.evaluate('dialogs'), ['Somebody else has changed the color.'])
     assert.equal(await tab.evaluate(() => globalThis.cluster.node.getState().color), 'blue')
   })
 
   it('a form action of React, which resets the form, deletes nothing', async (test) => {
     const tab = await open(test, 'action')
-    await tab.click('input')
+    await click(tab, 'input')
     await tab.keyboard.type('kept')
     await tab.keyboard.press('ArrowLeft')
-    await Promise.all([
-      tab.evaluate(() => new Promise((resolve) => addEventListener('reset', () => resolve()))),
-      tab.keyboard.press('Enter'),
-    ])
+    await tab.evaluate("addEventListener('reset', () => (globalThis.wasReset = true))")
+    await tab.keyboard.press('Enter')
+    await tab.waitForFunction('globalThis.wasReset')
     await tab.keyboard.type('-')
     await tab.evaluate(() => globalThis.cluster.node.settled())
     assert.deepEqual(
