@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { Random } from '../package-sim/random.mjs'
 import { serve } from './static.mjs'
-import { ROUNDS, leftOut, openSite } from './support.mjs'
+import { ROUNDS, engine, leftOut, openSite } from './support.mjs'
 
 const MAC_CHORDS = {
   'Control+y': 'Meta+Shift+z',
@@ -19,6 +19,12 @@ const MAC_CHORDS = {
 }
 const forPlatform = (chord) =>
   process.platform === 'darwin' ? (MAC_CHORDS[chord] ?? chord.replace('Control', 'Meta')) : chord
+
+/** Firefox finishes the scrolling for these keys some frames later. */
+const SCROLLED = {
+  'Control+Home': 'document.activeElement.scrollTop === 0',
+  'Control+End': 'document.activeElement.scrollTop === document.activeElement.scrollTopMax',
+}
 
 const { site, browser } = await openSite()
 let clusters = 0
@@ -111,7 +117,10 @@ const open = async (t, tag, text, hasUndo = false) => {
     [tag, text, hasUndo, `fields-${++clusters}`],
   )
   const press = async (...chords) => {
-    for (const chord of chords) await page.keyboard.press(forPlatform(chord))
+    for (const chord of chords) {
+      await page.keyboard.press(forPlatform(chord))
+      if (engine === 'firefox' && SCROLLED[chord]) await page.waitForFunction(SCROLLED[chord])
+    }
   }
   const select = (start, end = start) =>
     page.evaluate(`bound.focus(), bound.setSelectionRange(${start}, ${end})`)
