@@ -118,6 +118,11 @@ export class Log {
   #header
   #last
   #holder = drawSecret()
+  /**
+   * The epoch in the stored header.
+   * @type {number | undefined}
+   */
+  #epoch
   #isOpen = true
   #writing = Promise.resolve()
 
@@ -135,7 +140,9 @@ export class Log {
   }
 
   #stamp() {
-    return headerChange(this.#secret, { ...this.#header(), holder: this.#holder })
+    const header = this.#header()
+    this.#epoch = header.epoch
+    return headerChange(this.#secret, { ...header, holder: this.#holder })
   }
 
   /**
@@ -157,9 +164,10 @@ export class Log {
   write(begins, bytes) {
     return this.#enqueue(async () => {
       const [secret, last] = [this.#secret, this.#last]
-      const replaces = begins ? [{ clear: [secret], until: [secret, last] }, this.#stamp()] : []
+      const clears = begins ? [{ clear: [secret], until: [secret, last] }] : []
+      const stamps = begins || this.#header().epoch !== this.#epoch ? [this.#stamp()] : []
       const record = { key: [secret, last + 1], value: bytes, previous: [secret, last] }
-      const continues = await this.#database.add(record, ...replaces)
+      const continues = await this.#database.add(record, ...clears, ...stamps)
       if (!continues && last > 0) throw CLEARED
       this.#last += 1
     })

@@ -11,7 +11,7 @@ import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
 import { noteOwner, reportGuestWork, withhold } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
-import { keysWith } from './tails.js'
+import { keysWith, readAll, removeTail } from './tails.js'
 
 /** @import { JournalEvent, Sight, State } from './journal-state.js' */
 /** @import { Host, Journals } from './journals.js' */
@@ -387,6 +387,9 @@ export class Recovery {
       const { secret, header } = loaded.stored
       if (!isMeant(loaded.id, header.epoch ?? 0)) continue
       loaded.reject(error)
+      // An older version of its tail may have no epoch, and would be sent to the new room.
+      for (const tail of readAll(this.#journals.prefix))
+        if (tail.secret === secret) removeTail(tail)
       if (this.#entry(secret).state === 'taken')
         await this.write(loaded.id, 0, true, new Uint8Array())
       else this.#handle(secret, { type: 'release' })
