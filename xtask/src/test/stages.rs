@@ -57,6 +57,20 @@ const SEEDS: [(&str, &str); 8] = [
 const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
 const IN_ALL_ENGINES: &[&str] =
     &["browser/elastic.", "browser/fields.", "browser/user.", "browser/cdn.", "site/playground."];
+/// These also run in Firefox and WebKit, but only once, because each opens hundreds of pages.
+const ONCE_IN_ALL_ENGINES: &[&str] = &[
+    "browser/last-click.",
+    "browser/offline.",
+    "browser/handover.",
+    "browser/unsent.",
+    "browser/background.",
+    "browser/users.",
+    "browser/sync.",
+    "browser/sync-device.",
+    "browser/history.",
+    "packaging/editors.",
+    "packaging/fields.",
+];
 const IN_FIREFOX: &[&str] =
     &["browser/lab.", "browser/restrictions.", "packaging/board.", "site/site."];
 
@@ -149,7 +163,11 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
     };
     let files = |lists: &[&[&str]]| Stage::new(name, all, |test| test.matches(&lists.concat()));
     let beside = |releases| Stage { releases, ..Stage::new(name, all, Test::uses_releases) };
-    let browser = |lists| files(lists).in_engine(name).with("", "CONFLUX_ROUNDS", "20");
+    let browser = |repeated: &[&[&str]], once: &[&str]| {
+        let mut stage = files(repeated).with("", "CONFLUX_ROUNDS", "20");
+        stage.tests.extend(files(&[once]).tests);
+        stage.in_engine(name)
+    };
     Ok(match name {
         "optimized" => Stage::new(name, all, |test| {
             test.matches(SLOW) || (is_in_gate(test) && !test.is_native())
@@ -165,9 +183,9 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
                 .iter()
                 .fold(stage, |stage, (part, count)| stage.with(part, "CONFLUX_SEEDS", count))
         }
-        "chromium" => browser(&[WINDOWED, IN_CHROMIUM]),
-        "firefox" => browser(&[IN_ALL_ENGINES, IN_FIREFOX]),
-        "webkit" => browser(&[IN_ALL_ENGINES]),
+        "chromium" => browser(&[WINDOWED, IN_CHROMIUM], &[]),
+        "firefox" => browser(&[IN_ALL_ENGINES, IN_FIREFOX], ONCE_IN_ALL_ENGINES),
+        "webkit" => browser(&[IN_ALL_ENGINES], ONCE_IN_ALL_ENGINES),
         _ => unreachable!("every name has a stage"),
     })
 }
@@ -192,7 +210,8 @@ mod tests {
         let all = catalog::all().expect("the tests");
         let repeated =
             [&SEEDS.map(|(part, _)| part), IN_CHROMIUM, IN_ALL_ENGINES, IN_FIREFOX, LONGEST];
-        for part in OUTSIDE_GATE.concat().into_iter().chain(repeated.concat()) {
+        for part in [OUTSIDE_GATE.concat(), repeated.concat(), ONCE_IN_ALL_ENGINES.into()].concat()
+        {
             assert!(all.iter().any(|test| test.matches(&[part])), "no file matches {part}");
         }
     }
