@@ -114,7 +114,8 @@ impl Client {
         own.must_acknowledge = false;
         let queue = own.queue.take();
         // Another page may send the version that storage has, and the log would take it for this one.
-        let changed = queue.as_ref().map(Queue::stored).filter(|seq| (sealed..logged).contains(seq));
+        let changed =
+            queue.as_ref().map(Queue::stored).filter(|seq| (sealed..logged).contains(seq));
         if let Some(pending) = changed.and_then(|seq| own.performs.get_mut(seq)) {
             let ticket = std::mem::take(&mut pending.perform.ticket);
             self.settle(ticket, Outcome::Failed(taken_over()));
@@ -160,7 +161,8 @@ impl Client {
         let in_flight = session.unsent >= session.performs.next();
         let due = now + if in_flight { self.config.retry.saturating_sub(age) } else { 0 };
         let read = self.insert_read(Reader::Recovery);
-        session.recovery = Some(Recovery { read, due, expires, has_promises, ..Recovery::default() });
+        session.recovery =
+            Some(Recovery { read, due, expires, has_promises, ..Recovery::default() });
         session.rewind();
         self.sessions.insert(self.sessions.len() - 1, session);
         if let Some(failure) = self.refusal().cloned() {
@@ -172,7 +174,8 @@ impl Client {
     /// returns `true`.
     fn return_promises(&mut self, resumed: &mut Session) -> bool {
         let is_same = |nonce| {
-            [nonce, next_nonce(nonce)].contains(&resumed.nonce) || nonce == next_nonce(resumed.nonce)
+            [nonce, next_nonce(nonce)].contains(&resumed.nonce)
+                || nonce == next_nonce(resumed.nonce)
         };
         let has_promises = |session: &Session| session.recovery.is_some_and(|it| it.has_promises);
         let found = self.sessions.iter_mut().find(|it| has_promises(it) && is_same(it.nonce));
