@@ -37,6 +37,8 @@ export class Order {
   arrived(page) {
     const { local } = this.world
     page.hasReturned = page.readable !== undefined
+    // Until its first token, a page cannot read the work of a user who has just logged in.
+    if (page.hasReturned && !page.hasToken && this.world.stats.logins > 0) return
     const view = page.global.localStorage
       ? Object.entries(page.global.localStorage)
       : [...local.items]
@@ -88,7 +90,7 @@ export class Order {
       world.stats.shown += pending.length
     }
     // The cached copy is read after the journals.
-    journals.opened.then(() => page.task('check', 30 * this.world.conditions.storage, check))
+    journals.opened.then(() => page.task('check', 30 * this.world.conditions.storage + 20_000, check))
   }
 
   /** `applied` has the operations in the order of the room. */

@@ -119,10 +119,10 @@ export class SavingWorld extends Timeline {
     return this.pages.filter((page) => !page.isDead && !page.isRemote)
   }
 
-  /** A page that froze while it opened or changed a database keeps that busy. */
+  /** A page that froze or died while it opened or changed a database keeps that busy. */
   isStorageBlocked() {
     return [...this.storage.databases.values()].some(({ transactions, queue }) =>
-      [...transactions, ...queue].some(({ page }) => page.frozen !== 'no'),
+      [...transactions, ...queue].some(({ page }) => page.frozen !== 'no' || page.isDead),
     )
   }
 
