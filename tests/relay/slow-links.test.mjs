@@ -52,10 +52,9 @@ describe('on a slow link', { concurrency: true }, () => {
 
   it("a perform overtakes the judge's snapshot", async (t) => {
     const server = await relay(t, ['--memory'])
-    const judge = await guest(t, server, { rtt: 20, up: 2 })
-    for (const i of numbers(1, 5)) await judge.perform('put', [i, noise(50_000, i)])
-    judge.link.set({ up: 0.2 })
-    await judge.perform('put', ['last', noise(20_000)])
+    const judge = await guest(t, server, { rtt: 20, up: 0.2 })
+    // In one perform: a busy machine also takes snapshots because of the time that actions take.
+    await judge.perform('put', ['large', noise(270_000)])
     await eventually(() => judge.status().snapshotIndex > 0)
     const before = judge.link.bytes.up
     await judge.perform('put', ['small', 1])
