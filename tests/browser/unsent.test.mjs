@@ -2,7 +2,7 @@
 /* global background, conflux, node, start, url */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { buildSync } from 'esbuild'
+import { buildSync, transformSync } from 'esbuild'
 import { chromium } from 'playwright-core'
 import { packageDir, snippets } from '../node/support.mjs'
 import {
@@ -222,9 +222,8 @@ it("a Yjs document that has shown a deleted room's copy stops, and sends nothing
 })
 
 it('creates a document offline with the code of docs/saving.md', async (t) => {
-  const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
-    code.startsWith('// notes.js'),
-  )
+  const [snippet] = await snippets('docs/saving.md', 'ts')
+  const { code } = transformSync(snippet.code, { loader: 'ts' })
   const context = await newContext(t)
   await logIn(context, 'ann')
   const load = async () => {
