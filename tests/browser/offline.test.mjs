@@ -330,14 +330,14 @@ describe('performs that outlive their page', () => {
     const context = await openContext(t, browser)
     const page = await open(context, 'full')
     const left = await page.evaluate(async () => {
-      const { put } = IDBObjectStore.prototype
+      const { add } = IDBObjectStore.prototype
       let isStored = false
       // Storage takes the perform, and not that it may have been sent.
-      IDBObjectStore.prototype.put = function (...record) {
+      IDBObjectStore.prototype.add = function (...record) {
         const isQueue = this.transaction.db.name.startsWith('conflux:queue:')
         if (isQueue && isStored) throw new DOMException('full', 'QuotaExceededError')
         isStored = isQueue && new TextDecoder().decode(record[0]).includes('["a"]')
-        return put.apply(this, record)
+        return add.apply(this, record)
       }
       const told = new Promise((resolve) => globalThis.node.on('error', resolve))
       await globalThis.node.ready

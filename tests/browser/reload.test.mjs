@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { KINDS, PAUSED, append, expectState, leaveUnsent, newContext, open } from './saving.mjs'
+import { unlocked } from './support.mjs'
 
 /** The page gets a journal's lock, and then does nothing until `proceed()`. */
 const SLOW = `
@@ -77,7 +78,7 @@ for (const kind of ['elastic', 'room', 'offline']) {
   })
 }
 
-it('a page stops waiting for a tab that is stuck, and does not start again', async (t) => {
+it('a page sends the journal of a tab that is stuck, before its own performs', async (t) => {
   const [context, options] = [await newContext(t), { ...KINDS.room('stuck'), optimistic: true }]
   const [holder, proceed] = await holdJournal(context, options)
   const [page] = await openNext(context, options)
@@ -85,11 +86,12 @@ it('a page stops waiting for a tab that is stuck, and does not start again', asy
   await holder.evaluate('void (navigator.locks.request = () => new Promise(() => {}))')
   await (await open(context, options, `${PAUSED}; ${append('c')}`)).close()
   await page.waitForFunction("node.getState().includes('c')")
-  assert.deepEqual(await page.evaluate('node.getProvisionalState()'), ['b', 'c'])
+  assert.deepEqual(await page.evaluate('node.getProvisionalState()'), ['a', 'b', 'c'])
   // The tab has given up too, and must release the lock that it gets so late.
   await holder.waitForFunction("errors.includes('STORAGE_FAILED')")
   await holder.evaluate(proceed)
-  await page.waitForFunction("node.getState().includes('a')")
+  await unlocked(page, 'conflux:journal:')
+  await expectState(page, ['a', 'b', 'c'])
 })
 
 it('an older journal that a page finds late goes before the one that it follows', async (t) => {

@@ -70,7 +70,7 @@ const resultsOf = (tap) => ({
 })
 
 const patch = async (name, pattern, replacement) => {
-  const file = path.join(source, `tests/node/${name}.test.mjs`)
+  const file = path.join(source, `tests/${name}.test.mjs`)
   await writeFile(file, (await readFile(file, 'utf8')).replace(pattern, replacement))
 }
 
@@ -79,11 +79,13 @@ it(`passes the API tests of ${name}`, { skip }, async (t) => {
     names.map((file) => `tests/${folder}/${file}.test.mjs`),
   )
   // This test expects a seeded room without waiting for the service, and then hangs.
-  await patch('yjs', /=> code, backend\)$/m, '$&; await service.ready')
+  await patch('node/yjs', /=> code, backend\)$/m, '$&; await service.ready')
   // This one lists all methods of a node, so it must know the added ones.
-  await patch('api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'")
+  await patch('node/api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'")
   // This one is a size budget. The current one is in the same file of this repository.
-  await patch('redux-page', 'bytes < 10_000', 'bytes < 26_000')
+  await patch('node/redux-page', 'bytes < 10_000', 'bytes < 26_000')
+  // This one makes the method of IndexedDB fail with which that release writes its records.
+  await patch('browser/offline', /\bput\b/g, 'add')
   // The package must find the same copy of React as the release's tests.
   const copy = path.join(source, 'target/npm/conflux-wasm')
   await rm(copy, { recursive: true, force: true })

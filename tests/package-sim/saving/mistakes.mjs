@@ -153,7 +153,7 @@ export const MISTAKES = [
     failure: /emits ROOM_DELETED/,
     conditions: { isRoom: true, offline: true, users: 'none', wipes: 'room' },
     file: 'journals.js',
-    from: 'const goesOn = isReplaced && ',
-    to: 'const goesOn = false && ',
+    from: 'if (!isReplaced || this.#hasEntered) this.#stop()',
+    to: 'this.#stop()',
   },
 ]

@@ -90,7 +90,9 @@ export class Order {
       world.stats.shown += pending.length
     }
     // The cached copy is read after the journals.
-    journals.opened.then(() => page.task('check', 30 * this.world.conditions.storage + 20_000, check))
+    journals.opened.then(() =>
+      page.task('check', 30 * this.world.conditions.storage + 20_000, check),
+    )
   }
 
   /** `applied` has the operations in the order of the room. */

@@ -82,9 +82,10 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       greeted: (greeting) => context.machine.hooks.greeted?.(greeting),
       async deleted(error, isReplaced) {
         if (context.closing) return false
-        const lost = (await context.journals?.handleDeletion(error, isReplaced)) ?? 'node'
-        if (lost !== 'journal') context.files?.refuse?.(true)
-        return lost !== 'node'
+        const dropCopy = () => context.files?.refuse?.(true)
+        if (context.journals) return context.journals.handleDeletion(error, isReplaced, dropCopy)
+        dropCopy()
+        return false
       },
       token: (token) => context.journals?.useToken(token),
       lost: () => context.journals?.handleOutage(),

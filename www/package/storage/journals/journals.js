@@ -380,39 +380,39 @@ export class Journals {
 
   /**
    * The relay refuses the connection, because its work was meant for a room that has been deleted.
-   * Resolves with who has to give up: an earlier page's `journal`, the `copy` that this node has
-   * shown and the work on it, or the `node`.
+   * Resolves with whether the node can go on: it can if that was only an earlier page's work, or if
+   * it knows the deleted room only from the cached copy.
    * @param {Error} error
    * @param {boolean} isReplaced The room has been created again, so journals with a later epoch may
    *   be for the new one.
-   * @returns {Promise<'journal' | 'copy' | 'node'>}
+   * @param {() => void} dropCopy
    */
-  async handleDeletion(error, isReplaced) {
+  async handleDeletion(error, isReplaced, dropCopy) {
     const [guest, { core }] = [this.#guest, this.#host]
     // The relay also refuses a connection for the state that it starts from.
     const mayBeCopy = !this.#hasEntered && this.#own.epoch > 0 && this.epoch > this.#own.epoch
     if (isReplaced && guest !== this.#own.id && !mayBeCopy) {
       await this.#recovery?.reject(error, (id) => id === guest)
       this.#switchGuest()
-      return 'journal'
+      return true
     }
     await this.opened
     await this.#recovery?.reject(error, (_, epoch) => !isReplaced || epoch <= this.#own.epoch)
     const own = this.#own
-    const goesOn = isReplaced && !this.#hasEntered && this.#phase !== 'closed'
-    if (goesOn) {
-      this.#hide()
-      // Sealed performs do not move to the next session.
-      core().seal()
-      this.#abandon(error, false)
-      core().hold(true)
-    } else this.#stop()
-    own.saveTail()
+    if (!isReplaced || this.#hasEntered) this.#stop()
+    // Storage first, because the app may close the node as soon as a perform is rejected.
+    own.handle('suspend')
     await own.written()
     if (own.database) await this.#recovery?.queues?.remove(own.secret).catch(() => {})
-    own.dropLog()
-    if (goesOn) this.#reopen()
-    return goesOn ? 'copy' : 'node'
+    own.saveTail()
+    dropCopy()
+    if (this.#phase === 'closed') return false
+    this.#hide()
+    // Sealed performs do not move to the next session.
+    core().seal()
+    this.#abandon(error, false)
+    this.#reopen()
+    return true
   }
 
   /** Connects as the guest whose performs are next. */

@@ -29,7 +29,7 @@ import { keysWith, readAll, removeTail } from './tails.js'
  * @property {Sight} sight
  * @property {Stored} [stored]
  * @property {Call[]} calls
- * @property {() => boolean} isValid The journal's state has not changed since it was read.
+ * @property {() => boolean} isValid This page has not changed the journal since it was read.
  */
 
 /** The first pause before the next scan, the longest while this page waits, and else, in ms. */
@@ -210,6 +210,7 @@ export class Recovery {
       .filter(({ secret }) => !listed.some((found) => found.secret === secret))
     /** @type {Finding[]} */
     const findings = []
+    let isPending
     try {
       // Youngest first, so that each journal is read after those that may depend on it.
       for (const found of [...listed, ...missing].sort(byAge).reverse()) {
@@ -222,15 +223,17 @@ export class Recovery {
       // After a logout, only a connection shows that the user is still there.
       const isThere = !user.hasLoggedOut || this.#host.channel.connected
       if (!isCurrent() || !isThere || owner !== user.stamp.user) return true
-      for (const finding of findings.reverse())
-        if (finding.isValid()) this.#handle(finding.secret, finding.sight, finding)
+      const valid = findings.filter(({ isValid }) => isValid()).reverse()
+      isPending = valid.length < findings.length || valid.some(({ sight }) => sight.isLocked)
+      // A listener may close the node.
+      for (const finding of valid)
+        if (isCurrent()) this.#handle(finding.secret, finding.sight, finding)
       for (const { id, stored } of this.#loaded())
         this.#host.core().postpone(id, this.#journals.isYounger(stored.header))
     } finally {
       for (const secret of this.#entries.keys()) this.#tidy(secret)
     }
-    const hasOutbox = await recoverOutbox(this.#host, this.#journals, isCurrent)
-    return hasOutbox || findings.some(({ sight }) => sight.isLocked)
+    return (await recoverOutbox(this.#host, this.#journals, isCurrent)) || isPending
   }
 
   /**
@@ -243,7 +246,9 @@ export class Recovery {
     const { secret, database, tail } = found
     const entry = this.#entry(secret)
     const { state, loaded } = entry
-    const isValid = () => entry === this.#entries.get(secret) && entry.state === state
+    const written = loaded?.written
+    const isValid = () =>
+      entry === this.#entries.get(secret) && entry.state === state && loaded?.written === written
     // A tail that has become visible only now may replace a perform of the log.
     const hasNewTail = database && tail && !loaded?.stored.tail
     if (this.#journals.isOwn(secret) || state === 'skipped') return []
@@ -251,10 +256,11 @@ export class Recovery {
     const unlock = entry.unlock ?? (await tryLockInTime(lockName(database, secret)))
     if (state !== 'taken') this.#entry(secret).unlock = unlock
     const isLocked = !unlock
-    await loaded?.written
+    await written
     const isNeeded = !isLocked || comesFirst || state === 'followed'
     const stored = isNeeded ? await this.#storage.read(found, !isLocked) : undefined
-    if (!isValid()) return []
+    // The node may have closed.
+    if (!this.#run) return []
     const core = this.#host.core()
     const calls = stored ? callsOf(core, stored) : []
     /** @type {Sight} */
