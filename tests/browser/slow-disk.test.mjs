@@ -136,15 +136,15 @@ it("the next page sends a perform of a new queue's first write", async (t) => {
   await page.evaluate(
     () =>
       new Promise((resolve) => {
-        const { put } = IDBObjectStore.prototype
+        const { add } = IDBObjectStore.prototype
         // The transaction with the perform never ends.
-        IDBObjectStore.prototype.put = function (value, key) {
+        IDBObjectStore.prototype.add = function (value, key) {
           if (ArrayBuffer.isView(value) && new TextDecoder().decode(value).includes('early')) {
             const hold = () => (this.get(0).onsuccess = hold)
             hold()
             this.transaction.commit = resolve
           }
-          return put.call(this, value, key)
+          return add.call(this, value, key)
         }
         start().perform('append', ['early'], () => {})
       }),

@@ -12,7 +12,6 @@ import {
   open,
   setCookies,
   setNetwork,
-  stored,
   visit,
   workOffline,
 } from './accounts.mjs'
