@@ -59,11 +59,6 @@ export class Field extends EventTarget {
     return this
   }
 
-  setRangeText(text, start, end) {
-    this.value = this.value.slice(0, start) + text + this.value.slice(end)
-    this.setSelectionRange(start + text.length)
-  }
-
   /** The value, with a bar at the caret. */
   toString() {
     return `${this.value.slice(0, this.selectionEnd)}|${this.value.slice(this.selectionEnd)}`

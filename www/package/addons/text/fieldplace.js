@@ -45,8 +45,9 @@ export const setPlace = (field, place) => {
   if (pinned.has(field)) pinned.set(field, place)
   if (start !== null && !isTypingElsewhere) {
     // Firefox scrolls to the selection in the frame after `setSelectionRange`. It does not after
-    // `setRangeText`, but that cannot set the direction of a range.
-    if (start === end) field.setRangeText('', start, start, 'end')
+    // `setRangeText`, but that cannot set the direction of a range, and a mock may lack it.
+    if (start === end && typeof field.setRangeText === 'function')
+      field.setRangeText('', start, start, 'end')
     else {
       field.setSelectionRange(start, end, direction)
       pinScroll(field, place)
