@@ -27,7 +27,10 @@ for (const mistake of MISTAKES) {
 
 const FOUND = {
   58: "a page's first state lacked the performs that its predecessor had sent before their session was open",
+  953: "an older version of a deleted room's journal was sent to the next room",
   1622: 'a page that comes back at once skipped an older journal whose lock it had not released yet',
+  1777: 'a scan loaded a journal again while it was being deleted',
+  3991: "a log's header lacked the room's epoch, so its work reached the next room",
   4772: 'a page stopped following a journal that its view of localStorage had lacked for a moment',
   4961: 'a page that learned of a logout before it knew its user saved work that nobody owned',
   5029: 'a tab that was blocked while it started never adopted the nodes of the tabs that had come and gone',

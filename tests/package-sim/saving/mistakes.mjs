@@ -133,7 +133,7 @@ export const MISTAKES = [
     name: 'stored-work-rejected',
     why: '`rejected` fires for a perform that is stored',
     failure: /emits `rejected`/,
-    conditions: { isRoom: true, offline: true },
+    conditions: { isRoom: true, offline: true, users: 'logout' },
     file: 'events.js',
     from: 'if (tickets.stored.has(refusal.error)) return',
     to: '',
