@@ -194,12 +194,11 @@ export class SavingWorld extends Timeline {
     const padding = '-'.repeat(this.random.chance(1, 3) ? this.conditions.padding : 0)
     this.note(`page ${page.name} performs ${op.name} ${method} ${JSON.stringify(options)}`)
     page.enter(() => {
-      page.node.perform(
-        method,
-        page.global.Array.of(op.name, padding),
-        options,
-        (error) => page.isDead || this.oracle.settled(op, error),
-      )
+      const call = [method, page.global.Array.of(op.name, padding), options]
+      const settle = (error) => page.isDead || this.oracle.settled(op, error)
+      // Only a perform with a promise emits `rejected`.
+      if (op.number % 2) page.node.perform(...call, settle)
+      else page.node.perform(...call).then(() => settle(), settle)
       // Until a page knows that its journal was taken, it numbers new performs in that one.
       if (!page.mayHaveHandedOver)
         op.id = page.node.getProvisionalState().find((entry) => entry.op === op.name)?.id

@@ -149,8 +149,10 @@ class Conflux {
 
   async settled() {
     this.#context.machine.hooks.flush?.()
-    await this.#context.journals?.opened
-    await this.#context.tickets.idle()
+    const { journals, tickets } = this.#context
+    // Performs of the same turn count too.
+    await undefined
+    await (journals ? journals.afterOpening(() => tickets.idle()) : tickets.idle())
   }
 
   /** @param {Callback} callback */

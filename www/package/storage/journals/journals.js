@@ -7,8 +7,6 @@
 // src/client/recovery.rs sends them.
 import { fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
-import { listen } from '../../common/listen.js'
-import { LOGIN_KEY } from '../../common/login.js'
 import { CONFLICT, within } from '../database.js'
 import { Journal } from './journal.js'
 import { watchLifeCycle } from './life-cycle.js'
@@ -79,19 +77,28 @@ export class Journals {
   #unlisten
   /** @type {(value?: undefined) => void} */
   #onStop = () => {}
+  /** @type {(value?: undefined) => void} */
+  #onOpen = () => {}
   #stopped = new Promise((resolve) => (this.#onStop = resolve))
   /**
-   * The latest `#open()`.
-   * @type {Promise<void>}
+   * The latest `#open()`, or the wait for the next one.
+   * @type {Promise<unknown>}
    */
   #opening
   /** Resolves when the node has the journals that it found when it started or came back. */
   get opened() {
-    const wait = async () => {
-      // A token or an event can replace an attempt with the next one.
-      for (let seen; seen !== this.#opening;) await (seen = this.#opening)
+    return this.afterOpening()
+  }
+  /**
+   * Waits until the node has its journals, and then for `wait`. Repeats both if a token or an event
+   * has replaced the attempt meanwhile.
+   * @param {() => unknown} [wait]
+   */
+  async afterOpening(wait) {
+    for (let seen; seen !== this.#opening;) {
+      await (seen = this.#opening)
+      await wait?.()
     }
-    return wait()
   }
   /**
    * Set while there are journals to read. Resolves when they are read, or the node closes.
@@ -131,35 +138,25 @@ export class Journals {
   }
 
   #listen() {
+    const all = (jobs().journals ??= new Set()).add(this)
     const unwatch = watchLifeCycle({
       leave: (mayReturn) => this.#leave(mayReturn),
       resume: () => this.#return(),
       show: () => this.#handleShow(),
+      login: (id) => this.#handleLogin(id),
+      stored: (key) => (key.startsWith(this.prefix) || key.startsWith(this.outbox)) && this.#look(),
     })
-    /** @param {StorageEvent} event */
-    const handleStorage = ({ key, newValue }) => {
-      // The app may have cleared localStorage since.
-      if (key === LOGIN_KEY) handleLogin(JSON.parse(newValue ?? '{}').id)
-      else if (newValue && (key?.startsWith(this.prefix) || key?.startsWith(this.outbox)))
-        this.#look()
-    }
-    const unlisten = listen([[globalThis, 'storage', handleStorage]])
-    const handleLogin = (id = '') => {
-      this.user.refresh(id)
-      this.#hasUser = true
-      for (const job of jobs()) if (job.isResend && !this.user.isLoggedIn) job.end()
-      if (!this.#host.channel.connected) this.handleOutage()
-    }
-    const logouts = (jobs().onLogout ??= new Set())
-    const all = (jobs().journals ??= new Set())
-    logouts.add(handleLogin)
-    all.add(this)
     return () => {
-      logouts.delete(handleLogin)
       all.delete(this)
-      unlisten()
       unwatch()
     }
+  }
+
+  #handleLogin(id = '') {
+    this.user.refresh(id)
+    this.#hasUser = true
+    for (const job of jobs()) if (job.isResend && !this.user.isLoggedIn) job.end()
+    if (!this.#host.channel.connected) this.handleOutage()
   }
 
   /** The secret for the next connection to a room. */
@@ -223,6 +220,7 @@ export class Journals {
     const { core } = this.#host
     const attempt = (this.#attempt = {})
     const isCurrent = () => this.#attempt === attempt
+    this.#onOpen()
     this.#hasReturned ||= this.#isAway
     this.#phase = 'open'
     this.#openedAs = JSON.stringify(this.user.stamp)
@@ -313,7 +311,13 @@ export class Journals {
 
   /** Leaves the older journals to other pages. This node's performs must not overtake them. */
   #giveBack() {
-    if (this.#recovery?.stop()) this.#host.core().hold?.(true)
+    if (!this.#recovery?.stop()) return
+    this.#host.core().hold?.(true)
+    // Their performs are not settled just because the page no longer has them.
+    this.#opening = Promise.race([
+      new Promise((resolve) => (this.#onOpen = resolve)),
+      this.#stopped,
+    ])
   }
 
   #return() {

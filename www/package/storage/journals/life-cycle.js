@@ -1,5 +1,8 @@
-// The events with which a page leaves and comes back.
+// The events that concern a page's journals: it leaves or comes back, its user logs out, or another
+// page stores something.
+import { jobs } from '../../common/finishing.js'
 import { listen } from '../../common/listen.js'
+import { LOGIN_KEY } from '../../common/login.js'
 
 /**
  * When Firefox closes the last tab of a process, it aborts the script that is running, which is
@@ -14,8 +17,10 @@ const TRIES = 3
  * @param {() => void} handlers.resume
  * @param {() => void} handlers.show Safari and Firefox have no other event for a tab that they have
  *   suspended in the background.
+ * @param {(id?: string) => void} handlers.login Called with the id of the login after a logout.
+ * @param {(key: string) => unknown} handlers.stored
  */
-export const watchLifeCycle = ({ leave, resume, show }) => {
+export const watchLifeCycle = ({ leave, resume, show, login, stored }) => {
   /** @type {Event | undefined} */
   let handled
   /** @type {import('../../common/listen.js').Listeners} */
@@ -27,11 +32,23 @@ export const watchLifeCycle = ({ leave, resume, show }) => {
       handled = event
     },
   ])
-  return listen([
+  /** @param {StorageEvent} event */
+  const handleStorage = ({ key, newValue }) => {
+    // The app may have cleared localStorage since.
+    if (key === LOGIN_KEY) login(JSON.parse(newValue ?? '{}').id)
+    else if (key && newValue) stored(key)
+  }
+  const logouts = (jobs().onLogout ??= new Set()).add(login)
+  const unlisten = listen([
     ...tries,
     [globalThis, 'pageshow', resume],
     [globalThis.document, 'freeze', () => leave(true)],
     [globalThis.document, 'resume', resume],
     [globalThis.document, 'visibilitychange', () => document.hidden || show()],
+    [globalThis, 'storage', handleStorage],
   ])
+  return () => {
+    logouts.delete(login)
+    unlisten()
+  }
 }
