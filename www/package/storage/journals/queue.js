@@ -118,11 +118,10 @@ export class Log {
   #header
   #last
   #holder = drawSecret()
-  /**
-   * The epoch in the stored header.
-   * @type {number | undefined}
-   */
-  #epoch
+  /** The header that this page has written last, as JSON. */
+  #stamped = ''
+  /** The records up to this one are hidden by a later one, and have not been deleted yet. */
+  #obsolete = 0
   #isOpen = true
   #writing = Promise.resolve()
 
@@ -139,10 +138,12 @@ export class Log {
     this.#last = last
   }
 
+  /** The change that updates the header, if it needs one. */
   #stamp() {
-    const header = this.#header()
-    this.#epoch = header.epoch
-    return headerChange(this.#secret, { ...header, holder: this.#holder })
+    const header = { ...this.#header(), holder: this.#holder }
+    const [before, json] = [this.#stamped, JSON.stringify(header)]
+    this.#stamped = json
+    return json === before ? [] : [headerChange(this.#secret, header)]
   }
 
   /**
@@ -157,25 +158,26 @@ export class Log {
   }
 
   /**
-   * For the page with the lock: appends a record, or with `begins` replaces all others.
+   * For the page with the lock: appends a record, which with `begins` hides all others. The next
+   * write deletes those, because WebKit can commit a leaving page's deletions without its records.
    * @param {boolean} begins
    * @param {Uint8Array} bytes
    */
   write(begins, bytes) {
     return this.#enqueue(async () => {
       const [secret, last] = [this.#secret, this.#last]
-      const clears = begins ? [{ clear: [secret], until: [secret, last] }] : []
-      const stamps = begins || this.#header().epoch !== this.#epoch ? [this.#stamp()] : []
+      const clears = this.#obsolete ? [{ clear: [secret, 1], until: [secret, this.#obsolete] }] : []
       const record = { key: [secret, last + 1], value: bytes, previous: [secret, last] }
-      const continues = await this.#database.add(record, ...clears, ...stamps)
+      const continues = await this.#database.add(record, ...clears, ...this.#stamp())
       if (!continues && last > 0) throw CLEARED
+      this.#obsolete = begins ? last : 0
       this.#last += 1
     })
   }
 
   /**
    * For a page without the lock. It deletes nothing, because the holder's next number must stay
-   * taken. A record that begins the journal anew hides those before it all the same.
+   * taken.
    * @param {Uint8Array} bytes
    */
   append(bytes) {
@@ -184,7 +186,7 @@ export class Log {
       const record = { key: [secret, last + 1], value: bytes }
       /** @param {Key[]} keys */
       const isLatest = (keys) => (keys.at(-1)?.[1] ?? 0) === last
-      const changes = last > 0 ? [record] : [record, this.#stamp()]
+      const changes = last > 0 ? [record] : [record, ...this.#stamp()]
       await this.#database.writeIf(secret, isLatest, ...changes)
       this.#last += 1
     })
@@ -192,7 +194,7 @@ export class Log {
 
   /** Stores a change of the owner or the epoch. */
   restamp() {
-    return this.#enqueue(() => this.#database.write(this.#stamp()))
+    return this.#enqueue(() => this.#database.write(...this.#stamp()))
   }
 
   /** Drops the writes that have not begun. */
