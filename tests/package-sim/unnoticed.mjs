@@ -46,6 +46,10 @@ export const UNNOTICED = [
     file: 'redux.js', what: 'nothing for: false', line: "typeof value !== 'object'",
     why: 'Whoever asks whether a value is plain takes nothing for no.',
   },
+  {
+    file: 'ownership.js', what: 'nothing for: false', line: 'if (!departed ||',
+    why: 'The caller uses the result only as a condition.',
+  },
 ]
 
 /** Those for which a test is still missing. */
