@@ -228,11 +228,8 @@ impl Client {
         let part = |session: &'a Session| {
             let is_hidden = match session.phase {
                 // What was sent may have run in a session that is closed by now. That takes longer
-                // than a journal without `offline` lasts. A cached copy that lacks the session is
-                // older than that.
-                Phase::Sought { .. } => {
-                    self.last_leader.is_some() && session.recovery.is_none_or(|it| !it.expires)
-                }
+                // than a journal without `offline` lasts.
+                Phase::Sought { .. } => session.recovery.is_none_or(|it| !it.expires),
                 Phase::Early(early) => early.is_hidden,
                 Phase::Idle | Phase::Opening | Phase::Open(_) => false,
             };

@@ -50,7 +50,10 @@ export class Order {
 
   performed(op) {
     op.after = op.page.readable
-    op.offlineSince = this.world.isOffline ? this.world.offlineSince : undefined
+    // A page that has not noticed the outage marks the operation as sent. The next page hides it if
+    // its cached copy lacks the session, because the copy may contain it.
+    const isOffline = this.world.isOffline && !op.page.node.status().connected
+    op.offlineSince = isOffline ? this.world.offlineSince : undefined
   }
 
   /** Whether storage has kept an operation for the pages that could read it. */
