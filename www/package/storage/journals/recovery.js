@@ -133,8 +133,8 @@ export class Recovery {
 
   /** Another page may have left a journal. */
   look() {
-    if (this.#run) this.#scanNext(FIRST_PAUSE, 0).catch((error) => this.#fail(error))
-    else this.start().catch((error) => this.#fail(error))
+    this.#run ??= {}
+    this.#scanNext(FIRST_PAUSE, 0).catch((error) => this.#fail(error))
   }
 
   /** @param {any} error */
