@@ -10,6 +10,7 @@ import {
   launchHiding,
   leader,
   leftOut,
+  openPage,
   openSite,
   openTab,
   state,
@@ -117,6 +118,30 @@ describe('a cluster of tabs', () => {
     await page.evaluate('tab.node.read()')
     assert.deepEqual(await state(page), before)
     assert.equal((await page.evaluate('tab.status()')).id, id, 'it is the same node')
+  })
+
+  it('a page that leaves while it replaces its log with a snapshot loses nothing', async () => {
+    // A frame can be unloaded at an exact moment.
+    const page = await openPage(context, `${site.origin}/blank.html`)
+    const count = await page.evaluate(async (address) => {
+      const frame = Object.assign(document.createElement('iframe'), { src: address })
+      document.body.append(frame)
+      while (!frame.contentWindow.tab) await new Promise((resolve) => setTimeout(resolve, 20))
+      const { tab, IDBObjectStore } = frame.contentWindow
+      await tab.burst(3)
+      let acknowledged = 3
+      await new Promise(async (resolve) => {
+        const { clear } = IDBObjectStore.prototype
+        IDBObjectStore.prototype.clear = function () {
+          queueMicrotask(() => resolve(frame.remove()))
+          return clear.call(this)
+        }
+        for (; ; acknowledged++) await tab.node.perform('append', ['-'.repeat(100_000)])
+      })
+      return acknowledged
+    }, `/page.html?name=${name}&id=frame&count`)
+    const next = await open({ count: '' })
+    await next.waitForFunction(`tab.state() >= ${count}`, null, { timeout: 30_000, polling: 50 })
   })
 
   it('keeps what a page performs while it is left', async () => {
@@ -236,6 +261,20 @@ describe('a cluster of tabs', () => {
   })
 })
 
+/** Makes a page abort its next `aborts` writes to a log. */
+const ABORT_WRITES = `{
+  const { add } = IDBObjectStore.prototype
+  const doomed = new WeakSet()
+  IDBObjectStore.prototype.add = function (...args) {
+    if (!doomed.has(this.transaction) && globalThis.aborts-- > 0) {
+      doomed.add(this.transaction)
+      this.transaction.commit = () => {}
+      queueMicrotask(() => this.transaction.abort())
+    }
+    return add.apply(this, args)
+  }
+}`
+
 describe('storage', () => {
   ownContext()
 
@@ -243,12 +282,12 @@ describe('storage', () => {
     const page = await open()
     await page.evaluate('tab.burst(10)')
     // Abort each write's transaction, as the browser does when storage is full.
-    await page.evaluate(`globalThis.commit = IDBTransaction.prototype.commit
-      IDBTransaction.prototype.commit = function () { this.abort() }
+    await page.evaluate(`${ABORT_WRITES}
+      aborts = Infinity
       globalThis.late = tab.node.perform('append', ['late'])
       0`)
     await page.waitForFunction("tab.errors.includes('STORAGE_FAILED')", null, { polling: 50 })
-    await page.evaluate('{ IDBTransaction.prototype.commit = commit }')
+    await page.evaluate('aborts = 0')
     assert.equal(await page.evaluate('late'), 'late')
     assert.deepEqual(await page.evaluate('tab.errors'), ['STORAGE_FAILED'])
     const known = [...(await acknowledged(page)), 'late']
@@ -282,15 +321,13 @@ describe('storage', () => {
     // As in WebKit now and then, the connection is lost twice in a row, and once in the middle of a transaction.
     await page.evaluate(`{
       const { transaction } = IDBDatabase.prototype
-      const { commit } = IDBTransaction.prototype
-      let [lost, undone] = [2, 1]
+      let lost = 2
       IDBDatabase.prototype.transaction = function (...args) {
         if (lost-- > 0) throw new DOMException('Connection is closing.', 'InvalidStateError')
         return transaction.apply(this, args)
       }
-      IDBTransaction.prototype.commit = function () {
-        return undone-- > 0 ? this.abort() : commit.apply(this)
-      }
+      ${ABORT_WRITES}
+      aborts = 1
     }`)
     await page.evaluate("tab.node.perform('append', ['kept'])")
     await page.evaluate("tab.node.perform('append', ['kept as well'])")

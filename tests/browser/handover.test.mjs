@@ -143,20 +143,3 @@ it('does not claim that an expired perform had no effect, if its page may have c
     start().on('rejected', ({ error }) => resolve([error.code, error.applied])))`
   assert.deepEqual(await next.evaluate(report), ['OUTCOME_UNKNOWN', 'unknown'])
 })
-
-it("a leaving page's write that deletes without adding loses nothing, as in WebKit", async (t) => {
-  const [context, options] = [await newContext(t), optionsOf('offline', 'torn')]
-  const page = await workOffline(context, options)
-  await page.evaluate(`node.perform('append', ['old'], { latest: 1 }, () => {}); ${STORED}`)
-  await page.evaluate(`new Promise((resolve) => {
-    for (const name of ['add', 'put']) IDBObjectStore.prototype[name] = function () { return this.get(0) }
-    Object.defineProperty(IDBTransaction.prototype, 'oncomplete', {
-      set() { this.addEventListener('complete', resolve) },
-    })
-    node.perform('append', ['c'], { latest: 1 }, () => {})
-  })`)
-  await page.reload()
-  await prepare(page, options)
-  await page.evaluate('start().ready')
-  await expectState(page, [...'abc'])
-})

@@ -107,7 +107,11 @@ export class Page {
       MessageChannel: messageChannelOf(this),
       Worker: workerOf(this, world.script.worker),
       SharedWorker: world.ports.of(this),
-      navigator: { locks: world.locks.of(this), storage: { persist: () => global.Promise.resolve(true) } },
+      navigator: {
+        userAgent: world.conditions.isWebKit ? 'AppleWebKit/605.1.15' : 'AppleWebKit/537.36 Chrome/140',
+        locks: world.locks.of(this),
+        storage: { persist: () => global.Promise.resolve(true) },
+      },
       document: Object.assign(this.#document, {}),
       addEventListener: this.#window.addEventListener,
       removeEventListener: this.#window.removeEventListener,

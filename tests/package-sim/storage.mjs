@@ -367,6 +367,14 @@ export class Storage {
     page.task('storage', 0, () => front.lost())
   }
 
+  /** A page unloads in WebKit, which drops the records that are still on their way, but not the deletions or `commit()`. */
+  dropRecords(page) {
+    const all = [...page.connections].flatMap(({ database }) => database.transactions)
+    for (const back of all.filter((back) => back.page === page && back.front.isExplicit)) {
+      back.requests = back.requests.filter(({ operation }) => !['add', 'put'].includes(operation.kind))
+    }
+  }
+
   /** The browser notices that a page is gone. */
   disconnect(page) {
     for (const connection of [...page.connections]) {

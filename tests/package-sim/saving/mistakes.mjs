@@ -148,6 +148,15 @@ export const MISTAKES = [
     to: '',
   },
   {
+    name: 'early-commit-in-webkit',
+    why: "WebKit commits the deletions of a leaving page's write without its records",
+    failure: /neither applied nor reported|does not show/,
+    conditions: { isRoom: true, offline: true, users: 'none', latest: true, isWebKit: true },
+    file: 'database.js',
+    from: 'if (mayCommitEarly(mode)) ',
+    to: '',
+  },
+  {
     name: 'copy-refuses-room',
     why: 'the cached copy of a deleted room makes a page refuse the new one',
     failure: /emits ROOM_DELETED/,

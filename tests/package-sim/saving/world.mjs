@@ -46,6 +46,7 @@ const conditionsOf = (random) => {
     stalls: random.chance(1, 4),
     // At most one of them, because each takes away what the checks of the other rely on.
     wipes: isRoom && users === 'none' && random.pick([false, offline && 'site', 'room']),
+    isWebKit: random.chance(1, 3),
     latency: 2_000,
     loss: 0,
     repeats: 0,
@@ -213,6 +214,7 @@ export class SavingWorld extends Timeline {
     page.isDead = true
     page.hasCrashed = why === 'crashes'
     page.hasLostWrites = page.hasCrashed && this.random.chance(1, 2)
+    if (this.conditions.isWebKit && why === 'is closed') this.storage.dropRecords(page)
     this.channels.disconnect(page)
     this.relay.disconnect(page)
     this.schedule(this.random.between(1_000, LOCK_RELEASE), () => {

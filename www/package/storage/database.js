@@ -12,6 +12,14 @@ const LONGEST = 10
 const TRANSIENT = ['InvalidStateError', 'UnknownError', 'AbortError', 'TransactionInactiveError']
 const TRIES = 4
 
+/**
+ * If a page unloads after `commit()`, WebKit commits the transaction's deletions and drops its new
+ * records. Without the call, it aborts the transaction.
+ * @param {IDBTransactionMode} mode
+ */
+const mayCommitEarly = (mode) =>
+  mode === 'readonly' || !/AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
+
 /** @param {any} error */
 export const describe = (error) => [error?.name, error?.message].filter(Boolean).join(': ')
 
@@ -181,8 +189,8 @@ export class Database {
    * requests that `body` returns.
    *
    * An uncommitted transaction waits for its page, so a frozen page would block all others, even by
-   * reading. It is therefore committed as soon as `body` returns. Only `update` delays that: it
-   * gets the results, may write, and returns the final result.
+   * reading. It is therefore committed as soon as `body` returns, where that is safe. `update`
+   * delays that: it gets the results, may write, and returns the final result.
    * @param {IDBTransactionMode} mode
    * @param {(stores: IDBObjectStore[]) => IDBRequest | IDBRequest[] | void} body
    * @param {{
@@ -202,7 +210,7 @@ export class Database {
         /** @param {unknown} result */
         const commit = (result) => {
           transaction.oncomplete = () => resolve(result)
-          transaction.commit?.()
+          if (mayCommitEarly(mode)) transaction.commit?.()
         }
         if (update)
           requests[requests.length - 1].onsuccess = () =>

@@ -120,8 +120,6 @@ export class Log {
   #holder = drawSecret()
   /** The header that this page has written last, as JSON. */
   #stamped = ''
-  /** The records up to this one are hidden by a later one, and have not been deleted yet. */
-  #obsolete = 0
   #isOpen = true
   #writing = Promise.resolve()
 
@@ -158,26 +156,24 @@ export class Log {
   }
 
   /**
-   * For the page with the lock: appends a record, which with `begins` hides all others. The next
-   * write deletes those, because WebKit can commit a leaving page's deletions without its records.
+   * For the page with the lock: appends a record, or with `begins` replaces all others.
    * @param {boolean} begins
    * @param {Uint8Array} bytes
    */
   write(begins, bytes) {
     return this.#enqueue(async () => {
       const [secret, last] = [this.#secret, this.#last]
-      const clears = this.#obsolete ? [{ clear: [secret, 1], until: [secret, this.#obsolete] }] : []
+      const clears = begins && last > 0 ? [{ clear: [secret, 1], until: [secret, last] }] : []
       const record = { key: [secret, last + 1], value: bytes, previous: [secret, last] }
       const continues = await this.#database.add(record, ...clears, ...this.#stamp())
       if (!continues && last > 0) throw CLEARED
-      this.#obsolete = begins ? last : 0
       this.#last += 1
     })
   }
 
   /**
    * For a page without the lock. It deletes nothing, because the holder's next number must stay
-   * taken.
+   * taken. A record that begins the journal anew hides those before it all the same.
    * @param {Uint8Array} bytes
    */
   append(bytes) {
