@@ -265,15 +265,16 @@ export class Faults {
     const current = () => world.tabs().filter(({ isStale }) => !isStale)
     const canLogOut = (page) =>
       page.hasToken && page.frozen === 'no' && page.crashAfter === Infinity && !page.isClosing
+    const isIdentified = ({ hasToken, node }) => hasToken || node?.status().phase === 'closed'
     if (isForced) {
       const page = await world.open()
-      await world.until(() => current().every(({ hasToken }) => hasToken), page, 'gets no token')
+      await world.until(() => current().every(isIdentified), page, 'gets no token')
     }
     const page = current().find(canLogOut)
     if (
       !page ||
       world.local.isFull ||
-      (world.conditions.users === 'switch' && !current().every(({ hasToken }) => hasToken))
+      (world.conditions.users === 'switch' && !current().every(isIdentified))
     )
       return
     for (const page of current()) Object.assign(page, { isStale: true, mayHaveHandedOver: true })
