@@ -289,6 +289,8 @@ export class Journals {
     const released = old.release()
     this.#hasReturned = false
     this.#own = new Journal(this.nextId(), this.prefix, old.database, this.user)
+    // It must follow the old one, also within one tick of the clock.
+    this.#own.created = Math.max(this.#own.created, old.created + 1)
     this.#host.tickets.storedBefore = 0
     this.#host.core().giveUp(this.#own.id, old.kept)
     this.#switchGuest()
@@ -483,7 +485,10 @@ export class Journals {
     this.#host.report(error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED', message)
     // Or the next page would take what is sent from now on for something that was never sent.
     await this.#recovery?.queues?.remove(own.secret).catch(() => {})
-    if (own === this.#own) this.#host.core().stopKeeping?.()
+    if (this.#phase === 'closed') return
+    // Now, because the core will take all of its performs for ones that another page may have.
+    if (this.#hasReturned && this.#isSaved) this.#giveUp()
+    this.#host.core().stopKeeping?.()
   }
 
   /**
