@@ -144,6 +144,16 @@ describe('a cluster of tabs', () => {
     await next.waitForFunction(`tab.state() >= ${count}`, null, { timeout: 30_000, polling: 50 })
   })
 
+  it('a page that leaves during a write does not block the next one', async () => {
+    const page = await open()
+    await page.evaluate('tab.first()')
+    await page.evaluate("addEventListener('pagehide', () => void tab.node.perform('append', ['last']))")
+    // Unlike a reload, this can keep the first page in the back/forward cache.
+    await page.goto(`${site.origin}/page.html?name=${name}&id=next`)
+    await page.waitForFunction("window.tab?.state().includes('last')", null, { polling: 50 })
+    assert.deepEqual(await page.evaluate('tab.errors'), [])
+  })
+
   it('keeps what a page performs while it is left', async () => {
     const page = await open()
     for (const event of ['pagehide', 'visibilitychange']) {
@@ -152,7 +162,7 @@ describe('a cluster of tabs', () => {
       await page.evaluate((name) => addEventListener(name, () => void tab.node.perform('append', [name])), event)
       await page.reload()
       await page.waitForFunction('window.tab !== undefined', null, { polling: 50 })
-      // WebKit drops IndexedDB writes that start during unload, so the next page sends the copy in localStorage.
+      // In WebKit no IndexedDB write starts during unload, so the next page sends the copy in localStorage.
       if (engine === 'webkit') await page.evaluate('tab.node.settled()')
       await page.evaluate('tab.node.read()')
       assert.equal((await state(page)).at(-1), event)
@@ -609,7 +619,7 @@ describe('tabs that freeze', () => {
     await pages[2].goto('about:blank')
   })
 
-  const cached = leftOut({ firefox: 'it did not keep the page in its back/forward cache' })
+  const cached = leftOut({ firefox: 'it does not cache a page that has a Web Lock' })
   it('a page that comes back from the back/forward cache goes on, and did not hold up the others', cached, async () => {
     name = 'cached'
     const [leaver, other] = [await plain.open(), await plain.open()]

@@ -153,8 +153,8 @@ export const MISTAKES = [
     failure: /neither applied nor reported|does not show/,
     conditions: { isRoom: true, offline: true, users: 'none', latest: true, isWebKit: true },
     file: 'database.js',
-    from: 'if (mayCommitEarly(mode)) ',
-    to: '',
+    from: 'if (commitsEarly) transaction.commit',
+    to: 'transaction.commit',
   },
   {
     name: 'copy-refuses-room',

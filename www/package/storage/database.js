@@ -1,5 +1,6 @@
 // A database of the browser (IndexedDB) that may fail, or not answer. Everything that is asked of
 // one goes through here.
+import { isWebKit, unfinishedWrites, untilShown } from './webkit.js'
 
 /**
  * After so many seconds without an answer the user is told, and after so many the request has
@@ -11,14 +12,6 @@ const LONGEST = 10
 /** Names of errors that may be temporary: the transaction is tried again on a new connection. */
 const TRANSIENT = ['InvalidStateError', 'UnknownError', 'AbortError', 'TransactionInactiveError']
 const TRIES = 4
-
-/**
- * If a page unloads after `commit()`, WebKit commits the transaction's deletions and drops its new
- * records. Without the call, it aborts the transaction.
- * @param {IDBTransactionMode} mode
- */
-const mayCommitEarly = (mode) =>
-  mode === 'readonly' || !/AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
 
 /** @param {any} error */
 export const describe = (error) => [error?.name, error?.message].filter(Boolean).join(': ')
@@ -189,8 +182,8 @@ export class Database {
    * requests that `body` returns.
    *
    * An uncommitted transaction waits for its page, so a frozen page would block all others, even by
-   * reading. It is therefore committed as soon as `body` returns, where that is safe. `update`
-   * delays that: it gets the results, may write, and returns the final result.
+   * reading. It is therefore committed as soon as `body` returns (but see webkit.js).
+   * `update` delays that: it gets the results, may write, and returns the final result.
    * @param {IDBTransactionMode} mode
    * @param {(stores: IDBObjectStore[]) => IDBRequest | IDBRequest[] | void} body
    * @param {{
@@ -200,17 +193,19 @@ export class Database {
    * @returns {Promise<any>}
    */
   run(mode, body, { update, tries } = {}) {
+    const commitsEarly = mode === 'readonly' || !isWebKit
     return this.retry(async () => {
       const db = await this.#open()
+      if (!commitsEarly && untilShown) await untilShown
+      const transaction = db.transaction(this.#stores, mode, { durability: this.#durability })
       const ended = new Promise((resolve, reject) => {
-        const transaction = db.transaction(this.#stores, mode, { durability: this.#durability })
         const stores = this.#stores.map((store) => transaction.objectStore(store))
         const requests = [body(stores) ?? []].flat()
         transaction.onabort = () => reject(transaction.error ?? new DOMException('', 'AbortError'))
         /** @param {unknown} result */
         const commit = (result) => {
           transaction.oncomplete = () => resolve(result)
-          if (mayCommitEarly(mode)) transaction.commit?.()
+          if (commitsEarly) transaction.commit?.()
         }
         if (update)
           requests[requests.length - 1].onsuccess = () =>
@@ -222,7 +217,10 @@ export class Database {
             )
         else commit(Promise.all(requests.map(done)).catch(reject))
       })
-      return within(ended, this.#blocked)
+      if (commitsEarly) return within(ended, this.#blocked)
+      unfinishedWrites.add(transaction)
+      const forget = () => unfinishedWrites.delete(transaction)
+      return within(ended.finally(forget), this.#blocked)
     }, tries)
   }
 
@@ -269,8 +267,8 @@ export class Database {
   }
 
   /**
-   * Makes changes, or throws `CONFLICT` unless `accepts` the keys of a group. Unlike `add`, this
-   * transaction waits for its page.
+   * Makes changes, or throws `CONFLICT` unless `accepts` the keys of a group. This transaction
+   * waits for its page.
    * @param {string} group
    * @param {(keys: any[]) => boolean} accepts
    * @param {Change[]} changes
