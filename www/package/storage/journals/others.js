@@ -57,7 +57,7 @@ export const reportGuestWork = async ({ options: { offline, channel }, core }, p
   if (offline === true || !(await databaseNames(database)).includes('')) return
   const [storage, guest] = [new StoredJournals(prefix, database), new User({ channel }, () => {})]
   const count = await storage
-    .count(core(), (found) => found.database === database && guest.owns(found.header))
+    .count(core(), (found) => found.database === database && guest.owns(found.header, true))
     .finally(() => storage.close())
   if (count > 0)
     console.warn(

@@ -149,7 +149,8 @@ export const owns = (owner, stamp, logins, isOffline) => {
   if (stamp.login === undefined) return true
   if (author === null ? isAnonymous(owner) : author === stampOf(owner).user) return true
   const isSameLogin = stamp.login === owner.login && owner.login !== ENDED
-  return isSameLogin && (author === null || (isOffline && owner.adopts))
+  const isGuests = author === '' && owner.name === undefined
+  return isSameLogin && (author === null || (isOffline && (owner.adopts || isGuests)))
 }
 
 /**
