@@ -143,3 +143,19 @@ it('does not claim that an expired perform had no effect, if its page may have c
     start().on('rejected', ({ error }) => resolve([error.code, error.applied])))`
   assert.deepEqual(await next.evaluate(report), ['OUTCOME_UNKNOWN', 'unknown'])
 })
+
+it('keeps the order of the journals that a page begins within one tick of the clock', async (t) => {
+  const [context, options] = [await newContext(t), optionsOf('room', 'tick')]
+  const page = await open(
+    context,
+    options,
+    `Date.now = (now => () => now)(Date.now()); start(); ${OFFLINE}`,
+  )
+  // A page that leaves again before it has looked for other pages' work begins a new journal.
+  const steps = [...'abcdef'].map((word) => `${append(word)}; ${FREEZE}`)
+  await page.evaluate(steps.join(`; ${RESUME}; `))
+  await page.reload()
+  await prepare(page, options)
+  await page.evaluate('start().ready')
+  await expectState(page, [...'abcdef'])
+})

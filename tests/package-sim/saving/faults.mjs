@@ -118,7 +118,8 @@ export class Faults {
   /** The page is frozen, or goes into the back/forward cache. */
   async #suspend(page) {
     const { world } = this
-    const isCached = world.random.chance(1, 2)
+    // WebKit tells a page only of the cache.
+    const isCached = world.random.chance(1, 2) || world.conditions.isWebKit
     world.note(`page ${page.name} is ${isCached ? 'cached' : 'frozen'}`)
     if (isCached) page.leave(true)
     page.dispatch('document', 'freeze')
@@ -172,8 +173,6 @@ export class Faults {
     if (world.random.chance(1, 4)) return world.kill(page, 'crashes')
     this.#thaw(page)
     if (isHidden) {
-      // A page with an unfinished write resumes when that has ended.
-      if (world.conditions.offline) await world.pass((10 * world.conditions.storage) / 1000)
       if (world.conditions.offline) world.oracle.order.arrived(page)
       show(true)
     }

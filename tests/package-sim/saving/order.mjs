@@ -20,11 +20,16 @@ export class Order {
     Object.assign(this, { world, ops })
   }
 
+  #queues() {
+    const { databases } = this.world.storage
+    return [...databases.values()].filter(({ name }) => name.startsWith('conflux:queue:'))
+  }
+
   /** The names of the operations in the logs of IndexedDB. */
   #logged() {
-    const { databases } = this.world.storage
-    const queues = [...databases.values()].filter(({ name }) => name.startsWith('conflux:queue:'))
-    const records = queues.flatMap(({ stores }) => [...(stores?.get('records')?.values() ?? [])])
+    const records = this.#queues().flatMap(({ stores }) => [
+      ...(stores?.get('records')?.values() ?? []),
+    ])
     return records.flatMap(
       (bytes) =>
         Buffer.from(bytes)
@@ -54,6 +59,19 @@ export class Order {
     // its cached copy lacks the session, because the copy may contain it.
     const isOffline = this.world.isOffline && !op.page.node.status().connected
     op.offlineSince = isOffline ? this.world.offlineSince : undefined
+  }
+
+  /**
+   * Called after each change of storage. A tail that has outlived its log may have been sent by the
+   * page that deleted the log, so its operations count as sent.
+   */
+  changed() {
+    const logs = this.#queues().flatMap(({ stores }) => [...(stores.get('records')?.keys() ?? [])])
+    for (const [key, value] of this.world.local.items) {
+      const { hasLog, secret } = key.startsWith('conflux:journal:') && JSON.parse(value)
+      if (!hasLog || logs.some(([other]) => other === secret)) continue
+      for (const name of namesIn([[key, value]])) this.ops.get(name).offlineSince = undefined
+    }
   }
 
   /** Whether storage has kept an operation for the pages that could read it. */

@@ -46,7 +46,6 @@ const conditionsOf = (random) => {
     stalls: random.chance(1, 4),
     // At most one of them, because each takes away what the checks of the other rely on.
     wipes: isRoom && users === 'none' && random.pick([false, offline && 'site', 'room']),
-    isWebKit: random.chance(1, 3),
     latency: 2_000,
     loss: 0,
     repeats: 0,
@@ -80,7 +79,7 @@ export class SavingWorld extends Timeline {
     super()
     Object.assign(this, { script, seed, steps, isTraced: trace, random: new Random(seed) })
     this.steps ??= this.random.between(5, 40)
-    this.conditions = { ...conditionsOf(this.random), ...conditions }
+    this.conditions = { ...conditionsOf(this.random), isWebKit: seed % 3 === 0, ...conditions }
     this.user = this.conditions.users === 'none' ? undefined : 'ann'
     for (const [name, Part] of Object.entries({
       storage: Storage,
@@ -93,9 +92,13 @@ export class SavingWorld extends Timeline {
     })) {
       this[name] = new Part(this)
     }
-    this.local.onStore = (text) => this.oracle.stored(text)
+    this.local.onStore = (text) => {
+      this.oracle.stored(text)
+      this.oracle.order.changed()
+    }
     this.storage.onCommit = ({ name, stores }, { isWrite }) => {
       if (!isWrite || !name.startsWith('conflux:queue:')) return
+      this.oracle.order.changed()
       // What is appended to a log that was cleared has no header, and cannot be read.
       const records = [...stores.get('records')]
       const begun = records.filter(([[, number]]) => number === 0).map(([[secret]]) => secret)

@@ -196,7 +196,7 @@ export class RoomCopy {
     this.#written.catch(() => {})
   }
 
-  /** Writes nothing more, because the user has logged out. */
+  /** Writes nothing more. */
   stop() {
     this.#state = 'stopped'
     this.#unlisten()

@@ -2,7 +2,7 @@
 // sent (queue.js). Whatever is pending and not stored when the page leaves goes to localStorage
 // (tails.js).
 //
-// A page writes a journal that has been stored only under its Web Lock. It gives the lock up before
+// Once a journal is stored, its page needs its Web Lock to add to it. It gives the lock up before
 // it may be frozen, and `acquire` finds out whether the journal is still its own afterwards.
 import { drawSecret } from '../../common/channel.js'
 import { local } from '../../common/local.js'
@@ -52,8 +52,6 @@ export class Journal {
   #acquiring
   /** @type {Log | undefined} */
   #log
-  /** IndexedDB has a record of it. */
-  #hasLog = false
   /** See `dropTail`. */
   #isBack = false
   /**
@@ -159,7 +157,6 @@ export class Journal {
     const writing = write(log)
     this.#writing.add(writing)
     await writing.finally(() => this.#writing.delete(writing))
-    this.#hasLog = true
     if (this.#isBack) this.dropTail()
   }
 
@@ -195,7 +192,7 @@ export class Journal {
         revision: ++this.#revision,
         epoch: this.epoch,
         database: this.database,
-        hasLog: this.#hasLog,
+        hasLog: this.database !== undefined && this.kept > 0,
         isFenced: true,
         mayReturn,
         text,
@@ -207,6 +204,5 @@ export class Journal {
   /** IndexedDB has failed. From now on the journal is like one without `offline`. */
   dropLog() {
     this.database = this.#log = undefined
-    this.#hasLog = false
   }
 }

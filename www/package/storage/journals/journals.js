@@ -64,7 +64,7 @@ export class Journals {
   #attempt
   /** The user for whom it has looked, as JSON. */
   #openedAs = ''
-  /** The last `#save()` has worked. */
+  /** Cleared while storage lacks performs because it has failed. Only this page can send those. */
   #isSaved = true
   #isReading = false
   /** The page was away, and has not looked at what other pages have stored meanwhile. */
@@ -327,11 +327,10 @@ export class Journals {
   }
 
   /** A page that is shown again may have been suspended, so it resumes. */
-  async #handleShow() {
-    if (!this.#own.database) return
-    // A journal can be given up only when it is known what its log has.
-    while (this.#own.isWriting) await this.#own.written()
-    if (this.#phase !== 'open') return
+  #handleShow() {
+    if (!this.#own.database || this.#phase !== 'open') return
+    // The journal may be given up, and must then have its performs however that write ends.
+    if (this.#own.isWriting) this.#save()
     this.#hasReturned = true
     this.#reopen()
   }
@@ -479,15 +478,14 @@ export class Journals {
   async #failWrite(own, error) {
     if (error === CONFLICT || !own.database || own !== this.#own || this.#phase === 'closed') return
     own.dropLog()
+    this.#isSaved = false
+    if (this.#recovery) this.#recovery.hasFailed = true
     this.#host.tickets.storedBefore = 0
     // First, because the page may die once the log is deleted.
     const message = `pending performs cannot be saved in IndexedDB (${error?.message ?? error}): this node continues without \`offline\``
     this.#host.report(error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED', message)
     // Or the next page would take what is sent from now on for something that was never sent.
     await this.#recovery?.queues?.remove(own.secret).catch(() => {})
-    if (this.#phase === 'closed') return
-    // Now, because the core will take all of its performs for ones that another page may have.
-    if (this.#hasReturned && this.#isSaved) this.#giveUp()
     this.#host.core().stopKeeping?.()
   }
 

@@ -1,5 +1,6 @@
 // Finds the journals of this user's other pages, and carries out what journal-state.js decides for
-// each. A journal is taken under its Web Lock, which is never stolen.
+// each. A journal is taken under its Web Lock, which is never stolen. One whose holder has stalled
+// is sent without it.
 //
 // The order is the journals' age. A page that opens or resumes comes after all journals that are
 // stored then, and a journal that it takes later comes after all older ones.
@@ -83,6 +84,8 @@ export class Recovery {
   #waitingSince = 0
   /** Doubles whenever a holder turns out to be at work, so that two pages do not take turns for ever. */
   #patience = PATIENCE
+  /** The app has been told that storage fails. */
+  hasFailed = false
 
   /**
    * @param {Host} host
@@ -139,11 +142,12 @@ export class Recovery {
 
   /** @param {any} error */
   #fail(error) {
-    if (this.#run)
-      this.#host.report(
-        'STORAGE_FAILED',
-        `saved performs cannot be read or updated (${error?.message ?? error}): they stay in storage`,
-      )
+    if (!this.#run || this.hasFailed) return
+    this.hasFailed = true
+    this.#host.report(
+      'STORAGE_FAILED',
+      `saved performs cannot be read or updated (${error?.message ?? error}): they stay in storage`,
+    )
   }
 
   /**

@@ -16,7 +16,7 @@ import { local } from '../../common/local.js'
  *   keeps the number.
  * @property {number} [epoch] See `Journal`.
  * @property {string} [database] With `offline`: the database that has the rest of the journal.
- * @property {boolean} [hasLog] The page had written to that database.
+ * @property {boolean} [hasLog] The page had written a record to that database.
  * @property {boolean} [isFenced] See `Header` in queue.js.
  * @property {boolean} [mayReturn] The page was frozen or cached. If it comes back before it sees that
  *   the tail was taken, it sends the performs too.
