@@ -4,7 +4,8 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { Random } from '../package-sim/random.mjs'
 import { serve } from './static.mjs'
-import { ROUNDS, engine, leftOut, openSite } from './support.mjs'
+import { ROUNDS, engine, openSite } from './support.mjs'
+import { launchWebKit } from './webdriver.mjs'
 
 const MAC_CHORDS = {
   'Control+y': 'Meta+Shift+z',
@@ -337,16 +338,15 @@ for (const [direction, letter, sign] of [
   })
 }
 
-it(
-  'the value that a browser restores is not an edit',
-  leftOut({ webkit: 'the driver cannot turn off the back/forward cache' }),
-  async (t) => {
-    const context = await browser.newContext()
-    t.after(() => context.close())
-    const page = await context.newPage()
-    // Firefox restores the field when it parses it. Chromium does at the end of the document, when
-    // the field is bound.
-    const body = `<input id="bound"><script>
+it('the value that a browser restores is not an edit', async (t) => {
+  const uncached =
+    engine === 'webkit' ? await launchWebKit(['--enable-page-cache=false']) : undefined
+  const context = await (uncached ?? browser).newContext()
+  t.after(() => context.close().then(() => uncached?.close()))
+  const page = await context.newPage()
+  // Firefox restores the field when it parses it. Chromium does at the end of the document, when
+  // the field is bound.
+  const body = `<input id="bound"><script>
     globalThis.edits = []
     let text = sessionStorage.text ?? ''
     const node = { on: () => () => {}, getState: () => text, getProvisionalState: () => text, status: () => ({ connected: true }) }
@@ -360,30 +360,25 @@ it(
     addEventListener('pageshow', () => (globalThis.restored = parsed || bound.value))
     text_.bindText(bound, { node, select: (state) => state, method: 'write' })
   </script>`
-    const { buildSync } = await import('esbuild')
-    const [{ text: script }] = buildSync({
-      entryPoints: [`${process.env.CONFLUX_PACKAGE}/text.js`],
-      bundle: true,
-      globalName: 'text_',
-      write: false,
-    }).outputFiles
-    const origin = await serve(t, import.meta.dirname, {
-      '/restored.html': `<!doctype html><script>${script}</script>${body}`,
-    })
-    await page.goto(`${origin}/restored.html`)
-    await page.click('input')
-    await page.keyboard.type('stale')
-    await page.evaluate("sessionStorage.text = 'current'")
-    await page.goto(origin)
-    await page.goBack()
-    await page.waitForFunction('globalThis.restored')
-    assert.deepEqual(await page.evaluate('[restored, bound.value, edits]'), [
-      'stale',
-      'current',
-      [],
-    ])
-  },
-)
+  const { buildSync } = await import('esbuild')
+  const [{ text: script }] = buildSync({
+    entryPoints: [`${process.env.CONFLUX_PACKAGE}/text.js`],
+    bundle: true,
+    globalName: 'text_',
+    write: false,
+  }).outputFiles
+  const origin = await serve(t, import.meta.dirname, {
+    '/restored.html': `<!doctype html><script>${script}</script>${body}`,
+  })
+  await page.goto(`${origin}/restored.html`)
+  await page.click('input')
+  await page.keyboard.type('stale')
+  await page.evaluate("sessionStorage.text = 'current'")
+  await page.goto(origin)
+  await page.goBack()
+  await page.waitForFunction('globalThis.restored')
+  assert.deepEqual(await page.evaluate('[restored, bound.value, edits]'), ['stale', 'current', []])
+})
 
 it('a remote edit leaves the focus in another field, also where setSelectionRange takes it, as in older Safari', async (t) => {
   const { page, select, expect } = await open(t, 'input', 'text')

@@ -168,6 +168,18 @@ export const openPage = async (context, address) => {
   return page
 }
 
+/** Opens a site's blank page under a name that is no secure context, unlike 127.0.0.1. */
+export const openInsecure = async (t, origin) => {
+  const firefoxUserPrefs = { 'network.dns.localDomains': 'app.test' }
+  const browser = await {
+    chromium: () => chromium.launch({ executablePath, args: [...args, '--host-resolver-rules=MAP app.test 127.0.0.1'] }),
+    firefox: () => firefox.launch({ channel: 'moz-firefox', executablePath: firefoxPath, firefoxUserPrefs }),
+    webkit: () => launchWebKit([`--proxy=${origin}`]),
+  }[engine]()
+  t.after(() => browser.close())
+  return openPage(await browser.newContext(), `${origin.replace('127.0.0.1', 'app.test')}/blank.html`)
+}
+
 /** Opens one tab of an elastic cluster. `id` becomes part of the values that the tab performs. */
 export const openTab = async (context, origin, name, id, more = {}) => {
   const page = await openPage(context, `${origin}/page.html?${new URLSearchParams({ name, id, ...more })}`)

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { buildSync, transformSync } from 'esbuild'
-import { chromium } from 'playwright-core'
 import { packageDir, snippets } from '../node/support.mjs'
 import {
   cache,
@@ -18,7 +17,7 @@ import {
   visit,
   workOffline,
 } from './accounts.mjs'
-import { args, engine, executablePath, leftOut, openPage } from './support.mjs'
+import { engine, openInsecure } from './support.mjs'
 
 const LEAVE = `globalThis.rejected = []
   node.on('rejected', ({ error }) => rejected.push(error.message))
@@ -88,23 +87,30 @@ it('sendUnsent() leaves an open room of this page alone', async (t) => {
   assert.equal(await page.evaluate('node.status().pending'), 1)
 })
 
-it("a guest's work is reported after the login, and the app adopts it", async (t) => {
-  const context = await newContext(t)
-  const page = await open(context, true)
-  await page.evaluate("start('guest').perform('add', ['draft'], () => {})")
-  await stored(page)
-  await page.evaluate('node.close()')
-  await logIn(context, 'ann')
-  const warning = await page.evaluate(`new Promise((resolve) => {
-    console.warn = resolve
-    start('guest', { offline: 'ann' })
-  })`)
-  assert.match(warning, /has 1 unsent performs.*call sendUnsent/)
-  await page.evaluate('node.ready.then(() => node.close())')
-  assert.deepEqual(await list(page, { offline: true }), [{ room: 'guest', pending: 1 }])
-  await page.evaluate(() => background.sendUnsent(conflux, { url, offline: true, open: start }))
-  assert.deepEqual(await visit(context, 'named', 'guest'), ['ann:draft'])
-})
+const GUESTS = {
+  'whose token function fails': "start('guest-0')",
+  'without the `token` option':
+    "start('guest-1', { channel: { name: 'websocket', url, room: 'guest-1' } })",
+}
+for (const [at, [guest, startGuest]] of Object.entries(GUESTS).entries()) {
+  it(`the work of a guest ${guest} is reported after the login, and the app adopts it`, async (t) => {
+    const [context, room] = [await newContext(t), `guest-${at}`]
+    const page = await open(context, true)
+    await page.evaluate(`${startGuest}.perform('add', ['draft'], () => {})`)
+    await stored(page)
+    await page.evaluate('node.close()')
+    await logIn(context, 'ann')
+    const warning = await page.evaluate(`new Promise((resolve) => {
+      console.warn = resolve
+      start('${room}', { offline: 'ann' })
+    })`)
+    assert.match(warning, /has 1 unsent performs.*call sendUnsent/)
+    await page.evaluate('node.ready.then(() => node.close())')
+    assert.deepEqual(await list(page, { offline: true }), [{ room, pending: 1 }])
+    await page.evaluate(() => background.sendUnsent(conflux, { url, offline: true, open: start }))
+    assert.deepEqual(await visit(context, 'named', room), ['ann:draft'])
+  })
+}
 
 const FAILURES = "errors.filter((code) => code === 'STORAGE_FAILED').length"
 
@@ -134,35 +140,46 @@ it("says once that the site's data was cleared, and keeps later work over a relo
   assert.deepEqual(await visit(context, true, 'cleared'), ['ann:saved', 'ann:unsent', 'ann:later'])
 })
 
-it(
-  'says once on plain HTTP that pending performs are not saved',
-  leftOut({ others: 'the driver cannot give 127.0.0.1 an insecure name' }),
-  async (t) => {
-    const rule = '--host-resolver-rules=MAP app.test 127.0.0.1'
-    const browser = await chromium.launch({ executablePath, args: [...args, rule] })
-    t.after(() => browser.close())
-    const page = await openPage(
-      browser,
-      `${site.origin.replace('127.0.0.1', 'app.test')}/blank.html`,
-    )
-    const warnings = await page.evaluate(async () => {
-      const { default: conflux } = await import('/conflux-wasm/browser.js')
-      const warnings = []
-      console.warn = (text) => warnings.push(text)
-      for (const id of 'ab')
-        conflux({
-          id,
-          clusterSize: 2,
-          channel: { name: 'broadcast', channel: 'plain' },
-          methods: {},
-          reduce: () => 0,
-        })
-      return warnings
-    })
-    assert.equal(warnings.length, 1)
-    assert.match(warnings[0], /pending performs are lost.*https:.*STORAGE_FAILED/)
-  },
-)
+it('says once that IndexedDB keeps failing, and sends what it has when it resumes', async (t) => {
+  const context = await newContext(t)
+  const page = await workOffline(context, true, 'failing')
+  await page.evaluate(`globalThis.attempts = 0
+    IDBDatabase.prototype.transaction = function () {
+      if (this.name.startsWith('conflux:queue:')) attempts += 1
+      throw new DOMException('the disk is broken', 'NotReadableError')
+    }
+    document.dispatchEvent(new Event('freeze'))
+    document.dispatchEvent(new Event('resume'))
+    void (globalThis.later = node.perform('add', ['later']))`)
+  await page.waitForFunction(`${FAILURES} === 1`)
+  await setNetwork(context, true)
+  const before = await page.evaluate('attempts')
+  await page.evaluate(`${ONLINE}; later`)
+  // The page goes on looking for the journals of other pages.
+  await page.waitForFunction(`attempts >= ${before + 2}`)
+  assert.deepEqual(await page.evaluate('node.getState()'), ['ann:saved', 'ann:unsent', 'ann:later'])
+  assert.equal(await page.evaluate(FAILURES), 1)
+})
+
+it('says once on plain HTTP that pending performs are not saved', async (t) => {
+  const page = await openInsecure(t, site.origin)
+  const warnings = await page.evaluate(async () => {
+    const { default: conflux } = await import('/conflux-wasm/browser.js')
+    const warnings = []
+    console.warn = (text) => warnings.push(text)
+    for (const id of 'ab')
+      conflux({
+        id,
+        clusterSize: 2,
+        channel: { name: 'broadcast', channel: 'plain' },
+        methods: {},
+        reduce: () => 0,
+      })
+    return warnings
+  })
+  assert.equal(warnings.length, 1)
+  assert.match(warnings[0], /pending performs are lost.*https:.*STORAGE_FAILED/)
+})
 
 const recreate = async (t, room) => {
   for (const method of ['DELETE', 'PUT']) await change(method, room)

@@ -295,10 +295,10 @@ const startDriver = async () => {
  * Launches WebKitGTK's MiniBrowser. Each context is a separate browser. Its pages are hidden tabs, or with
  * `newContext({ windows: true })` visible windows, like Playwright's pages. Only a visible page can open a popup.
  */
-export const launchWebKit = async () => {
+export const launchWebKit = async (more = []) => {
   const folders = readdirSync('/usr/lib').filter((name) => name.endsWith('-linux-gnu'))
   const binary = `/usr/lib/${folders[0]}/webkit2gtk-4.1/MiniBrowser`
-  const args = ['--automation', '--javascript-can-open-windows-automatically=true']
+  const args = ['--automation', '--javascript-can-open-windows-automatically=true', ...more]
   const open = new Map()
   return {
     newContext: async ({ windows = false } = {}) => {
