@@ -144,16 +144,6 @@ describe('a cluster of tabs', () => {
     await next.waitForFunction(`tab.state() >= ${count}`, null, { timeout: 30_000, polling: 50 })
   })
 
-  it('a page that leaves during a write does not block the next one', async () => {
-    const page = await open()
-    await page.evaluate('tab.first()')
-    await page.evaluate("addEventListener('pagehide', () => void tab.node.perform('append', ['last']))")
-    // Unlike a reload, this can keep the first page in the back/forward cache.
-    await page.goto(`${site.origin}/page.html?name=${name}&id=next`)
-    await page.waitForFunction("window.tab?.state().includes('last')", null, { polling: 50 })
-    assert.deepEqual(await page.evaluate('tab.errors'), [])
-  })
-
   it('keeps what a page performs while it is left', async () => {
     const page = await open()
     for (const event of ['pagehide', 'visibilitychange']) {

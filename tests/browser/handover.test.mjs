@@ -159,3 +159,15 @@ it('keeps the order of the journals that a page begins within one tick of the cl
   await page.evaluate('start().ready')
   await expectState(page, [...'abcdef'])
 })
+
+it('a page that leaves during a write does not block the next one', async (t) => {
+  const [context, options] = [await newContext(t), optionsOf('offline', 'cached')]
+  const page = await workOffline(context, options)
+  await page.evaluate(`addEventListener('pagehide', () => { ${append('c')} }, { capture: true })`)
+  // Unlike a reload, this can keep the first page in the back/forward cache.
+  await page.goto(`${await page.evaluate('location.href')}?next`)
+  await prepare(page, options)
+  await page.evaluate("void start().on('error', ({ code }) => (globalThis.failure = code))")
+  await expectState(page, [...'abc'])
+  assert.equal(await page.evaluate('globalThis.failure ?? null'), null)
+})
