@@ -271,7 +271,8 @@ class Context extends EventEmitter {
 /** Starts a WebKitWebDriver, which serves one session at a time. */
 const startDriver = async () => {
   const port = await freePort()
-  const env = { ...process.env, WEBKIT_DISABLE_DMABUF_RENDERER: '1' }
+  // docs/internals/verification.md explains why the baseline compiler for WebAssembly is off.
+  const env = { ...process.env, WEBKIT_DISABLE_DMABUF_RENDERER: '1', JSC_useBBQJIT: '0' }
   const driver = spawn('WebKitWebDriver', [`--port=${port}`], { env, stdio: 'ignore' })
   const ended = once(driver, 'exit')
   const url = `http://127.0.0.1:${port}`
