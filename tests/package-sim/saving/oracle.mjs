@@ -87,8 +87,10 @@ export class Oracle {
 
   /** A page that was told of its freeze does not keep the lock of the cached copy. */
   checkFrozen(page) {
-    const { world } = this
+    const [{ world }, { awakeSince }] = [this, page]
     world.schedule(10 * world.conditions.lock, () => {
+      // A later freeze has a check of its own.
+      if (page.awakeSince !== awakeSince) return
       const isCopy = (name) => name.startsWith('conflux:room:')
       if (page.isTold && !page.isDead && world.locks.heldBy(page).some(isCopy))
         world.fail(page, 'is frozen with the lock of the cached copy')

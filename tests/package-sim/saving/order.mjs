@@ -1,6 +1,9 @@
 // The rule of order: a page that opens or resumes comes after all of its user's stored work that it
 // can read at that moment, whoever holds it. It shows that work, and its performs go behind it.
 
+const isNewer = (tail, other) =>
+  tail.replaces === other.key || (tail.secret === other.secret && tail.revision > other.revision)
+
 /**
  * The names of the operations in the journals among localStorage's entries, without the versions
  * that a page has replaced.
@@ -10,7 +13,7 @@ export const namesIn = (entries) => {
     .filter(([key]) => key.startsWith('conflux:journal:'))
     .map(([key, value]) => ({ ...JSON.parse(value), key }))
   return tails
-    .filter(({ key }) => !tails.some(({ replaces }) => replaces === key))
+    .filter((tail) => !tails.some((other) => isNewer(other, tail)))
     .flatMap(({ text }) => text.match(/op\d+\./g) ?? [])
 }
 
