@@ -1,6 +1,9 @@
 // Mutation testing of the package's JavaScript: does anything notice when a line of it is wrong?
 //
 //   node tests/package-sim/mutants.mjs [--only tabs.js,shell.js] [--named] [--seeds N] [--jobs N] [--fresh] [--list]
+//                                      [--every N]
+//
+// `--every 10` tries only a sample: each tenth mutant.
 //
 // The named mistakes (named.mjs) come first, each with its own seed. What noticed a mutant is kept in
 // target/mutants/package.jsonl, so a run that was interrupted goes on where it stopped; a mutant that nothing has noticed
@@ -81,6 +84,7 @@ const { values: options } = parseArgs({
     named: { type: 'boolean', default: false },
     seeds: { type: 'string', default: '300' },
     jobs: { type: 'string', default: String(os.availableParallelism()) },
+    every: { type: 'string', default: '1' },
     fresh: { type: 'boolean', default: false },
     list: { type: 'boolean', default: false },
   },
@@ -187,6 +191,7 @@ const named = NAMED.filter(({ file }) => isWanted(file))
   .map((mutant) => ({ ...apply(mutant), line: 0, what: mutant.name, seed: mutant.seed }))
 const generic = Object.keys(FILES).filter((file) => isWanted(file) && !options.named)
   .flatMap((file) => mutantsOf(file, sourceOf(file)).map((mutant) => ({ file, ...mutant })))
+  .filter((_, nth) => nth % Number(options.every) === 0)
 const all = [...named, ...generic]
 const text = ({ file, line }) => (line ? sourceOf(file).split('\n')[line - 1].trim() : '')
 const say = (mutant) => `${mutant.file}:${mutant.line}: ${mutant.what}    ${text(mutant)}`
@@ -253,7 +258,7 @@ const counts = [all.length - missed.length, missed.length - unexplained.length, 
 for (const mutant of unexplained) console.log(`missed${open.includes(mutant) ? ' (open)' : ''}: ${say(mutant)}`)
 console.log(`${all.length} mutants: ${counts[0]} noticed, ${counts[1]} that cannot be, ${counts[2]} open, ${unexplained.length - open.length} new ones missed, ${minutes()} min`)
 // What is listed may have become noticeable since.
-for (const entry of options.named ? [] : [...UNNOTICED, ...OPEN].filter(({ file }) => isWanted(file))) {
+for (const entry of options.named || options.every !== '1' ? [] : [...UNNOTICED, ...OPEN].filter(({ file }) => isWanted(file))) {
   if (!missed.some((mutant) => listed([entry], mutant))) console.log(`listed, and not missed: ${entry.file}: ${entry.what}    ${entry.line}`)
 }
 process.exitCode = unexplained.length > open.length ? 1 : 0

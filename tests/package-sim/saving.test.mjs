@@ -31,6 +31,7 @@ const FOUND = {
   1622: 'a page that comes back at once skipped an older journal whose lock it had not released yet',
   1777: 'a scan loaded a journal again while it was being deleted',
   3991: "a log's header lacked the room's epoch, so its work reached the next room",
+  4702: "a page deleted a deleted room's journal that it only followed, so nobody reported it",
   4772: 'a page stopped following a journal that its view of localStorage had lacked for a moment',
   4961: 'a page that learned of a logout before it knew its user saved work that nobody owned',
   5029: 'a tab that was blocked while it started never adopted the nodes of the tabs that had come and gone',

@@ -388,7 +388,7 @@ export class Recovery {
   }
 
   /**
-   * Rejects and deletes journals of a room that was deleted.
+   * Rejects journals of a room that was deleted, and deletes those that it has taken.
    * @param {Error} error
    * @param {(id: number, epoch: number) => boolean} isMeant
    */
@@ -397,12 +397,15 @@ export class Recovery {
       const { secret, header } = loaded.stored
       if (!isMeant(loaded.id, header.epoch ?? 0)) continue
       loaded.reject(error)
+      // Whoever takes it will report its performs.
+      if (this.#entry(secret).state !== 'taken') {
+        this.#handle(secret, { type: 'release' })
+        continue
+      }
       // An older version of its tail may have no epoch, and would be sent to the new room.
       for (const tail of readAll(this.#journals.prefix))
         if (tail.secret === secret) removeTail(tail)
-      if (this.#entry(secret).state === 'taken')
-        await this.write(loaded.id, 0, true, new Uint8Array())
-      else this.#handle(secret, { type: 'release' })
+      await this.write(loaded.id, 0, true, new Uint8Array())
     }
   }
 
