@@ -35,6 +35,8 @@ const FOUND = {
   4772: 'a page stopped following a journal that its view of localStorage had lacked for a moment',
   4961: 'a page that learned of a logout before it knew its user saved work that nobody owned',
   5029: 'a tab that was blocked while it started never adopted the nodes of the tabs that had come and gone',
+  5174: "a page deleted a newer version of a deleted room's journal than the one that it reported",
+  6130: 'a page sent a younger journal before the newer version of one that it had taken',
   7190: '`close()` waited for a download, so a page that closed meanwhile had neither stored nor rejected its performs',
   10853: 'a token that arrived during a scan made newer journals overtake older ones',
   11623: "an expired journal was deleted in another user's page, although its owner was known",

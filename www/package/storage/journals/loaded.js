@@ -2,7 +2,8 @@
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
 import { migratePerform } from './migration.js'
-import { removeTail, toText, writeTail } from './tails.js'
+import { callsOf } from './stored-journals.js'
+import { removeTail, toBytes, toText, writeTail } from './tails.js'
 
 /** @import { Host, Journals } from './journals.js' */
 /** @import { Call, Stored, StoredJournals } from './stored-journals.js' */
@@ -108,10 +109,14 @@ export class LoadedJournal {
   /**
    * Rejects its performs.
    * @param {Error} error
+   * @param {Stored['tail']} tail It may have become visible only now, with more performs.
    */
-  reject(error) {
-    const { core, tickets } = this.#host
+  reject(error, tail) {
+    const { core, tickets, refuse } = this.#host
+    const [log] = this.stored.bytes
+    const calls = tail ? callsOf(core(), { ...this.stored, bytes: [log, toBytes(tail.text)] }) : []
     for (const ticket of this.tickets) if (tickets.waits(ticket)) tickets.settle(ticket, error)
+    for (const call of calls.slice(this.tickets.length)) refuse({ ...call, error })
     core().release?.(this.id)
   }
 

@@ -12,7 +12,7 @@ import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
 import { noteOwner, reportGuestWork, withhold } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
-import { keysWith, readAll, removeTail } from './tails.js'
+import { keysWith, readAll, readTails, removeTail } from './tails.js'
 
 /** @import { JournalEvent, Sight, State } from './journal-state.js' */
 /** @import { Host, Journals } from './journals.js' */
@@ -253,8 +253,8 @@ export class Recovery {
     const written = loaded?.written
     const isValid = () =>
       entry === this.#entries.get(secret) && entry.state === state && loaded?.written === written
-    // A tail that has become visible only now may replace a perform of the log.
-    const hasNewTail = database && tail && !loaded?.stored.tail
+    // A tail that has become visible only now may add performs, or replace one of the log.
+    const hasNewTail = tail && tail.revision > (loaded?.stored.tail?.revision ?? 0)
     if (this.#journals.isOwn(secret) || state === 'skipped') return []
     if (state === 'taken' && !hasNewTail) return []
     const unlock = entry.unlock ?? (await tryLockInTime(lockName(database, secret)))
@@ -393,18 +393,19 @@ export class Recovery {
    * @param {(id: number, epoch: number) => boolean} isMeant
    */
   async reject(error, isMeant) {
+    const { prefix } = this.#journals
     for (const loaded of this.#loaded()) {
       const { secret, header } = loaded.stored
       if (!isMeant(loaded.id, header.epoch ?? 0)) continue
-      loaded.reject(error)
+      const isTaken = this.#entry(secret).state === 'taken'
+      loaded.reject(error, isTaken ? readTails(prefix).get(secret) : undefined)
       // Whoever takes it will report its performs.
-      if (this.#entry(secret).state !== 'taken') {
+      if (!isTaken) {
         this.#handle(secret, { type: 'release' })
         continue
       }
       // An older version of its tail may have no epoch, and would be sent to the new room.
-      for (const tail of readAll(this.#journals.prefix))
-        if (tail.secret === secret) removeTail(tail)
+      for (const tail of readAll(prefix)) if (tail.secret === secret) removeTail(tail)
       await this.write(loaded.id, 0, true, new Uint8Array())
     }
   }
