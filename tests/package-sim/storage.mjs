@@ -102,6 +102,8 @@ export class Storage {
 
   /** The user must be told if storage has not answered for more than three seconds, and the page could tell. */
   #checkTold({ page, at }) {
+    // A guest works without its databases meanwhile.
+    if (this.world.conditions.isRoom) return
     const could = page.frozen === 'no' && page.awakeSince < at && !page.hidden && !page.isLeaving && !page.isDead
     if (could && this.world.now > at + 3_100_000 && !page.isBlocked) {
       this.world.fail(page, 'waits for storage, and its user is not told', '')

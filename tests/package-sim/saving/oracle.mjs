@@ -42,9 +42,11 @@ export class Oracle {
   }
 
   /** The operations that this text names are in the browser's storage. */
-  stored(text) {
-    for (const [name] of text.matchAll(/op\d+\./g))
-      if (this.ops.has(name)) this.ops.get(name).isStored = true
+  stored(text, isInLog = false) {
+    for (const [name] of text.matchAll(/op\d+\./g)) {
+      const op = this.ops.get(name)
+      if (op) Object.assign(op, { isStored: true, isLogged: op.isLogged || isInLog })
+    }
   }
 
   /** The page was told that it leaves, so it must have stored what is pending. */

@@ -51,7 +51,9 @@ export class Order {
       ? Object.entries(page.global.localStorage)
       : [...local.items]
     const inBrowser = namesIn([...local.items])
-    const names = [...this.#logged(), ...namesIn(view).filter((name) => inBrowser.includes(name))]
+    // A transaction that is under way may be aborted.
+    const logged = this.#logged().filter((name) => this.ops.get(name).isLogged)
+    const names = [...logged, ...namesIn(view).filter((name) => inBrowser.includes(name))]
     const stored = [...new Set(names)].map((name) => this.ops.get(name))
     page.readable = stored.filter((op) => op.user === page.user)
   }

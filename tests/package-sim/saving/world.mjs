@@ -103,7 +103,7 @@ export class SavingWorld extends Timeline {
       const records = [...stores.get('records')]
       const begun = records.filter(([[, number]]) => number === 0).map(([[secret]]) => secret)
       for (const [[secret], bytes] of records)
-        if (begun.includes(secret)) this.oracle.stored(Buffer.from(bytes).toString('latin1'))
+        if (begun.includes(secret)) this.oracle.stored(Buffer.from(bytes).toString('latin1'), true)
     }
   }
 
