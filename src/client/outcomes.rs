@@ -2,6 +2,7 @@
 
 use rand::Rng;
 
+use super::recovery::taken_over;
 use super::session::{Phase, Session};
 use super::suspicion::Suspicion;
 use super::{Client, Outcome, PendingRead, Reader, Settled};
@@ -210,6 +211,10 @@ impl Client {
 
     /// Takes note of an outcome in the session `at`. The first one counts: later ones are repetitions.
     pub(super) fn decide(&mut self, at: usize, seq: Seq, position: Position, mut outcome: Outcome) {
+        // Another page has sent this number, perhaps as a perform that this page has replaced since.
+        if self.sessions[at].is_only_here(seq) {
+            outcome = Outcome::Failed(taken_over());
+        }
         let Some(pending) = self.sessions[at].performs.get_mut(seq) else { return };
         if let Some(failure) = &pending.withdrawn
             && outcome == outcome_of(Recorded::Verdict(Verdict::Skipped))
@@ -280,6 +285,29 @@ mod tests {
         client.decide(0, 1, applied_here(1), outcome_of(Recorded::Verdict(Verdict::Skipped)));
         client.settle_applied(1);
         assert_eq!(client.take_settled()[0].outcome, Outcome::Failed(outdated));
+    }
+
+    #[test]
+    fn a_perform_does_not_get_the_outcome_of_the_stored_one_that_it_has_replaced() {
+        let outcome = |is_replaced| {
+            let mut client = Client::new(Config::default(), 1);
+            client.keep();
+            let set = |ticket| {
+                let (method, args) = ("set".into(), "[]".into());
+                Perform { ticket, method, args, timeout: None, optimistic: false }
+            };
+            client.perform_latest(0, set(7), 1);
+            let record = client.take_record().expect("a record");
+            client.kept(record.journal, record.number);
+            if is_replaced {
+                assert_eq!(client.perform_latest(0, set(8), 1), Some(7));
+            }
+            client.decide(0, 1, applied_here(1), Outcome::Nothing);
+            client.settle_applied(1);
+            client.take_settled().remove(0).outcome
+        };
+        assert_eq!(outcome(false), Outcome::Nothing);
+        assert_eq!(outcome(true), Outcome::Failed(taken_over()));
     }
 
     #[test]

@@ -387,7 +387,16 @@ impl Client {
     }
 }
 
-fn taken_over() -> Failure {
+impl Session {
+    /// Whether this page has neither sent nor stored a perform as it is now.
+    pub(super) fn is_only_here(&self, seq: Seq) -> bool {
+        let sealed = self.shared.map_or(0, |shared| shared.end);
+        let stored = self.queue.as_ref().map_or(Seq::MAX, Queue::stored);
+        self.recovery.is_none() && seq >= self.unsent.max(sealed).max(stored)
+    }
+}
+
+pub(super) fn taken_over() -> Failure {
     let message = "another page took this perform over while this one was suspended: it may have \
                    taken effect";
     Failure::new("OUTCOME_UNKNOWN", message)
