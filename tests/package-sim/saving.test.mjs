@@ -38,6 +38,8 @@ const FOUND = {
   5174: "a page deleted a newer version of a deleted room's journal than the one that it reported",
   6130: 'a page sent a younger journal before the newer version of one that it had taken',
   7190: '`close()` waited for a download, so a page that closed meanwhile had neither stored nor rejected its performs',
+  8326: 'a page that stalled while it listed the journals found a younger one without the older',
+  9219: 'a stalled page acknowledged a perform with the outcome of the one that it had replaced',
   10853: 'a token that arrived during a scan made newer journals overtake older ones',
   11623: "an expired journal was deleted in another user's page, although its owner was known",
   13635: 'a page whose write had failed deleted its log before it told the app',

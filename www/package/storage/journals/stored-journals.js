@@ -58,9 +58,11 @@ export class StoredJournals {
    * @returns {Promise<Found[]>}
    */
   async list() {
-    // First, because a page that takes a journal writes the log and then deletes the tail.
-    const tails = readTails(this.#prefix)
+    // Before, because a page that takes a journal writes the log and then deletes the tail. And
+    // after, or a log could be listed without an older journal that has only a tail.
+    const before = readTails(this.#prefix)
     const heads = (await this.queues?.heads()) ?? new Map()
+    const tails = new Map([...before, ...readTails(this.#prefix)])
     return [...new Set([...heads.keys(), ...tails.keys()])]
       .flatMap((secret) => this.#join(secret, heads.get(secret), tails.get(secret)) ?? [])
       .sort(byAge)
