@@ -222,10 +222,12 @@ export class Oracle {
       )
   }
 
-  #mustSurvive({ page, isAcknowledged, isStored, isLeft, isWithheld, isCleared, life }) {
+  #mustSurvive(op) {
+    const { page, isAcknowledged, isStored, isLeft, isWithheld, isCleared, life } = op
     if (life < this.world.relay.life) return false
     if (isAcknowledged) return true
-    if (isCleared) return false
+    // A page that has learned of its room's deletion stores nothing more.
+    if (isCleared || (op.isOnDeletedState && !isStored && page.isDead)) return false
     if (page.hasFailedToStore || (this.#hasUnknownUser && !page.hasToken)) return false
     // Without `offline`, a page that comes back deletes its journal, and a crash may lose what is
     // pending.
