@@ -46,6 +46,7 @@ const FOUND = {
   14400:
     'a scan that a token had interrupted still held the lock of the oldest journal when the next one began',
   15176: 'a closing node gave an older journal back, and then sent its own performs',
+  15693: 'a page that left before it had deleted its failed log saved only a part of its performs',
   17372:
     'a page with an old version of a journal waited for an outcome that the newer version had acknowledged',
 }

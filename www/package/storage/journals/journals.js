@@ -67,6 +67,10 @@ export class Journals {
   /** Cleared while storage lacks performs because it has failed. Only this page can send those. */
   #isSaved = true
   #isReading = false
+  /** Nothing is sent, because storage may have older performs. */
+  #isHeld = true
+  /** Nothing is sent, because the next page would conclude from the failed log that it never was. */
+  #isDeletingLog = false
   /** The page was away, and has not looked at what other pages have stored meanwhile. */
   #hasReturned = false
   #wasConnected = false
@@ -130,7 +134,7 @@ export class Journals {
     this.database = database
     this.#own = new Journal(0, this.prefix, database, this.user)
     host.core().useJournals(database !== undefined)
-    host.core().hold(true)
+    this.#hold(true)
     if (host.isRoom) host.core().connectAs(0)
     this.#unlisten = this.#listen()
     const start = () => (this.#phase === 'starting' ? this.#open() : undefined)
@@ -224,7 +228,7 @@ export class Journals {
     this.#hasReturned ||= this.#isAway
     this.#phase = 'open'
     this.#openedAs = JSON.stringify(this.user.stamp)
-    core().hold(true)
+    this.#hold(true)
     try {
       this.#isReading = this.#hasLeftovers()
       if (this.#hasReturned && this.#isReading) await within(this.#queueBehindOthers(isCurrent))
@@ -251,7 +255,13 @@ export class Journals {
     }
     if (!isCurrent()) return
     this.#isReading = false
-    core().hold(false)
+    this.#hold(false)
+  }
+
+  /** @param {boolean} isHeld */
+  #hold(isHeld) {
+    this.#isHeld = isHeld
+    this.#host.core().hold?.(isHeld || this.#isDeletingLog)
   }
 
   /**
@@ -314,7 +324,7 @@ export class Journals {
   /** Leaves the older journals to other pages. This node's performs must not overtake them. */
   #giveBack() {
     if (!this.#recovery?.stop()) return
-    this.#host.core().hold?.(true)
+    this.#hold(true)
     // Their performs are not settled just because the page no longer has them.
     this.#opening = Promise.race([
       new Promise((resolve) => (this.#onOpen = resolve)),
@@ -481,12 +491,15 @@ export class Journals {
     this.#isSaved = false
     if (this.#recovery) this.#recovery.hasFailed = true
     this.#host.tickets.storedBefore = 0
+    this.#isDeletingLog = true
+    this.#hold(this.#isHeld)
+    this.#host.core().stopKeeping?.()
     // First, because the page may die once the log is deleted.
     const message = `pending performs cannot be saved in IndexedDB (${error?.message ?? error}): this node continues without \`offline\``
     this.#host.report(error?.code === 'CANNOT_LOAD' ? error.code : 'STORAGE_FAILED', message)
-    // Or the next page would take what is sent from now on for something that was never sent.
     await this.#recovery?.queues?.remove(own.secret).catch(() => {})
-    this.#host.core().stopKeeping?.()
+    this.#isDeletingLog = false
+    this.#hold(this.#isHeld)
   }
 
   /**
