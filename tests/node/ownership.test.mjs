@@ -71,6 +71,7 @@ it("the last user's token does not begin the next login, unless a newer node has
     stampOf(node(true, ...before, reads(LOGGED_OUT), FORGET, token(subject, all))).login
   const isBack = logins(login('2', 'ann'), login('1', 'ann'))
   const cleared = logins(login(''))
+  const unseen = logins(login('2'), login('1'))
   assert.deepEqual(
     [
       loginAfter('ann', LOGGED_OUT),
@@ -79,11 +80,12 @@ it("the last user's token does not begin the next login, unless a newer node has
       loginAfter('bob', ANN),
       loginAfter('ann', ANN),
       stampOf(node(true, reads(NOBODY, '2'), FORGET, token('bob', cleared))).login,
+      stampOf(node(true, reads(unseen), token('ann', unseen))).login,
       loginAfter('bob', LOGGED_OUT),
       loginAfter('ann', isBack),
       loginAfter('bob', cleared),
     ],
-    [...Array(6).fill('ended'), '2', '2', '2'],
+    [...Array(7).fill('ended'), '2', '2', '2'],
   )
 })
 

@@ -111,8 +111,10 @@ export const nextOwner = (owner, event) => {
  * user's tokens for a while. Only a newer node can tell that this user is back.
  * @type {(owner: Owner, subject: string, logins: Logins) => boolean}
  */
-const isLeftover = ({ url, newest, departed }, subject, logins) => {
+const isLeftover = ({ url, login, newest, departed }, subject, logins) => {
   if (!departed || (logins.id === newest && logins.users[url] === subject)) return false
+  // It was requested before the logout, and no page may have seen whose login that was.
+  if (login === ENDED && departed.subject === null) return true
   const isBehind = logins.id < newest && (logins.id !== '' || departed.subject === null)
   return isBehind || [departed.subject, logins.earlier[0]?.users[url]].includes(subject)
 }
