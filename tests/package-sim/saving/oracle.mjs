@@ -158,7 +158,8 @@ export class Oracle {
     }
     world.note(`page ${page.name} emits ${value.code}: ${value.message}`)
     const { quota, wipes } = world.conditions
-    if (value.code === 'STORAGE_FAILED' && (quota || wipes === 'site')) page.hasFailedToStore = true
+    const mayFail = quota || wipes === 'site' || world.isStorageBlocked()
+    if (value.code === 'STORAGE_FAILED' && mayFail) page.hasFailedToStore = true
     // A cached copy never makes a page refuse a room that was created again.
     else if (value.code === 'ROOM_DELETED' && page.life < world.relay.life) page.hasStopped = true
     else if (!PASSING.includes(value.code)) world.fail(page, `emits ${value.code}`, value.message)

@@ -178,7 +178,8 @@ export class SavingWorld extends Timeline {
       return later('token', network).then(() => {
         if (fails) throw new Error('no token')
         if (offline !== 'named') page.viewer = user
-        page.hasToken = true
+        // A closed node does not tell the other pages whose token it is.
+        page.hasToken ||= page.node?.status().phase !== 'closed'
         return tokenOf(user)
       })
     }
