@@ -13,7 +13,8 @@ const PING_INTERVAL = 250
 const MAX_MISSED = 12
 const MAX_STARTING = 60
 /**
- * How many messages a worker may send per interval. One that is rendered counts as `EVENT_COST`.
+ * How many messages a worker may send between two pings. Per interval, a slow page would never
+ * receive so many. One that is rendered counts as `EVENT_COST`.
  */
 const MAX_MESSAGES = 10_000
 const EVENT_COST = 20
@@ -116,9 +117,10 @@ export const startCluster = (sandbox, { script, lines }, runtime, emit) => {
 
   const watchdog = setInterval(() => {
     for (const [id, worker] of running) {
-      worker.messages = 0
-      if (!worker.nonce) worker.send({ type: 'ping', nonce: (worker.nonce = 1 + Math.random()) })
-      else if (--worker.patience === 0) abort(id, 'did not respond')
+      if (!worker.nonce) {
+        Object.assign(worker, { nonce: 1 + Math.random(), messages: 0 })
+        worker.send({ type: 'ping', nonce: worker.nonce })
+      } else if (--worker.patience === 0) abort(id, 'did not respond')
     }
   }, PING_INTERVAL)
 
