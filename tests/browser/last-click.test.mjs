@@ -227,6 +227,19 @@ it('sends journals oldest first, and leaves those of a newer version', async (t)
   assert.deepEqual(await page.evaluate('node.getState()'), [...'abcd'])
 })
 
+it('keeps a click if the core crashes while the page closes, as after an abort in Firefox', async (t) => {
+  const context = await newContext(t)
+  const isFirefox = "void Object.defineProperty(navigator, 'userAgent', { value: 'Firefox' })"
+  const gone = await open(context, room('aborted'), isFirefox)
+  await gone.evaluate(`addEventListener('pagehide', () => {
+      node[Symbol.for('conflux.context')].instance.cause = 'aborted'
+    })
+    ${PAUSED}; ${append('a')}
+    void dispatchEvent(new Event('beforeunload'))`)
+  await gone.reload()
+  await expectState(await open(context, room('aborted')), ['a'])
+})
+
 it('a journal that comes back after it was sent runs nothing twice', async (t) => {
   const context = await newContext(t)
   await leaveUnsent(context, room('stale'))

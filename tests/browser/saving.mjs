@@ -30,8 +30,13 @@ export const prepare = (page, options) =>
     globalThis.refused = []
     globalThis.errors = []
     globalThis.options = options
-    globalThis.stored = () =>
-      Object.keys(localStorage).filter((key) => key.startsWith('conflux:journal:')).length
+    // Counts journals. One has two versions if Firefox has aborted the listener that stored the first.
+    globalThis.stored = () => {
+      const tails = Object.entries(localStorage).filter(([key]) =>
+        key.startsWith('conflux:journal:'),
+      )
+      return new Set(tails.map(([key, text]) => /"secret":"(.*?)"/.exec(text)?.[1] ?? key)).size
+    }
     globalThis.background = await import('/conflux-wasm/background.js')
     const slow = (word) => {
       for (const end = performance.now() + 15; performance.now() < end;);

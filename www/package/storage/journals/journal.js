@@ -33,6 +33,11 @@ export class Journal {
   created = Date.now()
   /** The core's number for the last durable record. */
   kept = 0
+  /**
+   * What its tail would have been at `beforeunload`.
+   * @type {Uint8Array | undefined}
+   */
+  draft
   /** @type {State} */
   #state = 'suspended'
   #revision = 0
@@ -182,9 +187,13 @@ export class Journal {
    */
   saveTail(bytes, mayReturn) {
     const text = bytes && toText(bytes)
+    const isStored = () =>
+      text === this.#tail?.text &&
+      mayReturn === this.#tail?.mayReturn &&
+      this.#user.stamp.user === this.#tail?.user
     this.#isBack = false
     if (text === undefined) this.#tail = void removeTail(this.#tail)
-    else if (text !== this.#tail?.text || this.#user.stamp.user !== this.#tail.user) {
+    else if (!isStored()) {
       const fields = {
         ...this.#user.stamp,
         secret: this.secret,
@@ -198,6 +207,16 @@ export class Journal {
         text,
       }
       this.#tail = writeTail(this.#prefix, fields, this.#tail)
+    }
+    this.draft = undefined
+  }
+
+  /** The page may have sent more than the draft says, like one that has returned. */
+  storeDraft() {
+    try {
+      if (this.draft) this.saveTail(this.draft, true)
+    } catch {
+      // The next version fails too, and that is reported.
     }
   }
 

@@ -144,6 +144,13 @@ export class Journals {
   #listen() {
     const all = (jobs().journals ??= new Set()).add(this)
     const unwatch = watchLifeCycle({
+      draft: () => {
+        if (this.#phase !== 'open' || this.#host.tickets.performs.size === 0) return
+        this.#own.draft = this.#host.core().seal()
+        // The user may stay.
+        if (!this.#isHeld) this.#host.core().reclaim()
+      },
+      storeDraft: () => this.#own.storeDraft(),
       leave: (mayReturn) => this.#leave(mayReturn),
       resume: () => this.#return(),
       show: () => this.#handleShow(),
@@ -352,6 +359,8 @@ export class Journals {
     try {
       // A perform in a callback may save meanwhile.
       const bytes = this.#host.core().seal?.()
+      // The core has crashed, so the last tail is the best that there is.
+      if (this.#phase === 'closed') return
       this.#own.saveTail(bytes, this.#phase === 'suspended')
       this.#isSaved = true
       if (this.#own.database) this.#host.tickets.storedBefore = this.#host.tickets.next
