@@ -1,10 +1,11 @@
-/** @typedef {[target: EventTarget | undefined, name: string, listener: (event: any) => void, capture?: boolean][]} Listeners */
+/** @typedef {[EventTarget | undefined, string, (event: any) => void][]} Listeners */
 
 /**
  * Adds event listeners, and returns a function that removes them.
  * @param {Listeners} listeners
  */
 export const listen = (listeners) => {
-  for (const [target, ...args] of listeners) target?.addEventListener(...args)
-  return () => listeners.forEach(([target, ...args]) => target?.removeEventListener(...args))
+  for (const [target, name, listener] of listeners) target?.addEventListener(name, listener)
+  return () =>
+    listeners.forEach(([target, name, listener]) => target?.removeEventListener(name, listener))
 }

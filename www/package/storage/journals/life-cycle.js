@@ -4,8 +4,6 @@ import { jobs } from '../../common/finishing.js'
 import { listen } from '../../common/listen.js'
 import { LOGIN_KEY } from '../../common/login.js'
 
-/** @import { Listeners } from '../../common/listen.js' */
-
 /**
  * When Firefox closes the last tab of a process, it aborts the script that is running, which is
  * usually the first listener of `pagehide`. So many listeners try.
@@ -13,28 +11,8 @@ import { LOGIN_KEY } from '../../common/login.js'
 const TRIES = 3
 
 /**
- * Listeners of `pagehide` that run `handle` until it has returned once.
- * @type {(handle: (event: PageTransitionEvent) => void, capture: boolean) => Listeners}
- */
-const tries = (handle, capture) => {
-  /** @type {Event | undefined} */
-  let handled
-  return Array.from({ length: TRIES }, () => [
-    globalThis,
-    'pagehide',
-    (event) => {
-      if (event !== handled) handle(event)
-      handled = event
-    },
-    capture,
-  ])
-}
-
-/**
  * Returns a function that stops watching.
  * @param {object} handlers
- * @param {() => void} handlers.draft The page may be about to close.
- * @param {() => void} handlers.storeDraft It closes. Must not call the core.
  * @param {(mayReturn: boolean) => void} handlers.leave
  * @param {() => void} handlers.resume
  * @param {() => void} handlers.show Safari and Firefox have no other event for a tab that they have
@@ -42,13 +20,18 @@ const tries = (handle, capture) => {
  * @param {(id?: string) => void} handlers.login Called with the id of the login after a logout.
  * @param {(key: string) => unknown} handlers.stored
  */
-export const watchLifeCycle = ({ draft, storeDraft, leave, resume, show, login, stored }) => {
-  // An abort inside the core crashes it for all nodes. So their drafts are stored before any other
-  // listener enters it.
-  /** @type {Listeners} */
-  const drafts = /Firefox/.test(globalThis.navigator?.userAgent)
-    ? [[globalThis, 'beforeunload', draft], ...tries(storeDraft, true)]
-    : []
+export const watchLifeCycle = ({ leave, resume, show, login, stored }) => {
+  /** @type {Event | undefined} */
+  let handled
+  /** @type {import('../../common/listen.js').Listeners} */
+  const tries = Array.from({ length: TRIES }, () => [
+    globalThis,
+    'pagehide',
+    (event) => {
+      if (event !== handled) leave(event.persisted)
+      handled = event
+    },
+  ])
   /** @param {StorageEvent} event */
   const handleStorage = ({ key, newValue }) => {
     // The app may have cleared localStorage since.
@@ -57,8 +40,7 @@ export const watchLifeCycle = ({ draft, storeDraft, leave, resume, show, login, 
   }
   const logouts = (jobs().onLogout ??= new Set()).add(login)
   const unlisten = listen([
-    ...drafts,
-    ...tries((event) => leave(event.persisted), false),
+    ...tries,
     [globalThis, 'pageshow', resume],
     [globalThis.document, 'freeze', () => leave(true)],
     [globalThis.document, 'resume', resume],
