@@ -15,6 +15,9 @@ import { TAIL_PREFIX, removeTail, toText, writeTail } from './tails.js'
 /** @import { Tail } from './tails.js' */
 /** @import { User } from './user.js' */
 
+/** An old version of a journal is safe to send only while its session is open, in ms. */
+const DRAFT_LIFE = 60_000
+
 /**
  * The name of a journal's lock. Earlier releases use the same for `offline`.
  * @param {string | undefined} database
@@ -34,10 +37,10 @@ export class Journal {
   /** The core's number for the last durable record. */
   kept = 0
   /**
-   * What its tail would have been at `beforeunload`.
-   * @type {Uint8Array | undefined}
+   * What its tail would have been at `beforeunload`. Any real tail replaces it.
+   * @type {{ bytes: Uint8Array, time: number } | undefined}
    */
-  draft
+  #draft
   /** @type {State} */
   #state = 'suspended'
   #revision = 0
@@ -208,15 +211,21 @@ export class Journal {
       }
       this.#tail = writeTail(this.#prefix, fields, this.#tail)
     }
-    this.draft = undefined
+    this.#draft = undefined
   }
 
-  /** The page may have sent more than the draft says, like one that has returned. */
+  /** @param {Uint8Array | undefined} bytes */
+  keepDraft(bytes) {
+    this.#draft = bytes && { bytes, time: Date.now() }
+  }
+
+  /** The core has crashed. The page may have sent more than the draft says, as if it had returned. */
   storeDraft() {
+    const draft = this.#draft
     try {
-      if (this.draft) this.saveTail(this.draft, true)
+      if (draft && Date.now() - draft.time < DRAFT_LIFE) this.saveTail(draft.bytes, true)
     } catch {
-      // The next version fails too, and that is reported.
+      // localStorage is full, and the crash is reported.
     }
   }
 

@@ -144,13 +144,7 @@ export class Journals {
   #listen() {
     const all = (jobs().journals ??= new Set()).add(this)
     const unwatch = watchLifeCycle({
-      draft: () => {
-        if (this.#phase !== 'open' || this.#host.tickets.performs.size === 0) return
-        this.#own.draft = this.#host.core().seal()
-        // The user may stay.
-        if (!this.#isHeld) this.#host.core().reclaim()
-      },
-      storeDraft: () => this.#own.storeDraft(),
+      draft: () => this.#draft(),
       leave: (mayReturn) => this.#leave(mayReturn),
       resume: () => this.#return(),
       show: () => this.#handleShow(),
@@ -350,6 +344,14 @@ export class Journals {
     if (this.#own.isWriting) this.#save()
     this.#hasReturned = true
     this.#reopen()
+  }
+
+  #draft() {
+    const { core, tickets } = this.#host
+    if (this.#phase !== 'open') return
+    this.#own.keepDraft(tickets.performs.size > 0 ? core().seal() : undefined)
+    // The user may stay.
+    if (!this.#isHeld) core().reclaim?.()
   }
 
   /** Stores what the own journal lacks. */
@@ -605,6 +607,7 @@ export class Journals {
   /** The node has closed or crashed. What is stored is for another page. */
   close() {
     this.#stop()
+    this.#own.storeDraft()
     this.#own.release()
     this.#loading?.then(
       (recovery) => recovery.close(),

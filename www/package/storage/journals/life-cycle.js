@@ -13,6 +13,7 @@ const TRIES = 3
 /**
  * Returns a function that stops watching.
  * @param {object} handlers
+ * @param {() => void} handlers.draft The page may be about to close, and its core to be aborted.
  * @param {(mayReturn: boolean) => void} handlers.leave
  * @param {() => void} handlers.resume
  * @param {() => void} handlers.show Safari and Firefox have no other event for a tab that they have
@@ -20,7 +21,7 @@ const TRIES = 3
  * @param {(id?: string) => void} handlers.login Called with the id of the login after a logout.
  * @param {(key: string) => unknown} handlers.stored
  */
-export const watchLifeCycle = ({ leave, resume, show, login, stored }) => {
+export const watchLifeCycle = ({ draft, leave, resume, show, login, stored }) => {
   /** @type {Event | undefined} */
   let handled
   /** @type {import('../../common/listen.js').Listeners} */
@@ -38,9 +39,11 @@ export const watchLifeCycle = ({ leave, resume, show, login, stored }) => {
     if (key === LOGIN_KEY) login(JSON.parse(newValue ?? '{}').id)
     else if (key && newValue) stored(key)
   }
+  const isFirefox = /Firefox/.test(globalThis.navigator?.userAgent)
   const logouts = (jobs().onLogout ??= new Set()).add(login)
   const unlisten = listen([
     ...tries,
+    [isFirefox ? globalThis : undefined, 'beforeunload', draft],
     [globalThis, 'pageshow', resume],
     [globalThis.document, 'freeze', () => leave(true)],
     [globalThis.document, 'resume', resume],
