@@ -132,7 +132,8 @@ it('reports a stored perform once if its page ended before it had deleted the pr
     dispatchEvent(new Event('pagehide'))
     ${append('b')}
     void (Storage.prototype.setItem = () => {})`)
-  assert.equal(await page.evaluate('stored()'), 2)
+  const versions = "Object.keys(localStorage).filter((key) => key.includes(':journal:')).length"
+  assert.equal(await page.evaluate(versions), 2)
   await closePage(page)
   assert.deepEqual(await refusals(await open(context, room('versions'))), [
     [['NOT_SENT', 'a']],
