@@ -29,12 +29,12 @@ const wasm = () => {
 
 /**
  * Bundles the package and the application.
- * @param {{ file: string, source: string }=} changed one of the package's files, with another source
+ * @param {{ file: string, source: string }=} changed one of the package's files, with another source; or a list of those
  * @param {string} app the application's file
  */
 export const bundle = async (changed, app = 'app.js') => {
   const folder = changed ? modulesDir : packageDir
-  const read = (file) => (changed?.file === file ? changed.source : readFileSync(path.join(folder, file), 'utf8'))
+  const read = (file) => [changed].flat().find((it) => it?.file === file)?.source ?? readFileSync(path.join(folder, file), 'utf8')
   const shipped = {
     name: 'shipped',
     setup(build) {
@@ -42,7 +42,7 @@ export const bundle = async (changed, app = 'app.js') => {
       build.onResolve({ filter: /^conflux-wasm\/background$/ }, () => ({ path: path.join(folder, 'background.js') }))
       build.onLoad({ filter: /\.js$/ }, ({ path: file }) => {
         const name = path.relative(folder, file).replaceAll(path.sep, '/')
-        return name.startsWith('..') ? undefined : { contents: read(name).replace(/import\(.\.\/offline\.js.\)/, 'download().then(() => $&)') }
+        return name.startsWith('..') ? undefined : { contents: read(name).replace(/import\(.\.\/offline\.js.\)/g, 'download().then(() => $&)') }
       })
     },
   }
