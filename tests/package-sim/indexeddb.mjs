@@ -103,6 +103,10 @@ class ObjectStore {
     return this.#ask({ kind: 'getAllKeys', key })
   }
 
+  count(key) {
+    return this.#ask({ kind: 'count', key: checkKey(key) })
+  }
+
   put(value, key) {
     return this.#ask({ kind: 'put', key: checkKey(key), value: clone(value) }, true)
   }
@@ -221,6 +225,7 @@ export class Connection {
   transaction(names, mode = 'readonly', { durability = 'default' } = {}) {
     this.#page.effect()
     if (this.isClosed) throw error('InvalidStateError', 'the connection is closed')
+    this.#page.onTransaction?.(this.name, mode)
     const scope = [names].flat()
     for (const name of scope) {
       if (!this.backend.hasStore(name)) throw error('NotFoundError', `there is no object store ${name}`)

@@ -293,10 +293,12 @@ export class Storage {
       else store.set(key, value)
     }
     const keys = () => [...store.keys()].filter((other) => !(key instanceof KeyRange) || key.includes(other)).sort(compareKeys)
-    back.changed ||= !['get', 'getAll', 'getAllKeys'].includes(kind) && (name !== 'meta' || !String(key).startsWith('fence'))
+    back.changed ||= !['get', 'count', 'getAll', 'getAllKeys'].includes(kind) && (name !== 'meta' || !String(key).startsWith('fence'))
     switch (kind) {
       case 'get':
         return [null, store.get(key)]
+      case 'count':
+        return [null, Number(store.has(key))]
       case 'getAll':
         return [null, keys().map((key) => store.get(key))]
       case 'getAllKeys':

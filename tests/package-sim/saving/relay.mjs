@@ -73,7 +73,7 @@ export class Relay {
   #connect(page, socket, name) {
     const link = { page, socket, name, number: ++this.#lastSocket, sentUntil: 0, isOpen: true }
     this.#sockets.set(link.number, link)
-    if (this.world.isOffline && !page.isRemote) this.#close(link, 1006)
+    if (page.isOffline || (this.world.isOffline && !page.isRemote)) this.#close(link, 1006)
     else
       this.#toPage(link, () => {
         page.isCut = false

@@ -1,22 +1,11 @@
 // A browser whose pages leave with pending performs, in a room or an elastic cluster, with and
 // without `offline`, while two users take turns. When the faults have stopped, each user comes back
 // once, and the oracle checks the result.
-import { Channels } from '../channels.mjs'
-import { listKeys } from '../indexeddb.mjs'
-import { Locks } from '../locks.mjs'
-import { Dead, Page } from '../page.mjs'
-import { Ports } from '../ports.mjs'
 import { Random } from '../random.mjs'
-import { Storage } from '../storage.mjs'
-import { Timeline, turn } from '../timeline.mjs'
+import { Browser } from './browser.mjs'
 import { Faults } from './faults.mjs'
-import { LocalStorage } from './localstorage.mjs'
 import { Oracle } from './oracle.mjs'
-import { Relay, tokenOf } from './relay.mjs'
-
-const SECOND = 1_000_000
-/** The longest time until the browser releases a dead page's locks, in µs. */
-const LOCK_RELEASE = 80_000
+import { tokenOf } from './relay.mjs'
 
 /** What a seed decides for a whole run. Times are in µs. */
 const conditionsOf = (random) => {
@@ -55,12 +44,7 @@ const conditionsOf = (random) => {
   }
 }
 
-export class SavingWorld extends Timeline {
-  pages = []
-  /** Who is logged in: a cookie, which all tabs share. */
-  user
-  /** The browser has no network. */
-  isOffline = false
+export class SavingWorld extends Browser {
   stats = {
     ops: 0,
     ordered: 0,
@@ -73,25 +57,13 @@ export class SavingWorld extends Timeline {
     NOT_SENT: 0,
     OUTCOME_UNKNOWN: 0,
   }
-  ledger = { droppedDeletion() {}, end() {} }
 
   constructor(script, { seed, steps, conditions, trace = false }) {
-    super()
-    Object.assign(this, { script, seed, steps, isTraced: trace, random: new Random(seed) })
-    this.steps ??= this.random.between(5, 40)
-    this.conditions = { ...conditionsOf(this.random), isWebKit: seed % 3 === 0, ...conditions }
-    this.user = this.conditions.users === 'none' ? undefined : 'ann'
-    for (const [name, Part] of Object.entries({
-      storage: Storage,
-      locks: Locks,
-      channels: Channels,
-      ports: Ports,
-      local: LocalStorage,
-      relay: Relay,
-      oracle: Oracle,
-    })) {
-      this[name] = new Part(this)
-    }
+    const random = new Random(seed)
+    steps ??= random.between(5, 40)
+    const drawn = { ...conditionsOf(random), isWebKit: seed % 3 === 0 }
+    super(script, random, { ...drawn, ...conditions }, trace)
+    Object.assign(this, { seed, steps, oracle: new Oracle(this) })
     this.local.onStore = (text) => {
       this.oracle.stored(text)
       this.oracle.order.changed()
@@ -118,11 +90,6 @@ export class SavingWorld extends Timeline {
     this.oracle.observe(page, event, value)
   }
 
-  /** The browser's open pages. */
-  tabs() {
-    return this.pages.filter((page) => !page.isDead && !page.isRemote)
-  }
-
   /** A page that froze or died while it opened or changed a database keeps that busy. */
   isStorageBlocked() {
     return [...this.storage.databases.values()].some(({ transactions, queue }) =>
@@ -132,31 +99,14 @@ export class SavingWorld extends Timeline {
 
   /** Opens a page for the present user; with `isRemote`, on another device. */
   async open(isRemote = false) {
-    const page = Object.assign(new Page(this, isRemote ? 'remote' : 'tab', ++this.stats.opened), {
-      isRemote,
-      user: isRemote ? 'carol' : this.user,
-    })
-    const later = (source, most) =>
-      new page.global.Promise((resolve) =>
-        page.task(source, this.random.between(100, most), resolve),
-      )
-    page.viewer = page.user
-    this.pages.push(page)
+    const page = this.newPage(isRemote)
+    page.viewer = page.user = isRemote ? 'carol' : this.user
+    this.stats.opened += 1
     this.oracle.opened(page)
     this.note(`page ${page.name} opens for ${page.user}`)
-    Object.assign(page.global, {
-      atob,
-      structuredClone,
-      AbortSignal: { timeout() {} },
-      WebSocket: this.relay.of(page),
-      localStorage: isRemote ? undefined : this.local.of(page),
-      download: () => later('download', this.conditions.network),
-      ...intervalsOf(page.global),
-    })
-    page.global.Date.now = () => 1_800_000_000_000 + Math.floor(this.now / 1000)
     page.enter(() =>
       page
-        .load(this.#optionsOf(page, later))
+        .load(this.#optionsOf(page))
         .catch((error) => page.isDead || this.fail(page, 'cannot start', error)),
     )
     await this.pass(0)
@@ -164,8 +114,8 @@ export class SavingWorld extends Timeline {
     return page
   }
 
-  #optionsOf(page, later) {
-    const { isRoom, users, offline, network } = this.conditions
+  #optionsOf(page) {
+    const { isRoom, users, offline } = this.conditions
     if (!isRoom)
       return {
         cluster: 'list',
@@ -175,7 +125,7 @@ export class SavingWorld extends Timeline {
     const token = () => {
       const user = page.isRemote ? page.user : this.user
       const fails = !page.isRemote && (!user || (this.isOffline && this.random.chance(1, 2)))
-      return later('token', network).then(() => {
+      return this.fetch(page, 'token').then(() => {
         if (fails) throw new Error('no token')
         if (offline !== 'named') page.viewer = user
         // A closed node does not tell the other pages whose token it is.
@@ -211,70 +161,15 @@ export class SavingWorld extends Timeline {
     return op
   }
 
-  /** A page dies at once. The browser notices a little later. */
-  kill(page, why) {
-    if (page.isDead) return
-    this.note(`page ${page.name} ${why}`)
-    page.isDead = true
-    page.hasCrashed = why === 'crashes'
-    page.hasLostWrites = page.hasCrashed && this.random.chance(1, 2)
-    if (this.conditions.isWebKit && why === 'is closed') this.storage.dropRecords(page)
-    this.channels.disconnect(page)
-    this.relay.disconnect(page)
-    this.schedule(this.random.between(1_000, LOCK_RELEASE), () => {
-      page.isGone = true
-      this.storage.disconnect(page)
-      this.locks.disconnect(page)
-    })
-  }
-
-  evict(page) {
-    this.kill(page, 'is thrown out of the back/forward cache')
-  }
-
-  /**
-   * Lets time pass until the browser has released what closed pages held, and their writes are
-   * visible.
-   */
-  calm() {
-    return this.pass((LOCK_RELEASE + 2 * this.conditions.staleness) / 1000 + 10)
-  }
-
-  /** Lets time pass until `isDone`, which must not take minutes. */
-  async until(isDone, page, what) {
-    for (
-      let pause = 5, end = this.now + 150 * SECOND;
-      !isDone() && !this.failure;
-      pause = Math.min(2 * pause, 2_000)
-    ) {
-      if (this.now > end)
-        return this.fail(
-          page,
-          `${what}: ${JSON.stringify(page.node?.status(), ['phase', 'role', 'connected', 'pending', 'reason'])}`,
-        )
-      await this.pass(pause)
-    }
-  }
-
   async run() {
-    const rejected = (error) =>
-      error instanceof Dead ||
-      this.fail(undefined, 'a promise was rejected, and nobody handles it', error)
-    process.on('unhandledRejection', rejected)
     this.note(JSON.stringify(this.conditions))
-    try {
+    await this.use(async () => {
       const faults = new Faults(this)
       for (let step = 0; step < this.steps && !this.failure; step++) await faults.step()
       await faults.heal()
       await this.#awaitLeftWork()
       await this.#finish(faults)
-      await turn()
-    } finally {
-      process.off('unhandledRejection', rejected)
-      for (const page of this.pages) page.isDead = true
-      this.relay.free()
-      listKeys.clear()
-    }
+    })
     return {
       seed: this.seed,
       failure: this.failure,
@@ -357,14 +252,3 @@ export class SavingWorld extends Timeline {
     )
   }
 }
-
-/** `setInterval` and `clearInterval`, made of a realm's `setTimeout`. */
-const intervalsOf = ({ setTimeout, clearTimeout }) => ({
-  setInterval(callback, ms) {
-    const interval = {}
-    const arm = () => (interval.timer = setTimeout(() => (arm(), callback()), ms))
-    arm()
-    return interval
-  },
-  clearInterval: (interval) => clearTimeout(interval?.timer),
-})

@@ -1,0 +1,86 @@
+// A room is deleted and created again. Work for the old room is reported, and never sent.
+import assert from 'node:assert/strict'
+import { KINDS, inEach, scenario } from './scene.mjs'
+
+const ROOMS = ['room', 'offline']
+const refused = (word) => new RegExp(`^refused add\\(${word}\\) v1 ROOM_DELETED`)
+
+export default [
+  ...inEach(ROOMS, "a closed page's work for a deleted room is reported", async (scene) => {
+    const tab = await scene.workOffline()
+    tab.perform('add', 'c')
+    await tab.close()
+    await scene.recreateRoom()
+    const next = await scene.open({}, 2_000)
+    next.expectSaid(refused('b'), refused('c'))
+    await next.add('d')
+    assert.equal(next.saved, 'newd')
+    scene.expectEmpty()
+  }),
+
+  ...inEach(ROOMS, 'a page that was in the deleted room stops', async (scene) => {
+    const tab = await scene.workOffline()
+    await scene.recreateRoom()
+    await tab.connect(2_000)
+    tab.expectSaid(/^error ROOM_DELETED/)
+    assert.equal(tab.outcomes.b, 'ROOM_DELETED')
+    await tab.close()
+    scene.expectEmpty()
+    assert.equal((await scene.openOffline()).shown, '')
+  }),
+
+  ...inEach(ROOMS, 'a page that has only seen the copy opens the new room', async (scene) => {
+    await (await scene.workOffline('')).close()
+    const tab = await scene.openOffline()
+    await tab.add('b')
+    assert.equal(tab.shown, 'ab')
+    await scene.recreateRoom()
+    await tab.connect(2_000)
+    scene.expectEmpty()
+    await tab.add('c')
+    assert.deepEqual([tab.saved, tab.outcomes.b, tab.rejected], ['newc', 'ROOM_DELETED', ['b']])
+  }),
+
+  ...inEach(ROOMS, 'work on the copy is not sent by the next page', async (scene) => {
+    await (await scene.workOffline('')).close()
+    const tab = await scene.openOffline({}, 0)
+    await tab.add('b')
+    await tab.close()
+    await scene.recreateRoom()
+    const next = await scene.open({}, 2_000)
+    next.expectSaid(refused('b'))
+    assert.equal(next.saved, 'new')
+  }),
+
+  ...inEach(ROOMS, "a page in the new room reports the old room's work", async (scene) => {
+    const old = await scene.open()
+    await old.add('a')
+    await old.disconnect()
+    await scene.recreateRoom()
+    const tab = await scene.open({}, 2_000)
+    await tab.add('c')
+    await old.add('b')
+    await old.close(2_000)
+    tab.expectSaid(refused('b'))
+    await tab.add('d')
+    assert.equal(tab.saved, 'newcd')
+    scene.expectEmpty()
+  }),
+
+  scenario(
+    "offline: the old room's copy does not reject the new room's work",
+    KINDS.offline,
+    async (scene) => {
+      await (await scene.workOffline('')).close()
+      const stale = await scene.openOffline()
+      await scene.recreateRoom()
+      const fresh = await scene.open({}, 2_000)
+      await fresh.disconnect()
+      await fresh.add('b')
+      await fresh.close()
+      await stale.show()
+      await stale.connect(3_000)
+      assert.equal(stale.saved, 'newb')
+    },
+  ),
+]

@@ -1,0 +1,11 @@
+import deletion from './deletion.mjs'
+import failures from './failures.mjs'
+import leaving from './leaving.mjs'
+import legacy from './legacy.mjs'
+import order from './order.mjs'
+import unsent from './unsent.mjs'
+import users from './users.mjs'
+import versions from './versions.mjs'
+
+/** All scenarios, by topic. */
+export const SCENARIOS = { leaving, order, failures, users, deletion, unsent, versions, legacy }

@@ -1,0 +1,173 @@
+// Stored work of rooms that are not open: `conflux-wasm/background`, and a store's own logout.
+import assert from 'node:assert/strict'
+import { scenario } from './scene.mjs'
+import { RELAY_URL as url } from './tab.mjs'
+import { logIn } from './users.mjs'
+
+const USERS = { users: 'logout' }
+const OFFLINE = { ...USERS, offline: true }
+
+/** What `listUnsent` finds, such as `list:2`. */
+const unsent = async (scene, owner) => {
+  const tab = await scene.blank()
+  const { background, conflux } = tab.global
+  const rooms = await tab.evaluate(() => background.listUnsent(conflux, { url, ...owner }))
+  await tab.closeNodes()
+  await scene.pass()
+  tab.expectReleased()
+  return rooms.map(({ room, pending }) => `${room}:${pending}`).join(' ')
+}
+
+const sendUnsent = (tab, owner, options) => {
+  const { background, conflux } = tab.global
+  const open = () => tab.create(options)
+  return tab.evaluate(() => background.sendUnsent(conflux, { url, open, ...owner }))
+}
+
+const leaveDocument = (tab) =>
+  tab.evaluate(() => tab.global.background.closeInBackground(tab.node, { timeout: 0 }))
+
+/** A page without a connection adds words to a room, and closes. */
+const store = async (scene, words, offline, channel) => {
+  const tab = await scene.openOffline({ offline, channel })
+  for (const word of words) await tab.add(word)
+  await tab.close()
+}
+
+/** What a store does when it logs out of a room that is not open (store-record.js). */
+const leaveRoom = (tab, offline) => {
+  const platform = tab.global.conflux[Symbol.for('conflux.platform')]
+  tab.global.localStorage.removeItem('conflux:users')
+  const login = { id: '', users: { [url]: 'ann' } }
+  return tab.evaluate(() => platform.leaveRoom({ url, room: 'list', offline }, login))
+}
+
+export default [
+  ...[true, 'ann'].map((offline) =>
+    scenario(`offline: ${offline}: a document that was left is sent`, USERS, async (scene) => {
+      const tab = await scene.workOffline('b', { offline })
+      tab.perform('add', 'c')
+      await leaveDocument(tab)
+      await tab.connect(1_000)
+      assert.deepEqual([(await scene.remote()).authors, tab.rejected], ['ann:a ann:b ann:c', []])
+      assert.equal(await unsent(scene, { user: 'ann', offline: offline === true }), '')
+    }),
+  ),
+
+  scenario('a document that was left without `offline` is reported', {}, async (scene) => {
+    const tab = await scene.workOffline()
+    await leaveDocument(tab)
+    tab.expectSaid(/^refused add\(b\) v1 OUTCOME_UNKNOWN/)
+  }),
+
+  scenario("a background node does not report another page's work", {}, async (scene) => {
+    await (await scene.workOffline()).close()
+    await leaveDocument(await scene.openOffline())
+    assert.equal((await scene.open()).saved, 'ab')
+  }),
+
+  scenario('a document that was left is not sent under another sub', OFFLINE, async (scene) => {
+    const tab = await scene.workOffline()
+    await leaveDocument(tab)
+    scene.user = 'bob'
+    await tab.connect(6_000)
+    tab.expectSaid(/^warning .*another user of this browser/)
+    assert.equal((await scene.remote()).saved, 'a')
+    assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
+  }),
+
+  scenario('a document that is left after a logout is not sent', USERS, async (scene) => {
+    const tab = await scene.workOffline('b', { offline: 'ann' })
+    await logIn(scene, 'ann')
+    await tab.add('c')
+    await leaveDocument(tab)
+    await tab.connect(6_000)
+    assert.equal((await scene.remote()).saved, 'a')
+  }),
+
+  scenario('a new node waits for the one in the background', {}, async (scene) => {
+    const tab = await scene.workOffline()
+    await tab.run(() => void tab.global.background.closeInBackground(tab.node))
+    await tab.start({}, 0)
+    await tab.add('c')
+    await tab.connect(2_000)
+    assert.equal(tab.saved, 'abc')
+  }),
+
+  scenario("listUnsent() counts one user's work at one relay", USERS, async (scene) => {
+    await store(scene, 'ab', 'ann', { room: 'one' })
+    await store(scene, 'c', 'ann', { room: 'two' })
+    await store(scene, '', 'ann', { room: 'empty' })
+    await store(scene, 'd', 'bob', { room: 'one' })
+    await store(scene, 'e', 'ann', { room: 'far', url: 'ws://other.example/ws' })
+    await store(scene, 'f', false, { room: 'one' })
+    assert.equal(await unsent(scene, { user: 'ann' }), 'one:2 two:1')
+  }),
+
+  scenario('listUnsent() tells rooms and users with colons apart', USERS, async (scene) => {
+    await store(scene, 'a', 'ann', { room: 'doc:team' })
+    await store(scene, 'bc', 'team:bob', { room: 'doc' })
+    await store(scene, 'd', true, { room: 'doc:1' })
+    assert.equal(await unsent(scene, { user: 'ann' }), 'doc:team:1')
+    assert.equal(await unsent(scene, { user: 'team:ann' }), '')
+    assert.equal(await unsent(scene, { user: 'team:bob' }), 'doc:2')
+    assert.equal(await unsent(scene, { offline: true }), 'doc:1:1')
+    scene.local.clear()
+    assert.equal(await unsent(scene, { user: 'bob' }), '')
+  }),
+
+  scenario('listUnsent() finds the work of a page without a database', USERS, async (scene) => {
+    const tab = await scene.blank()
+    tab.global.download = () => new tab.global.Promise(() => {})
+    await tab.start({ offline: 'ann' }, 0)
+    tab.perform('add', 'a')
+    await tab.close()
+    assert.equal(await unsent(scene, { user: 'ann' }), 'list:1')
+  }),
+
+  scenario("sendUnsent() sends only its user's work", OFFLINE, async (scene) => {
+    await (await scene.workOffline()).close()
+    await logIn(scene, 'bob')
+    assert.equal(await unsent(scene, { offline: true, user: 'bob' }), '')
+    await logIn(scene, 'ann')
+    assert.deepEqual(await sendUnsent(await scene.blank(), { offline: true, user: 'ann' }), [])
+    assert.equal((await scene.remote()).authors, 'ann:a ann:b')
+  }),
+
+  scenario('sendUnsent() skips a room until its node has closed', OFFLINE, async (scene) => {
+    const tab = await scene.workOffline()
+    assert.deepEqual(await sendUnsent(tab, { offline: true }), [{ room: 'list', pending: 1 }])
+    await tab.closeNodes()
+    await tab.connect()
+    assert.deepEqual(await sendUnsent(tab, { offline: true }), [])
+  }),
+
+  scenario("a guest's work is reported after the login, and adopted", USERS, async (scene) => {
+    await store(scene, 'ab', true, { token: undefined })
+    await store(scene, 'c', false, { token: undefined })
+    const tab = await scene.open({ offline: 'ann' })
+    tab.expectSaid(/^warning .*has 2 unsent performs.*call sendUnsent/)
+    await tab.closeNodes()
+    assert.deepEqual(await sendUnsent(tab, { offline: true }, { offline: true }), [])
+    assert.equal((await tab.start({ offline: 'ann' })).authors, 'ann:a ann:b')
+  }),
+
+  scenario('logout() empties the copies of rooms that are not open', USERS, async (scene) => {
+    await (await scene.workOffline('')).close()
+    const tab = await scene.blank()
+    await tab.logout()
+    const copy = scene.storage.existing().find(({ name }) => name.startsWith('conflux:room:'))
+    assert.equal(copy.stores.get('records').size, 0)
+  }),
+
+  scenario("a store's logout keeps a room's work from the next user", OFFLINE, async (scene) => {
+    await (await scene.workOffline()).crash()
+    const tab = await scene.blank()
+    await leaveRoom(tab, true)
+    assert.equal((await scene.openOffline({ offline: false })).saved, '')
+    scene.user = 'bob'
+    await tab.start()
+    tab.expectSaid(/^warning .*another user of this browser/)
+    assert.equal(tab.shown, 'a')
+  }),
+]

@@ -1,0 +1,253 @@
+// Two users share a browser. Each one's work is shown to, and sent as, only that user.
+import assert from 'node:assert/strict'
+import { tokenOf } from '../saving/relay.mjs'
+import { inEach, scenario } from './scene.mjs'
+
+const ROOMS = ['room', 'offline']
+const USERS = { users: 'logout' }
+const OFFLINE = { ...USERS, offline: true }
+const KEPT = /^warning .*another user of this browser has 1 unsent performs/
+
+/** Logs out in a tab of its own, and logs in as `user`. */
+export const logIn = async (scene, user) => {
+  const tab = await scene.blank()
+  await tab.logout()
+  scene.user = undefined
+  await tab.close()
+  scene.user = user
+}
+
+export default [
+  ...inEach(
+    ROOMS,
+    "a closed page's work waits for its user's next login",
+    async (scene, kind) => {
+      await (await scene.workOffline()).close()
+      await logIn(scene, 'bob')
+      const bob = await scene.open()
+      await bob.add('c')
+      assert.equal(bob.shown, 'ac')
+      if (kind === 'offline') bob.expectSaid(KEPT)
+      assert.equal(scene.journalLocks.length, kind === 'offline' ? 1 : 0)
+      await bob.close()
+      await logIn(scene, 'ann')
+      assert.equal((await scene.open()).authors, 'ann:a bob:c ann:b')
+    },
+    USERS,
+  ),
+
+  ...inEach(
+    ROOMS,
+    'a page without a connection hides its work at a logout',
+    async (scene, kind) => {
+      const tab = await scene.workOffline()
+      await logIn(scene, undefined)
+      assert.deepEqual([tab.shown, tab.outcomes.b, tab.rejected], ['', 'OUTCOME_UNKNOWN', []])
+      if (kind === 'offline') tab.expectSaid(KEPT)
+      await tab.close()
+      scene.user = 'ann'
+      assert.equal((await scene.open()).authors, 'ann:a ann:b')
+    },
+    USERS,
+  ),
+
+  ...inEach(
+    ROOMS,
+    'an open page goes on as the next user',
+    async (scene, kind) => {
+      const tab = await scene.workOffline()
+      await logIn(scene, 'bob')
+      await tab.add('c')
+      await tab.connect(1_000)
+      assert.equal(tab.authors, 'ann:a bob:c')
+      if (kind === 'offline') return tab.expectSaid(KEPT, KEPT)
+      await tab.disconnect()
+      await tab.add('d')
+      await logIn(scene, 'dan')
+      assert.deepEqual([tab.shown, tab.outcomes.d], ['', 'OUTCOME_UNKNOWN'])
+    },
+    USERS,
+  ),
+
+  scenario('a page hides taken work at a logout', USERS, async (scene) => {
+    await (await scene.workOffline()).close()
+    const tab = await scene.openOffline()
+    assert.equal(tab.shown, 'ab')
+    await logIn(scene, 'bob')
+    assert.deepEqual([tab.shown, tab.status.pending, scene.journalLocks], ['', 0, []])
+  }),
+
+  scenario('a connected page finishes as the old user', USERS, async (scene) => {
+    const tab = await scene.open()
+    await logIn(scene, 'bob')
+    await tab.add('a')
+    assert.equal(tab.authors, 'ann:a')
+    await tab.disconnect()
+    assert.equal(tab.shown, '')
+  }),
+
+  scenario('a page learns of a logout from localStorage alone', USERS, async (scene) => {
+    const tab = await scene.workOffline()
+    const other = await scene.blank()
+    await other.run(() => other.global.localStorage.setItem('conflux:login', '{"id":"1"}'), 5)
+    assert.equal(tab.outcomes.b, 'OUTCOME_UNKNOWN')
+  }),
+
+  scenario('a logout that localStorage cannot store still hides the work', USERS, async (scene) => {
+    const tab = await scene.workOffline()
+    scene.local.isFull = true
+    await tab.logout()
+    await scene.pass()
+    tab.expectSaid(/^warning .*cannot store the logout/, /^error STORAGE_FAILED/)
+    assert.deepEqual([tab.shown, tab.outcomes.b, tab.rejected], ['', 'OUTCOME_UNKNOWN', ['b']])
+  }),
+
+  scenario('a full localStorage that cannot name the user is reported', USERS, async (scene) => {
+    scene.local.isFull = true
+    const tab = await scene.open()
+    tab.expectSaid(/^error STORAGE_FAILED: localStorage cannot store who is logged in/)
+  }),
+
+  scenario('a token of another user withholds the work without a logout', USERS, async (scene) => {
+    const tab = await scene.workOffline()
+    scene.user = 'bob'
+    await tab.connect()
+    await tab.add('c')
+    assert.deepEqual([tab.authors, tab.outcomes.b], ['ann:a bob:c', 'OUTCOME_UNKNOWN'])
+    scene.user = 'ann'
+    await tab.run(() => tab.node.reconnect(), 1_000)
+    assert.equal(tab.authors, 'ann:a bob:c ann:b')
+  }),
+
+  scenario("a page drops the presumed user's work at its first token", USERS, async (scene) => {
+    await (await scene.workOffline()).close()
+    scene.user = 'bob'
+    const tab = await scene.blank()
+    const late = new tab.global.Promise((resolve) => tab.global.setTimeout(resolve, 1_000))
+    await tab.start({ channel: { token: () => late.then(() => tokenOf('bob')) } })
+    assert.equal(tab.shown, 'ab')
+    await tab.add('c', {}, 1_000)
+    assert.deepEqual([tab.authors, tab.shown, scene.tails.length], ['ann:a bob:c', 'ac', 1])
+  }),
+
+  scenario("work after a failed token stays the presumed user's", USERS, async (scene) => {
+    await (await scene.open()).close()
+    const tab = await scene.openOffline()
+    await tab.add('a')
+    scene.user = 'bob'
+    await tab.connect()
+    assert.deepEqual([tab.saved, tab.outcomes.a], ['', 'OUTCOME_UNKNOWN'])
+  }),
+
+  scenario("a page with a fixed token does not show the last user's work", USERS, async (scene) => {
+    await (await scene.workOffline()).close()
+    const tab = await scene.openOffline({ channel: { token: tokenOf('bob') } })
+    assert.equal(tab.status.pending, 0)
+  }),
+
+  ...['an open', 'a closed'].map((state) =>
+    scenario(
+      `offline: without a logout, ${state} page's work gets the new sub`,
+      OFFLINE,
+      async (scene) => {
+        let tab = await scene.workOffline()
+        if (state === 'a closed') await tab.close()
+        scene.user = 'bob'
+        tab = await (state === 'a closed' ? scene.open({}, 1_000) : tab.connect())
+        assert.equal(tab.authors, 'ann:a bob:b')
+        tab.expectSaid(/^warning .*saved under another token's `sub`/)
+      },
+    ),
+  ),
+
+  scenario('offline: clearing localStorage does not undo a logout', OFFLINE, async (scene) => {
+    await (await scene.workOffline()).crash()
+    await logIn(scene, 'bob')
+    scene.local.clear()
+    const bob = await scene.open()
+    bob.expectSaid(KEPT)
+    await bob.close()
+    await logIn(scene, 'ann')
+    assert.equal((await scene.open()).authors, 'ann:a ann:b')
+  }),
+
+  scenario('offline: work from before the first token gets its user', OFFLINE, async (scene) => {
+    const early = await scene.openOffline()
+    await early.add('a')
+    await early.crash()
+    await (await scene.open({ offline: false })).close()
+    await logIn(scene, 'bob')
+    scene.local.clear()
+    const bob = await scene.open()
+    bob.expectSaid(KEPT)
+    await bob.close()
+    await logIn(scene, 'ann')
+    assert.equal((await scene.open()).authors, 'ann:a')
+  }),
+
+  scenario("a named node refuses another user's token", USERS, async (scene) => {
+    const tab = await scene.workOffline('b', { offline: 'ann' })
+    scene.user = 'bob'
+    await tab.connect(2_000)
+    assert.deepEqual([tab.saved, tab.outcomes.b], ['a', 'pending'])
+    await tab.close()
+    assert.equal((await scene.open({ offline: 'bob' })).shown, 'a')
+    scene.user = 'ann'
+    assert.equal((await scene.open({ offline: 'ann' })).authors, 'ann:a ann:b')
+  }),
+
+  scenario("another user's expired work is kept for 30 days", USERS, async (scene) => {
+    await (await scene.workOffline()).close()
+    await logIn(scene, 'bob')
+    for (const [days, count] of [
+      [29, 1],
+      [2, 0],
+    ]) {
+      await scene.pass(days * 86_400_000)
+      await (await scene.open()).close()
+      assert.equal(scene.tails.length, count)
+    }
+  }),
+
+  ...Object.entries({ close: 'NOT_SENT no', freeze: 'OUTCOME_UNKNOWN unknown' }).map(
+    ([leave, outcome]) =>
+      scenario(
+        `expired work of an unknown user is reported without arguments: ${leave}`,
+        USERS,
+        async (scene) => {
+          const tab = await scene.openOffline()
+          await tab.add('private')
+          await tab[leave]()
+          await logIn(scene, 'bob')
+          await (await scene.open()).close(61_000)
+          assert.equal(scene.tails.length, 1)
+          const bob = await scene.open()
+          bob.expectSaid(new RegExp(`^refused add\\(\\) v1 ${outcome}$`))
+          scene.expectEmpty()
+        },
+      ),
+  ),
+
+  scenario("destroy() keeps another user's work", USERS, async (scene) => {
+    await (await scene.workOffline()).close()
+    await logIn(scene, 'bob')
+    const bob = await scene.open()
+    await bob.evaluate(() => bob.node.destroy())
+    await scene.pass()
+    assert.equal(scene.tails.length, 1)
+  }),
+
+  ...inEach(
+    ROOMS,
+    'destroy() after a logout deletes the withheld work',
+    async (scene, kind) => {
+      const tab = await scene.workOffline()
+      await logIn(scene, undefined)
+      await tab.evaluate(() => tab.node.destroy())
+      await scene.pass()
+      if (kind === 'offline') tab.expectSaid(KEPT)
+      scene.expectEmpty()
+    },
+    USERS,
+  ),
+]

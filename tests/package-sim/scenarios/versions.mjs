@@ -1,0 +1,48 @@
+// Work that another version of the app has stored.
+import assert from 'node:assert/strict'
+import { KINDS, inEach, scenario } from './scene.mjs'
+
+const ROOMS = ['room', 'offline']
+
+/** The options of the app's second version. */
+const second = (migratePerform) => ({ version: 2, migrate: (state) => state, migratePerform })
+
+export default [
+  ...inEach(ROOMS, "a newer version's work stays stored", async (scene) => {
+    const newer = await scene.openOffline(second())
+    await newer.add('a')
+    await newer.close()
+    const older = await scene.openOffline()
+    assert.equal(older.status.pending, 0)
+    await older.close()
+    assert.equal((await scene.open(second(assert.fail))).saved, 'a')
+  }),
+
+  ...inEach(ROOMS, "an older version's work is migrated once", async (scene) => {
+    await (await scene.workOffline('bcd')).close()
+    const migrate = (name, [word], from) => (word === 'c' ? null : [name, [word + from]])
+    await (await scene.openOffline(second(migrate))).close()
+    assert.equal((await scene.open(second(migrate), 2_000)).saved, 'ab1d1')
+  }),
+
+  scenario(
+    "an older version's work is sent as it is without `migratePerform`",
+    {},
+    async (scene) => {
+      await (await scene.workOffline()).close()
+      assert.equal((await scene.open(second(), 2_000)).saved, 'ab')
+    },
+  ),
+
+  scenario('a migration that fails is reported', KINDS.offline, async (scene) => {
+    await (await scene.workOffline('bcde')).close()
+    const results = { c: [1, []], d: ['add'], e: ['add', ['e']] }
+    const next = await scene.open(
+      second((_, args) => results[args.pop()] ?? assert.fail('unknown')),
+      2_000,
+    )
+    next.expectSaid(...[...'bcd'].map((it) => RegExp(`add\\(${it}\\) v1 MIGRATION_FAILED`)))
+    assert.equal(next.saved, 'ae')
+    scene.expectEmpty()
+  }),
+]
