@@ -219,7 +219,10 @@ export class Journal {
     this.#draft = bytes && { bytes, time: Date.now() }
   }
 
-  /** The core has crashed. The page may have sent more than the draft says, as if it had returned. */
+  /**
+   * Only a crash leaves a draft to store, because `saveTail` clears it. The page may have sent more
+   * than the draft says, as if it had returned.
+   */
   storeDraft() {
     const draft = this.#draft
     try {
