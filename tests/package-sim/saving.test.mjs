@@ -28,6 +28,7 @@ for (const mistake of MISTAKES) {
 const FOUND = {
   58: "a page's first state lacked the performs that its predecessor had sent before their session was open",
   953: "an older version of a deleted room's journal was sent to the next room",
+  1519: "a journal that began as its page left lacked the room's epoch, so its work reached the next room",
   1622: 'a page that comes back at once skipped an older journal whose lock it had not released yet',
   1777: 'a scan loaded a journal again while it was being deleted',
   3991: "a log's header lacked the room's epoch, so its work reached the next room",

@@ -52,6 +52,22 @@ export default [
     assert.equal(next.saved, 'new')
   }),
 
+  ...inEach(ROOMS, 'a page that resumes and leaves at once names its room', async (scene) => {
+    const tab = await scene.workOffline('')
+    await tab.cache()
+    tab.page.thaw()
+    tab.page.dispatch('window', 'pageshow', { persisted: true })
+    tab.perform('add', 'b')
+    tab.page.leave(false)
+    await tab.crash()
+    // Without the copy, only the journal can tell that the room is another one.
+    scene.storage.clear()
+    await scene.recreateRoom()
+    const next = await scene.open({}, 2_000)
+    next.expectSaid(refused('b'))
+    assert.equal(next.saved, 'new')
+  }),
+
   ...inEach(ROOMS, "a page in the new room reports the old room's work", async (scene) => {
     const old = await scene.open()
     await old.add('a')

@@ -358,6 +358,7 @@ export class Journals {
   #save() {
     // There is no time to find out whether its newest performs must follow another page's.
     if (this.#own.isTaken || (this.#hasReturned && this.#isSaved)) this.#giveUp()
+    this.#noteEpoch()
     try {
       // A perform in a callback may save meanwhile.
       const bytes = this.#host.core().seal?.()
@@ -380,7 +381,7 @@ export class Journals {
   /** Called after each perform, and after each turn of the core. */
   update() {
     if (this.#phase === 'closed') return
-    if (this.#host.isRoom && (!this.#hasEntered || this.#own.epoch === 0)) this.#noteEpoch()
+    this.#noteEpoch()
     if (this.#isAway) this.#save()
     else if (this.#lastId > 0 && this.#host.core().mustRestart?.()) this.#reopen()
     if (this.#lastId > 0) this.#switchGuest()
@@ -396,6 +397,7 @@ export class Journals {
 
   /** Any epoch will do, because a journal ends when its room is deleted. */
   #noteEpoch() {
+    if (!this.#host.isRoom || (this.#hasEntered && this.#own.epoch > 0)) return
     const [own, { term, phase }] = [this.#own, this.#host.core().status()]
     this.#hasEntered ||= phase === 'member' && term > 0
     if (own.epoch > 0 || term === 0) return
