@@ -154,6 +154,7 @@ export class Oracle {
       if (value.args.length === 0) return void (this.#hasUnknownUser = true)
       if (!op || !this.#maySee(page, op))
         return world.fail(page, `reports ${op?.name} to another user`, value.error.message)
+      if (value.error.code === 'ROOM_DELETED') op.rejectedBy = page
       return this.#reported(op, value.error)
     }
     world.note(`page ${page.name} emits ${value.code}: ${value.message}`)
@@ -209,6 +210,8 @@ export class Oracle {
         time: this.world.now,
         names: shown.map(({ op }) => op),
         stored: namesIn(Object.entries(page.global.localStorage)),
+        // It has rejected these with a deleted room's copy. A page with a stale view may send them.
+        reported: page.inherited.filter((op) => op.rejectedBy === page),
       }
     }
     // A judge also shows what other guests have sent.
@@ -257,7 +260,8 @@ export class Oracle {
       const mustShow =
         !world.conditions.offline &&
         page.firstView?.time < op.expires &&
-        page.firstView.stored.includes(op.name)
+        page.firstView.stored.includes(op.name) &&
+        !page.firstView.reported.includes(op)
       if (mustShow && !page.firstView.names.includes(op.name))
         world.fail(page, `has a first state without ${op.name} of a closed page`)
     }
