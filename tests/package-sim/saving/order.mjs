@@ -124,6 +124,8 @@ export class Order {
   /** `applied` has the operations in the order of the room. */
   checkEnd(applied) {
     for (const [at, op] of applied.entries()) {
+      // A page can only queue behind others by leaving its journal to storage, which has lost it.
+      if (op.page.hasReturned && op.page.hasFailedToStore) continue
       const earlier = op.after.filter((other) => applied.includes(other) && this.#wasKept(other))
       const overtaken = earlier.find((other) => applied.indexOf(other) > at)
       if (overtaken)
