@@ -3,7 +3,7 @@
 //   node tests/package-sim/mutants.mjs [--only tabs.js,shell.js] [--named] [--seeds N] [--jobs N] [--fresh] [--list]
 //                                      [--every N]
 //
-// `--every 10` tries only a sample: each tenth mutant.
+// `--every 10` tries only a sample: each tenth mutant. `--only journals` selects the files that the scenarios check.
 //
 // The named mistakes (named.mjs) come first, each with its own seed. What noticed a mutant is kept in
 // target/mutants/package.jsonl, so a run that was interrupted goes on where it stopped; a mutant that nothing has noticed
@@ -21,12 +21,19 @@ import { modulesDir } from '../modules.mjs'
 import { apply, sourceOf } from './bundle.mjs'
 import { mutantsOf } from './mutator.mjs'
 import { NAMED } from './named.mjs'
+import { ScenarioRunner } from './scenarios/runner.mjs'
 import { OPEN, UNNOTICED } from './unnoticed.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
 const root = path.resolve(here, '../..')
 const work = path.join(root, 'target/mutants')
 const memory = path.join(work, 'package.jsonl')
+
+/** The scenarios check these first. */
+const JOURNALS = [
+  'journal', 'journals', 'leave', 'legacy', 'life-cycle', 'loaded', 'migration', 'others', 'queue', 'recovery',
+  'stored-journals', 'tails', 'unsent', 'user',
+].map((name) => `${name}.js`)
 
 /** For each file what runs it, the quickest first: the harness with a few seeds, tests of tests/node, and all seeds. */
 const FILES = {
@@ -68,10 +75,7 @@ const FILES = {
   'node.cjs': ['entries', 'api', 'files'],
   'journal-state.js': ['journal-state'],
   'ownership.js': ['ownership'],
-  ...Object.fromEntries(
-    ['journal', 'journals', 'life-cycle', 'loaded', 'others', 'queue', 'recovery', 'stored-journals', 'tails', 'user']
-      .map((name) => [`${name}.js`, ['saving-few', 'saving-all']]),
-  ),
+  ...Object.fromEntries(JOURNALS.map((file) => [file, ['saving-few', 'saving-all']])),
 }
 /** How many seeds are few. */
 const FEW = 12
@@ -171,7 +175,10 @@ const failureIn = (check, file, folder, seeds) => {
 }
 
 /** Resolves with what notices a mutant, or `undefined`. */
-const noticed = async ({ file, source, seed }, folder, seeds) => {
+const noticed = async (mutant, folder, seeds, scenarios) => {
+  const { file, source, seed } = mutant
+  const scenario = await scenarios.check(mutant)
+  if (scenario) return scenario
   try {
     await makeCopy(folder, file, source)
   } catch {
@@ -186,7 +193,7 @@ const noticed = async ({ file, source, seed }, folder, seeds) => {
   return undefined
 }
 
-const isWanted = (file) => options.only === undefined || options.only.split(',').includes(file)
+const isWanted = (file) => options.only === undefined || options.only.split(',').includes(file) || (options.only === 'journals' && JOURNALS.includes(file))
 const named = NAMED.filter(({ file }) => isWanted(file))
   .map((mutant) => ({ ...apply(mutant), line: 0, what: mutant.name, seed: mutant.seed }))
 const generic = Object.keys(FILES).filter((file) => isWanted(file) && !options.named)
@@ -234,18 +241,22 @@ if (files.length > 0) {
     if (found) throw new Error(`the package without any change does not pass: ${found}`)
   }
 }
+const scripted = queue.filter(({ file, span }) => span && JOURNALS.includes(file))
+const coverage = scripted.length > 0 ? await ScenarioRunner.measure(scripted) : new Map()
 let tried = 0
 const job = async (_, nth) => {
   const folder = path.join(work, `package-${nth}`)
+  const scenarios = new ScenarioRunner(coverage)
   for (;;) {
     const mutant = queue.shift()
     if (!mutant) break
-    const by = await noticed(mutant, folder, Number(options.seeds))
+    const by = await noticed(mutant, folder, Number(options.seeds), scenarios)
     known.set(keyOf(mutant), by)
     appendFileSync(memory, `${JSON.stringify({ key: keyOf(mutant), by, checks, mutant: say(mutant) })}\n`)
     tried += 1
     console.log(`${tried} (${minutes()} min) ${say(mutant)}\n    ${by ? `noticed by ${by}` : 'MISSED'}`)
   }
+  scenarios.end()
   rmSync(folder, { recursive: true, force: true })
 }
 await Promise.all(Array.from({ length: Number(options.jobs) }, job))

@@ -11,7 +11,7 @@ export default [
     tab.perform('add', 'c')
     await tab.close()
     await scene.recreateRoom()
-    const next = await scene.open({}, 2_000)
+    const next = await scene.open({}, 4_000)
     next.expectSaid(refused('b'), refused('c'))
     await next.add('d')
     assert.equal(next.saved, 'newd')
@@ -21,7 +21,7 @@ export default [
   ...inEach(ROOMS, 'a page that was in the deleted room stops', async (scene) => {
     const tab = await scene.workOffline()
     await scene.recreateRoom()
-    await tab.connect(2_000)
+    await tab.connect(4_000)
     tab.expectSaid(/^error ROOM_DELETED/)
     assert.equal(tab.outcomes.b, 'ROOM_DELETED')
     await tab.close()
@@ -35,7 +35,7 @@ export default [
     await tab.add('b')
     assert.equal(tab.shown, 'ab')
     await scene.recreateRoom()
-    await tab.connect(2_000)
+    await tab.connect(4_000)
     scene.expectEmpty()
     await tab.add('c')
     assert.deepEqual([tab.saved, tab.outcomes.b, tab.rejected], ['newc', 'ROOM_DELETED', ['b']])
@@ -47,7 +47,7 @@ export default [
     await tab.add('b')
     await tab.close()
     await scene.recreateRoom()
-    const next = await scene.open({}, 2_000)
+    const next = await scene.open({}, 4_000)
     next.expectSaid(refused('b'))
     assert.equal(next.saved, 'new')
   }),
@@ -63,7 +63,7 @@ export default [
     // Without the copy, only the journal can tell that the room is another one.
     scene.storage.clear()
     await scene.recreateRoom()
-    const next = await scene.open({}, 2_000)
+    const next = await scene.open({}, 4_000)
     next.expectSaid(refused('b'))
     assert.equal(next.saved, 'new')
   }),
@@ -73,10 +73,10 @@ export default [
     await old.add('a')
     await old.disconnect()
     await scene.recreateRoom()
-    const tab = await scene.open({}, 2_000)
+    const tab = await scene.open({}, 4_000)
     await tab.add('c')
     await old.add('b')
-    await old.close(2_000)
+    await old.close(4_000)
     tab.expectSaid(refused('b'))
     await tab.add('d')
     assert.equal(tab.saved, 'newcd')
@@ -90,13 +90,61 @@ export default [
       await (await scene.workOffline('')).close()
       const stale = await scene.openOffline()
       await scene.recreateRoom()
-      const fresh = await scene.open({}, 2_000)
+      const fresh = await scene.open({}, 4_000)
       await fresh.disconnect()
       await fresh.add('b')
       await fresh.close()
       await stale.show()
-      await stale.connect(3_000)
+      await stale.connect()
+      await stale.settle()
       assert.equal(stale.saved, 'newb')
+    },
+  ),
+
+  ...inEach(ROOMS, 'work that is open in the deleted room is reported with it', async (scene) => {
+    await (await scene.workOffline()).close()
+    const tab = await scene.openOffline()
+    await tab.add('c')
+    await scene.recreateRoom()
+    await tab.connect(4_000)
+    tab.expectSaid(refused('b'))
+    assert.deepEqual([tab.saved, tab.outcomes.c], ['new', 'ROOM_DELETED'])
+    scene.expectEmpty()
+  }),
+
+  ...inEach(ROOMS, 'a connected page deletes its work when the room is deleted', async (scene) => {
+    const tab = await scene.workOffline('')
+    await tab.connect()
+    tab.perform('add', 'b')
+    tab.page.leave(true)
+    scene.relay.recreate()
+    await scene.pass()
+    tab.expectSaid(/^error ROOM_DELETED/)
+    scene.expectEmpty()
+  }),
+
+  scenario('offline: work is deleted by the page that has it', KINDS.offline, async (scene) => {
+    const holder = await scene.workOffline()
+    const follower = await scene.openOffline()
+    await scene.recreateRoom()
+    await follower.connect(4_000)
+    await follower.close()
+    await holder.crash()
+    ;(await scene.open({}, 4_000)).expectSaid(refused('b'))
+  }),
+
+  scenario(
+    'offline: work from before the first connection names its room',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.openOffline()
+      await tab.add('a')
+      await (await scene.remote()).close()
+      await tab.connect(0)
+      await scene.until(() => tab.status.term > 0, tab.page, 'never enters')
+      await tab.disconnect()
+      await tab.crash()
+      assert.ok(JSON.parse(scene.records.find(([, number]) => number === 0)[2]).epoch > 0)
     },
   ),
 ]

@@ -15,17 +15,6 @@ const failDownload = ({ global }) => {
   }
 }
 
-/** Replaces the page's next request for a journal's lock. `instead` can make the request. */
-const interceptLock = ({ global }, instead) => {
-  const { locks } = global.navigator
-  const { request } = locks
-  locks.request = (name, ...rest) => {
-    if (!/^conflux:(journal|queue):/.test(name)) return request(name, ...rest)
-    locks.request = request
-    return instead(() => request(name, ...rest))
-  }
-}
-
 export default [
   scenario('a full localStorage is reported once, and the page goes on', {}, async (scene) => {
     const tab = await scene.workOffline()
@@ -193,7 +182,7 @@ export default [
   scenario('a lock request that fails is reported, and tried again', {}, async (scene) => {
     await (await scene.workOffline()).close()
     const next = await scene.blank()
-    interceptLock(next, () => next.global.Promise.reject(new Error('no locks')))
+    next.interceptLock(() => next.global.Promise.reject(new Error('no locks')))
     await next.start({}, 1_000)
     next.expectSaid(/^error STORAGE_FAILED: saved performs cannot be read \(no locks\)/)
     assert.equal(next.saved, 'ab')
@@ -202,8 +191,8 @@ export default [
   scenario('a lock that is granted too late is released', {}, async (scene) => {
     await (await scene.workOffline()).close()
     const next = await scene.blank()
-    const late = new next.global.Promise((resolve) => next.global.setTimeout(resolve, 10_100))
-    interceptLock(next, (request) => late.then(request))
+    const late = next.sleep(10_100)
+    next.interceptLock((request) => late.then(request))
     await next.start({}, 13_000)
     next.expectSaid(/^error STORAGE_FAILED: .*has not responded/)
     assert.equal(next.saved, 'ab')
@@ -213,7 +202,7 @@ export default [
   scenario('close() does not wait for a download', {}, async (scene) => {
     await (await scene.workOffline()).close()
     const next = await scene.blank()
-    const late = new next.global.Promise((resolve) => next.global.setTimeout(resolve, 2_000))
+    const late = next.sleep(2_000)
     next.global.download = () => late
     await next.start()
     let isClosed = false

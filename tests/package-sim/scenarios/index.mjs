@@ -3,9 +3,20 @@ import failures from './failures.mjs'
 import leaving from './leaving.mjs'
 import legacy from './legacy.mjs'
 import order from './order.mjs'
+import races from './races.mjs'
 import unsent from './unsent.mjs'
 import users from './users.mjs'
 import versions from './versions.mjs'
 
 /** All scenarios, by topic. */
-export const SCENARIOS = { leaving, order, failures, users, deletion, unsent, versions, legacy }
+export const SCENARIOS = {
+  leaving,
+  order,
+  races,
+  failures,
+  users,
+  deletion,
+  unsent,
+  versions,
+  legacy,
+}

@@ -1,5 +1,6 @@
 // What a page stores when it leaves, and what the next page does with it.
 import assert from 'node:assert/strict'
+import { Dead } from '../page.mjs'
 import { KINDS, inEach, scenario } from './scene.mjs'
 
 const ROOMS = ['room', 'offline']
@@ -263,4 +264,61 @@ export default [
     const other = await scene.openOffline({ channel: { room: 'other' } })
     assert.equal(other.status.pending, 0)
   }),
+
+  scenario('`beforeunload` does nothing outside of Firefox', {}, async (scene) => {
+    const tab = await scene.workOffline()
+    await tab.run(() => tab.page.dispatch('window', 'beforeunload'))
+    await abort(tab)
+    tab.expectSaid(/^error CRASHED/)
+    scene.expectEmpty()
+  }),
+
+  scenario(
+    '`pagehide` stores the work although its first listener is aborted',
+    {},
+    async (scene) => {
+      const tab = await scene.workOffline()
+      let reads = 0
+      const event = {
+        get persisted() {
+          if (reads++ === 0) throw new Dead()
+          return false
+        },
+      }
+      for (const listener of tab.listenersOf('pagehide')) tab.page.enter(() => listener(event))
+      await tab.crash()
+      assert.equal(reads, 2)
+      assert.equal((await scene.open()).saved, 'ab')
+    },
+  ),
+
+  scenario('a tail that its page has not deleted any more is not sent', {}, async (scene) => {
+    const tab = await scene.workOffline('')
+    await tab.add('b', { latest: 1 })
+    await tab.run(() => tab.page.leave(false))
+    const [old] = scene.tails
+    await tab.add('c')
+    await tab.crash()
+    scene.local.items.set(old.key, JSON.stringify({ ...old, time: old.time + 1_000 }))
+    assert.equal((await scene.open()).saved, 'abc')
+    scene.expectEmpty()
+  }),
+
+  scenario(
+    'offline: a tail that comes back without its log runs nothing twice',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline('')
+      tab.perform('add', 'b')
+      await tab.close()
+      const [tail] = scene.tails
+      await (await scene.open({}, 2_000)).close()
+      scene.local.items.set(tail.key, JSON.stringify(tail))
+      const next = await scene.openOffline()
+      assert.equal(next.shown, 'ab')
+      await next.connect()
+      assert.equal(next.saved, 'ab')
+      scene.expectEmpty()
+    },
+  ),
 ]

@@ -30,6 +30,7 @@ export default [
     await first.add('d')
     assert.equal(first.shown, 'abcd')
     await first.connect()
+    await first.settle()
     assert.deepEqual([first.saved, first.outcomes.b], ['abcd', 'saved'])
     await second.resume(0)
     await second.connect(2_000)
@@ -38,13 +39,17 @@ export default [
 
   ...inEach(ROOMS, 'a resumed page resolves what another page has sent', async (scene) => {
     const first = await (await scene.workOffline()).freeze()
-    await (await scene.open()).add('c')
+    const second = await scene.open()
+    await second.add('c')
+    await second.close()
+    const { id } = first.status
     await first.resume(0)
     await first.add('d')
     await first.connect(2_000)
     assert.deepEqual(first.outcomes, { a: 'saved', b: 'saved', d: 'saved' })
     assert.equal(first.saved, 'abcd')
-    scene.expectEmpty()
+    assert.notEqual(first.status.id, id)
+    assert.deepEqual(scene.tails, [])
   }),
 
   ...inEach(ROOMS, 'a resumed page follows the page that has its work', async (scene) => {
@@ -253,6 +258,66 @@ export default [
       await next.start({}, 0)
       await next.add('c')
       assert.equal(next.saved, 'abc')
+    },
+  ),
+
+  scenario("offline: a younger page's work waits for this page's", KINDS.offline, async (scene) => {
+    const first = await scene.workOffline('')
+    await first.connect()
+    await first.run(() => first.node.simulate({ paused: true }))
+    await first.add('b')
+    const second = await scene.openOffline()
+    second.perform('add', 'c')
+    await second.close(1_500)
+    await first.run(() => first.node.simulate({ paused: false }), 3_000)
+    assert.equal(first.saved, 'abc')
+  }),
+
+  scenario(
+    'offline: a holder that makes progress has not stalled',
+    KINDS.offline,
+    async (scene) => {
+      const first = await scene.workOffline('bc')
+      const second = await scene.open({}, 6_000)
+      await second.add('d')
+      await first.connect(1_500)
+      await first.disconnect()
+      await first.add('e', {}, 10_000)
+      assert.deepEqual([second.saved, second.status.pending], ['abcd', 0])
+    },
+  ),
+
+  scenario(
+    'offline: a holder that comes back takes its work again',
+    KINDS.offline,
+    async (scene) => {
+      const [first, second] = await stall(scene)
+      await scene.pass(6_000)
+      // It stops after it has written that it is sending the work.
+      const count = scene.records.length
+      await scene.until(() => scene.records.length > count, second.page, 'never assists')
+      await second.disconnect(0)
+      await first.wake(0)
+      await first.add('d')
+      await second.connect(40_000)
+      await first.connect(3_000)
+      assert.deepEqual(
+        [first.saved, second.outcomes.c, first.outcomes.b],
+        ['abcd', 'saved', 'saved'],
+      )
+    },
+  ),
+
+  scenario(
+    'offline: a stalled tab of an earlier release keeps its work',
+    KINDS.offline,
+    async (scene) => {
+      await (await scene.workOffline()).stall()
+      const [database] = scene.storage.existing().filter(({ name }) => name.includes(':queue:'))
+      database.stores.get('records').delete(scene.records.find(([, number]) => number === 0))
+      const second = await scene.open()
+      await second.add('c', {}, 10_000)
+      assert.deepEqual([second.saved, second.status.pending], ['ac', 0])
     },
   ),
 ]

@@ -5,6 +5,9 @@ import { Random } from '../random.mjs'
 import { Browser } from '../saving/browser.mjs'
 import { MOMENT, Tab } from './tab.mjs'
 
+/** Decides only the delays, on which no scenario should depend. */
+const SEED = Number(process.env.CONFLUX_SEED ?? 1)
+
 /** A quick browser without faults. Times are in µs. */
 const CONDITIONS = {
   isRoom: true,
@@ -77,6 +80,11 @@ class Scene extends Browser {
     return (await this.blank(true)).start({ storage: 'memory', offline: false, ...options })
   }
 
+  /** IndexedDB answers nothing for so many ms. */
+  delayStorage(ms) {
+    this.storage.stalledUntil = this.now + 1000 * ms
+  }
+
   /** Deletes the room, and creates it again with the word `new`. */
   async recreateRoom() {
     assert.ok(this.relay.recreate())
@@ -130,8 +138,8 @@ class Scene extends Browser {
  */
 export const scenario = (name, conditions, play) => ({
   name,
-  async run(script, trace = false) {
-    const scene = new Scene(script, new Random(1), { ...CONDITIONS, ...conditions }, trace)
+  async run(script) {
+    const scene = new Scene(script, new Random(SEED), { ...CONDITIONS, ...conditions })
     await scene.use(() => play(scene).then(() => scene.end()))
     assert.equal(scene.failure, undefined)
   },

@@ -49,6 +49,10 @@ export class Tab {
     }
   }
 
+  listenersOf(event) {
+    return this.#listeners.filter(({ name }) => name === event).map(({ listener }) => listener)
+  }
+
   #trackTimers() {
     const { setTimeout, clearTimeout } = this.global
     this.global.setTimeout = (callback, ms) => {
@@ -201,8 +205,30 @@ export class Tab {
     return this.run(() => this.page.dispatch('document', 'visibilitychange'), ms)
   }
 
+  /** Lets time pass until the node is in its room, and has nothing pending. */
+  async settle() {
+    const { node } = this
+    await this.evaluate(() => node.settled().then(() => node.read()))
+  }
+
   logout() {
     return this.evaluate(() => this.global.background.logout())
+  }
+
+  /** Resolves after so many ms of the page's time. */
+  sleep(ms) {
+    return new this.global.Promise((resolve) => this.global.setTimeout(resolve, ms))
+  }
+
+  /** Replaces the page's next request for a journal's lock. `instead` can make the request. */
+  interceptLock(instead) {
+    const { locks } = this.global.navigator
+    const { request } = locks
+    locks.request = (name, ...rest) => {
+      if (!/^conflux:(journal|queue):/.test(name)) return request(name, ...rest)
+      locks.request = request
+      return instead(() => request(name, ...rest))
+    }
   }
 
   /** Makes the page's transactions on the journals' database fail, or only those of one `mode`. */

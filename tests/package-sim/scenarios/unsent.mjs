@@ -123,6 +123,7 @@ export default [
     tab.perform('add', 'a')
     await tab.close()
     assert.equal(await unsent(scene, { user: 'ann' }), 'list:1')
+    assert.equal((await scene.openOffline({ offline: 'ann' })).shown, 'a')
   }),
 
   scenario("sendUnsent() sends only its user's work", OFFLINE, async (scene) => {
@@ -169,5 +170,50 @@ export default [
     await tab.start()
     tab.expectSaid(/^warning .*another user of this browser/)
     assert.equal(tab.shown, 'a')
+  }),
+
+  scenario('a logout that only localStorage tells of ends the resending', USERS, async (scene) => {
+    const tab = await scene.workOffline('b', { offline: 'ann' })
+    await leaveDocument(tab)
+    await scene.pass(6_000)
+    const other = await scene.blank()
+    await other.run(() => other.global.localStorage.setItem('conflux:login', '{"id":"1"}'))
+    await tab.connect(6_000)
+    assert.equal((await scene.remote()).saved, 'a')
+  }),
+
+  scenario(
+    'a document that is left reports work that it fails to store',
+    OFFLINE,
+    async (scene) => {
+      const tab = await scene.workOffline('')
+      scene.delayStorage(200)
+      tab.page.faults.quota = 1
+      tab.perform('add', 'b')
+      await leaveDocument(tab)
+      tab.expectSaid(/^error STORAGE_FAILED/, /^refused add\(b\) v1 OUTCOME_UNKNOWN/)
+    },
+  ),
+
+  scenario('a document that is left needs no localStorage', OFFLINE, async (scene) => {
+    const tab = await scene.workOffline('')
+    scene.local.isFull = true
+    scene.delayStorage(200)
+    tab.perform('add', 'b')
+    await leaveDocument(tab)
+    await tab.connect(1_000)
+    assert.deepEqual([(await scene.remote()).saved, tab.rejected], ['ab', []])
+  }),
+
+  scenario("logout() names each relay's user in its logs", OFFLINE, async (scene) => {
+    const channel = { url: 'ws://other.example/ws' }
+    await store(scene, 'a', true)
+    await store(scene, 'b', true, channel)
+    const users = { [url]: 'ann', [channel.url]: 'bob' }
+    scene.local.items.set('conflux:users', JSON.stringify({ id: '', users }))
+    await logIn(scene, undefined)
+    scene.local.clear()
+    assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
+    assert.equal(await unsent(scene, { offline: true, user: 'ann', ...channel }), '')
   }),
 ]

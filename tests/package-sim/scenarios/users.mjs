@@ -123,7 +123,7 @@ export default [
     await (await scene.workOffline()).close()
     scene.user = 'bob'
     const tab = await scene.blank()
-    const late = new tab.global.Promise((resolve) => tab.global.setTimeout(resolve, 1_000))
+    const late = tab.sleep(1_000)
     await tab.start({ channel: { token: () => late.then(() => tokenOf('bob')) } })
     assert.equal(tab.shown, 'ab')
     await tab.add('c', {}, 1_000)
@@ -250,4 +250,55 @@ export default [
     },
     USERS,
   ),
+
+  scenario('offline: several journals of another sub cause one warning', OFFLINE, async (scene) => {
+    await (await scene.workOffline()).close()
+    const second = await scene.openOffline()
+    await second.add('c')
+    await second.close()
+    scene.user = 'bob'
+    const tab = await scene.open({ channel: { token: tokenOf('bob') } }, 1_000)
+    tab.expectSaid(/^warning .*saved under another token's `sub`/)
+    assert.equal(tab.authors, 'ann:a bob:b bob:c')
+  }),
+
+  scenario('offline: a log gets its user with the first token', OFFLINE, async (scene) => {
+    const tab = await scene.openOffline()
+    await tab.add('a')
+    await tab.run(() => tab.node.simulate({ paused: true }))
+    await tab.connect()
+    await tab.crash()
+    assert.equal(JSON.parse(scene.records.find(([, number]) => number === 0)[2]).user, 'ann')
+  }),
+
+  ...inEach(
+    ROOMS,
+    'a frozen page learns of a logout when it resumes',
+    async (scene, kind) => {
+      const tab = await (await scene.workOffline()).freeze()
+      await logIn(scene, 'bob')
+      await tab.resume()
+      assert.deepEqual([tab.shown, tab.outcomes.b], ['', 'OUTCOME_UNKNOWN'])
+      if (kind === 'offline') tab.expectSaid(KEPT)
+    },
+    USERS,
+  ),
+
+  scenario('a store that logs out hides its pending work', USERS, async (scene) => {
+    const tab = await scene.workOffline()
+    const { journals } = tab.node[Symbol.for('conflux.context')]
+    await tab.run(() => (journals.user.leave(), journals.handleOutage()))
+    assert.deepEqual([tab.outcomes.b, scene.tails.length], ['OUTCOME_UNKNOWN', 1])
+  }),
+
+  scenario("a connected page takes no work after its user's logout", USERS, async (scene) => {
+    const tab = await scene.open()
+    const other = await scene.workOffline()
+    await tab.stall(0)
+    await other.close()
+    await logIn(scene, 'bob')
+    await tab.wake(0)
+    await tab.disconnect(2_000)
+    assert.deepEqual([tab.shown, scene.tails.length], ['', 1])
+  }),
 ]
