@@ -236,9 +236,11 @@ export class SavingWorld extends Browser {
 
   /** A new perform of the page is acknowledged. */
   async expectWork(page, when) {
-    const op = this.perform(page)
+    const [op, { hasFailedToStore }] = [this.perform(page), page]
     await this.until(() => op.isSettled || page.isDead, page, `does not work ${when}`)
     if (op.isAcknowledged || page.isDead || page.hasStopped) return
+    // It was added to a journal before the page learned that storage had lost that journal.
+    if (page.hasFailedToStore && !hasFailedToStore) return this.expectWork(page, when)
     // It was made on the deleted room's copy, and the next one is not.
     if (op.codes.includes('ROOM_DELETED') && !page.hasDroppedCopy) {
       page.hasDroppedCopy = true
