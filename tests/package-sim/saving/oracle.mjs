@@ -231,7 +231,8 @@ export class Oracle {
     if (life < this.world.relay.life) return false
     if (isAcknowledged) return true
     // A page that has learned of its room's deletion stores nothing more.
-    if (isCleared || (op.isOnDeletedState && !isStored && page.isDead)) return false
+    const isForDeletedRoom = op.isOnDeletedState || page.hasLostRoom
+    if (isCleared || (isForDeletedRoom && !isStored && page.isDead)) return false
     if (page.hasFailedToStore || (this.#hasUnknownUser && !page.hasToken)) return false
     // Without `offline`, a page that comes back deletes its journal, and a crash may lose what is
     // pending.

@@ -132,8 +132,10 @@ export class Relay {
     const old = this.#room
     if (!old) return false
     this.#room = undefined
-    for (const link of [...this.#sockets.values()])
-      if (link.guest) this.#close(Object.assign(link, { guest: undefined }), DELETED)
+    for (const link of [...this.#sockets.values()].filter(({ guest }) => guest)) {
+      link.page.hasLostRoom = true
+      this.#close(Object.assign(link, { guest: undefined }), DELETED)
+    }
     this.#room = this.#seeded(() => old.successor(this.#name))
     old.free()
     this.life += 1
