@@ -285,7 +285,8 @@ export class Oracle {
       const { tabs, quota, stalls, wipes } = world.conditions
       const author = tabs === 1 && !quota && !stalls && wipes !== 'site' ? op.user : op.page
       const later = newest.get(author)
-      if (later?.number > op.number && !later.page.isStale)
+      // Cleared data is not there to wait for, although a frozen page may store it again.
+      if (later?.number > op.number && !later.page.isStale && !op.isCleared)
         world.fail(op.page, `${name} is applied after ${later.name}`)
       newest.set(author, op)
       applied.set(op)
