@@ -105,7 +105,7 @@ export class Storage {
     // A guest works without its databases meanwhile.
     if (this.world.conditions.isRoom) return
     const could = page.frozen === 'no' && page.awakeSince < at && !page.hidden && !page.isLeaving && !page.isDead
-    if (could && this.world.now > at + 3_100_000 && !page.isBlocked) {
+    if (could && this.world.now > at + 3_100_000 && !page.isBlocked && !page.hasToldBlock) {
       this.world.fail(page, 'waits for storage, and its user is not told', '')
     }
   }

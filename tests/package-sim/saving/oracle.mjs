@@ -161,6 +161,7 @@ export class Oracle {
     const { quota, wipes } = world.conditions
     const mayFail = quota || wipes === 'site' || world.isStorageBlocked()
     if (value.code === 'STORAGE_FAILED' && mayFail) page.hasFailedToStore = true
+    else if (value.code === 'STORAGE_BLOCKED' && world.isStorageBlocked()) page.hasToldBlock = true
     // A cached copy never makes a page refuse a room that was created again.
     else if (value.code === 'ROOM_DELETED' && page.life < world.relay.life) page.hasStopped = true
     else if (!PASSING.includes(value.code)) world.fail(page, `emits ${value.code}`, value.message)
@@ -260,6 +261,8 @@ export class Oracle {
       // has removed from the journal.
       const mustShow =
         !world.conditions.offline &&
+        // A page that comes back takes its work out of storage for a while.
+        !op.page.hasReturned &&
         page.firstView?.time < op.expires &&
         page.firstView.stored.includes(op.name) &&
         !page.firstView.reported.includes(op)
