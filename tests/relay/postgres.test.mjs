@@ -24,11 +24,8 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     await first.stop()
     await server.crash()
     await server.start()
-    const { actions } = JSON.parse((await (await on(t, db.url)).request('/api/rooms/r')).text)
-    assert.deepEqual(
-      actions.map(({ action }) => action),
-      numbers(1, 30),
-    )
+    // On a busy machine, the first actions are in a snapshot.
+    assert.deepEqual(await visit(t, await on(t, db.url)), numbers(1, 30))
   })
 
   await test('reads connection strings as other tools write them', async (t, db) => {
