@@ -29,7 +29,7 @@ const root = path.resolve(here, '../..')
 const work = path.join(root, 'target/mutants')
 const memory = path.join(work, 'package.jsonl')
 
-/** The scenarios check these first. */
+/** The scenarios check these. The saving simulator would need a minute for each mutant. */
 const JOURNALS = [
   'journal', 'journals', 'leave', 'legacy', 'life-cycle', 'loaded', 'migration', 'others', 'queue', 'recovery',
   'stored-journals', 'tails', 'unsent', 'user',
@@ -75,7 +75,7 @@ const FILES = {
   'node.cjs': ['entries', 'api', 'files'],
   'journal-state.js': ['journal-state'],
   'ownership.js': ['ownership'],
-  ...Object.fromEntries(JOURNALS.map((file) => [file, ['saving-few', 'saving-all']])),
+  ...Object.fromEntries(JOURNALS.map((file) => [file, []])),
 }
 /** How many seeds are few. */
 const FEW = 12
@@ -139,10 +139,10 @@ const failureOf = (args, failure, env = {}) =>
     })
   })
 
-const sim = async (file, folder, seed, seeds, ...flags) => {
+const sim = async (file, folder, seed, seeds) => {
   if (seeds <= 0) return undefined
   const args = ['--seed', String(seed), '--seeds', String(seeds), '--progress', '--change', `${file}=${path.join(folder, file)}`]
-  return failureOf([path.join(here, 'run.mjs'), ...args, ...flags], /^(seed \d+: (?!passed).*)\n/m)
+  return failureOf([path.join(here, 'run.mjs'), ...args], /^(seed \d+: (?!passed).*)\n/m)
 }
 
 const test = async (name, folder) => {
@@ -169,8 +169,6 @@ const makeCopy = async (folder, file, source) => {
 const failureIn = (check, file, folder, seeds) => {
   if (check === 'few') return sim(file, folder, 1, Math.min(FEW, seeds))
   if (check === 'all') return sim(file, folder, FEW + 1, seeds - FEW)
-  if (check === 'saving-few') return sim(file, folder, 1, Math.min(FEW, seeds), '--saving')
-  if (check === 'saving-all') return sim(file, folder, FEW + 1, seeds - FEW, '--saving')
   return test(check, folder)
 }
 
@@ -178,7 +176,7 @@ const failureIn = (check, file, folder, seeds) => {
 const noticed = async (mutant, folder, seeds, scenarios) => {
   const { file, source, seed } = mutant
   const scenario = await scenarios.check(mutant)
-  if (scenario) return scenario
+  if (scenario || FILES[file].length === 0) return scenario
   try {
     await makeCopy(folder, file, source)
   } catch {

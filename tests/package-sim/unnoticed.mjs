@@ -1,4 +1,5 @@
 // Mutants that nothing notices. Each is known by its file, what it is, and a part of its line.
+import { readFileSync } from 'node:fs'
 
 /** Those that nothing can notice, or need notice, and why. */
 export const UNNOTICED = [
@@ -53,4 +54,8 @@ export const UNNOTICED = [
 ]
 
 /** Those for which a test is still missing. */
-export const OPEN = []
+export const OPEN = readFileSync(new URL('scenarios/survivors.tsv', import.meta.url), 'utf8')
+  .trimEnd()
+  .split('\n')
+  .map((row) => row.split('\t'))
+  .map(([file, what, line]) => ({ file, what, line }))

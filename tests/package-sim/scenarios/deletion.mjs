@@ -147,4 +147,37 @@ export default [
       assert.ok(JSON.parse(scene.records.find(([, number]) => number === 0)[2]).epoch > 0)
     },
   ),
+
+  ...inEach(ROOMS, 'a page that is sending stored work reports it', async (scene) => {
+    const first = await scene.openOffline()
+    await first.add('b')
+    await first.close()
+    const tab = await scene.open({}, 0)
+    const isSending = () => tab.status.connected && tab.status.pending > 0
+    tab.node.on('status', () => isSending() && scene.relay.life === 0 && scene.relay.recreate())
+    await scene.pass(2_000)
+    tab.expectSaid(refused('b'), /^error ROOM_DELETED/)
+    scene.expectEmpty()
+  }),
+
+  ...inEach(
+    ROOMS,
+    "an old copy keeps the new room's work, and rejects the old one's",
+    async (scene) => {
+      await (await scene.workOffline('')).close()
+      const old = new Map(scene.copy)
+      await scene.recreateRoom()
+      const fresh = await scene.open({}, 4_000)
+      await fresh.disconnect()
+      await fresh.add('b')
+      await fresh.close()
+      scene.copy.clear()
+      for (const [key, value] of old) scene.copy.set(key, value)
+      const tab = await scene.openOffline()
+      await tab.add('c')
+      await tab.connect()
+      await tab.settle()
+      assert.deepEqual([tab.saved, tab.outcomes.c], ['newb', 'ROOM_DELETED'])
+    },
+  ),
 ]

@@ -209,4 +209,49 @@ export default [
     await next.run(() => next.node.close().then(() => (isClosed = true)))
     assert.ok(isClosed)
   }),
+
+  scenario(
+    'offline: nothing is sent until a failed log is deleted',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.open()
+      await tab.add('a', {}, 3_000)
+      tab.node.on('error', () => scene.delayStorage(1_000))
+      tab.page.faults.quota = 1
+      await tab.add('b', {}, 100)
+      await tab.add('c')
+      tab.expectSaid(WITHOUT_OFFLINE)
+      assert.equal(tab.saved, 'a')
+      await scene.pass(1_000)
+      assert.equal(tab.saved, 'abc')
+    },
+  ),
+
+  scenario(
+    'offline: a page whose log has failed keeps its work when it resumes',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      tab.page.faults.quota = 1
+      await tab.add('c')
+      tab.expectSaid(WITHOUT_OFFLINE)
+      scene.local.isFull = true
+      await tab.freeze()
+      await tab.resume()
+      await tab.connect()
+      assert.equal(tab.saved, 'abc')
+    },
+  ),
+
+  scenario(
+    'offline: an empty log that cannot be deleted is reported',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline('')
+      await (await scene.open()).close()
+      tab.breakLogs('readwrite')
+      await tab.connect()
+      tab.expectSaid(/^error STORAGE_FAILED: saved performs cannot be read or updated/)
+    },
+  ),
 ]

@@ -321,4 +321,87 @@ export default [
       scene.expectEmpty()
     },
   ),
+
+  scenario(
+    'work that a page has sent is not reported as not sent',
+    { network: 100_000 },
+    async (scene) => {
+      const judge = await scene.remote()
+      const first = await scene.openOffline()
+      await first.add('a')
+      await first.close()
+      const second = await scene.open({}, 0)
+      judge.node.subscribe(() => scene.kill(second.page, 'is killed'))
+      await scene.pass(61_000)
+      assert.deepEqual([judge.saved, scene.tails.length], ['a', 1])
+      const third = await scene.open({}, 3_000)
+      third.expectSaid()
+      scene.expectEmpty()
+    },
+  ),
+
+  scenario(
+    'offline: a tail that has outlived its log may have been sent',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline('')
+      tab.perform('add', 'b')
+      await tab.close()
+      scene.storage.clear()
+      const next = await scene.openOffline()
+      assert.deepEqual([next.shown, next.status.pending], ['', 1])
+      await next.connect()
+      assert.equal(next.saved, 'ab')
+    },
+  ),
+
+  scenario(
+    'offline: a crash of the core does not report stored work',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      await abort(tab)
+      tab.expectSaid(/^error CRASHED/)
+      assert.deepEqual([tab.outcomes.b, tab.rejected], ['CRASHED', []])
+    },
+  ),
+
+  scenario(
+    'offline: a page that takes a log replaces its records',
+    KINDS.offline,
+    async (scene) => {
+      await (await scene.workOffline('bcd')).close()
+      const [[secret]] = scene.records
+      await scene.openOffline()
+      assert.equal(scene.records.filter(([of, number]) => of === secret && number > 0).length, 1)
+    },
+  ),
+
+  scenario('an old version of a tail that is stored again hides nothing', {}, async (scene) => {
+    const tab = await scene.workOffline()
+    await tab.run(() => tab.page.leave(false))
+    const [old] = scene.tails
+    await tab.add('c')
+    await tab.add('d')
+    await tab.crash()
+    scene.local.items.set(old.key, JSON.stringify({ ...old, time: old.time + 1_500 }))
+    const next = await scene.openOffline()
+    assert.equal(next.shown, 'abcd')
+    await next.connect(2_000)
+    assert.equal(next.saved, 'abcd')
+    scene.expectEmpty()
+  }),
+
+  scenario(
+    'offline: a page that takes a tail moves it to the log',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      tab.perform('add', 'c')
+      await tab.close()
+      await (await scene.openOffline()).crash()
+      assert.deepEqual(scene.tails, [])
+      assert.equal((await scene.open()).saved, 'abc')
+    },
+  ),
 ]

@@ -101,4 +101,19 @@ export default [
     assert.equal((await scene.open()).saved, 'abc')
     assert.equal(scene.local.items.has(key), false)
   }),
+
+  ...['bc', ''].map((words) =>
+    scenario(
+      `a backup is deleted when its log of ${words.length} performs is taken`,
+      KINDS.offline,
+      async (scene) => {
+        await (await scene.workOffline(words)).crash()
+        const [{ name }] = scene.storage.existing().filter(({ name }) => name.includes(':queue:'))
+        const key = `conflux:backup:${JSON.stringify(name)}${scene.records[0][0]}`
+        scene.local.items.set(key, '[]')
+        await scene.openOffline()
+        assert.equal(scene.local.items.has(key), false)
+      },
+    ),
+  ),
 ]

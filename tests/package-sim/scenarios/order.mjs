@@ -237,13 +237,15 @@ export default [
     assert.equal(second.saved, 'abc')
   }),
 
-  scenario('journals that begin within one tick keep their order', {}, async (scene) => {
+  scenario('journals that begin within one task keep their order', {}, async (scene) => {
     const tab = await scene.workOffline('')
     for (const word of 'bcdef') {
-      await tab.resume(0)
+      tab.page.dispatch('document', 'resume')
       tab.perform('add', word)
-      await tab.freeze(0)
+      tab.page.dispatch('document', 'freeze')
     }
+    await scene.pass()
+    assert.equal(scene.tails.length, 5)
     await tab.crash()
     assert.equal((await scene.open({}, 1_000)).saved, 'abcdef')
   }),
@@ -320,4 +322,32 @@ export default [
       assert.deepEqual([second.saved, second.status.pending], ['ac', 0])
     },
   ),
+
+  scenario(
+    "offline: a page that waits keeps a younger page's work behind",
+    KINDS.offline,
+    async (scene) => {
+      const oldest = await scene.workOffline()
+      const tab = await scene.open()
+      await tab.add('c')
+      const youngest = await scene.openOffline()
+      await youngest.add('d')
+      await youngest.close(2_000)
+      assert.equal(tab.status.pending, 3)
+      await oldest.connect()
+      await tab.settle()
+      assert.equal(tab.saved, 'abcd')
+    },
+  ),
+
+  scenario('offline: each outcome gives a holder more time', KINDS.offline, async (scene) => {
+    const first = await scene.workOffline()
+    const second = await scene.openOffline()
+    await second.add('c')
+    const third = await scene.open({}, 6_000)
+    await first.connect(5_000)
+    assert.equal(third.saved, 'ab')
+    await scene.pass(5_000)
+    assert.equal(third.saved, 'abc')
+  }),
 ]

@@ -1,5 +1,6 @@
 // Something happens to a page while it waits for storage, a lock or a download.
 import assert from 'node:assert/strict'
+import { tokenOf } from '../saving/relay.mjs'
 import { KINDS, inEach, scenario } from './scene.mjs'
 import { logIn } from './users.mjs'
 
@@ -182,4 +183,76 @@ export default [
     assert.deepEqual(scene.journalLocks, [])
     assert.equal((await scene.open()).saved, 'abc')
   }),
+
+  scenario('a newer version of a taken tail replaces it', {}, async (scene) => {
+    const tab = await scene.workOffline()
+    await tab.run(() => tab.page.leave(false))
+    const [old] = scene.tails
+    await tab.add('c')
+    await tab.crash()
+    const [tail] = scene.tails
+    scene.local.items.delete(tail.key)
+    scene.local.items.set(old.key, JSON.stringify(old))
+    const next = await scene.openOffline({}, 100)
+    assert.equal(next.shown, 'ab')
+    await next.run(() => next.global.localStorage.setItem(tail.key, JSON.stringify(tail)), 0)
+    await next.connect()
+    await next.settle()
+    await scene.pass(1_000)
+    assert.equal(next.saved, 'abc')
+  }),
+
+  scenario(
+    'offline: a tail that no scan has seen is reported with its room',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      await scene.recreateRoom()
+      tab.perform('add', 'c')
+      await tab.close()
+      const [tail] = scene.tails
+      scene.local.items.delete(tail.key)
+      const next = await scene.openOffline({}, 5_000)
+      await next.run(() => next.global.localStorage.setItem(tail.key, JSON.stringify(tail)), 0)
+      await next.connect(4_000)
+      next.expectSaid(/^refused add\(b\) v1 ROOM_DELETED/, /^refused add\(c\) v1 ROOM_DELETED/)
+      scene.expectEmpty()
+    },
+  ),
+
+  scenario(
+    'offline: a tab that is shown during a write stores a tail',
+    KINDS.offline,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      scene.delayStorage(1_000)
+      await tab.add('c', {}, 0)
+      await tab.show(100)
+      assert.equal(scene.tails.length, 1)
+      await scene.pass(2_000)
+      await tab.show(1)
+      assert.deepEqual(scene.tails, [])
+    },
+  ),
+
+  scenario(
+    'a connection that opens during a logout does not keep the old user',
+    { users: 'logout' },
+    async (scene) => {
+      let onToken = () => {}
+      const token = async () => (onToken(), tokenOf(scene.user))
+      const tab = await scene.workOffline('', { channel: { token } })
+      onToken = () => {
+        onToken = () => {}
+        tab.global.setTimeout(() => {
+          scene.user = 'bob'
+          tab.global.background.logout()
+          tab.perform('add', 'b')
+        })
+      }
+      await tab.connect()
+      await tab.settle()
+      assert.equal(tab.authors, 'ann:a bob:b')
+    },
+  ),
 ]

@@ -108,6 +108,12 @@ class Scene extends Browser {
       .flatMap(({ stores }) => [...stores.get('records').keys()])
   }
 
+  /** The records of the room's cached copy. */
+  get copy() {
+    const database = this.storage.existing().find(({ name }) => name.startsWith('conflux:room:'))
+    return database.stores.get('records')
+  }
+
   /** The names of the journals' locks that any page holds. */
   get journalLocks() {
     return this.locks.names().filter((name) => /^conflux:(journal|queue):/.test(name))

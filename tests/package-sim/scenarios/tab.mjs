@@ -143,6 +143,11 @@ export class Tab {
     return Array.from(this.node.getState(), ({ word, by }) => `${by}:${word}`).join(' ')
   }
 
+  /** The page's background nodes (common/finishing.js). */
+  get jobs() {
+    return this.global[Symbol.for('conflux.jobs')]
+  }
+
   get status() {
     return this.node.status()
   }
@@ -260,7 +265,7 @@ export class Tab {
       {
         locks: this.scene.locks.heldBy(this.page),
         databases: [...this.page.connections].map(({ database }) => database.name),
-        listeners: this.#listeners.map(({ name }) => name),
+        listeners: [...this.#listeners.map(({ name }) => name), ...(this.jobs?.onLogout ?? [])],
         timers: this.#timers.size,
       },
       { locks: [], databases: [], listeners: [], timers: 0 },

@@ -157,8 +157,7 @@ export default [
     await (await scene.workOffline('')).close()
     const tab = await scene.blank()
     await tab.logout()
-    const copy = scene.storage.existing().find(({ name }) => name.startsWith('conflux:room:'))
-    assert.equal(copy.stores.get('records').size, 0)
+    assert.equal(scene.copy.size, 0)
   }),
 
   scenario("a store's logout keeps a room's work from the next user", OFFLINE, async (scene) => {
@@ -216,4 +215,37 @@ export default [
     assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
     assert.equal(await unsent(scene, { offline: true, user: 'ann', ...channel }), '')
   }),
+
+  scenario('a logout closes the node that resends', USERS, async (scene) => {
+    const tab = await scene.workOffline('b', { offline: 'ann' })
+    await leaveDocument(tab)
+    assert.equal(tab.jobs.size, 1)
+    const event = { key: 'conflux:login', newValue: '{"id":"1"}' }
+    await scene.pass(6_000)
+    await tab.run(() => tab.page.dispatch('window', 'storage', event), 0)
+    await scene.pass()
+    assert.equal(tab.jobs.size, 0)
+  }),
+
+  scenario('logout() keeps no database open', OFFLINE, async (scene) => {
+    await (await scene.workOffline()).close()
+    const tab = await scene.blank()
+    await tab.logout()
+    await scene.pass()
+    tab.expectReleased()
+  }),
+
+  scenario(
+    "a document that was left does not adopt the next sub's work",
+    OFFLINE,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      await leaveDocument(tab)
+      scene.user = 'bob'
+      await (await scene.open({ offline: false })).close()
+      await tab.connect(6_000)
+      tab.expectSaid(/^warning .*another user of this browser/)
+      assert.equal(await unsent(scene, { offline: true, user: 'ann' }), 'list:1')
+    },
+  ),
 ]

@@ -301,4 +301,67 @@ export default [
     await tab.disconnect(2_000)
     assert.deepEqual([tab.shown, scene.tails.length], ['', 1])
   }),
+
+  scenario('offline: a log keeps its user when another page takes it', OFFLINE, async (scene) => {
+    await (await scene.workOffline()).close()
+    await (await scene.openOffline()).crash()
+    // Unlike logout(), this does not mark the logs.
+    scene.local.items.set('conflux:login', '{"id":"1"}')
+    scene.user = 'bob'
+    const bob = await scene.open()
+    bob.expectSaid(KEPT)
+    assert.equal(bob.shown, 'a')
+  }),
+
+  scenario(
+    "offline: the warning also comes if the new sub's page was first",
+    OFFLINE,
+    async (scene) => {
+      await (await scene.workOffline()).close()
+      scene.user = 'bob'
+      await (await scene.open({ offline: false })).close()
+      const tab = await scene.open({}, 1_000)
+      tab.expectSaid(/^warning .*saved under another token's `sub`/)
+    },
+  ),
+
+  scenario(
+    'a page learns of a logout although localStorage is cleared at once',
+    USERS,
+    async (scene) => {
+      const tab = await scene.workOffline()
+      const event = { key: 'conflux:login', newValue: '{"id":"1"}' }
+      await tab.run(() => tab.page.dispatch('window', 'storage', event))
+      assert.equal(tab.outcomes.b, 'OUTCOME_UNKNOWN')
+    },
+  ),
+
+  scenario('a logout says that pending work is saved', USERS, async (scene) => {
+    const tab = await scene.workOffline('')
+    const message = await tab.evaluate(() => {
+      const outcome = tab.node.perform('add', tab.global.Array.of('b'))
+      tab.global.background.logout()
+      return outcome.catch(({ message }) => message)
+    })
+    assert.match(message, /it is saved for its user's next login/)
+  }),
+
+  scenario("destroy() after a logout keeps an earlier user's work", USERS, async (scene) => {
+    await (await scene.workOffline()).close()
+    await logIn(scene, 'bob')
+    const bob = await scene.workOffline('')
+    await logIn(scene, undefined)
+    await bob.evaluate(() => bob.node.destroy())
+    await scene.pass()
+    assert.equal(scene.tails.length, 1)
+  }),
+
+  scenario("destroy() by the next user keeps the last one's work", USERS, async (scene) => {
+    const tab = await scene.workOffline()
+    await logIn(scene, 'bob')
+    await tab.connect()
+    await tab.evaluate(() => tab.node.destroy())
+    await scene.pass()
+    assert.equal(scene.tails.length, 1)
+  }),
 ]

@@ -45,4 +45,29 @@ export default [
     assert.equal(next.saved, 'ae')
     scene.expectEmpty()
   }),
+
+  ...inEach(ROOMS, 'an outdated page leaves taken work to a newer one', async (scene) => {
+    await (await scene.workOffline()).close()
+    const outdated = await scene.openOffline()
+    await scene.remote(second())
+    await outdated.connect(2_000)
+    outdated.expectSaid()
+    assert.equal((await scene.open(second(), 2_000)).saved, 'ab')
+  }),
+
+  scenario(
+    'a migrated tail replaces the old one, also if that is not deleted',
+    {},
+    async (scene) => {
+      await (await scene.workOffline()).close()
+      const [old] = scene.tails
+      await (await scene.openOffline(second((name) => [name, ['c']]))).crash()
+      scene.local.items.set(old.key, JSON.stringify({ ...old, time: old.time + 60_000 }))
+      const next = await scene.open(second(assert.fail), 0)
+      await next.settle()
+      assert.equal(next.saved, 'ac')
+      await scene.pass()
+      scene.expectEmpty()
+    },
+  ),
 ]
