@@ -106,9 +106,10 @@ it('stops a program that hangs or floods the page, and runs the next one', async
   await formed(page)
   await add(page, 'A', 'x')
   await shows(page, '#problem', 'did not respond')
+  // Just over the limit. Many more take so long in Firefox that the worker counts as hung.
   await load(
     page,
-    `${REDUCE}\nconst methods = {}\nMessagePort.prototype.addEventListener = function () { for (let i = 0; i < 1e4; i++) this.postMessage({ type: 'result' }) }`,
+    `${REDUCE}\nconst methods = {}\nMessagePort.prototype.addEventListener = function () { for (let i = 0; i < 600; i++) this.postMessage({ type: 'result' }) }`,
   )
   await shows(page, '#problem', 'too many messages')
   await load(page, `${REDUCE}\nconst methods = { fine: (item) => item }`)
