@@ -6,7 +6,7 @@ use super::upload::{Cursor, Limits};
 use super::{Client, Outcome};
 use crate::order::Order;
 use crate::raft::{BULK_BYTES, Index, Log, NodeId, Position, Time};
-use crate::store::{Body, Failure, Message, Recorded, Seq, Sessions};
+use crate::store::{self, Body, Failure, Message, Recorded, Seq, Sessions, Standing};
 
 /// How many performs may be sent and without an outcome. The leader keeps a result for each.
 const MAX_UNDECIDED: u64 = 4096;
@@ -151,6 +151,30 @@ impl Client {
         }
         let message = |body| (leader, Message { term: order.term(), body });
         bodies.into_iter().map(message).collect()
+    }
+
+    /// Lets the leader drop the outcomes of a session that has been idle since the last `check`. It
+    /// is sent once for each check and not retried, because leaders of earlier releases ignore it.
+    pub(crate) fn take_acknowledgement(
+        &mut self,
+        order: &dyn Order,
+        sessions: &Sessions,
+        check: Index,
+    ) -> Option<(NodeId, Message)> {
+        // A client that has stopped has failed its performs, whose outcomes the next page may need.
+        let is_working = self.standing == Standing::Settles && self.ended.is_none();
+        if check == self.acknowledged_check || !is_working {
+            return None;
+        }
+        let (leader, at) = (order.leader()?, self.sender()?);
+        let mine = &self.sessions[at];
+        let session = mine.reference().filter(|_| mine.recovery.is_none() && !mine.has_work())?;
+        let is_due =
+            |it: &&store::Session| it.is_idle_since(check) && it.keeps_known_outcomes(self.ack(at));
+        let ack = sessions.find(session).filter(is_due)?.next();
+        self.acknowledged_check = check;
+        let body = Body::Perform { session, ack, first: ack, requests: Vec::new() };
+        Some((leader, Message { term: order.term(), body }))
     }
 
     /// Adds the messages of the session `at`. `again`: it is time to ask about what is unanswered.

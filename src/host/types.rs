@@ -71,6 +71,8 @@ pub enum Input<S> {
     Frame(Vec<u8>),
     /// The relay of a room takes frames of so many bytes at most.
     Limit(usize),
+    /// The relay of a room needs a snapshot for the room's history.
+    SnapshotWanted,
     /// The user has asked for something: [`super::core::Host::perform`], [`super::core::Host::read`].
     Asked,
     /// User code returned.

@@ -44,6 +44,12 @@ impl CoreNode {
         self.0.enqueue(Input::Limit(max as usize));
     }
 
+    /// The relay needs a snapshot for the room's history.
+    #[wasm_bindgen(js_name = wantSnapshot)]
+    pub fn want_snapshot(&self) {
+        self.0.enqueue(Input::SnapshotWanted);
+    }
+
     /// Performs a method on arguments in JSON, with a timeout in ms. Returns the ticket of the
     /// perform that it replaces, or 0.
     pub fn perform(

@@ -146,14 +146,12 @@ impl<S: Clone + PartialEq> Node<S> {
         let Some(order) = self.below.as_ref().map(Below::order) else { return false };
         let mine = match &mut client {
             Some(client) => {
-                let can_judge = self.store.leader_can_judge(order);
-                client.take_messages(
-                    now,
-                    order,
-                    self.store.sessions(),
-                    self.store.applied(),
-                    can_judge,
-                )
+                let (store, can_judge) = (&self.store, self.store.leader_can_judge(order));
+                let mut messages =
+                    client.take_messages(now, order, store.sessions(), store.applied(), can_judge);
+                let check = store.last_check();
+                messages.extend(client.take_acknowledgement(order, store.sessions(), check));
+                messages
             }
             None => Vec::new(),
         };

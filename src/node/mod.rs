@@ -169,6 +169,7 @@ impl<S: Clone + PartialEq> Node<S> {
                     guest.limit(max_frame);
                 }
             }
+            Input::SnapshotWanted => self.store.want_snapshot(),
             Input::Visible(visible) => self.visible = visible,
             Input::Tick => {}
             Input::Receive { from, packet } => {

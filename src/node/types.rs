@@ -50,6 +50,8 @@ pub enum Input<S> {
     Relay(FromRelay),
     /// A guest's relay takes frames of so many bytes at most.
     Limit(usize),
+    /// A guest's relay needs a snapshot for the room's history.
+    SnapshotWanted,
     /// Whether the page of a guest is visible.
     Visible(bool),
     /// Time has passed, or the client has something new.

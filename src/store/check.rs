@@ -112,6 +112,10 @@ pub(super) struct Checks {
     pub(super) confirmed: Option<(Position, Blob)>,
     /// A state that was found right while the log is too short to be compacted.
     pub(super) offered: Option<(Position, Blob)>,
+    /// A room's relay wants a snapshot, which no check is on its way for yet.
+    pub(super) is_snapshot_wanted: bool,
+    /// The check that becomes a snapshot for that reason.
+    pub(super) for_snapshot: Option<Index>,
     /// The index at which the state was mended last.
     pub(super) mended: Option<Index>,
 }
@@ -131,6 +135,8 @@ impl Checks {
             replay_takes: 0,
             confirmed: None,
             offered: None,
+            is_snapshot_wanted: false,
+            for_snapshot: None,
             mended: None,
         }
     }

@@ -33,6 +33,40 @@ impl<S: Clone + PartialEq> Store<S> {
         self.config.compact_bytes.max(self.checks.snapshot_bytes)
     }
 
+    /// Whether a state that was found right is to replace the log before it.
+    fn is_worth_snapshot(&self, own: &OwnState) -> bool {
+        // Nodes do not count exactly alike, and all should make their snapshots at the checks that
+        // the leader proposes for this purpose.
+        let has_grown = 2 * own.log_bytes >= self.snapshot_threshold();
+        // After a large deletion, a newcomer would download far more than the state.
+        let download = self.checks.snapshot_bytes + own.log_bytes;
+        let has_shrunk = 2 * download >= 3 * own.data.len() + self.config.compact_bytes;
+        let is_wanted = self.checks.for_snapshot.is_some_and(|check| check <= own.at.index);
+        has_grown || has_shrunk || is_wanted
+    }
+
+    /// A room's history needs a state. If this guest is the judge, or becomes the next one, it makes
+    /// a snapshot before it runs another method.
+    pub fn want_snapshot(&mut self) {
+        self.checks.is_snapshot_wanted = true;
+    }
+
+    /// Stages the check for [`Self::want_snapshot`].
+    pub(super) fn stage_wanted_snapshot(&mut self, order: &dyn Order) {
+        // The relay asks every guest that may judge.
+        self.checks.is_snapshot_wanted &= order.leader().is_none_or(|id| id == order.id());
+        let (version, index) = (self.config.version, self.next_index(order));
+        let Replica { meta, tip_meta, .. } = &self.replica;
+        let is_current = meta.release == Some(version) && tip_meta.release == Some(version);
+        if self.checks.is_snapshot_wanted
+            && is_current
+            && order.takes_proposals()
+            && self.stage_unreduced(order, Command::Check { version })
+        {
+            (self.checks.is_snapshot_wanted, self.checks.for_snapshot) = (false, Some(index));
+        }
+    }
+
     /// Whether the states were last checked so long ago that the next check is due.
     pub(super) fn is_overdue(&self, order: &dyn Order) -> bool {
         let excess = self.checks.unchecked_bytes.checked_sub(self.snapshot_threshold());
@@ -205,11 +239,10 @@ impl<S: Clone + PartialEq> Store<S> {
                 if matches!(self.checks.health, Health::Suspect(at) if at < check) {
                     self.checks.health = Health::Sound;
                 }
-                // Nodes do not count exactly alike, and all should make their snapshots at the
-                // checks that the leader proposes for this purpose.
-                if 2 * own.log_bytes >= self.snapshot_threshold() {
+                if self.is_worth_snapshot(&own) {
                     // A snapshot from the leader may have begun the count anew since the check.
                     self.checks.log_bytes = self.checks.log_bytes.saturating_sub(own.log_bytes);
+                    self.checks.for_snapshot.take_if(|wanted| *wanted <= check);
                     self.checks.confirmed = Some((own.at, own.data));
                 } else {
                     self.checks.offered = Some((own.at, own.data));

@@ -253,6 +253,8 @@ impl Judge {
         let Some(active) = self.active_sessions.activate(sessions, from, session, ack) else {
             return;
         };
+        let is_idle = |it: &&Session| requests.is_empty() && it.keeps_known_outcomes(ack);
+        let idle = sessions.find(session).filter(is_idle);
         let session = session.id;
         // The limit prevents an overflow of numbers that no real client uses.
         let first = first.min(MAX_SEQ);
@@ -272,6 +274,9 @@ impl Judge {
                     job.task = Task::Request(request);
                 }
             }
+        }
+        if let Some(idle) = idle {
+            self.active_sessions.1.insert(session, idle.next());
         }
         self.answer(session, asked);
     }

@@ -321,6 +321,11 @@ impl<S: Clone + PartialEq> Store<S> {
         self.replica.applied
     }
 
+    /// The index of the last check in the committed state.
+    pub fn last_check(&self) -> Index {
+        self.replica.meta.check
+    }
+
     /// The sessions in the committed state.
     pub fn sessions(&self) -> &Sessions {
         &self.replica.meta.sessions

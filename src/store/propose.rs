@@ -32,6 +32,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 return step;
             }
         }
+        self.stage_wanted_snapshot(order);
         // A burst of performs must not delay a check.
         if order.takes_proposals() && self.is_overdue(order) {
             self.stage_checks(order);

@@ -107,8 +107,8 @@ pub enum Command {
         action: Blob,
     },
     /// The client knows the outcome of every perform of the session before this one. Actions carry
-    /// the same; this command is for a client whose outcomes take much space and who performs
-    /// nothing more for now.
+    /// the same. This command is for an idle client, whose last action would otherwise stay in every
+    /// snapshot, even after its content was deleted.
     Acknowledge {
         /// The session.
         session: SessionId,
@@ -217,6 +217,16 @@ impl Session {
     /// an entry of its own.
     pub(crate) fn is_worth_acknowledging(&self, ack: Seq) -> bool {
         self.bytes > Self::MAX_BYTES && self.results.keys().next().is_some_and(|seq| *seq < ack)
+    }
+
+    /// Whether the session still keeps outcomes, all of which a client with this `ack` knows.
+    pub(crate) fn keeps_known_outcomes(&self, ack: Seq) -> bool {
+        !self.results.is_empty() && ack >= self.next
+    }
+
+    /// Whether the session has had no entry since the one at `index`.
+    pub(crate) fn is_idle_since(&self, index: Index) -> bool {
+        self.active < index
     }
 
     fn record(&mut self, seq: Seq, recorded: Recorded) {

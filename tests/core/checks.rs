@@ -935,6 +935,11 @@ fn a_node_that_diverges_again_within_1024_entries_stops_and_one_entry_later_it_i
     for (entries, stops) in [(1023, true), (1024, false)] {
         let mut cluster = one_differs();
         cluster.machine(3).alters = None;
+        // An idle client's acknowledgement would put the mended state one entry further.
+        cluster.loses = Box::new(|_, _, packet| {
+            let Packet::Store(message) = packet else { return false };
+            matches!(&message.body, Body::Perform { requests, .. } if requests.is_empty())
+        });
         cluster.check();
         cluster.run(400);
         let mended = cluster.node(3).node.store().applied();

@@ -76,6 +76,8 @@ pub struct Host<S> {
     seen: (Index, S),
     /// The incarnation to which `seen` and the client belong; 0 before the first own node.
     incarnation: u64,
+    /// The relay has asked for a snapshot before the own node was running.
+    is_snapshot_wanted: bool,
     phase: Phase,
     /// What the user knows of the status: how many nodes or hosts are there, and the phase.
     told: (usize, Phase, bool, bool),
@@ -140,6 +142,7 @@ impl<S: Clone + PartialEq> Host<S> {
             presence: Presence::new(seed as u32, !cluster.vouches_for_senders()),
             seen: (0, initial.clone()),
             incarnation: 0,
+            is_snapshot_wanted: false,
             initial,
             seed: seed.wrapping_add(2),
             settings,
@@ -363,6 +366,10 @@ impl<S: Clone + PartialEq> Host<S> {
                 self.client.limit(max_frame);
                 self.feed_own(now, node::Input::Limit(max_frame), out);
             }
+            Input::SnapshotWanted => {
+                self.is_snapshot_wanted = self.own.is_none();
+                self.feed_own(now, node::Input::SnapshotWanted, out);
+            }
             Input::Connected(connected) => {
                 out.notices.push(Notice::Status);
                 self.feed_own(now, node::Input::Connected(connected), out);
@@ -449,7 +456,12 @@ impl<S: Clone + PartialEq> Host<S> {
                 let config = raft::Config { first_election, ..raft::Config::new(node, members) };
                 self.run(now, config, (epoch, own), saved, out);
             }
-            Action::Join(saved) => self.join(now, saved, out),
+            Action::Join(saved) => {
+                self.join(now, saved, out);
+                if std::mem::take(&mut self.is_snapshot_wanted) {
+                    self.feed_own(now, node::Input::SnapshotWanted, out);
+                }
+            }
             Action::Forget => self.forget(out),
             Action::Store => self.feed_own(now, node::Input::Store, out),
             Action::Relay(message) => self.feed_own(now, node::Input::Relay(message), out),

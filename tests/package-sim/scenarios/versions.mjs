@@ -56,6 +56,19 @@ export default [
   }),
 
   scenario(
+    'an outdated page acknowledges none of its stored work',
+    KINDS.offline,
+    async (scene) => {
+      const outdated = await scene.workOffline()
+      // After this time the judge has checked the state, and idle sessions acknowledge their outcomes.
+      await (await scene.remote(second())).add('c', {}, 6_000)
+      await outdated.connect(2_000)
+      await outdated.close()
+      assert.equal((await scene.open(second(), 2_000)).saved, 'acb')
+    },
+  ),
+
+  scenario(
     'a migrated tail replaces the old one, also if that is not deleted',
     {},
     async (scene) => {

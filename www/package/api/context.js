@@ -181,6 +181,8 @@ export class Context {
    */
   effects = new Set()
   isNearLimit = false
+  /** The relay has said that the room which this node knew is deleted. */
+  wasDeleted = false
   /**
    * `this.now` of the method that is running.
    * @type {number | undefined}

@@ -79,9 +79,13 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       outdated: () => notice(context, 'outdated', 'Infinity', ''),
       secret: () => context.journals?.secret,
       epoch: () => context.journals?.epoch ?? 0,
-      greeted: (greeting) => context.machine.hooks.greeted?.(greeting),
+      greeted(greeting) {
+        if (greeting.snapshot) context.core.wantSnapshot?.()
+        context.machine.hooks.greeted?.(greeting)
+      },
       async deleted(error, isReplaced) {
         if (context.closing) return false
+        context.wasDeleted = true
         const dropCopy = () => context.files?.refuse?.(true)
         if (context.journals) return context.journals.handleDeletion(error, isReplaced, dropCopy)
         dropCopy()

@@ -44,7 +44,14 @@ import { fail } from './errors.js'
  * @returns {Channel}
  */
 
-/** @typedef {{ room?: { offset: number, mirrored?: number } }} Greeting */
+/** @typedef {{ room?: { offset: number, mirrored?: number }, snapshot?: boolean }} Greeting */
+
+/**
+ * Lets an add-on keep a room's node without a connection. It sets `isOpen`, and calls `onChange`.
+ * @typedef {{ isOpen: boolean, onChange?(): void }} Gate
+ */
+/** The key of a gate in the options of a `websocket` channel. */
+export const GATE = Symbol.for('conflux.gate')
 
 /**
  * What a channel needs of its node.

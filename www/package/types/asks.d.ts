@@ -133,6 +133,7 @@ export interface CoreNode extends Core {
   receive(frame: Uint8Array): void
   changed(): void
   limit(max: number): void
+  wantSnapshot(): void
   watch(isWatched: boolean): void
   simulate(paused: boolean, isolated: boolean): void
   meetsUndefined(): boolean
