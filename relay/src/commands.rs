@@ -5,10 +5,16 @@ use std::io::BufReader;
 
 use anyhow::{Context as _, Error, ensure};
 use conflux::wire::relay::MAX_ID;
-use conflux_relay::log::{Database, DatabaseLog, History as _, Log as _, PostgresLog, SqliteLog};
+use conflux_relay::log::{
+    Database, DatabaseLog, Forgotten, History as _, Log as _, Moment, PostgresLog, SqliteLog,
+    now_ms,
+};
 
 use crate::folder::{FILE, has_logs, open_logs};
 use crate::options::{Command, Options, RoomCommand};
+
+/// How far the clock that has produced a time may be ahead, in ms.
+const CLOCK_SKEW: u64 = 60_000;
 
 /// Runs a command.
 pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
@@ -44,27 +50,21 @@ pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
 }
 
 fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Result<()> {
-    let moment = |room: &str, time| {
-        log.moment(room, time)?.with_context(|| {
-            format!("the room {room:?} has no history that is so old: see --history")
-        })
-    };
     match command {
         RoomCommand::List => {
             for room in log.rooms()? {
-                println!("{}\t{}\t{}\t{}", room.end.index, room.snapshot, room.bytes, room.name);
+                let name = escaped(&room.name);
+                println!("{}\t{}\t{}\t{name}", room.end.index, room.snapshot, room.bytes);
             }
         }
         RoomCommand::Export { room, file, at } => {
             ensure!(!file.exists(), "cannot create {}: it already exists", file.display());
             match at {
                 None => log.export_to(room, file)?,
-                Some(time) => log.export_at(room, moment(room, *time)?, file)?,
+                Some(time) => log.export_at(room, moment(log, room, *time)?, file)?,
             }
         }
-        RoomCommand::Forget { room, before } => {
-            log.forget_before(room, moment(room, before.saturating_sub(1))?.index + 1)?;
-        }
+        RoomCommand::Forget { room, before, force } => forget(log, room, *before, *force)?,
         RoomCommand::Import { file, name, replace } => {
             let length = name.as_ref().map_or(1, String::len);
             ensure!(
@@ -73,10 +73,8 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
             );
             let input = File::open(file);
             let input = input.with_context(|| format!("cannot read {}", file.display()))?;
-            println!(
-                "{}",
-                log.import_or_replace(&mut BufReader::new(input), name.clone(), *replace)?
-            );
+            let name = log.import_or_replace(&mut BufReader::new(input), name.clone(), *replace)?;
+            println!("{}", escaped(&name));
         }
         RoomCommand::Delete { room, permanent } => {
             let status = log.status(room)?;
@@ -95,6 +93,45 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
                 "the room {room:?} is not deleted: its first guest creates it"
             );
         }
+    }
+    Ok(())
+}
+
+/// Users choose the names of rooms, and must not be able to add lines or control a terminal.
+fn escaped(name: &str) -> String {
+    let escape = |it: char| if it.is_control() { it.escape_debug().to_string() } else { it.into() };
+    name.chars().map(escape).collect()
+}
+
+/// The last moment of a room's history up to a time.
+fn moment<D: Database>(log: &DatabaseLog<D>, room: &str, time: u64) -> anyhow::Result<Moment> {
+    ensure!(log.status(room)?.end.index > 0, "there is no room {room:?}");
+    let why = || format!("the room {room:?} has no history that is so old: see --history");
+    log.moment(room, time)?.with_context(why)
+}
+
+fn forget<D: Database>(
+    log: &DatabaseLog<D>,
+    room: &str,
+    time: u64,
+    force: bool,
+) -> anyhow::Result<()> {
+    ensure!(
+        time <= now_ms() + CLOCK_SKEW,
+        "--before is in the future, so nothing was deleted: to delete everything, pass the current time"
+    );
+    let before = moment(log, room, time.saturating_sub(1))?.index + 1;
+    let cost = log.cost_of_forgetting(room, before)?;
+    ensure!(
+        force || cost == 0,
+        "nothing was deleted: no state is saved at that time, so the states after {cost} later \
+         actions could no longer be shown or restored. Call history.forget() in your app, which \
+         saves that state first, or add --force"
+    );
+    let Forgotten { actions, states, unavailable } = log.forget_before(room, before)?;
+    println!("deleted {actions} actions and {states} saved states");
+    if unavailable > 0 {
+        println!("the states after {unavailable} later actions can no longer be shown");
     }
     Ok(())
 }

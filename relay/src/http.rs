@@ -193,7 +193,8 @@ fn admit(
     permit.place = place.flatten();
     let full = format!("your address has {max} connections: see --max-per-address");
     let Some(id) = id else {
-        let refused = origin.err().map(|why| CloseReason::Forbidden(why.into()));
+        let refusal = origin.err().or(relay.options.check_room_name(&room).err().map(Into::into));
+        let refused = refusal.map(|why| CloseReason::Forbidden(why.into()));
         let over_limit = is_full.then_some(CloseReason::Full(full));
         let admission = Admission { refused, over_limit, is_service: query.service.is_some() };
         return Ok(Entrance::Room { permit, room, admission });

@@ -174,6 +174,12 @@ impl Options {
         self.history.map(|days| Retention { days, max_bytes: self.max_history })
     }
 
+    /// SQLite accepts every name, and may already have such a room.
+    pub(crate) fn check_room_name(&self, room: &str) -> Result<(), &'static str> {
+        let why = "PostgreSQL cannot store a room name with a NUL character: choose another name";
+        if self.database.is_some() && room.contains('\0') { Err(why) } else { Ok(()) }
+    }
+
     /// Normalises and checks the options. These checks are not left to clap, whose errors
     /// quote the value: connection strings contain passwords.
     pub(crate) fn checked(mut self) -> anyhow::Result<Self> {
@@ -247,7 +253,7 @@ pub(crate) enum RoomCommand {
         room: String,
         /// The path of the export file.
         file: PathBuf,
-        /// Export the room as it was at this time, such as 2030-01-31T12:00:00Z. Needs its history.
+        /// Export the room as it was at this time, such as 2025-01-31T12:00:00Z. Needs its history.
         #[arg(long, value_name = "TIME", value_parser = input::time)]
         at: Option<u64>,
     },
@@ -255,9 +261,12 @@ pub(crate) enum RoomCommand {
     Forget {
         /// The room's name.
         room: String,
-        /// Delete what happened before this time, such as 2030-01-31T12:00:00Z.
+        /// Delete what happened before this time, such as 2025-01-31T12:00:00Z.
         #[arg(long, value_name = "TIME", value_parser = input::time)]
         before: u64,
+        /// Also if the states of some later moments can then no longer be shown.
+        #[arg(long)]
+        force: bool,
     },
     /// Import a room from an export file.
     Import {

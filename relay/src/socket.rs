@@ -5,7 +5,8 @@
 //! have. `{"pieces": N}` precedes a message that comes in N pieces: proxies have limits of their own, and
 //! a browser hands out whole messages only, so a large one on a slow line looks like a dead line. With `{}`
 //! a client asks whether the relay is still there, which answers with the first notice. In a room that notice
-//! also has the relay's clock as `now`, and the guest's role as `access`.
+//! also has the relay's clock as `now`, the guest's role as `access`, and `"snapshot": true` when the
+//! room's history needs a state from its judge.
 //! With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
 //! A guest that has offered flow control finds `"flow": true` in the first notice. Both sides then use
 //! segments ([`conflux::flow`]) instead of pieces.

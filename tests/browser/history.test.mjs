@@ -1,7 +1,9 @@
 // The history of tabs in IndexedDB. The oracle is the state that a node had after each action.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { packageDir } from '../node/support.mjs'
 import { Random } from '../package-sim/random.mjs'
+import { counterApp, importApp, serve } from './static.mjs'
 import { ROUNDS, crash, eventually, openContext, openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
@@ -269,4 +271,29 @@ it('goes to a time, stays within its limit, forgets on request, and is deleted b
     "indexedDB.databases().then((all) => !all.some(({ name }) => name.includes('-history:')))",
   )
   assert.deepEqual(await (await app.open()).evaluate('open().then((it) => it.entries())'), [])
+})
+
+it('has a timeline that follows `goTo`, under the documented Content-Security-Policy', async (t) => {
+  const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'"
+  const origin = await serve(t, packageDir, {
+    '/': (response) => response.setHeader('content-security-policy', policy) && '<!doctype html>',
+    '/app.js': `${counterApp()}
+      import { openHistory, recordHistory, timeline } from '/history.js'
+      addEventListener('securitypolicyviolation', (event) => errors.push(event.effectiveDirective))
+      const node = make()
+      recordHistory(node)
+      for (let i = 0; i < 5; i++) await node.perform('add', [1])
+      export const past = await openHistory(node)
+      const { shadowRoot } = document.body.appendChild(timeline(past))
+      export const position = () => {
+        const { min, max, value } = shadowRoot.querySelector('input')
+        return max && (value - min) / (max - min)
+      }
+      export const playWidth = () => shadowRoot.querySelector('button').offsetWidth`,
+  })
+  const page = await openPage(await openContext(t, browser), origin)
+  await importApp(page)
+  await eventually(page, 'position() === 1')
+  const moved = 'past.goTo(0).then(() => [position(), playWidth(), errors])'
+  assert.deepEqual(await page.evaluate(moved), [0, 44, []])
 })

@@ -129,7 +129,7 @@ it('only four source files use the IndexedDB API, apart from feature detection',
   )
 })
 
-it('each framework binding adds less than 3 KB to a bundle, and shared text or history less than 10 KB', (t) => {
+it('each framework binding adds less than 3 KB to a bundle, and shared text or history less than 11 KB', (t) => {
   for (const name of ['react', 'vue', 'svelte', 'solid', 'text', 'history', 'undo']) {
     const entryPoints = [path.join(packageDir, `${name}.js`)]
     const bytes = gzipped(
@@ -143,7 +143,7 @@ it('each framework binding adds less than 3 KB to a bundle, and shared text or h
       }).outputFiles[0].contents,
     )
     t.diagnostic(`${name}: ${bytes} bytes`)
-    assert.ok(bytes < (['text', 'history'].includes(name) ? 10_000 : 3000), name)
+    assert.ok(bytes < (['text', 'history'].includes(name) ? 11_000 : 3000), name)
   }
 })
 

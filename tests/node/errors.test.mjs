@@ -19,6 +19,7 @@ const PROVOKED = {
     TOO_LARGE: 'tests/node/presence.test.mjs: refuses what JSON cannot carry and what is too large',
     REDUCER_FAILED: 'tests/node/parity.test.mjs: reducers that return nothing, are refused',
     CRASHED: 'tests/node/crash.test.mjs: no other can be made there',
+    NOT_FOUND: 'tests/relay/forgetting.test.mjs: by the command says what it would cost',
     STORAGE_FAILED: 'tests/node/tabs-alone.test.mjs: if storage does not let the cluster be deleted',
   },
   'Rejected performs and reads': {

@@ -51,6 +51,8 @@ const TABLE = {
   ),
   'DELETE /api/rooms/{room}/history':
     '401 401  401    401    403   403    403  403   403    403  403   403    403',
+  'PUT /api/rooms/{room}/history/state':
+    '401 401  401    401    403   403    403  403   403    403  403   403    403',
   'POST /api/rooms/{room}/perform':
     '401  401   401    401    403   403    403  200   200    403  200   200    200',
   'DELETE /api/rooms/{room}':

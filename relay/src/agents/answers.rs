@@ -107,6 +107,7 @@ impl IntoResponse for Answer {
 /// An `Idempotency-Key`, as one request uses it.
 #[derive(Clone)]
 pub(crate) struct Key {
+    pub(crate) room: String,
     /// A hash of the room, the token's subject and the key.
     pub(crate) id: String,
     /// A hash of the method and the arguments.
@@ -158,6 +159,6 @@ impl Key {
     fn swap(&self, mut answer: Answer, attempt: Option<Attempt>) -> Swap {
         answer.1.request = Some((self.fingerprint.clone(), attempt));
         let to = serde_json::to_string(&answer).unwrap_or_default();
-        Swap { id: self.id.clone(), from: self.stored.clone(), to }
+        Swap { room: self.room.clone(), id: self.id.clone(), from: self.stored.clone(), to }
     }
 }

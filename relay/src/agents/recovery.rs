@@ -113,7 +113,7 @@ fn look(
     let id = format!("session {:016x}", attempt.session.nonce);
     if let Some(session) = follower.closed_session() {
         let to = STANDARD.encode(encode(session));
-        log.swap_requests(&[Swap { id: id.clone(), from: None, to }])?;
+        log.swap_requests(&[Swap { room: room.into(), id: id.clone(), from: None, to }])?;
     }
     let stored = log.request(&id)?.and_then(|text| STANDARD.decode(text).ok());
     Ok(match stored.and_then(|bytes| postcard::from_bytes(&bytes).ok()) {

@@ -47,6 +47,7 @@ impl FromRequestParts<Arc<Relay>> for Admitted {
             let length = room.len();
             return Err(invalid(format!("a room name must be 1 to {MAX_ID} bytes, got {length}")));
         }
+        relay.options.check_room_name(&room).map_err(invalid)?;
         let grant = grant(relay, &parts.headers, Some(Scope::Room(room.clone()))).await?;
         Ok(Self(room, grant))
     }

@@ -62,7 +62,7 @@ pub(super) async fn perform(
     }
     // The task continues if the client disconnects.
     let answered = tokio::spawn(async move {
-        let key = Key { id: id.clone(), fingerprint, stored: None };
+        let key = Key { room: room.clone(), id: id.clone(), fingerprint, stored: None };
         let answer = resolve(&relay, &room, &grant, key, perform).await;
         lock(&relay.running.0).remove(&id);
         answer.unwrap_or_else(Answer::storage_failed)

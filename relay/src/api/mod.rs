@@ -83,7 +83,7 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
         ("rooms/{room}/actions", get(actions)),
         ("rooms/{room}/history", get(history::outline).delete(history::forget)),
         ("rooms/{room}/history/actions", get(history::actions)),
-        ("rooms/{room}/history/state", get(history::state)),
+        ("rooms/{room}/history/state", get(history::state).put(history::put_state)),
         ("rooms/{room}/perform", post(perform)),
     ] {
         let route = route.fallback(wrong_method);

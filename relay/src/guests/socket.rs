@@ -1,6 +1,7 @@
 //! Serves a guest's socket, from its first message until it is closed.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, UNIX_EPOCH};
 
 use axum::body::Bytes;
@@ -10,7 +11,8 @@ use conflux::room::service::{Input, Received, Visitor};
 use conflux::room::{ConnectionId, Epoch, GuestId};
 use conflux_relay::log::Status;
 use tokio::sync::watch;
-use tokio::time::timeout;
+use tokio::task::spawn_blocking;
+use tokio::time::{sleep, timeout};
 
 use super::hello::Hello;
 use crate::Relay;
@@ -28,6 +30,8 @@ use crate::tokens::{Access, Scope};
 const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 /// The same for a guest whose address is over its limit.
 const SHORT_HELLO_TIMEOUT: Duration = Duration::from_secs(2);
+/// How often the relay looks whether a room's history needs a snapshot from a guest.
+const HISTORY_INTERVAL: Duration = Duration::from_secs(10 * 60);
 
 /// What is known of a guest before its first message. A refusal is sent in a close frame, because
 /// pages cannot see why a request for a WebSocket fails.
@@ -133,12 +137,23 @@ struct Connection<'a> {
     rates: Rates,
     /// Set for a node of `serveRooms`.
     status: Option<Status>,
+    /// The next notice asks for a snapshot.
+    wants_snapshot: AtomicBool,
 }
 
 impl Connection<'_> {
     fn report(&self, input: Input) {
         // Fails if the room has ended.
         let _ = self.entrance.events.send(input.into());
+    }
+
+    /// After a failure, the next look tries again.
+    async fn look_at_history(&self) {
+        let logs = self.relay.registry.logs.open().await.ok();
+        let Some(history) = logs.and_then(|it| it.history.clone()) else { return };
+        let room = self.room.to_string();
+        let is_wanted = spawn_blocking(move || history.wants_snapshot(&room)).await;
+        self.wants_snapshot.store(matches!(is_wanted, Ok(Ok(true))), Ordering::Relaxed);
     }
 }
 
@@ -162,6 +177,7 @@ async fn take_part(
     let queue = outbox.queue().clone();
     let (connection, guest, is_service) =
         (visitor.connection, visitor.guest, visitor.is_for_requests());
+    let may_save_state = visitor.may_judge && relay.options.retention().is_some();
     let entrance = match relay.registry.enter(room, visitor, outbox) {
         Ok(entrance) => entrance,
         Err(reason) => return (socket, Some(reason)),
@@ -181,6 +197,7 @@ async fn take_part(
         limits,
         rates,
         status,
+        wants_snapshot: AtomicBool::new(false),
     };
     epoch.inspect(|epoch| it.report(Input::Remembers(connection, *epoch)));
     if is_service {
@@ -191,6 +208,16 @@ async fn take_part(
             Err(why) => return (socket, Some(CloseReason::Stopped(why))),
         }
     }
+    if may_save_state {
+        // Before the first notice, so that the snapshot precedes the guest's first action.
+        it.look_at_history().await;
+    }
+    let watch_history = async {
+        loop {
+            sleep(HISTORY_INTERVAL).await;
+            it.look_at_history().await;
+        }
+    };
     let expire = async {
         it.expiry.wait().await;
         // The room then closes the queue.
@@ -205,6 +232,7 @@ async fn take_part(
         end = socket::serve(relay, socket, &it, wakeups, &queue) => end,
         never = expire => never,
         never = revoke => never,
+        never = watch_history, if may_save_state => never,
     };
     match end {
         Some(reason @ CloseReason::Deleted) if epoch.is_none() => {
@@ -222,6 +250,9 @@ impl Visit for Connection<'_> {
         let mut greeting = serde_json::json!({ "max": self.max(), "now": now, "access": access });
         if let Some(Status { life, mirrored, .. }) = self.status {
             greeting["room"] = serde_json::json!({ "offset": life.offset, "mirrored": mirrored });
+        }
+        if self.wants_snapshot.swap(false, Ordering::Relaxed) {
+            greeting["snapshot"] = true.into();
         }
         greeting
     }

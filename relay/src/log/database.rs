@@ -233,13 +233,14 @@ impl<D: Database> Log for DatabaseLog<D> {
 
     fn expire(&self, clock: Reading) -> Result<u64, Error> {
         deletion::resume(&self.0).map_err(|problem| problem.of(""))?;
-        self.write_room("", |sql| {
+        let now = self.write_room("", |sql| {
             let now = tables::trusted_time(sql, clock)?;
-            if let Some(Retention { days, .. }) = self.1 {
-                history::expire(sql, 1000 * now.saturating_sub(u64::from(days) * 24 * 60 * 60))?;
-            }
             requests::expire(sql, now).map(|()| now)
-        })
+        })?;
+        if let Some(Retention { days, .. }) = self.1 {
+            self.expire_histories(1000 * now.saturating_sub(u64::from(days) * 24 * 60 * 60))?;
+        }
+        Ok(now)
     }
 
     fn snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {

@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use conflux::room::service::Life;
 
-use super::history;
 use super::lifecycle::{self, Ending};
 use super::sql::{Database, Problem, Transaction, Value};
 use super::tables::{self, DELETING};
+use super::{history, requests};
 
 /// About how many bytes of records one transaction deletes.
 const STEP_BYTES: usize = 4 << 20;
@@ -42,7 +42,7 @@ pub(super) fn delete(
 /// Removes a room's log in the caller's transaction, to make way for an archive.
 pub(super) fn clear(sql: &mut impl Transaction, name: &str) -> Result<Life, Problem> {
     let begun = begin(sql, name, Ending::Import)?;
-    while !step(sql, name)? {}
+    while !log_step(sql, name)? {}
     Ok(begun.map(|(_, life)| life).unwrap_or_default())
 }
 
@@ -61,6 +61,7 @@ fn begin(
         return Ok(None);
     }
     let had_row = match ending {
+        Ending::Unused(since) if lifecycle::has_timer(sql, name, since)? => return Ok(None),
         Ending::Unused(since) => {
             let statement = "DELETE FROM conflux_rooms WHERE name = $1 AND used < $2";
             if sql.execute(statement, &[room, Value::Number(since)])? == 0 {
@@ -123,14 +124,22 @@ fn finish(database: &impl Database, name: &str) -> Result<(), Problem> {
     Ok(())
 }
 
-/// Deletes the next part. Returns whether the deletion is complete.
+/// Deletes the next part of what belongs to the room. Returns whether the deletion is complete.
 fn step(sql: &mut impl Transaction, name: &str) -> Result<bool, Problem> {
-    let (room, note) = (Value::Text(name), format!("{DELETING}{name}"));
-    let note = [Value::Text(&note)];
+    let note = format!("{DELETING}{name}");
     // Without the note, another process has finished, and the name may belong to a new room.
-    if sql.execute("UPDATE conflux_about SET value = 0 WHERE what = $1", &note)? == 0 {
+    if sql.execute("UPDATE conflux_about SET value = 0 WHERE what = $1", &[Value::Text(&note)])?
+        == 0
+    {
         return Ok(true);
     }
+    Ok(requests::clear_step(sql, name)? && history::clear_step(sql, name)? && log_step(sql, name)?)
+}
+
+/// The same for its log, which comes last.
+fn log_step(sql: &mut impl Transaction, name: &str) -> Result<bool, Problem> {
+    let (room, note) = (Value::Text(name), format!("{DELETING}{name}"));
+    let note = [Value::Text(&note)];
     let chunks = sql.execute(
         "DELETE FROM conflux_chunks WHERE room = $1 AND (snapshot, number) IN
          (SELECT snapshot, number FROM conflux_chunks WHERE room = $1 LIMIT $2)",

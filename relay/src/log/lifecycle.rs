@@ -136,6 +136,12 @@ pub(super) fn announce(notes: &mut impl Notes, room: &str) -> Result<(), Problem
     notes.set_note(&listed("changed", number, room), Some(number))
 }
 
+/// Whether a service must open the room at or after this time, in seconds since 1970. That counts as
+/// a use of the room.
+pub(super) fn has_timer(notes: &mut impl Notes, room: &str, since: u64) -> Result<bool, Problem> {
+    Ok(notes.get_note(&format!("wake {room}"))?.is_some_and(|time| time / 1000 >= since))
+}
+
 /// A room with an unreported deletion keeps its time.
 fn set_wake(notes: &mut impl Notes, room: &str, time: Option<u64>) -> Result<(), Problem> {
     let key = format!("wake {room}");

@@ -11,7 +11,7 @@ use conflux::room::{Outcome, Position, Stored};
 use super::clock;
 use super::duties::Page;
 use super::lifecycle::{self, Ending};
-use super::requests::KEPT;
+use super::requests::{DELETED, KEPT};
 use super::sql::Problem;
 use super::{Append, ArchiveError, Duty, Error, Log, Reading, Report, Snapshot, Status, Swap};
 
@@ -27,8 +27,8 @@ type Notes = BTreeMap<String, u64>;
 #[derive(Debug, Default)]
 pub struct MemoryLog {
     rooms: Mutex<BTreeMap<String, Room>>,
-    /// When each idempotency key was written, and its text.
-    requests: Mutex<HashMap<String, (u64, String)>>,
+    /// By idempotency key.
+    requests: Mutex<HashMap<String, Request>>,
     revocations: Mutex<Vec<String>>,
     notes: Mutex<Notes>,
 }
@@ -40,13 +40,26 @@ struct Room {
     used: u64,
 }
 
+#[derive(Debug)]
+struct Request {
+    room: String,
+    /// In seconds since 1970.
+    written: u64,
+    text: String,
+}
+
 impl MemoryLog {
     fn rooms(&self) -> MutexGuard<'_, BTreeMap<String, Room>> {
         self.rooms.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    fn requests(&self) -> MutexGuard<'_, HashMap<String, (u64, String)>> {
+    fn requests(&self) -> MutexGuard<'_, HashMap<String, Request>> {
         self.requests.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn clear_requests(&self, room: &str) {
+        let mut requests = self.requests();
+        requests.values_mut().filter(|it| it.room == room).for_each(|it| it.text = DELETED.into());
     }
 
     /// Changes the notes, and perhaps the rooms, in one step.
@@ -131,9 +144,11 @@ impl Log for MemoryLog {
 
     fn forget(&self, room: &str, since: u64, _: Option<&Path>) -> Result<bool, ArchiveError> {
         Ok(self.with_notes(|notes, rooms| {
-            let is_unused = rooms.get(room).is_some_and(|room| room.used < since);
+            let is_unused = rooms.get(room).is_some_and(|room| room.used < since)
+                && !lifecycle::has_timer(notes, room, since)?;
             if is_unused {
                 lifecycle::end_log(notes, room, end_of(rooms, room), Ending::Unused(since))?;
+                self.clear_requests(room);
                 rooms.remove(room);
             }
             Ok(is_unused)
@@ -175,6 +190,7 @@ impl Log for MemoryLog {
             }
             let log = service::MemoryLog { start: Life::TOMBSTONE, ..Default::default() };
             rooms.insert(room.into(), Room { log, used: u64::MAX });
+            self.clear_requests(room);
             Ok(lifecycle::end_log(notes, room, end, Ending::Deletion)?.offset)
         })
     }
@@ -221,15 +237,20 @@ impl Log for MemoryLog {
     }
 
     fn request(&self, id: &str) -> Result<Option<String>, Error> {
-        Ok(self.requests().get(id).map(|(_, text)| text.clone()))
+        Ok(self.requests().get(id).map(|it| it.text.clone()))
     }
 
     fn swap_requests(&self, swaps: &[Swap]) -> Result<Vec<bool>, Error> {
         let mut requests = self.requests();
-        let one = |Swap { id, from, to }: &Swap| {
-            let fits = requests.get(id).is_none_or(|(_, it)| it == to || Some(it) == from.as_ref());
+        let one = |Swap { room, id, from, to }: &Swap| {
+            let fits = requests
+                .get(id)
+                .is_none_or(|it| [Some(to), from.as_ref()].contains(&Some(&it.text)));
             if fits {
-                requests.insert(id.clone(), (now(), to.clone()));
+                requests.insert(
+                    id.clone(),
+                    Request { room: room.clone(), written: now(), text: to.clone() },
+                );
             }
             fits
         };
@@ -237,7 +258,7 @@ impl Log for MemoryLog {
     }
 
     fn expire(&self, _: Reading) -> Result<u64, Error> {
-        self.requests().retain(|_, (written, _)| *written + KEPT >= now());
+        self.requests().retain(|_, it| it.written + KEPT >= now());
         Ok(now())
     }
 

@@ -61,7 +61,7 @@ pub use self::clock::{Clock, Reading, now};
 pub use self::database::DatabaseLog;
 pub use self::duties::{Duty, Page, Report, Status};
 pub use self::files::{FileId, inherit_owner};
-pub use self::history::{Entry, Moment, Outline, Retention, Saved, Window};
+pub use self::history::{Entry, Forgotten, Moment, Outline, Retention, Saved, Window};
 pub use self::lifecycle::now_ms;
 pub use self::memory::MemoryLog;
 pub use self::moments::History;

@@ -1,14 +1,17 @@
 //! What the API and the commands do with a room's [history](super::history).
 
 use std::path::Path;
+use std::thread::sleep;
 
 use conflux::encode::encode;
+use conflux::raft::Blob;
 use conflux::room::{Content, Position, Record};
 use conflux::store::{Command, Performer, Sessions, encode_snapshot};
 
 use super::archive::{Row, write_archive};
 use super::database::DatabaseLog;
-use super::history::{self, Entry, Moment, Outline, Retention, Window};
+use super::deletion::PAUSE;
+use super::history::{self, Cut, Entry, Forgotten, Moment, Outline, Retention, Window};
 use super::sql::{Database, Problem, Transaction};
 use super::tables::{self, Room};
 use super::{ArchiveError, Error, Snapshot};
@@ -24,8 +27,12 @@ pub trait History: Send + Sync {
     fn entries(&self, room: &str, window: Window) -> Result<Vec<Entry>, Error>;
     /// The state that is saved at this index.
     fn state(&self, room: &str, index: u64) -> Result<Option<Vec<u8>>, Error>;
-    /// Deletes the actions and states before an index.
-    fn forget_before(&self, room: &str, index: u64) -> Result<(), Error>;
+    /// Saves the state after the action at this index. Returns `false` if there is no such action.
+    fn put_state(&self, room: &str, index: u64, state: Blob) -> Result<bool, Error>;
+    /// Deletes the actions and states before an index, in small transactions.
+    fn forget_before(&self, room: &str, index: u64) -> Result<Forgotten, Error>;
+    /// Whether the room's judge should make a snapshot, because the history needs a state.
+    fn wants_snapshot(&self, room: &str) -> Result<bool, Error>;
 }
 
 impl<D: Database> History for DatabaseLog<D> {
@@ -46,12 +53,19 @@ impl<D: Database> History for DatabaseLog<D> {
         self.read_room(room, |sql| history::state(sql, room, index))
     }
 
-    fn forget_before(&self, room: &str, index: u64) -> Result<(), Error> {
-        self.write_room(room, |sql| {
-            history::record(sql, room)?;
-            history::forget(sql, room, index)?;
-            history::keep_snapshots(sql, room, self.1.map_or(u64::MAX, |it| it.max_bytes))
-        })
+    fn put_state(&self, room: &str, index: u64, state: Blob) -> Result<bool, Error> {
+        self.write_room(room, |sql| history::supply(sql, room, index, &state))
+    }
+
+    fn forget_before(&self, room: &str, index: u64) -> Result<Forgotten, Error> {
+        let (cut, unavailable) =
+            self.update_history(room, |sql| history::plan(sql, room, index))?;
+        Ok(Forgotten { unavailable, ..self.prune(room, cut)? })
+    }
+
+    fn wants_snapshot(&self, room: &str) -> Result<bool, Error> {
+        Ok(self.read_room(room, |sql| history::may_lack_snapshot(sql, room))?
+            && self.update_history(room, |sql| history::lacks_snapshot(sql, room))?)
     }
 }
 
@@ -68,6 +82,51 @@ impl<D: Database> DatabaseLog<D> {
             noted.map_err(|why| format!("cannot keep a history (--history): {why}"))?;
         }
         Ok(Self(self.0, retention))
+    }
+
+    /// Brings a room's history up to date, and then does `work` in the same transaction.
+    fn update_history<T>(
+        &self,
+        room: &str,
+        work: impl FnOnce(&mut D::Transaction<'_>) -> Result<T, Problem>,
+    ) -> Result<T, Error> {
+        self.write_room(room, |sql| {
+            history::record(sql, room)?;
+            history::keep_snapshots(sql, room, self.1.map_or(u64::MAX, |it| it.max_bytes))?;
+            work(sql)
+        })
+    }
+
+    fn prune(&self, room: &str, cut: Cut) -> Result<Forgotten, Error> {
+        let mut deleted = Forgotten::default();
+        self.write_room(room, |sql| history::begin(sql, room, cut))?;
+        while !self.write_room(room, |sql| history::step(sql, room, cut, &mut deleted))? {
+            sleep(PAUSE);
+        }
+        self.update_history(room, |_| Ok(deleted))
+    }
+
+    /// Deletes from all histories what is older than this time, in ms since 1970.
+    pub(super) fn expire_histories(&self, since: u64) -> Result<(), Error> {
+        for room in self.read_room("", |sql| history::expiring(sql, since))? {
+            let cut = self.update_history(&room, |sql| history::expired(sql, &room, since));
+            match cut.and_then(|cut| self.prune(&room, cut)) {
+                Err(why @ Error::Damaged { .. }) => {
+                    tracing::error!("cannot expire a history: {why}")
+                }
+                result => _ = result?,
+            }
+            sleep(PAUSE);
+        }
+        Ok(())
+    }
+
+    /// How many later actions would lose their states if the history before an index were deleted.
+    ///
+    /// # Errors
+    /// When the storage fails.
+    pub fn cost_of_forgetting(&self, room: &str, index: u64) -> Result<u64, Error> {
+        self.update_history(room, |sql| Ok(history::plan(sql, room, index)?.1))
     }
 
     /// The last moment of a room up to a time. `None` if it has no history that is so old.
@@ -106,9 +165,14 @@ fn archive(
     loop {
         let window = Window { after: Some(after), before: Some(until + 1), limit: 1_000 };
         let entries = history::entries(sql, name, window)?;
-        let Some(last) = entries.last() else { break };
-        after = last.at.index;
-        for Entry { action, .. } in entries {
+        if entries.is_empty() {
+            break;
+        }
+        for Entry { at, previous, action, .. } in entries {
+            // The actions in between are being deleted.
+            if previous > std::mem::replace(&mut after, at.index) {
+                return Ok(None);
+            }
             let (seq, action) = (commands.len() as u64, action.into());
             commands.push(Command::Action {
                 version,

@@ -464,9 +464,11 @@ pub(super) fn touch(sql: &mut impl Transaction, name: &str) -> Result<(), Proble
     Ok(())
 }
 
-/// The rooms that nobody has entered since this time.
+/// The rooms that nobody has entered since this time, and that have no later timer.
 pub(super) fn unused(sql: &mut impl Transaction, since: u64) -> Result<Vec<String>, Problem> {
-    let statement = "SELECT name FROM conflux_rooms WHERE used < $1 ORDER BY name";
+    let statement = "SELECT name FROM conflux_rooms WHERE used < $1 AND NOT EXISTS
+                     (SELECT 1 FROM conflux_about WHERE what = 'wake ' || name AND value / 1000 >= $1)
+                     ORDER BY name";
     let found = sql.rows(statement, &[Value::Number(since)])?;
     found.into_iter().map(|[name]| name.text()).collect()
 }

@@ -22,6 +22,8 @@ pub struct Append {
 /// A compare-and-swap of the text under an idempotency key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Swap {
+    /// The room, whose deletion removes the text.
+    pub room: String,
     /// The key.
     pub id: String,
     /// The text that may be replaced, if any.

@@ -2,8 +2,10 @@
 
 use conflux::encode::encode;
 use conflux::room::{Content, Record};
-use conflux::store::Command;
-use conflux_relay::log::{History, Log, PostgresLog, Reading, Retention, Swap, now};
+use conflux::store::{Command, Performer};
+use conflux_relay::log::{
+    History, Log, PostgresLog, Reading, Report, Retention, Swap, Window, now,
+};
 
 use super::disk::Disk;
 use super::postgres::Postgres;
@@ -12,7 +14,7 @@ use super::{at, begin};
 const DAY: u64 = 24 * 60 * 60;
 
 fn swap(from: Option<&str>, to: &str) -> Swap {
-    Swap { id: "key".into(), from: from.map(Into::into), to: to.into() }
+    Swap { room: "r".into(), id: "key".into(), from: from.map(Into::into), to: to.into() }
 }
 
 fn add_room_and_key(log: &dyn Log) {
@@ -50,6 +52,30 @@ fn what_was_used_while_the_clock_was_behind_does_not_expire_when_it_is_corrected
     assert_eq!(survive(log, Reading::Confirmed(right + 3_600)), [true, true]);
 }
 
+fn a_deletion_removes_the_answers_of_its_room_only(log: &dyn Log) {
+    log.append("r", at(0, 0), &begin(1, 1)).expect("a room");
+    let key = |number: usize| Swap {
+        room: if number == 0 { "r2" } else { "r" }.into(),
+        id: number.to_string(),
+        ..swap(None, "answer")
+    };
+    log.swap_requests(&(0..250).map(key).collect::<Vec<_>>()).expect("keys");
+    log.delete_for_good("r").expect("a deletion");
+    let text = |number: usize| log.request(&number.to_string()).expect("a key").expect("a text");
+    assert_eq!(text(0), "answer");
+    assert!((1..250).all(|number| text(number).contains("ROOM_DELETED")));
+}
+
+fn a_room_with_a_timer_is_not_forgotten_before_it_is_due(log: &dyn Log) {
+    add_room_and_key(log);
+    let wake = Some(Some(1000 * (now() + 200 * DAY)));
+    log.report(&[("r".into(), Report::Left { index: 1, done: Vec::new(), wake })])
+        .expect("a timer");
+    let forget = |days| log.forget("r", now() + days * DAY, None).expect("an answer");
+    assert_eq!([100, 199, 201].map(forget), [false, false, true]);
+    assert!(log.request("key").expect("a key").is_some_and(|it| it.contains("ROOM_DELETED")));
+}
+
 const RETENTION: Option<Retention> = Some(Retention { days: 30, max_bytes: u64::MAX });
 
 fn check_retention(log: &(impl Log + History)) {
@@ -69,6 +95,25 @@ fn check_retention(log: &(impl Log + History)) {
 }
 
 #[test]
+fn a_history_of_many_transactions_is_forgotten_and_deleted_completely() {
+    let disk = Disk::new();
+    let log = disk.open().and_then(|it| it.with_history(RETENTION)).expect("a log");
+    let open = Command::Open { nonce: 2, by: Performer::default() };
+    let action = |seq| {
+        let (verdicts, action) = (Vec::new(), "1".repeat(1 << 20).as_str().into());
+        Command::Action { version: 1, session: 2, seq, ack: seq, verdicts, action }
+    };
+    let commands = [open].into_iter().chain((1..=20).map(action));
+    let content = Content::Entries(commands.map(|it| encode(&it).into()).collect());
+    log.append("r", at(0, 0), &begin(1, 1)).expect("a room");
+    log.append("r", at(1, 1), &Record { id: 2, epoch: 1, content }).expect("actions");
+    assert_eq!(log.forget_before("r", 13).map(|it| it.actions), Ok(10));
+    assert_eq!(log.delete("r"), Ok(true));
+    let all = Window { after: Some(0), before: Some(u64::MAX), limit: 1 };
+    assert_eq!(log.entries("r", all).map(|it| it.len()), Ok(0));
+}
+
+#[test]
 fn a_history_in_sqlite_keeps_only_what_is_needed_for_its_days() {
     let disk = Disk::new();
     check_retention(&disk.open().and_then(|it| it.with_history(RETENTION)).expect("a log"));
@@ -84,6 +129,8 @@ fn a_history_in_postgres_keeps_only_what_is_needed_for_its_days() {
 test_on! {
     [memory, sqlite, postgres]:
     of_two_changes_to_a_key_only_the_first_succeeds_and_can_be_repeated,
+    a_deletion_removes_the_answers_of_its_room_only,
+    a_room_with_a_timer_is_not_forgotten_before_it_is_due,
 }
 
 test_on! {

@@ -15,6 +15,10 @@ export { timeline } from './timeline.js'
 /** @import { Place, Source } from './replay.js' */
 
 const MAX_BYTES = 50_000_000
+/** How far the clock that has produced a time may be ahead, in ms. */
+const CLOCK_SKEW = 60_000
+/** From here on, a number beyond the history's end is taken for a time since 1970. */
+const MIN_TIME = 1e9
 /** @type {readonly never[]} */
 const NOBODY = Object.freeze([])
 
@@ -53,7 +57,7 @@ export const openHistory = async (node) => {
     throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
   await node.ready
   const source = hasRelay
-    ? new RoomHistory(/** @type {WebsocketChannel} */ (context.channelOptions))
+    ? new RoomHistory(/** @type {WebsocketChannel} */ (context.channelOptions), context.machine)
     : new TabHistory(/** @type {TabContext} */ (context), () => recorders.get(node)?.flush())
   const history = new History(context, source)
   await history.goTo(Infinity)
@@ -123,11 +127,27 @@ class History {
   /** @param {number | Date} moment */
   async goTo(moment) {
     const jump = (this.#jump = {})
-    const place = await this.#replay.to(
-      await this.#indexOf('goTo', moment),
-      () => jump === this.#jump,
-    )
-    if (!place || jump !== this.#jump || place.index === this.moment?.index) return
+    const index = await this.#indexOf('goTo', moment)
+    const place = await this.#replay.to(index, () => jump === this.#jump)
+    if (jump !== this.#jump) return
+    if (index < (place?.index ?? Infinity))
+      await this.#checkIsBeforeHistory(place ? index : Infinity)
+    if (jump === this.#jump) this.#show(place)
+  }
+
+  /**
+   * Another state must not pass for that of a listed action.
+   * @param {number} index
+   */
+  async #checkIsBeforeHistory(index) {
+    if ((await this.#source.actions({ before: index + 1, limit: 1 })).length === 0) return
+    const why = 'the state at that moment cannot be computed, because no earlier state is saved'
+    throw fail('NOT_FOUND', `${why}: range() says where the states begin`)
+  }
+
+  /** @param {Place | undefined} place */
+  #show(place) {
+    if (!place || place.index === this.moment?.index) return
     this.#place = place
     this.moment = { index: place.index, time: place.time, isMigrated: place.isMigrated }
     for (const listener of [...this.#listeners])
@@ -164,6 +184,7 @@ class History {
 
   /** @param {number | Date} before */
   async forget(before) {
+    await this.#checkCut(before)
     const last =
       before instanceof Date
         ? await this.#indexOf('forget', new Date(+before - 1))
@@ -174,7 +195,19 @@ class History {
     })
     await this.#source.forget(last + 1, () => this.#replay.to(next?.index ?? Infinity))
     this.#replay = new Replay(this.#context, this.#source)
-    await this.goTo(this.moment?.index ?? Infinity)
+    this.#show(await this.#replay.to(this.moment?.index ?? Infinity))
+  }
+
+  /**
+   * Both mistakes would delete the whole history.
+   * @param {unknown} before
+   */
+  async #checkCut(before) {
+    if (before instanceof Date && +before > Math.max(Date.now(), this.#context.now()) + CLOCK_SKEW)
+      throw badArgument('forget', 'a Date that is not in the future', before.toISOString())
+    if (typeof before !== 'number' || before < MIN_TIME || before >= Number.MAX_SAFE_INTEGER) return
+    if (before > ((await this.#source.outline()).last?.index ?? 0) + 1)
+      throw badArgument('forget', 'an index, or a time as `new Date(ms)`', before)
   }
 
   getState() {

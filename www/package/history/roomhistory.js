@@ -1,28 +1,38 @@
 // Reads a room's history from its relay's HTTP API.
 import { fail } from '../common/errors.js'
 
+/** @import { Machine } from '../api/machine.js' */
+/** @import { Place } from './replay.js' */
+
 /** How long the relay may take for a request, in ms. */
 const TIMEOUT = 60_000
 
 export class RoomHistory {
   #channel
+  #machine
   /** @type {Promise<unknown> | undefined} */
   #token
 
-  /** @param {{ url: string, room: string, token?: unknown }} channel The node's option. */
-  constructor(channel) {
+  /**
+   * @param {{ url: string, room: string, token?: unknown }} channel The node's option.
+   * @param {Machine} machine
+   */
+  constructor(channel, machine) {
     this.#channel = channel
+    this.#machine = machine
   }
 
   /**
-   * Resolves with the body, or with `undefined` for a state that is gone.
+   * Resolves with the body, or with `undefined` for a state that is gone or that the relay does not
+   * take.
    * @type {(
    *   path: string,
    *   query: Record<string, unknown>,
    *   method?: string,
+   *   body?: string,
    * ) => Promise<string | undefined>}
    */
-  async #request(path, query, method = 'get') {
+  async #request(path, query, method = 'get', body = undefined) {
     const { url, room, token } = this.#channel
     const address = new URL(
       `api/rooms/-/history${path}`,
@@ -38,6 +48,7 @@ export class RoomHistory {
       ))
       const response = await fetch(address, {
         method,
+        body,
         headers: bearer ? { authorization: `Bearer ${bearer}` } : {},
         signal: AbortSignal.timeout(TIMEOUT),
       })
@@ -51,7 +62,7 @@ export class RoomHistory {
         throw Object.assign(
           fail(
             'RELAY',
-            `the history cannot be fetched from ${address.origin}: ${cause?.message}. Does its proxy forward /api?`,
+            `the history cannot be fetched from ${address.origin}: ${cause?.message}. Does its proxy forward /api, and does the page's Content-Security-Policy allow that origin in connect-src?`,
           ),
           { cause },
         )
@@ -60,7 +71,7 @@ export class RoomHistory {
     const { code, message } = text.startsWith('{"error"')
       ? JSON.parse(text).error
       : { code: 'RELAY', message: `${address.origin} responded with ${status}` }
-    if (status === 404 && path === '/state') return undefined
+    if (path === '/state' && [404, 405, 413].includes(status)) return undefined
     throw status === 404
       ? fail(
           'UNSUPPORTED',
@@ -84,8 +95,20 @@ export class RoomHistory {
     return this.#request('/state', { index })
   }
 
-  /** @param {number} before */
-  forget(before) {
-    return this.#request('', { before: Math.min(before, Number.MAX_SAFE_INTEGER) }, 'delete')
+  /**
+   * Saves the state of the oldest moment that stays, which the relay cannot compute.
+   * @param {number} before
+   * @param {() => Promise<Place | undefined>} first
+   */
+  async forget(before, first) {
+    const place = await first()
+    if (place && !place.isMigrated)
+      await this.#request('/state', { index: place.index }, 'put', this.#machine.save(place.state))
+    await this.#request('', { before: Math.min(before, Number.MAX_SAFE_INTEGER) }, 'delete')
+    const [{ states }, [next]] = [await this.outline(), await this.actions({ after: 0, limit: 1 })]
+    if (next && next.index < (states[0]?.index ?? Infinity))
+      console.warn(
+        'conflux: forget() could not save the state at the cut, so the oldest remaining moments cannot be shown: see range()',
+      )
   }
 }

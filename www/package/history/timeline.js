@@ -33,8 +33,9 @@ const STYLE = `
   .play::before { content: ""; display: block; height: 100%; background: currentColor; clip-path: polygon(18% 5%, 95% 50%, 18% 95%); }
   .playing::before { clip-path: polygon(15% 8%, 40% 8%, 40% 92%, 60% 92%, 60% 8%, 85% 8%, 85% 92%, 15% 92%); }
   .track { flex: 1; min-width: 0; }
-  input { display: block; width: 100%; height: 28px; accent-color: var(--accent); cursor: pointer; }
-  .bands { position: relative; height: 6px; margin: 0 8px; }
+  input { display: block; width: 100%; height: 28px; accent-color: var(--accent); cursor: pointer; border-radius: 14px; }
+  input:focus-visible { outline-offset: 0; }
+  .bands { position: relative; height: 6px; margin: 5px 8px 0; }
   .bands i { position: absolute; height: 100%; min-width: 3px; border-radius: 3px; background: var(--color); }
   .bands .gap { background: repeating-linear-gradient(90deg, var(--soft) 0 2px, transparent 0 5px); }
   .now { margin: 8px 0; justify-content: space-between; font-variant-numeric: tabular-nums; }
@@ -130,7 +131,11 @@ export const timeline = (history, options = {}) => {
     list,
     more,
   )
-  element.attachShadow({ mode: 'open' }).append(make('style', {}, STYLE), controls, problem)
+  // A Content-Security-Policy blocks a <style> element, but not a constructed style sheet.
+  const [root, sheet] = [element.attachShadow({ mode: 'open' }), new CSSStyleSheet()]
+  sheet.replaceSync(STYLE)
+  root.adoptedStyleSheets = [sheet]
+  root.append(controls, problem)
 
   /** @type {Range | null} */
   let range = null
@@ -143,6 +148,8 @@ export const timeline = (history, options = {}) => {
    * @type {object | undefined}
    */
   let playing
+  /** How many of the timeline's own jumps are under way. The slider is ahead of those. */
+  let jumps = 0
 
   /** @param {() => unknown} work */
   const attempt = async (work) => {
@@ -161,10 +168,15 @@ export const timeline = (history, options = {}) => {
     play.classList.toggle('playing', Boolean(run))
   }
   /** @param {number} index */
+  const moveTo = (index) => {
+    slider.valueAsNumber = index
+    jumps++
+    return history.goTo(index).finally(() => jumps--)
+  }
+  /** @param {number} index */
   const jump = (index) => {
     setPlaying(undefined)
-    slider.valueAsNumber = index
-    attempt(() => history.goTo(index))
+    attempt(() => moveTo(index))
   }
 
   const showMoment = () => {
@@ -258,8 +270,7 @@ export const timeline = (history, options = {}) => {
       performance.now(),
     ]
     while (playing === own && element.isConnected) {
-      slider.valueAsNumber = position
-      await history.goTo(position)
+      await moveTo(position)
       if (position >= last.index) break
       const next = await new Promise(requestAnimationFrame)
       // After a slow frame, playing goes on from where it was.
@@ -276,7 +287,13 @@ export const timeline = (history, options = {}) => {
     setPlaying(undefined)
     attempt(() => options.onRestore?.())
   }
-  history.subscribe(showMoment)
+  history.subscribe(() => {
+    if (jumps === 0 && history.moment) {
+      setPlaying(undefined)
+      slider.valueAsNumber = history.moment.index
+    }
+    showMoment()
+  })
   attempt(async () => {
     range = await history.range()
     if (!range) throw new Error('There is no history yet.')

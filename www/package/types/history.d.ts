@@ -35,14 +35,18 @@ export interface History<State, M extends Methods = Methods> extends Node<State,
   readonly moment: (Moment & { isMigrated: boolean }) | null
   /**
    * Shows the last moment up to an index or a time, or else the first one. Resolves when it is
-   * shown, or when a later call has replaced this one.
+   * shown, or when a later call has replaced this one. Rejects with `NOT_FOUND` if the history has
+   * that moment's action, but no state to replay it from.
    */
   goTo(moment: number | Date): Promise<void>
   /** The last `limit` actions before an index, oldest first. `limit` is 100 by default. */
   entries(options?: { before?: number; limit?: number }): Promise<Entry[]>
   /** What the history has now, or `null` if it has no state yet. */
   range(): Promise<Range | null>
-  /** Deletes everything before an index or a time. In a room, the token needs the role `judge`. */
+  /**
+   * Deletes everything before an index or a `Date`, and keeps all later moments. In a room, the token
+   * needs the role `judge`. Rejects with `INVALID_ARGUMENT` for a time in ms or in the future.
+   */
   forget(before: number | Date): Promise<void>
 }
 

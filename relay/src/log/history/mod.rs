@@ -6,14 +6,19 @@
 //!
 //! Files, lower ones first:
 //!
-//! - `rows`: the tables, and reading and deleting their rows
+//! - `rows`: the tables, and reading their rows
+//! - `prune`: deletes the older part
+//! - `states`: decides which states are saved
 //! - `record`: copies what is new in a room's log
 
+mod prune;
 mod record;
 mod rows;
+mod states;
 
-pub(super) use self::record::{keep_snapshots, record, record_if_kept};
-pub(super) use self::rows::{
-    CREATE, ENABLED, clear, entries, expire, forget, outline, stamp, state, trim,
-};
+pub use self::prune::Forgotten;
+pub(super) use self::prune::{Cut, begin, clear, clear_step, expired, expiring, plan, step, trim};
+pub(super) use self::record::{record, record_if_kept};
+pub(super) use self::rows::{CREATE, ENABLED, entries, outline, stamp, state};
 pub use self::rows::{Entry, Moment, Outline, Retention, Saved, Window};
+pub(super) use self::states::{keep_snapshots, lacks_snapshot, may_lack_snapshot, supply};

@@ -3,21 +3,17 @@
 //! That happens before a snapshot cuts the log off, and before the history is read. An append only
 //! notes its time.
 
-use conflux::raft::Blob;
-use conflux::room::service::Snapshot;
 use conflux::room::{Content, Position, Stored};
 use conflux::store::{Command, Reader};
 
-use super::rows::{self, ENABLED, Entry, Moment};
+use super::prune;
+use super::rows::{self, ENABLED, Entry, MAX, Moment};
+use super::states::{load, put_state};
 use crate::log::lifecycle::{self, now_ms};
 use crate::log::notes::Notes as _;
 use crate::log::sql::{Problem, Transaction, Value};
 use crate::log::tables::{self, Room};
 
-/// Snapshots may take this many times the space of the actions.
-const SNAPSHOT_SHARE: u64 = 3;
-/// And are at least this many indexes apart, so that the list of a small state stays short.
-const MIN_DISTANCE: u64 = 500;
 /// About how many bytes of records are read at once.
 const BATCH: usize = 4 << 20;
 /// How many actions one statement inserts.
@@ -38,6 +34,8 @@ pub(crate) fn record_if_kept(sql: &mut impl Transaction, name: &str) -> Result<b
 /// Brings a room's history up to the end of its log.
 pub(crate) fn record(sql: &mut impl Transaction, name: &str) -> Result<(), Problem> {
     let end = tables::held_end(sql, name)?;
+    // An older relay may have finished the deletion of an earlier room, and left its history.
+    while !prune::clear_step(sql, name)? {}
     if end.index == 0 {
         return Ok(());
     }
@@ -47,7 +45,8 @@ pub(crate) fn record(sql: &mut impl Transaction, name: &str) -> Result<(), Probl
         return Ok(());
     }
     let last = rows::last(sql, name, ("at_index", u64::MAX))?;
-    let last = last.unwrap_or(Moment { index: offset + done, time: 0 });
+    let deleted = sql.get_note(&prune::last_deleted(name))?;
+    let last = last.unwrap_or(Moment { index: deleted.unwrap_or(offset + done), time: 0 });
     let (total, times) = (rows::total(sql, name, u64::MAX)?, times(sql, name)?);
     let mut copy = Copy {
         name,
@@ -88,7 +87,7 @@ fn copied(
     if done <= room.start.index || there == sql.get_note(&record)?.map(|id| (done, id)) {
         return Ok(done);
     }
-    rows::forget(sql, name, u64::MAX).map(|()| 0)
+    prune::forget(sql, name, MAX).map(|()| 0)
 }
 
 /// The first index and the time of each record that is not copied yet.
@@ -96,71 +95,6 @@ fn times(sql: &mut impl Transaction, name: &str) -> Result<Vec<(u64, u64)>, Prob
     let query = "SELECT first, at_time FROM conflux_times WHERE room = $1 ORDER BY first";
     let rows = sql.rows(query, &[Value::Text(name)])?.into_iter();
     rows.map(|[first, time]| Ok((first.number()?, time.number()?))).collect()
-}
-
-/// `None` if a newer release has written it.
-fn load(
-    sql: &mut impl Transaction,
-    name: &str,
-    snapshot: Snapshot,
-) -> Result<Option<(Reader, u32, Blob)>, Problem> {
-    let mut bytes = Vec::new();
-    for number in 0..snapshot.chunks {
-        bytes.extend(tables::chunk(sql, name, snapshot.id, number)?.unwrap_or_default());
-    }
-    Ok(Reader::load(&bytes, snapshot.at.index))
-}
-
-fn put_state(
-    sql: &mut impl Transaction,
-    name: &str,
-    at: Moment,
-    (version, state): (u32, &Blob),
-    gap_after: u64,
-) -> Result<(), Problem> {
-    let numbers =
-        [at.index, at.time, version.into(), gap_after, state.len() as u64].map(Value::Number);
-    let statement = "INSERT INTO conflux_history_states
-                     (room, at_index, at_time, version, gap_after, size, content)
-                     VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING";
-    let values = [&[Value::Text(name)], numbers.as_slice(), &[Value::Bytes(state.as_slice())]];
-    sql.execute(statement, &values.concat()).map(drop)
-}
-
-/// Keeps those of a room's snapshots that the actions since the last saved state have earned.
-pub(crate) fn keep_snapshots(
-    sql: &mut impl Transaction,
-    name: &str,
-    max_bytes: u64,
-) -> Result<(), Problem> {
-    let room = tables::load(sql, name)?;
-    let offset = lifecycle::status(sql, name, room.end)?.life.offset;
-    for snapshot in room.snapshots {
-        let index = offset + snapshot.at.index;
-        // Without a row up to there, it has been forgotten.
-        let Some(Moment { time, .. }) = rows::last(sql, name, ("at_index", index))? else {
-            continue;
-        };
-        let before = rows::states(sql, name)?.into_iter().rfind(|it| it.at.index <= index);
-        let allowed = match before {
-            None => max_bytes,
-            Some(before) => {
-                let bytes = rows::action_bytes(sql, name, (before.at.index, index))?;
-                // The oldest part goes as a whole, so no part may be most of the history.
-                let is_far = index >= before.at.index + MIN_DISTANCE || bytes > max_bytes / 8;
-                if !is_far || SNAPSHOT_SHARE * bytes < before.size {
-                    continue;
-                }
-                SNAPSHOT_SHARE * bytes
-            }
-        };
-        if let Some((_, version, state)) = load(sql, name, snapshot)?
-            && state.len() as u64 <= allowed
-        {
-            put_state(sql, name, Moment { index, time }, (version, &state), 0)?;
-        }
-    }
-    Ok(())
 }
 
 /// One run of [`record`].

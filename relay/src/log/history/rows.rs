@@ -1,9 +1,8 @@
-//! The tables of the history, and reading and deleting their rows.
+//! The tables of the history, and reading their rows.
 
 use serde::Serialize;
 
 use crate::log::lifecycle::now_ms;
-use crate::log::notes::Notes as _;
 use crate::log::sql::{Cell, Problem, Transaction, Value};
 
 /// `total` counts the bytes of a room's actions up to this one. A state's `gap_after` is 0, or the last
@@ -25,8 +24,8 @@ pub(crate) const CREATE: [&str; 3] = [
 /// The note that says that the tables exist.
 pub(crate) const ENABLED: &str = "history";
 
-const TABLES: [&str; 2] = ["conflux_history_actions", "conflux_history_states"];
-const MAX: u64 = u64::MAX >> 1;
+pub(super) const TABLES: [&str; 2] = ["conflux_history_actions", "conflux_history_states"];
+pub(super) const MAX: u64 = u64::MAX >> 1;
 /// About how many bytes of actions are read at once.
 const MAX_PAGE: u64 = 4 << 20;
 
@@ -151,6 +150,20 @@ pub(super) fn last(
     Ok(last)
 }
 
+/// The first action after an index.
+pub(super) fn next_action(
+    sql: &mut impl Transaction,
+    room: &str,
+    after: u64,
+) -> Result<Option<Moment>, Problem> {
+    let query = "SELECT at_index, at_time FROM conflux_history_actions
+                 WHERE room = $1 AND at_index > $2 ORDER BY at_index LIMIT 1";
+    let found = sql.row(query, &[Value::Text(room), Value::Number(after.min(MAX))])?;
+    found
+        .map(|[index, time]| Ok(Moment { index: index.number()?, time: time.number()? }))
+        .transpose()
+}
+
 /// The bytes of the actions after one index and up to another, as a difference of their totals.
 pub(super) fn action_bytes(
     sql: &mut impl Transaction,
@@ -231,47 +244,4 @@ pub(crate) fn entries(
         .into_iter()
         .map(entry)
         .collect()
-}
-
-/// Deletes the actions and states before an index.
-pub(crate) fn forget(sql: &mut impl Transaction, room: &str, before: u64) -> Result<(), Problem> {
-    for table in TABLES {
-        let statement = format!("DELETE FROM {table} WHERE room = $1 AND at_index < $2");
-        sql.execute(&statement, &[Value::Text(room), Value::Number(before.min(MAX))])?;
-    }
-    Ok(())
-}
-
-/// Deletes a room's history, also if this relay keeps none.
-pub(crate) fn clear(sql: &mut impl Transaction, room: &str) -> Result<(), Problem> {
-    if sql.get_note(ENABLED)?.is_none() {
-        return Ok(());
-    }
-    sql.execute("DELETE FROM conflux_times WHERE room = $1", &[Value::Text(room)])?;
-    marks(room).iter().try_for_each(|mark| sql.set_note(mark, None))?;
-    forget(sql, room, MAX)
-}
-
-/// Deletes the oldest part while the history is too large. What stays begins with a saved state.
-pub(crate) fn trim(sql: &mut impl Transaction, room: &str, max_bytes: u64) -> Result<(), Problem> {
-    let states = states(sql, room)?;
-    let mut kept: u64 = states.iter().map(|state| state.size).sum();
-    let mut first = 0;
-    for (state, next) in states.iter().zip(states.iter().skip(1).map(Some).chain([None])) {
-        if kept + action_bytes(sql, room, (first, MAX))? <= max_bytes {
-            break;
-        }
-        (kept, first) = (kept - state.size, next.map_or(MAX, |next| next.at.index));
-    }
-    if first == 0 { Ok(()) } else { forget(sql, room, first) }
-}
-
-/// Deletes what is not needed for any moment since this time, in ms since 1970.
-pub(crate) fn expire(sql: &mut impl Transaction, since: u64) -> Result<(), Problem> {
-    let query = "SELECT room, max(at_index) FROM conflux_history_states WHERE at_time <= $1
-                 GROUP BY room HAVING count(*) > 1";
-    for [room, index] in sql.rows(query, &[Value::Number(since)])? {
-        forget(sql, &room.text()?, index.number()?)?;
-    }
-    Ok(())
 }
