@@ -32,6 +32,19 @@ const make = async (size) => {
 const outbox = (state) => state.outbox
 
 describe('runEffects', () => {
+  it('waits for a time that is an ISO string, and reports one that it cannot read', async (t) => {
+    const [[node], ran] = [await make(1), []]
+    const reported = t.mock.method(console, 'error', () => {})
+    const run = ({ what }) => ran.push(what)
+    t.after(runEffects(node, { outbox, due: ({ what }) => what, run, done: 'sent' }))
+    const [tomorrow, past] = [new Date(Date.now() + 86_400_000), '2020-01-01T00:00:00+01:00']
+    for (const due of [tomorrow.toISOString(), 'soon', past]) await node.perform('order', [due])
+    await until([node], () => node.getState().sent > 0)
+    const codes = reported.mock.calls.map((call) => call.arguments[0].code)
+    assert.deepEqual([ran, codes], [[past], ['INVALID_OPTIONS']])
+    await closeAll([node])
+  })
+
   it('says which option is missing', () => {
     assert.throws(() => runEffects({}, { outbox, run: () => {} }), {
       code: 'INVALID_OPTIONS',

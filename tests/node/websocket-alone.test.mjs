@@ -372,14 +372,14 @@ describe('the user learns', () => {
       sockets
         .at(-1)
         .open()
-        .fall(code, code === 1012 ? '' : `why ${code}`)
+        .fall(code, code === 1013 ? '' : `why ${code}`)
       await pass(6_000)
     }
     const told = reports.filter(([, message]) => message.startsWith('the relay closed'))
-    const why = (code) => (code === 1012 ? 'it gave no reason' : `why ${code}`)
+    const why = (code) => (code === 1013 ? 'it gave no reason' : `why ${code}`)
     assert.deepEqual(
       told,
-      [1002, 1008, 1009, 1011, 1012, 1013, 3999, 4400].map((code) => [
+      [1002, 1008, 1009, 1011, 1013, 3999, 4400].map((code) => [
         'RELAY',
         `the relay closed the connection: ${why(code)} (${code})`,
       ]),

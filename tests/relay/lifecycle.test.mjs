@@ -105,19 +105,22 @@ describe('a deleted room', { concurrency: 3, timeout: 180_000 }, () => {
     },
   )
 
-  it('rejects the work of a guest that was away, also once the name is used again', async (t) => {
+  it('takes the answers of its idempotency keys with it', async (t) => {
     const server = await secured(t)
-    await serve(t, server)
-    const away = user(t, server)
-    await away.perform('append', ['old'])
-    away.simulate({ isolated: true })
-    const pending = assert.rejects(away.perform('append', ['queued']), { code: 'ROOM_DELETED' })
+    const service = await serve(t, server)
+    const add = (key) =>
+      server.perform({ method: 'append', args: [key] }, { room: 'doc-1', key, token: judgeToken() })
+    assert.deepEqual(await add('old'), [200, 'old'])
     await change(server, 'DELETE')
     await change(server, 'PUT')
-    await leave(t, server, 'append', ['new'])
-    away.simulate({ isolated: false })
-    await pending
-    assert.deepEqual(await state(server), ['new'])
+    assert.deepEqual(
+      [await add('old'), await add('new')],
+      [
+        [410, 'ROOM_DELETED'],
+        [200, 'new'],
+      ],
+    )
+    assert.deepEqual([await state(server), service.errors], [['new'], []])
   })
 
   it(
@@ -236,6 +239,21 @@ describe('a mirror', { concurrency: 2, timeout: 180_000 }, () => {
 })
 
 describe('a sleeping room', { concurrency: 3, timeout: 180_000 }, () => {
+  it('sleeps if its effect is due at the largest number', async (t) => {
+    const [server, ran] = [await secured(t), []]
+    const service = await serve(
+      t,
+      server,
+      timers(({ id }) => ran.push(id)),
+    )
+    await leave(t, server, 'append', [{ id: 'never', due: Number.MAX_VALUE }])
+    await idle(service)
+    // This room wakes only if the relay has accepted the service's earlier reports.
+    await leave(t, server, 'append', [{ id: 'soon', due: Date.now() + 1500 }], 'doc-2')
+    await eventually(() => ran.length > 0)
+    assert.deepEqual([ran, service.errors], [['soon'], []])
+  })
+
   it('holds no socket until its effect is due, and then runs it', async (t) => {
     const [server, runs] = [await secured(t), []]
     const service = await serve(

@@ -11,6 +11,8 @@ import { checkFunction, describe, invalid } from '../common/options.js'
 
 const SHORTEST_PAUSE = 1000
 const LONGEST_PAUSE = 60_000
+/** With its offset, so that it means the same on every node. */
+const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
 
 /**
  * Resolves after so many ms, or when the signal is aborted.
@@ -34,7 +36,7 @@ const wait = (ms, signal) =>
  *   outbox: (state: any) => Iterable<Item>,
  *   run: (item: any, signal: AbortSignal) => unknown,
  *   done: string,
- *   due?: (item: any) => number | undefined,
+ *   due?: (item: any) => number | string | undefined,
  * }} options
  */
 export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
@@ -53,8 +55,25 @@ export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
   const ended = new AbortController()
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let timer
-  /** @param {Item} item */
-  const dueOf = (item) => Number(due(item)) || 0
+  /** @type {Set<Item['id']>} */
+  const reported = new Set()
+  /**
+   * An item whose time cannot be read waits, because running it now could be days early.
+   * @param {Item} item
+   */
+  const dueOf = (item) => {
+    const given = due(item) ?? 0
+    const time = ISO_TIME.test(String(given)) ? Date.parse(String(given)) : Number(given)
+    if (!Number.isNaN(time)) return time
+    if (!reported.has(item.id))
+      report(
+        invalid(
+          `\`due\` must return a time in ms or an ISO string, and got ${describe(given)}: this effect does not run`,
+        ),
+      )
+    reported.add(item.id)
+    return Infinity
+  }
   /** @param {Item} item */
   const isDue = (item) => dueOf(item) <= node.now()
   /** @param {Item[]} items */

@@ -1,7 +1,7 @@
 // Connects nodes through a relay. The core decides when to connect and when a line counts as lost;
 // this file has the socket, the timer and the words for the user. What the relay says in text is
 // described in relay/src/socket.rs.
-import { bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
+import { GATE, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
@@ -9,7 +9,8 @@ import { Tokens } from './tokens.js'
 
 /** @import { Status } from '../types/index.js' */
 /**
- * @import { Channel, Greeting, Platform, Receive, Relation, Report } from '../common/channel.js'
+ * @import { Channel, Gate, Greeting, Platform, Receive, Relation, Report }
+ *   from '../common/channel.js'
  */
 
 /** The relay's close code for a connection that gave way to another client with the same id. */
@@ -33,8 +34,11 @@ const UNREADABLE = 4400
  * that it then turns away.
  */
 const STABLE = 5_000
-/** Close codes that say nothing: whoever closed went away or gave no reason, or the line broke. */
-const SILENT = [1000, 1001, 1005, 1006]
+/**
+ * Close codes that say nothing: whoever closed went away or gave no reason, the line broke, or the
+ * room was reopened.
+ */
+const SILENT = [1000, 1001, 1005, 1006, 1012]
 /**
  * With more than this many unsent bytes a socket is too slow: further frames are dropped instead of
  * queued.
@@ -100,6 +104,7 @@ const askWhy = async (address) => {
  *   url: string,
  *   token?: string | (() => string | Promise<string>),
  *   WebSocket?: any,
+ *   [GATE]?: Gate,
  * }} options
  * @param {Platform} platform
  * @param {Report} report
@@ -107,7 +112,8 @@ const askWhy = async (address) => {
  * @param {Relation} core
  * @returns {Channel}
  */
-export const websocket = ({ url, token, WebSocket: own }, platform, report, isRoom, core) => {
+export const websocket = (options, platform, report, isRoom, core) => {
+  const { url, token, WebSocket: own, [GATE]: gate } = options
   const WebSocket = own ?? globalThis.WebSocket
   // By this number the relay tells a new connection of this client from another client with the
   // same id.
@@ -163,7 +169,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
    * @param {boolean | string} [detail]
    */
   const tell = (event, detail) => {
-    if (isClosed) return
+    if (isClosed || (gate?.isOpen === false && event !== 'ended')) return
     for (const action of line.handle(event, performance.now(), detail) ?? []) act[action](event)
     const deadline = line.deadline()
     // A timer that fires too early does no harm, and most messages only put the deadline off.
@@ -281,6 +287,17 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
     worksSince = Infinity
     reason = why
     changed()
+  }
+
+  const followGate = () => {
+    if (gate?.isOpen) return tell('start')
+    if (isClosed) return
+    tell('ended', 'final')
+    if (!(socket?.readyState <= 1)) return
+    forget()
+    socket.close()
+    lose('`disconnect()` was called')
+    core.lost?.()
   }
 
   const open = () => {
@@ -478,6 +495,7 @@ export const websocket = ({ url, token, WebSocket: own }, platform, report, isRo
       const who = isRoom ? '' : `&id=${encodeURIComponent(id)}&client=${client}&notices=1`
       address = `${url}${url.includes('?') ? '&' : '?'}room=${encodeURIComponent(room)}${who}`
       line = core.connection(isRoom && tokens.canChange)
+      if (gate) gate.onChange = followGate
       tell('start')
       stopWatching = platform.onReturn?.(() => tell('woke')) ?? stopWatching
     },

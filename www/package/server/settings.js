@@ -1,5 +1,6 @@
 // Validates the options of `serveRooms`.
 import { randomUUID } from 'node:crypto'
+import { inspect } from 'node:util'
 import { fail } from '../common/errors.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { signToken } from './sign.js'
@@ -72,13 +73,20 @@ const check = (options) => {
   }
 }
 
-/** @type {(error: Error, room?: string) => void} */
-const log = (error, room) =>
-  console.error(
-    '%s',
-    `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`,
-    error.cause ?? '',
-  )
+/** @param {string} text */
+const escapeControls = (text) =>
+  text.replace(/\p{Cc}/gu, (it) => `\\x${it.charCodeAt(0).toString(16).padStart(2, '0')}`)
+
+/**
+ * A message can quote a user's text, which must not pass for a line of the log or control a
+ * terminal. So the lines of the cause are indented.
+ * @type {(error: Error, room?: string) => void}
+ */
+const log = (error, room) => {
+  const title = `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`
+  const cause = error.cause === undefined ? [] : inspect(error.cause).split('\n')
+  console.error('%s', [title, ...cause].map(escapeControls).join('\n  '))
+}
 
 /**
  * @param {Conflux} conflux

@@ -161,7 +161,7 @@ export class Visit {
     const times = this.#runners.flatMap((runner) => runner.next() ?? [])
     const [isMirrored, wake] = [
       Boolean(this.#mirror?.isCurrent),
-      times.length > 0 ? Math.ceil(Math.min(...times)) : undefined,
+      times.length > 0 ? Math.ceil(Math.min(...times, Number.MAX_SAFE_INTEGER)) : undefined,
     ]
     const hasFailed =
       !this.#hasOpened ||

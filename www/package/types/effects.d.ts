@@ -15,9 +15,9 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
   run(item: Item, signal: AbortSignal): unknown
   /**
    * When an item should run, in ms since 1970, for example `this.now + 30_000` from its method.
-   * Default: at once.
+   * An ISO string with its offset works too. Default: at once.
    */
-  due?(item: Item): number | undefined
+  due?(item: Item): number | string | undefined
   /** The method that removes a finished item from the outbox. It receives the item's `id`. */
   done: {
     [K in keyof M & string]: M[K] extends (id: Item['id'], ...none: never[]) => unknown ? K : never
