@@ -211,3 +211,13 @@ it('docs/collections.md draws what changes', async (t) => {
     await node.perform(method, args)
   assert.deepEqual(drawn, [{ x: 1, y: 2 }, { x: 3, y: 4 }, undefined])
 })
+
+it('docs/collections.md migrates a map with numeric ids', async () => {
+  const [, { code }] = await snippets('docs/collections.md', 'js')
+  const body = `${code.replace(/^import .*|^export /gm, '')}\nreturn migrate`
+  const shapes = new Function('empty', 'setMany', body)(
+    empty,
+    setMany,
+  )({ 1: { id: 1 }, a: { id: 'a' } })
+  assert.deepEqual([get(shapes, 1), get(shapes, 'a'), size(shapes)], [{ id: 1 }, { id: 'a' }, 2])
+})
