@@ -9,27 +9,14 @@ import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import * as Y from 'yjs'
 import { Random } from '../package-sim/random.mjs'
-import { folderWith, relay, secret } from '../relay/support.mjs'
+import { eventually, folderWith, relay, secret } from '../relay/support.mjs'
 import { warnings } from './stores.mjs'
 import { imported as conflux, packageDir, snippets } from './support.mjs'
 import { signWith } from './tokens.mjs'
+import { entry, next, open, sync } from './yjs.mjs'
 
-const entry = await import(pathToFileURL(path.join(packageDir, 'yjs.js')))
 const { ConfluxProvider, fromDoc, toDoc, yjsOptions } = entry
 
-const next = (provider, event) => new Promise((resolve) => provider.once(event, resolve))
-const open = (t, options, doc = new Y.Doc()) => {
-  const provider = new ConfluxProvider(conflux, doc, {
-    channel: { name: 'memory', room: t.name },
-    ...options,
-  })
-  t.after(() => provider.destroy())
-  return Object.assign(provider, { text: doc.getText() })
-}
-const sync = async (...providers) => {
-  await Promise.all(providers.map(({ node }) => node.ready.then(() => node.settled())))
-  await Promise.all(providers.map(({ node }) => node.read()))
-}
 const base64 = (bytes) => Buffer.from(bytes).toString('base64')
 
 it('exports exactly these names, and has the events of a provider', async (t) => {
@@ -258,11 +245,13 @@ it('opens a room whose reducer merged all updates into one string', async (t) =>
   assert.equal(toDoc(ann.node.getState()).getText().toString(), `new ${doc.getText()}`)
 })
 
+const inMemory = (code) => code.replace(/'websocket', url: '.*?'/, "'memory'")
+
 /** Imports an example of docs/editors.md. */
-const example = async (t, index, change, backend = '') => {
+const example = async (t, heading, change, backend = '') => {
   const folder = await mkdtemp(path.join(packageDir, '../yjs-'))
   t.after(() => rm(folder, { recursive: true }))
-  const { code } = (await snippets('docs/editors.md', 'jsx'))[index]
+  const { code } = (await snippets('docs/editors.md', 'jsx')).find(({ name }) => name === heading)
   const here = change(code).replace(
     /'conflux-wasm\/?(\w*)'/g,
     (_, name) => `'${pathToFileURL(path.join(packageDir, `${name || 'node'}.js`))}'`,
@@ -274,9 +263,7 @@ const example = async (t, index, change, backend = '') => {
 }
 
 it('docs: a method refuses edits to a locked article, which are sent once it is unlocked', async (t) => {
-  const { doc, node, provider } = await example(t, 3, (code) =>
-    code.replace(/'websocket', url: '.*?'/, "'memory'"),
-  )
+  const { doc, node, provider } = await example(t, 'A document inside your own state', inMemory)
   t.after(() => provider.destroy().then(() => node.close()))
   doc.getText().insert(0, 'Draft')
   await node.perform('lock', [true])
@@ -299,7 +286,7 @@ it('docs: a server judges, seeds and mirrors a document', async (t) => {
   const mirrored = new Promise(
     (resolve) => (globalThis.mirrored = (text) => text.endsWith('!') && resolve(text)),
   )
-  const { service } = await example(t, 4, (code) => code, backend)
+  const { service } = await example(t, 'On a server', (code) => code, backend)
   await service.ready
   const ann = open(t, {
     channel: {
@@ -334,4 +321,35 @@ it('stops if an update that it has previewed is not stored, also when nobody rep
   assert.equal((await next(provider, 'rejected')).code, 'OUTCOME_UNKNOWN')
   assert.equal(provider.error.applied, 'unknown')
   assert.equal(provider.doc.getText().toString(), 'lost')
+})
+
+it('warns once of a subdocument without a provider', async (t) => {
+  const [warned, ann] = [warnings(t), open(t)]
+  for (const key of 'ab') ann.doc.getMap('pages').set(key, new Y.Doc())
+  await sync(ann)
+  assert.equal(warned.length, 1)
+  assert.match(warned[0], /subdocument/)
+})
+
+it('docs: each subdocument has its own room', async (t) => {
+  const warned = warnings(t)
+  const { shareSubdocuments } = await example(t, 'Subdocuments and old versions', inMemory)
+  const [ann, bob] = [open(t), open(t)]
+  for (const { doc } of [ann, bob]) {
+    shareSubdocuments(doc)
+    t.after(() => doc.destroy())
+  }
+  ann.doc.getMap('pages').set('one', new Y.Doc()).getText().insert(0, 'inside')
+  await sync(ann, bob)
+  const page = bob.doc.getMap('pages').get('one')
+  page.load()
+  await eventually(() => page.getText().toString() === 'inside')
+  assert.deepEqual(warned, [])
+})
+
+it('docs: a new document gets its initial content', async (t) => {
+  const { provider } = await example(t, 'Initial content', inMemory)
+  t.after(() => provider.destroy())
+  await provider.doc.whenSynced
+  assert.equal(provider.doc.getText('code').toString(), '// Start here')
 })

@@ -320,6 +320,7 @@ it('workspace', async (t) => {
       'Write the announcement',
       'Record the demo on the train home',
     ]
+    await status(ann, 'Saved')
     await ben.evaluate(
       `void document.querySelector('${TEXT}').editor.commands.setContent('<p>vandalized</p>')`,
     )
@@ -332,6 +333,8 @@ it('workspace', async (t) => {
     await ben.evaluate(`${timeline}.querySelector('[type=range]').focus()`)
     await ben.keyboard.press('ArrowLeft')
     await expectLines([ben], '#past .tiptap', lines)
+    const names = `[...${timeline}.querySelectorAll('li b')].map((name) => name.textContent)`
+    assert.deepEqual([...new Set(await ben.evaluate(names))].sort(), ['Ann', 'Ben'])
     await shot(ben, 'history')
     await ben.evaluate(`${timeline}.querySelector('.now button').focus()`)
     await ben.keyboard.press('Enter')

@@ -15,9 +15,9 @@ export type StoredDoc =
       count: number
       /** The size of the updates since the last compaction, or since the last attempt. */
       tail: number
-      /** The size of all updates when their compaction was last too large for an action. */
+      /** The size of the compacted document, at the last attempt that has left the updates alone. */
       size?: number
-      /** How much of each Yjs client's work is stored. */
+      /** How much of each Yjs client's work is stored, and marks such as `keepsDeleted`. */
       clocks?: Record<string, number>
       /** Large updates of which some parts have arrived. */
       uploads: Record<string, { time: number; parts: string[] }>
@@ -27,7 +27,20 @@ export type StoredDoc =
  * What a perform carries: an update in base64, or a part of a large one. Pass it to
  * `prepareUpdate`.
  */
-export type YjsEdit = string | { id: string; index: number; isLast: boolean; data: string }
+export type YjsEdit =
+  | string
+  | {
+      id: string
+      index: number
+      isLast: boolean
+      data: string
+      /** `false` if the author's `Y.Doc` keeps deleted content. */
+      gc?: boolean
+      /** It is the document's `initialContent`. */
+      isInitial?: boolean
+      /** The earlier parts are to be dropped. */
+      isCancelled?: boolean
+    }
 
 /** What an action carries. Pass it to `storeUpdate`. */
 export type YjsChange = {
@@ -73,14 +86,25 @@ export declare function yjsOptions<const Given extends object = {}>(
   migrate(stored: StoredDoc): StoredDoc
 }
 
-/** The options of a provider with its own node. All but `awareness` go to the node. */
-export type ProviderOptions = Omit<Options<StoredDoc, YjsMethods>, 'methods' | 'reduce'> & {
+/** The options that every provider has. */
+export interface DocOptions {
   /** By default the provider creates one. */
   awareness?: Awareness
+  /** With `false`, the provider waits for `connect()`. */
+  connect?: boolean
+  /**
+   * Fills the given `Y.Doc` with the content of a new document. It is inserted exactly once, however
+   * many users open the document at the same time, and before `synced`.
+   */
+  initialContent?(doc: Doc): void
 }
 
+/** The options of a provider with its own node. All but the `DocOptions` go to the node. */
+export type ProviderOptions = Omit<Options<StoredDoc, YjsMethods>, 'methods' | 'reduce'> &
+  DocOptions
+
 /** Where a document is in the state of the app's own node, and how it is edited. */
-export interface FieldOptions<State, M extends Methods> {
+export interface FieldOptions<State, M extends Methods> extends DocOptions {
   /** Returns the document. It must not throw if its item is missing. */
   select(state: State): StoredDoc | undefined
   /**
@@ -90,21 +114,23 @@ export interface FieldOptions<State, M extends Methods> {
   method: keyof M & string
   /** Identifies the document, such as `[id]`. Default: none. */
   args?: unknown[]
-  /** By default the provider creates one. */
-  awareness?: Awareness
 }
 
 /** The events of a provider. */
 export interface ProviderEvents {
   /** The document has the stored content. */
   synced(isSynced: true): void
-  /** The same, under the name that y-websocket uses. */
-  sync(isSynced: true): void
-  /** The connection was made or lost. */
-  status(event: { status: 'connected' | 'disconnected' }): void
+  /** `provider.synced` has changed. */
+  sync(isSynced: boolean): void
+  /** The connection was made or lost. `connecting` follows a call of `connect()`. */
+  status(event: { status: 'connected' | 'disconnected' | 'connecting' }): void
+  /** The connection has ended. */
+  'connection-close'(event: null, provider: ConfluxProvider<any, any>): void
+  /** The node has emitted an error, such as `RELAY` or `UNAUTHORIZED`. */
+  'connection-error'(error: ConfluxError, provider: ConfluxProvider<any, any>): void
   /**
-   * A change was rejected, and nothing more is sent. Stop the editor, and call `retry()` or start
-   * again with a new `Y.Doc`.
+   * A change was rejected, or the room has gone back (`ROOM_ROLLED_BACK`, `ROOM_DELETED`). Nothing
+   * more is sent. Stop the editor, and call `retry()` or start again with a new `Y.Doc`.
    */
   rejected(error: ConfluxError): void
 }
@@ -122,13 +148,31 @@ export declare class ConfluxProvider<State = StoredDoc, M extends Methods = YjsM
   /** Carets and names, which travel as the node's presence. */
   readonly awareness: Awareness
   /**
-   * Whether the document has had the stored content. It stays `true` when the connection is lost.
+   * Whether the document has caught up with the stored one. It stays `true` when the connection is
+   * lost, and becomes `false` after `disconnect()` or a logout.
    */
   readonly synced: boolean
   /** The rejection that has stopped the provider, until `retry()`. */
   readonly error: ConfluxError | null
-  /** After a rejection, sends everything that the document has and the others lack. */
-  retry(): void
+  /** `false` after `disconnect()`, or with `connect: false`, until `connect()`. */
+  readonly shouldConnect: boolean
+  /** Whether the provider is connected, under the name that y-websocket uses. */
+  readonly wsconnected: boolean
+  /** Whether it is trying to connect. */
+  readonly wsconnecting: boolean
+  /** Reverses `disconnect()` or `connect: false`. */
+  connect(): void
+  /**
+   * Stops receiving changes and sharing carets. The provider's own connection to a room closes once
+   * the changes so far are sent, and later ones are pending until `connect()`. Between tabs, and on
+   * the app's own node, later changes are still saved.
+   */
+  disconnect(): void
+  /**
+   * After a rejection, sends the changes that are not stored. If the room has gone back, it throws
+   * that error. With `force` it then sends everything that the room lacks, including deletions.
+   */
+  retry(options?: { force?: boolean }): void
   /** Adds a listener. */
   on<E extends keyof ProviderEvents>(event: E, listener: ProviderEvents[E]): void
   /** Adds a listener for the next event only. */

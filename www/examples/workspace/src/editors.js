@@ -18,12 +18,19 @@ import { connection } from './connection.js'
 
 /**
  * @param {string} id
- * @param {{ name: string, color: string }} user
+ * @param {{ name: string, color: string }} user It may change while the document is open.
  */
 export const openDocument = (id, user) => {
   const doc = new Y.Doc()
   const provider = new ConfluxProvider(conflux, doc, connection(`document-${id}`))
   recordHistory(provider.node)
+
+  // The history names a change's author by an id, so each author notes who that is.
+  const authors = doc.getMap('authors')
+  provider.node.on('commit', ({ isOwn, performer }) => {
+    const isKnown = authors.get(performer?.id)?.name === user.name
+    if (isOwn && !isKnown) authors.set(performer.id, { ...user })
+  })
 
   const editor = new Editor({
     element: document.querySelector('#text'),
@@ -31,7 +38,7 @@ export const openDocument = (id, user) => {
       StarterKit.configure({ undoRedo: false, trailingNode: false }),
       Placeholder.configure({ placeholder: 'Write something. Open a second tab to see it there.' }),
       Collaboration.configure({ document: doc }),
-      CollaborationCaret.configure({ provider, user }),
+      CollaborationCaret.configure({ provider, user: { ...user } }),
     ],
   })
 

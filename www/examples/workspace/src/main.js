@@ -69,7 +69,7 @@ const announce = () => {
 
 const open = () => {
   current?.close()
-  current = openDocument(/^#([\w-]+)$/.exec(location.hash)?.[1] ?? 'welcome', { ...user })
+  current = openDocument(/^#([\w-]+)$/.exec(location.hash)?.[1] ?? 'welcome', user)
   const { id, provider, editor } = current
   bindText($('#title'), {
     node: list,
@@ -81,7 +81,8 @@ const open = () => {
   provider.node.on('error', ({ code }) => ['ROOM_DELETED', 'DESTROYED'].includes(code) && leave(id))
   $('#delete').hidden = id === 'welcome'
   provider.on('status', renderStatus)
-  provider.on('rejected', renderStatus)
+  // A Y.Doc cannot go back, so a restored document is opened again.
+  provider.on('rejected', ({ code }) => (code === 'ROOM_ROLLED_BACK' ? open() : renderStatus()))
   provider.node.on('pending', renderStatus)
   editor.on('transaction', () =>
     formatButtons.forEach(

@@ -34,7 +34,10 @@ export const showVersions = async ({ provider, editor }) => {
   }
   history.subscribe(render)
   render()
-  dialog.querySelector('#timeline').replaceChildren(timeline(history, { onRestore }))
+  const authorOf = ({ performer }) => provider.doc.getMap('authors').get(performer?.id)
+  const [nameOf, colorOf] = [(entry) => authorOf(entry)?.name, (entry) => authorOf(entry)?.color]
+  const element = timeline(history, { nameOf, colorOf, onRestore })
+  dialog.querySelector('#timeline').replaceChildren(element)
   dialog.onclose = () => {
     history.close()
     past.destroy()

@@ -28,20 +28,22 @@ export const shareAwareness = (node, awareness, key) => {
     entries = new Map()
     for (const { id, isOwn, value } of node.presence.all())
       if (!isOwn && typeof value?.[key]?.update === 'string') entries.set(id, value[key])
-    const clients = new Set([
-      awareness.clientID,
-      ...[...entries.values()].map(({ client }) => client),
-    ])
+    // An earlier provider of this document may still be leaving.
+    for (const [id, { client }] of entries) if (client === awareness.clientID) entries.delete(id)
+    const clients = new Set([...entries.values()].map(({ client }) => client))
     const gone = [...before.values()]
       .map(({ client }) => client)
       .filter((client) => !clients.has(client))
     removeAwarenessStates(awareness, gone, node)
     // Otherwise `Awareness` would ignore a page that comes back with the same clock.
     for (const client of gone) awareness.meta.delete(client)
-    for (const [id, { update }] of entries) {
+    for (const [id, { client, update }] of entries) {
+      if (update === before.get(id)?.update) continue
+      // Presence arrives in order, and a new `Awareness` of the same document restarts its clock.
+      const meta = awareness.meta.get(client)
+      if (meta) awareness.meta.set(client, { ...meta, clock: -1 })
       try {
-        if (update !== before.get(id)?.update)
-          applyAwarenessUpdate(awareness, fromBase64(update), node)
+        applyAwarenessUpdate(awareness, fromBase64(update), node)
       } catch {
         // In an open room anybody may send anything.
       }
@@ -70,5 +72,8 @@ export const shareAwareness = (node, awareness, key) => {
     stop()
     awareness.off('update', send)
     node.presence.update({ [key]: null })
+    const clients = [...entries.values()].map(({ client }) => client)
+    removeAwarenessStates(awareness, clients, node)
+    for (const client of clients) awareness.meta.delete(client)
   }
 }

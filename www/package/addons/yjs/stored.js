@@ -1,35 +1,18 @@
-// A Yjs document in a node's state: a list of updates, of which the first may be many that a judge
-// has compacted.
+// A Yjs document in a node's state: a list of updates, which the judge compacts from time to time.
 //
-// The rule: every stored update applies to the ones before it. `prepareUpdate` refuses one that
-// builds on a rejected update, because nobody could see its text. Only that method runs Yjs. The
-// reducer moves strings, so nodes with different versions of Yjs agree.
+// The reducer only moves strings, so nodes with different versions of Yjs agree. Pages of different
+// releases share a room, so whatever is added must be expressed in the changes that it already knows.
 import * as Y from 'yjs'
-import { call, fail } from '../../common/errors.js'
-import { maxActionBytes } from '../../common/limits.js'
+import { call } from '../../common/errors.js'
 import { fromBase64, toBase64 } from './base64.js'
 
-/** @import { Judge } from '../../api/context.js' */
-/** @import { StoredDoc, YjsChange, YjsEdit } from '../../types/yjs.js' */
+/** @import { StoredDoc, YjsChange } from '../../types/yjs.js' */
 /** @typedef {Exclude<StoredDoc, string>} Log */
-/** @typedef {Record<string, number>} Clocks How much of each Yjs client's work is stored. */
 
-/**
- * The log is compacted when the later updates are this large in proportion to the first, so the
- * cost per update is constant.
- */
-const GROWTH = 0.35
-/** And at least this large, in characters. */
-const MIN_TAIL = 2000
-/**
- * So many small updates stay as they are. A page that has seen one of them need not apply the
- * compacted ones again.
- */
-const RECENT = 10
-/** An unfinished upload is dropped after this time, in ms. Its session has been closed by then. */
-const MAX_UPLOAD_TIME = 8 * 86_400_000
-/** What an action needs besides its updates, in bytes. */
-const OVERHEAD = 2000
+/** The update that changes nothing. As an edit, it asks the judge to compact the document. */
+export const NO_CHANGE = 'AAA='
+/** A larger update travels in parts, in characters. */
+export const MAX_PART = 64_000
 
 /**
  * A string is one update.
@@ -44,7 +27,26 @@ export const logOf = (stored = '') =>
  * The characters that updates take in JSON.
  * @param {string[]} updates
  */
-const sizeOf = (updates) => updates.reduce((sum, update) => sum + update.length + 3, 0)
+export const sizeOf = (updates) => updates.reduce((sum, update) => sum + update.length + 3, 0)
+
+/**
+ * Whether a `Y.Doc` with `gc: false` has ever edited the document. This and `hasInitialContent`
+ * are stored among the clocks, which the reducers of all releases preserve.
+ * @param {Log} log
+ */
+export const keepsDeleted = (log) => Boolean(log.clocks?.keepsDeleted)
+
+/**
+ * The updates that a log has after an earlier one. `undefined` if they were compacted, or the log
+ * is another one.
+ * @type {(before: Log, log: Log) => string[] | undefined}
+ */
+export const updatesAfter = (before, log) => {
+  if (before.count === 0) return log.updates
+  const known = log.updates.length - (log.count - before.count)
+  const continues = known > 0 && log.updates[known - 1] === before.updates.at(-1)
+  return continues ? log.updates.slice(known) : undefined
+}
 
 /**
  * Applies updates as remote ones. A corrupt one must not block the rest.
@@ -61,96 +63,13 @@ export const load = (updates, doc = new Y.Doc(), origin = null) => {
 }
 
 /** @type {(stored: StoredDoc | undefined) => Y.Doc} */
-export const toDoc = (stored) => load(logOf(stored).updates)
+export const toDoc = (stored) => {
+  const log = logOf(stored)
+  return load(log.updates, new Y.Doc({ gc: !keepsDeleted(log) }))
+}
 
 /** @type {(doc: Y.Doc) => string} */
 export const fromDoc = (doc) => toBase64(Y.encodeStateAsUpdate(doc))
-
-const malformed = () =>
-  fail(
-    'INVALID_ARGUMENT',
-    'this is not an edit from ConfluxProvider: expected a Yjs update in base64, or a part of one',
-  )
-const gap = () =>
-  fail('TEXT_CONFLICT', 'this edit builds on an earlier one that the document does not have')
-
-/**
- * The clocks that an update advances. Throws if it needs anything that is neither stored nor in it.
- * @type {(update: string, stored: Clocks, isPreview: boolean) => Clocks}
- */
-const advance = (update, stored, isPreview) => {
-  let structs
-  try {
-    structs = Y.decodeUpdate(fromBase64(update)).structs.filter(
-      (struct) => !(struct instanceof Y.Skip),
-    )
-  } catch {
-    throw malformed()
-  }
-  /** @type {Clocks} */
-  const clocks = {}
-  /** @param {number} client */
-  const clockOf = (client) => clocks[client] ?? stored[client] ?? 0
-  let hasGap = false
-  for (const {
-    id: { client, clock },
-    length,
-  } of structs) {
-    hasGap ||= clock > clockOf(client)
-    if (clock + length > clockOf(client)) clocks[client] = clock + length
-  }
-  const needs = structs.flatMap((struct) =>
-    struct instanceof Y.Item ? [struct.origin, struct.rightOrigin, struct.parent] : [],
-  )
-  hasGap ||= needs.some((id) => id instanceof Y.ID && id.clock >= clockOf(id.client))
-  // A page's copy of the room can be older than its stored edits.
-  if (hasGap && !isPreview) throw gap()
-  return clocks
-}
-
-/** @type {(node: Judge, log: Log, room: number) => YjsChange['compact']} */
-const compact = (node, { updates, uploads }, room) => {
-  const isSmall = sizeOf(updates.slice(-RECENT)) < MIN_TAIL / 2
-  const count = isSmall ? Math.max(1, updates.length - RECENT) : updates.length
-  const expired = Object.keys(uploads).filter((id) => node.now - uploads[id].time > MAX_UPLOAD_TIME)
-  const update = fromDoc(load(updates.slice(0, count)))
-  // Otherwise the next attempt is made when the log has grown by as much again.
-  return update.length < room
-    ? { count, update, expired }
-    : { count: 0, size: sizeOf(updates), expired }
-}
-
-/** @type {(self: object, stored: StoredDoc | undefined, edit: YjsEdit) => YjsChange} */
-export const prepareUpdate = (self, stored, edit) => {
-  const node = /** @type {Judge} */ (self)
-  const log = logOf(stored)
-  /** @type {YjsChange} */
-  const change = {}
-  let update
-  if (typeof edit === 'string') update = change.update = edit
-  else {
-    const { id, index, isLast, data } = edit ?? {}
-    if (typeof id !== 'string' || !/^\d[\w-]{0,31}$/.test(id) || typeof data !== 'string')
-      throw malformed()
-    const earlier = log.uploads[id]?.parts ?? []
-    if (index !== earlier.length) throw gap()
-    change.part = { id, data, isLast: isLast === true, time: node.now }
-    if (!change.part.isLast) return change
-    update = [...earlier, data].join('')
-  }
-  const first = log.clocks
-    ? undefined
-    : Object.fromEntries(Y.decodeStateVector(Y.encodeStateVector(load(log.updates))))
-  change.clocks = { ...first, ...advance(update, first ?? log.clocks ?? {}, node.optimistic) }
-  const isDue = log.tail > Math.max(MIN_TAIL, GROWTH * (log.size ?? log.updates[0]?.length ?? 0))
-  if (isDue && !node.optimistic)
-    change.compact = compact(
-      node,
-      log,
-      maxActionBytes(node) - JSON.stringify(change).length - OVERHEAD,
-    )
-  return change
-}
 
 /** @type {(log: Log, compaction: NonNullable<YjsChange['compact']>) => Log} */
 const compacted = (
