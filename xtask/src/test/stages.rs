@@ -10,8 +10,13 @@ use crate::options::STAGES;
 use crate::releases;
 
 // These run only in the full run.
-const RELEASES: &[&str] =
-    &["released/api.", "browser/mixed-releases.", "node/room-releases.", "node/sync-releases."];
+const RELEASES: &[&str] = &[
+    "released/api.",
+    "browser/mixed-releases.",
+    "node/room-releases.",
+    "node/sync-releases.",
+    "node/yjs-releases.",
+];
 pub(super) const BUNDLERS: &[&str] =
     &["tests/packaging/", "engines/angular.", "engines/sveltekit."];
 const SITE: &[&str] = &["tests/site/", "tests/demo/", "browser/lab."];
@@ -32,6 +37,7 @@ const SEARCHES: &[&str] = &[
 ];
 /// Slow files about features that other files in the gate cover.
 const SLOW: &[&str] = &[
+    "browser/conformance.",
     "browser/last-click.",
     "browser/recipe-faults.",
     "browser/recipes.",
@@ -44,7 +50,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 8] = [
+const SEEDS: [(&str, &str); 10] = [
     ("tests/core/", "1000"),
     ("sim/tests/sim/", "2000"),
     ("package-sim/seeds.", "300"),
@@ -53,6 +59,8 @@ const SEEDS: [(&str, &str); 8] = [
     ("enhancer-random.", "50"),
     ("text-random.", "10"),
     ("node/yjs.", "50"),
+    ("node/yjs-compaction.", "50"),
+    ("relay/conformance.", "10"),
 ];
 const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
 const IN_ALL_ENGINES: &[&str] =

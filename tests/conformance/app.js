@@ -1,0 +1,91 @@
+// One page's app, around any adapter. It runs in Node.js and in browsers, so its methods take and
+// return JSON.
+import { createAdapters } from './adapters.js'
+
+export class App {
+  #lib
+  #adapter
+  #mounted
+  /** Also those that are finishing in the background. */
+  #nodes = new Set()
+  #ready = new WeakSet()
+  #isOutdated = false
+  /** The codes of the errors that the app has got. */
+  #told = []
+
+  constructor(lib, { adapter, channel, content, ...options }) {
+    this.#lib = lib
+    this.#adapter = createAdapters(lib)[adapter]
+    this.#mounted = this.#adapter.mount(
+      { channel: { ...channel, WebSocket: lib.WebSocket }, migrate: (state) => state, ...options },
+      { content, tell: ({ code }) => this.#told.push(code) },
+    )
+    this.#watch()
+  }
+
+  #watch() {
+    const { node } = this.#mounted
+    this.#nodes.add(node)
+    node.ready.then(
+      () => this.#ready.add(node),
+      () => {},
+    )
+    node.on('error', ({ code }) => code === 'RELAY' || this.#told.push(code))
+    node.on('outdated', () => {
+      this.#isOutdated = true
+      this.#told.push('OUTDATED')
+    })
+  }
+
+  view() {
+    const { node, shown, isStopped, isLoading } = this.#mounted
+    const { connected, hasState, pending, phase } = node.status()
+    return {
+      words: shown().toSorted(),
+      pending,
+      connected,
+      hasState,
+      isLoaded: this.#ready.has(node) && hasState && !isLoading?.(),
+      /** The docs tell such an app to start again. */
+      mustReload: phase === 'refused' || this.#isOutdated || Boolean(isStopped?.()),
+      told: this.#told,
+    }
+  }
+
+  /** `+word` adds a word, and `-word` removes one. */
+  edit(edit) {
+    this.#mounted[edit[0] === '+' ? 'add' : 'remove'](edit.slice(1))
+  }
+
+  reconnect() {
+    for (const node of this.#nodes) node.reconnect()
+  }
+
+  remount() {
+    this.#mounted.remount()
+    this.#watch()
+  }
+
+  async logout() {
+    this.#mounted.logout?.()
+    await this.#lib.background.logout()
+  }
+
+  /** The words at the history's first moment and after each action. With `keep`, forgets all but so many actions first. */
+  async past(keep) {
+    const history = await this.#lib.history.openHistory(this.#mounted.node)
+    if (keep) await history.forget((await history.entries()).at(-keep).index)
+    const moments = []
+    for (const { index } of [(await history.range()).first, ...(await history.entries())]) {
+      await history.goTo(index)
+      moments.push(this.#adapter.read(history.getState()).toSorted())
+    }
+    return moments
+  }
+
+  /** Like a closed tab, it does not wait for pending work. */
+  async close() {
+    this.#mounted.unmount()
+    await Promise.all([...this.#nodes].map((node) => node.close()))
+  }
+}
