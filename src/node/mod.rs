@@ -169,7 +169,12 @@ impl<S: Clone + PartialEq> Node<S> {
                     guest.limit(max_frame);
                 }
             }
-            Input::SnapshotWanted => self.store.want_snapshot(),
+            Input::SnapshotWanted => {
+                self.store.want_snapshot();
+                if let Some(guest) = self.guest() {
+                    guest.want_snapshot();
+                }
+            }
             Input::Visible(visible) => self.visible = visible,
             Input::Tick => {}
             Input::Receive { from, packet } => {

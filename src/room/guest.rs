@@ -93,6 +93,8 @@ pub struct Guest {
     incoming: Option<Incoming>,
     /// The number of the next chunk of the own snapshot, while that is on its way to the relay.
     sending: Option<(Snapshot, u32)>,
+    /// See [`Guest::want_snapshot`].
+    is_snapshot_wanted: bool,
     /// `None` if the guest writes nothing.
     copy: Option<Copy>,
     /// How many bytes of a snapshot, or of entries, go into one message.
@@ -126,6 +128,7 @@ impl Guest {
             confirming: SortedMap::new(),
             incoming: None,
             sending: None,
+            is_snapshot_wanted: false,
             copy: None,
             chunk: CHUNK,
             requests: Vec::new(),
@@ -137,6 +140,12 @@ impl Guest {
     /// The relay takes frames of so many bytes at most. It says so before it welcomes the guest.
     pub fn limit(&mut self, max_frame: usize) {
         self.chunk = CHUNK.min(max_frame / 8).max(1);
+    }
+
+    /// The relay needs the next snapshot, even if an earlier one is still on its way by then. Other
+    /// snapshots are skipped in that case, so that a slow uplink is not always busy with them.
+    pub fn want_snapshot(&mut self) {
+        self.is_snapshot_wanted = true;
     }
 
     /// From now on the guest writes its log to storage, which has nothing of it or something old.
@@ -313,9 +322,13 @@ impl Guest {
         }
         self.log.compact(last, data);
         if self.judges && self.sending.is_none() {
-            self.sending = self.log.snapshot().map(|snapshot| (snapshot.clone(), 0));
-            self.send_chunk();
+            self.send_snapshot();
         }
+    }
+
+    fn send_snapshot(&mut self) {
+        self.sending = self.log.snapshot().map(|snapshot| (snapshot.clone(), 0));
+        self.send_chunk();
     }
 
     fn send_chunk(&mut self) {
@@ -323,7 +336,11 @@ impl Guest {
         let Some((Snapshot { last, data, .. }, number)) = &mut self.sending else { return };
         let count = data.len().div_ceil(size).max(1) as u32;
         if *number == count {
+            let has_newer = last.index < self.log.base().index;
             self.sending = None;
+            if has_newer && std::mem::take(&mut self.is_snapshot_wanted) {
+                self.send_snapshot();
+            }
             return;
         }
         let start = size * *number as usize;

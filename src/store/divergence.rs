@@ -69,7 +69,10 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// Whether the states were last checked so long ago that the next check is due.
     pub(super) fn is_overdue(&self, order: &dyn Order) -> bool {
+        // Another check would move a wanted snapshot behind later actions.
+        let is_awaited = |check: Index| self.replica.tip_meta.open_check == Some(check);
         let excess = self.checks.unchecked_bytes.checked_sub(self.snapshot_threshold());
+        let excess = excess.filter(|_| !self.checks.for_snapshot.is_some_and(is_awaited));
         self.next_index(order) - 1 - self.replica.tip_meta.check >= MAX_UNCHECKED
             || excess.is_some_and(|it| it >= self.replica.tip_meta.sessions.unacknowledged_bytes())
     }

@@ -224,6 +224,37 @@ fn the_judge_closes_the_sessions_of_guests_that_have_been_gone_for_long() {
 }
 
 #[test]
+fn a_wanted_snapshot_precedes_the_judges_first_action_and_follows_an_earlier_upload() {
+    // Confirms what the judge proposes. Returns the indexes of the snapshots that it has sent.
+    let uploads = |judge: &mut Guest| {
+        for _ in 0..10 {
+            let end = judge.node.order().expect("joined").log().last().into();
+            judge.hear(FromRelay::Durable(end));
+        }
+        let chunks = judge.requests.drain(..).filter_map(|request| match request {
+            ToRelay::Chunk(chunk) => Some(chunk.at.index),
+            _ => None,
+        });
+        chunks.collect::<Vec<_>>()
+    };
+    let mut judge = Guest::new(1);
+    judge.handle(Input::SnapshotWanted);
+    judge.perform(1);
+    judge.record(1, Content::Begin { judge: 9, connection: 90 });
+    let [found, _] = founded();
+    judge.append([found]);
+    judge.begin(2, true);
+    assert_eq!((uploads(&mut judge), judge.settled.len()), (vec![4], 1), "right behind `Begin`");
+
+    judge.handle(Input::SnapshotWanted);
+    assert_eq!(uploads(&mut judge), [], "the first one is on its way");
+    judge.hear(FromRelay::ChunkStored);
+    assert!(matches!(uploads(&mut judge)[..], [index] if index > 4));
+    judge.hear(FromRelay::ChunkStored);
+    assert_eq!(uploads(&mut judge), []);
+}
+
+#[test]
 fn a_guest_has_one_session() {
     let mut judge = Guest::new(1);
     judge.begin(1, true);
