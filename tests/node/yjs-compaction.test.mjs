@@ -66,6 +66,17 @@ it('drops a large deletion without a further edit, also if its author leaves at 
   assert.ok(storedSize(bob) < 300, `${storedSize(bob)} bytes`)
 })
 
+it('compacts again what was deleted during a compaction', async (t) => {
+  warnings(t)
+  const ann = open(t, SMALL)
+  const images = ann.doc.getMap('images')
+  for (const key of 'abcd') images.set(key, 'x'.repeat(50_000))
+  await sync(ann)
+  for (const key of 'abc') images.delete(key)
+  await sync(ann)
+  assert.ok(storedSize(ann) < 1.5 * sizeOf(ann), `${storedSize(ann)} bytes`)
+})
+
 it('does not send a large document again that has nothing to drop', async (t) => {
   warnings(t)
   const ann = open(t, SMALL)

@@ -119,6 +119,8 @@ describe('content from elsewhere', { concurrency: 3 }, () => {
     const server = await start(t)
     const cache = Y.encodeStateAsUpdate(filled(randomBytes(100_000).toString('hex')))
     const load = (doc) => (Y.applyUpdate(doc, cache, 'cache'), doc)
+    // The judge also uploads snapshots.
+    await synced(server.join())
     await server.join({}, load(new Y.Doc())).destroy()
     const [before, during, after] = [
       server.join({}, load(new Y.Doc())),
@@ -246,8 +248,6 @@ it('a new reader downloads at most three times the document, once a snapshot has
   for (const deleted of [[...'01234'], ['kept']]) {
     for (const key of deleted) images.delete(key)
     await sync(ann)
-    const { lastApplied } = ann.node.status()
-    await eventually(() => ann.node.status().snapshotIndex >= lastApplied)
     await eventually(isCheap)
   }
 })

@@ -45,8 +45,11 @@ const sending = new WeakMap()
 /** @type {(updates: string[], keeps: boolean) => string} */
 const merge = (updates, keeps) => fromDoc(load(updates, new Y.Doc({ gc: !keeps })))
 
-/** @param {Log} log */
-const unfinished = ({ uploads }) => Object.keys(uploads).find((id) => id.startsWith(PREFIX))
+/**
+ * The id of a compaction that is under way.
+ * @param {Log} log
+ */
+export const unfinished = ({ uploads }) => Object.keys(uploads).find((id) => id.startsWith(PREFIX))
 
 /** @type {(node: Judge, log: Log) => string[]} */
 const expiredOf = (node, { uploads }) =>

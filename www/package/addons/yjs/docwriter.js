@@ -4,7 +4,7 @@ import { drawSecret } from '../../common/channel.js'
 import { fail } from '../../common/errors.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { fromBase64, toBase64 } from './base64.js'
-import { needsCompaction, progressOf } from './compaction.js'
+import { needsCompaction, progressOf, unfinished } from './compaction.js'
 import { MAX_PART, NO_CHANGE, keepsDeleted, logOf } from './stored.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
@@ -150,7 +150,8 @@ export class DocWriter {
     this.#compaction = 'running'
     const current = () => this.#log(this.#field.node.getState())
     for (let log = current(); needsCompaction(log, this.deleted); log = current()) {
-      this.deleted = 0
+      // One that is under way has begun before these deletions.
+      if (!unfinished(log)) this.deleted = 0
       const before = progressOf(log)
       await this.#perform(NO_CHANGE, { optimistic: false }).catch(() => {})
       // The judge has refused, or is of an earlier release.
