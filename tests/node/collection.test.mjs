@@ -5,6 +5,7 @@ import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { configureStore, createSlice } from '@reduxjs/toolkit'
+import { transform } from 'esbuild'
 import { Random } from '../package-sim/random.mjs'
 import { imported as conflux, packageDir, snippets } from './support.mjs'
 
@@ -213,7 +214,8 @@ it('docs/collections.md draws what changes', async (t) => {
 })
 
 it('docs/collections.md migrates a map with numeric ids', async () => {
-  const [, { code }] = await snippets('docs/collections.md', 'js')
+  const [snippet] = await snippets('docs/collections.md', 'ts')
+  const { code } = await transform(snippet.code, { loader: 'ts' })
   const body = `${code.replace(/^import .*|^export /gm, '')}\nreturn migrate`
   const shapes = new Function('empty', 'setMany', body)(
     empty,

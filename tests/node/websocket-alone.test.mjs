@@ -394,7 +394,7 @@ describe('the user learns', () => {
       socket.fall(code, 'why')
       await pass(5_000)
     }
-    for (const code of [4500, 4503, 1012, 4500, 4503, 1012]) await attempt(code, 100)
+    for (const code of [4500, 4503, 1013, 4500, 4503, 1013]) await attempt(code, 100)
     await attempt(4500, 6_000, NOTICE)
     assert.equal(reports.length, 3)
     await attempt(4500, 6_000)

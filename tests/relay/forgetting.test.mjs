@@ -69,20 +69,22 @@ for (const [kind, skip] of [
 ]) {
   describe(`a quiet room's history in ${kind}`, { skip, concurrency: 2 }, () => {
     /** Its first perform is made before it connects, as after working offline. */
-    const visit = async (t, server, values, states) => {
+    const visit = async (t, server, values) => {
       const node = enter(t, server)
       await append(node, ...values)
-      await eventually(async () => (await get(server, '/history')).states.length === states)
+      const earlier = (await get(server, '/history/actions')).at(-values.length - 1)?.index ?? 0
+      const isSaved = ({ states }) => states.some(({ index }) => index > earlier)
+      await eventually(async () => isSaved(await get(server, '/history')))
       await node.close()
     }
 
     it('expires day by day, and keeps every later moment', async (t) => {
       const server = await aging(t, kind)
-      await visit(t, server, ['day 0', 'end of day 0'], 1)
+      await visit(t, server, ['day 0', 'end of day 0'])
       await server.pass(10)
-      await visit(t, server, ['day 10', 'end of day 10'], 2)
+      await visit(t, server, ['day 10', 'end of day 10'])
       await server.pass(10)
-      await visit(t, server, ['day 20'], 3)
+      await visit(t, server, ['day 20'])
       await server.pass(11)
       await eventually(async () => (await listed(server)).length === 3)
       const node = enter(t, server)
@@ -101,7 +103,7 @@ for (const [kind, skip] of [
       assert.deepEqual(await listed(server), ['secret', 'public'])
       await server.pass(31)
       await eventually(async () => (await get(server, '/history')).last === null)
-      await visit(t, server, ['later', 'last'], 1)
+      await visit(t, server, ['later', 'last'])
       assert.deepEqual(await shown(enter(t, server)), ['later', 'last'])
     })
 
@@ -111,9 +113,11 @@ for (const [kind, skip] of [
       const other = join(t, server, { room: 'doc-2', token })
       await append(other, 'old')
       await other.close()
-      await visit(t, server, ['first'], 1)
+      await visit(t, server, ['first'])
       await server.pass(0.5)
-      await visit(t, server, ['half a day later'], 1)
+      const node = enter(t, server)
+      await append(node, 'half a day later')
+      await node.close()
       await server.pass(29.75)
       const route = ['GET /api/rooms/{room}/history', { token, room: 'doc-2' }]
       await eventually(async () => (await call(server, ...route)).body.last === null)

@@ -245,7 +245,7 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     assert.deepEqual(await ids(history), upTo(1500, 1381))
     const time = await between()
     await room.add(node, 100)
-    await server.command('room', 'forget', 'doc-1', '--before', time.toISOString())
+    await server.command('room', 'forget', 'doc-1', '--before', time.toISOString(), '--force')
     assert.deepEqual(await ids(history), upTo(1600, 1501))
     await room.add(node, 700)
     await room.check(await openHistory(node), (await all(history)).slice(-1))
