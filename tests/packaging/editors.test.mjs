@@ -12,7 +12,7 @@ import { after, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { launch } from '../browser/support.mjs'
 import { freePort, snippets, startRelay } from '../node/support.mjs'
-import { folderWith } from '../relay/support.mjs'
+import { eventually, folderWith, program, run } from '../relay/support.mjs'
 import {
   acceptDialogs,
   activate,
@@ -73,10 +73,11 @@ const serve = async (t, root, hasServer) => {
   const address = `http://127.0.0.1:${port}`
   const [key, keyFile] = [randomBytes(32).toString('hex'), path.join(folder, 'editors.key')]
   await writeFile(keyFile, key)
+  const data = folderWith()
   const relay = await startRelay({
     args: [
       '--data',
-      folderWith(),
+      data,
       '--history',
       '1',
       '--allow-origin',
@@ -113,7 +114,8 @@ const serve = async (t, root, hasServer) => {
     const page = await load(await firstPage(), `${address}/?relay=${link.url}`)
     return Object.assign(page, { link })
   }
-  return { address, newProfile, newDevice }
+  const command = (...args) => run(program, [...args, '--data', data], { cwd: data })
+  return { address, newProfile, newDevice, command }
 }
 
 const [TEXT, CODE] = ['.tiptap', '.cm-content']
@@ -150,7 +152,7 @@ const shot = (page, name) =>
   process.env.CONFLUX_SHOTS &&
   page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `workspace-${name}.png`) })
 
-it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a rejected one, and a reload while offline', async (t) => {
+it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a rejected one, a reload while offline and a restore', async (t) => {
   const root = path.join(folder, 'editors')
   const [doc, tiptap, codemirror] = (await snippets('docs/editors.md', 'jsx')).map(
     ({ code }) => code,
@@ -166,7 +168,7 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
   }
   await mkdir(root, { recursive: true })
   for (const [name, text] of Object.entries(files)) await writeFile(path.join(root, name), text)
-  const { newDevice } = await serve(t, root)
+  const { newDevice, command } = await serve(t, root)
   const pages = [await newDevice(), await newDevice()]
   const [ann, ben] = pages
 
@@ -203,6 +205,17 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
   await ann.reload()
   await expectLines(pages, TEXT, ['before and after and offline'])
   await expectLines(pages, CODE, ['a day of work offline'])
+
+  await command('room', 'export', 'document', 'good.room')
+  await ben.evaluate("void app.editor.commands.setContent('<p>vandalized</p>')")
+  await expectLines(pages, TEXT, ['vandalized'])
+  for (const page of pages) await page.evaluate('globalThis.isOld = true')
+  await command('room', 'import', '--replace', 'good.room')
+  // A call fails while its page reloads.
+  const hasReloaded = (page) =>
+    page.evaluate('!globalThis.isOld && globalThis.app?.provider.synced').catch(() => false)
+  for (const page of pages) await eventually(() => hasReloaded(page))
+  await expectLines(pages, TEXT, ['before and after and offline'])
 })
 
 it('workspace', async (t) => {
@@ -334,6 +347,7 @@ it('workspace', async (t) => {
     await ben.keyboard.press('ArrowLeft')
     await expectLines([ben], '#past .tiptap', lines)
     const names = `[...${timeline}.querySelectorAll('li b')].map((name) => name.textContent)`
+    await ben.waitForFunction(`${names}.length > 0`)
     assert.deepEqual([...new Set(await ben.evaluate(names))].sort(), ['Ann', 'Ben'])
     await shot(ben, 'history')
     await ben.evaluate(`${timeline}.querySelector('.now button').focus()`)
