@@ -4,7 +4,7 @@ import { it } from 'node:test'
 import { packageDir } from '../node/support.mjs'
 import { Random } from '../package-sim/random.mjs'
 import { counterApp, importApp, serve } from './static.mjs'
-import { ROUNDS, crash, eventually, openContext, openPage, openSite } from './support.mjs'
+import { ROUNDS, crash, engine, eventually, openContext, openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
 
@@ -274,7 +274,9 @@ it('goes to a time, stays within its limit, forgets on request, and is deleted b
 })
 
 it('has a timeline that follows `goTo`, under the documented Content-Security-Policy', async (t) => {
-  const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'"
+  // WebKit's driver runs the test's code with `eval`.
+  const scripts = `'self' 'wasm-unsafe-eval' ${engine === 'webkit' ? "'unsafe-eval'" : ''}`
+  const policy = `default-src 'self'; script-src ${scripts}; worker-src 'self'`
   const origin = await serve(t, packageDir, {
     '/': (response) => response.setHeader('content-security-policy', policy) && '<!doctype html>',
     '/app.js': `${counterApp()}
