@@ -174,6 +174,26 @@ describe('forgetting', { concurrency: 3 }, () => {
     assert.deepEqual(await forget(indexes[4]), { actions: 3, states: 1, unavailable: 2 })
   })
 
+  it(
+    'that was interrupted leaves nothing wrong to export',
+    { skip: needs('sqlite3') },
+    async (t) => {
+      const { server, time } = await start(t)
+      const firstStep = "DELETE FROM conflux_history_actions WHERE CAST(content AS TEXT) = '1'"
+      const args = ['-cmd', '.timeout 10000', 'conflux-data/rooms.sqlite', firstStep]
+      await run('sqlite3', args, { cwd: server.cwd })
+      const exported = server.command(
+        'room',
+        'export',
+        '--at',
+        time.toISOString(),
+        'doc-1',
+        'doc.room',
+      )
+      await assert.rejects(exported, /history/)
+    },
+  )
+
   it('refuses a time in ms, a time in the future and a mistyped room', async (t) => {
     const { server, forget, history } = await start(t)
     const [monthAgo, tomorrow] = [Date.now() - 30 * DAY, new Date(Date.now() + DAY)]
