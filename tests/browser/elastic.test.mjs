@@ -1,6 +1,7 @@
 // Tests of elastic clusters in a real browser: however tabs die, nothing that was acknowledged is lost.
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, afterEach, describe, it } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import {
   ROUNDS,
   acknowledged,
@@ -41,6 +42,22 @@ const openMany = (n) => Promise.all(Array.from({ length: n }, () => open()))
 /** Waits until a tab's status meets a condition. */
 const until = (page, condition, arg) =>
   page.waitForFunction(`(${condition})(tab.status(), ${JSON.stringify(arg)})`, null, { timeout: 30_000, polling: 50 })
+
+/**
+ * Waits until all tabs are members, three of them voters. They join one at a time, and each change is
+ * a write to storage, so the time limit is for one change and not for all.
+ */
+const joined = async (pages) => {
+  const seen = new Set()
+  for (let deadline; ; await sleep(100)) {
+    const statuses = await Promise.all(pages.map((page) => page.evaluate('tab.status()')))
+    const sizes = statuses.map(({ members, learners }) => `${members.length}/${learners.length}`)
+    if (sizes.every((size) => size === `${pages.length}/${pages.length - 3}`)) return
+    if (sizes.some((size) => !seen.has(size))) deadline = Date.now() + 30_000
+    for (const size of sizes) seen.add(size)
+    assert.ok(Date.now() < deadline, `the members have not changed for 30 s: ${JSON.stringify(statuses)}`)
+  }
+}
 
 const progress = (page, more) =>
   page.waitForFunction(([n]) => tab.acknowledged.length >= n, [more], { timeout: 30_000, polling: 50 })
@@ -97,9 +114,7 @@ describe('a cluster of tabs', () => {
     await first.evaluate('tab.first()')
     const others = await openMany(3)
     await Promise.all(others.map((page) => page.evaluate('tab.first()')))
-    for (const page of [first, ...others]) {
-      await until(page, '(s) => s.members.length === 4 && s.learners.length === 1')
-    }
+    await joined([first, ...others])
     const states = await Promise.all([first, ...others].map(async (page) => {
       await page.evaluate('tab.node.read()')
       return state(page)
@@ -173,7 +188,7 @@ describe('a cluster of tabs', () => {
   it('has three copies of the log in storage, and loses nothing while three of ten tabs die', async (t) => {
     const seconds = ROUNDS > 1 ? 60 : 2
     const pages = await openMany(10)
-    for (const page of pages) await until(page, '(s) => s.members.length === 10 && s.learners.length === 7')
+    await joined(pages)
     // Learners delete their copy in a later write.
     while ((await copies(pages[0])) > 3);
     await Promise.all(pages.map((page) => page.evaluate('tab.run(100)')))
@@ -529,9 +544,7 @@ describe('tabs that freeze', () => {
     it(`one tab goes on when four of five freeze, ${told ? 'with' : 'without'} a freeze event`, freezes, async () => {
       name = `frozen-${told}`
       const pages = await Promise.all(Array.from({ length: 5 }, () => plain.open()))
-      for (const page of pages) {
-        await until(page, '(s) => s.members.length === 5 && s.learners.length === 2')
-      }
+      await joined(pages)
       await Promise.all(pages.map((page) => page.evaluate('tab.run()')))
       await Promise.all(pages.map((page) => progress(page, 20)))
       const [last, ...victims] = shuffled(pages)
