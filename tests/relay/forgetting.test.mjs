@@ -1,6 +1,6 @@
 // What a room's history deletes, by age and on request, and what ends with a room.
 import assert from 'node:assert/strict'
-import { readFile } from 'node:fs/promises'
+import { readFile, rename, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
@@ -8,7 +8,7 @@ import { needs } from '../needs.mjs'
 import { packageDir } from '../node/support.mjs'
 import { call, judgeToken, secured } from './backend.mjs'
 import { postgres } from './servers.mjs'
-import { eventually, folderWith, join, numbers, run } from './support.mjs'
+import { eventually, folderWith, join, numbers, relay, run } from './support.mjs'
 
 const { openHistory } = await import(pathToFileURL(path.join(packageDir, 'history.js')).href)
 const DAY = 86_400_000
@@ -126,6 +126,35 @@ for (const [kind, skip] of [
   })
 }
 
+it(
+  'a judge that stays connected saves a state each day',
+  { skip: needs('faketime') },
+  async (t) => {
+    const clock = path.join(folderWith(), 'clock')
+    const setClock = (time) =>
+      writeFile(`${clock}.new`, time).then(() => rename(`${clock}.new`, clock))
+    await setClock('+0')
+    const env = {
+      LD_PRELOAD: await run('faketime', ['-m', '-f', '+0', 'printenv', 'LD_PRELOAD']),
+      FAKETIME_TIMESTAMP_FILE: clock,
+      FAKETIME_NO_CACHE: '1',
+    }
+    const server = await relay(t, ['--history', '30', '--idle-timeout', '200000'], { env })
+    const states = async () =>
+      JSON.parse((await server.request('/api/rooms/r/history')).text).states
+    const node = join(t, server)
+    await append(node, 1, 2)
+    assert.equal((await states()).length, 1)
+    let hasReconnected = false
+    node.on('status', () => (hasReconnected ||= !node.status().connected))
+    await setClock('+25h')
+    await eventually(async () => (await states()).length === 2)
+    assert.equal(hasReconnected, false)
+    await node.close()
+    await server.stop('SIGTERM')
+  },
+)
+
 describe('forgetting', { concurrency: 3 }, () => {
   /** A room with the actions 1 to 6, and the time after the third. */
   const start = async (t) => {
@@ -206,6 +235,29 @@ describe('forgetting', { concurrency: 3 }, () => {
     assert.deepEqual([code, await listed(server)], ['INVALID_ARGUMENT', numbers(1, 6)])
   })
 })
+
+for (const [what, cut] of [
+  ['up to now', now],
+  ['everything', () => Infinity],
+]) {
+  it(`forgetting ${what} keeps the moments that are added meanwhile`, async (t) => {
+    const server = await secured(t, ['--history', '30'])
+    const node = enter(t, server)
+    await append(node, 1, 2)
+    const [history, before, { fetch }] = [await openHistory(node), await cut(), globalThis]
+    // Once the page has seen that no action follows the cut, two do.
+    const { mock } = t.mock.method(globalThis, 'fetch', async (address, options) => {
+      const response = await fetch(address, options)
+      if (address.pathname.endsWith('/actions')) {
+        mock.restore()
+        await append(node, 3, 4)
+      }
+      return response
+    })
+    await history.forget(before)
+    assert.deepEqual(await shown(node), [3, 4])
+  })
+}
 
 it("a snapshot lacks an idle author's last action", async (t) => {
   const server = await secured(t, [])

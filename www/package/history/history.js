@@ -185,15 +185,17 @@ class History {
   /** @param {number | Date} before */
   async forget(before) {
     await this.#checkCut(before)
-    const last =
+    const asked =
       before instanceof Date
         ? await this.#indexOf('forget', new Date(+before - 1))
         : (await this.#indexOf('forget', before)) - 1
-    const [next] = await this.#source.actions({
-      after: Math.min(Math.max(0, last), Number.MAX_SAFE_INTEGER),
-      limit: 1,
-    })
-    await this.#source.forget(last + 1, () => this.#replay.to(next?.index ?? Infinity))
+    // Actions that arrive from here on stay, and need the state at this end.
+    const end = (await this.#source.outline()).last?.index ?? 0
+    const last = Math.min(asked, end)
+    const [next] = await this.#source.actions({ after: Math.max(0, last), limit: 1 })
+    const first = next?.index ?? end
+    const place = await this.#replay.to(first)
+    await this.#source.forget(last + 1, place && place.index >= first ? place : undefined)
     this.#replay = new Replay(this.#context, this.#source)
     this.#show(await this.#replay.to(this.moment?.index ?? Infinity))
   }

@@ -35,8 +35,8 @@ import { afterOthers } from '../common/schedule.js'
  *   Oldest first: the first ones `after`, or the last ones.
  * @property {(index: number) => Promise<string | undefined>} state The JSON of a saved state,
  *   unless it has been deleted.
- * @property {(before: number, first: () => Promise<Place | undefined>) => Promise<unknown>} forget
- *   `first` computes the oldest moment that stays.
+ * @property {(before: number, place: Place | undefined) => Promise<unknown>} forget
+ *   `place` is the oldest moment that stays. If no action stays, it is the last moment.
  */
 
 /** How many actions are fetched at once. */

@@ -98,13 +98,12 @@ export class RoomHistory {
   /**
    * Saves the state of the oldest moment that stays, which the relay cannot compute.
    * @param {number} before
-   * @param {() => Promise<Place | undefined>} first
+   * @param {Place | undefined} place
    */
-  async forget(before, first) {
-    const place = await first()
+  async forget(before, place) {
     if (place && !place.isMigrated)
       await this.#request('/state', { index: place.index }, 'put', this.#machine.save(place.state))
-    await this.#request('', { before: Math.min(before, Number.MAX_SAFE_INTEGER) }, 'delete')
+    await this.#request('', { before }, 'delete')
     const [{ states }, [next]] = [await this.outline(), await this.actions({ after: 0, limit: 1 })]
     if (next && next.index < (states[0]?.index ?? Infinity))
       console.warn(

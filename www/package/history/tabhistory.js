@@ -280,10 +280,10 @@ export class TabHistory {
   /**
    * Saves the state of the oldest moment that stays, so that it can still be shown.
    * @param {number} before
-   * @param {() => Promise<Place | undefined>} first
+   * @param {Place | undefined} place
    */
-  async forget(before, first) {
-    const [place, { machine, options }] = [await first(), this.#context]
+  async forget(before, place) {
+    const { machine, options } = this.#context
     const json = place && !place.isMigrated && machine.save(place.state)
     await this.#run(
       'readwrite',
@@ -293,8 +293,7 @@ export class TabHistory {
         const earlier = /** @type {Saved[]} */ (saved).findLast((state) => state.index < before)
         if (!about || !earlier) return
         for (const store of stores) store.delete(IDBKeyRange.upperBound(before, true))
-        // If everything goes, the history begins again with the last state.
-        if (!json || !place || (place.index < before && place.index !== about.last.index)) return
+        if (!json || !place) return
         states.put(
           {
             index: place.index,
