@@ -4,8 +4,9 @@ use conflux::encode::encode;
 use conflux::room::{Content, Record};
 use conflux::store::{Command, Performer};
 use conflux_relay::log::{
-    History, Log, PostgresLog, Reading, Report, Retention, Swap, Window, now,
+    History, Log, PostgresLog, Reading, Report, Retention, SqliteLog, Swap, Window, now,
 };
+use rusqlite::Connection;
 
 use super::disk::Disk;
 use super::postgres::Postgres;
@@ -94,9 +95,8 @@ fn check_retention(log: &(impl Log + History)) {
     assert_eq!([0, 29, 31].map(versions_after), [vec![1, 2], vec![1, 2], vec![2]]);
 }
 
-#[test]
-fn a_history_of_many_transactions_is_forgotten_and_deleted_completely() {
-    let disk = Disk::new();
+/// A log whose history has 20 actions of 1 MB, at the indexes 3 to 22.
+fn large_history(disk: &Disk) -> SqliteLog {
     let log = disk.open().and_then(|it| it.with_history(RETENTION)).expect("a log");
     let open = Command::Open { nonce: 2, by: Performer::default() };
     let action = |seq| {
@@ -107,10 +107,38 @@ fn a_history_of_many_transactions_is_forgotten_and_deleted_completely() {
     let content = Content::Entries(commands.map(|it| encode(&it).into()).collect());
     log.append("r", at(0, 0), &begin(1, 1)).expect("a room");
     log.append("r", at(1, 1), &Record { id: 2, epoch: 1, content }).expect("actions");
+    log
+}
+
+#[test]
+fn a_history_of_many_transactions_is_forgotten_and_deleted_completely() {
+    let disk = Disk::new();
+    let log = large_history(&disk);
     assert_eq!(log.forget_before("r", 13).map(|it| it.actions), Ok(10));
     assert_eq!(log.delete("r"), Ok(true));
     let all = Window { after: Some(0), before: Some(u64::MAX), limit: 1 };
     assert_eq!(log.entries("r", all).map(|it| it.len()), Ok(0));
+}
+
+/// SQLite has one writer, so other rooms wait for as long as a transaction takes.
+#[test]
+fn one_transaction_deletes_at_most_4_mb_of_a_history() {
+    let deletions: [fn(&SqliteLog) -> bool; 2] =
+        [|log| log.forget_before("r", u64::MAX).is_ok(), |log| log.delete("r").is_ok()];
+    for delete in deletions {
+        let disk = Disk::new();
+        let log = large_history(&disk);
+        log.outline("r", 0).expect("a history");
+        let sql = Connection::open(disk.path("log")).expect("a connection");
+        sql.execute_batch(
+            "CREATE TRIGGER fail BEFORE DELETE ON conflux_history_actions WHEN old.at_index = 7
+             BEGIN SELECT RAISE(ABORT, 'the fifth action'); END",
+        )
+        .expect("a trigger");
+        assert!(!delete(&log));
+        let query = "SELECT count(*) FROM conflux_history_actions";
+        assert_eq!(sql.query_row(query, [], |row| row.get(0)), Ok(16));
+    }
 }
 
 #[test]
