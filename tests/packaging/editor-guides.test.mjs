@@ -9,7 +9,7 @@ import { startConnection } from '../browser/connection.mjs'
 import { serve } from '../browser/static.mjs'
 import { closePage, launch } from '../browser/support.mjs'
 import { snippets } from '../node/support.mjs'
-import { eventually, relay } from '../relay/support.mjs'
+import { eventually, relay, run } from '../relay/support.mjs'
 import { click, load, openProfile, type } from './pages.mjs'
 
 const folder = process.env.CONFLUX_PACKAGING
@@ -102,6 +102,19 @@ for (const [name, editor] of Object.entries(EDITORS)) {
     await guests(2)
   })
 }
+
+// Lexical's type for `awareness` rejects that of y-protocols, and so every provider's.
+it("the provider has the type of Lexical's, apart from its awareness", async () => {
+  await writeFile(
+    path.join(apps, 'types.ts'),
+    `import type { Provider } from '@lexical/yjs'
+    import type { ConfluxProvider } from 'conflux-wasm/yjs'
+    export const accept = (provider: ConfluxProvider): Omit<Provider, 'awareness'> => provider`,
+  )
+  const tsc = path.join(folder, 'node_modules/typescript/bin/tsc')
+  const options = '--noEmit --strict --skipLibCheck --module nodenext --types react'.split(' ')
+  await run(tsc, [...options, 'types.ts'], { cwd: apps }).catch(({ stdout }) => assert.fail(stdout))
+})
 
 it('y-indexeddb uploads a document once, however often it is opened', async (t) => {
   const { open } = await (await start(t, 'indexeddb')).newDevice()

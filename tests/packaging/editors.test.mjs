@@ -219,7 +219,7 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
 })
 
 it('workspace', async (t) => {
-  const { address, newProfile, newDevice } = await serve(
+  const { address, newProfile, newDevice, command } = await serve(
     t,
     path.join(folder, 'examples/workspace'),
     true,
@@ -326,13 +326,14 @@ it('workspace', async (t) => {
     ])
   })
 
+  const lines = [
+    'Good news: we ship on Friday.',
+    'Still open',
+    'Write the announcement',
+    'Record the demo on the train home',
+  ]
+
   await t.test('an earlier version is restored as an edit, for everybody', async () => {
-    const lines = [
-      'Good news: we ship on Friday.',
-      'Still open',
-      'Write the announcement',
-      'Record the demo on the train home',
-    ]
     await status(ann, 'Saved')
     await ben.evaluate(
       `void document.querySelector('${TEXT}').editor.commands.setContent('<p>vandalized</p>')`,
@@ -353,6 +354,20 @@ it('workspace', async (t) => {
     await ben.evaluate(`${timeline}.querySelector('.now button').focus()`)
     await ben.keyboard.press('Enter')
     await expectLines(pages, TEXT, lines)
+    await moveTo(ben, 'start')
+  })
+
+  await t.test('open pages follow a restore by the operator', async () => {
+    const room = `workspace-document-${(await ann.evaluate('location.hash')).slice(1)}`
+    for (const page of pages) await status(page, 'Saved')
+    await command('room', 'export', room, 'good.room')
+    await ben.evaluate(
+      `void document.querySelector('${TEXT}').editor.commands.setContent('<p>vandalized</p>')`,
+    )
+    await expectLines(pages, TEXT, ['vandalized'])
+    await command('room', 'import', '--replace', 'good.room')
+    await expectLines(pages, TEXT, lines)
+    for (const page of pages) await status(page, 'Saved')
     await moveTo(ben, 'start')
   })
 

@@ -81,6 +81,21 @@ describe("y-websocket's contract", { concurrency: 3 }, () => {
     assert.deepEqual(events, [...connecting, ...leaving, ...connecting])
   })
 
+  it('sends the last keys before each of two quick disconnects', async (t) => {
+    const server = await start(t)
+    const [bob, ann] = [await synced(server.join()), await synced(server.join())]
+    ann.text.insert(0, 'a')
+    ann.disconnect()
+    ann.connect()
+    // In parts, so that it is still under way when the first key is confirmed.
+    ann.text.insert(1, randomBytes(200_000).toString('hex'))
+    ann.disconnect()
+    await server.guests(1)
+    assert.equal(ann.node.status().pending, 0)
+    await sync(bob)
+    assert.equal(bob.text.length, 400_001)
+  })
+
   it('sends the work of a disconnected provider when it is destroyed', async (t) => {
     const server = await start(t)
     const ann = server.join({ connect: false })
@@ -144,8 +159,41 @@ describe('content from elsewhere', { concurrency: 3 }, () => {
     assert.equal(pending(ann), 'ann types')
     await eventually(() => pending(bob) === 'bob')
   })
+})
 
-  it('is inserted once as initial content, also if that is large and differs', async (t) => {
+describe('initial content', { concurrency: 3 }, () => {
+  const initialContent = (doc) => doc.getText().insert(0, 'template')
+
+  it("reaches the judge's document only once it is stored", async (t) => {
+    const ann = (await start(t)).join({ initialContent })
+    const stored = []
+    ann.doc.on('update', () => stored.push(`${toDoc(ann.node.getState()).getText()}`))
+    await synced(ann)
+    assert.deepEqual(stored, ['template'])
+  })
+
+  it('is there at `synced`, also if the editor remounts while it is sent', async (t) => {
+    const server = await start(t)
+    await synced(server.join())
+    const ann = server.join({
+      initialContent(doc) {
+        initialContent(doc)
+        queueMicrotask(() => (ann.disconnect(), ann.connect()))
+      },
+    })
+    const shown = await new Promise((resolve) => ann.once('synced', () => resolve(`${ann.text}`)))
+    assert.deepEqual([shown, ann.node.getState().count], ['template', 1])
+  })
+
+  it('is inserted beside what was typed before the connection', async (t) => {
+    const ann = (await start(t)).join({ initialContent, connect: false })
+    ann.doc.getText('notes').insert(0, 'early')
+    ann.connect()
+    await synced(ann)
+    assert.deepEqual([`${ann.text}`, `${ann.doc.getText('notes')}`], ['template', 'early'])
+  })
+
+  it('is inserted once, also if it is large and differs', async (t) => {
     const server = await start(t)
     const initialContent = (doc) => doc.getText().insert(0, randomBytes(100_000).toString('hex'))
     const pages = Array.from({ length: 5 }, () => server.join({ initialContent }))
@@ -157,14 +205,19 @@ describe('content from elsewhere', { concurrency: 3 }, () => {
 })
 
 describe('a room that goes back', { concurrency: 3 }, () => {
-  /** Ann has replaced the text, and then the room is restored. */
-  const vandalize = async (t, meanwhile = sync) => {
+  const backUp = async (t) => {
     const server = await start(t, [])
     const ann = await synced(server.join())
     ann.node.on('error', () => {})
     ann.text.insert(0, 'good')
     await sync(ann)
     await server.command('room', 'export', 'doc', 'doc.room')
+    return { server, ann }
+  }
+
+  /** Ann has replaced the text, and then the room is restored. */
+  const vandalize = async (t, meanwhile = sync) => {
+    const { server, ann } = await backUp(t)
     ann.text.delete(0, 4)
     await meanwhile(ann)
     await server.command('room', 'import', '--replace', 'doc.room')
@@ -201,12 +254,7 @@ describe('a room that goes back', { concurrency: 3 }, () => {
   })
 
   it('changes nothing if the document has lost nothing', async (t) => {
-    const server = await start(t, [])
-    const ann = await synced(server.join())
-    ann.node.on('error', () => {})
-    ann.text.insert(0, 'good')
-    await sync(ann)
-    await server.command('room', 'export', 'doc', 'doc.room')
+    const { server, ann } = await backUp(t)
     const again = next(ann, 'synced')
     await server.command('room', 'import', '--replace', 'doc.room')
     await again
