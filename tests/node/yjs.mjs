@@ -21,8 +21,12 @@ export const open = (t, options, doc = new Y.Doc()) => {
 /** Waits until these providers have each other's changes, and no compaction is under way. */
 export const sync = async (...providers) => {
   const nodes = providers.map(({ node }) => node)
+  const applied = () => nodes.map((node) => node.status().lastApplied).join()
+  let before
   do {
     await Promise.all(nodes.map((node) => node.ready.then(() => node.settled())))
+    before = applied()
     await Promise.all(nodes.map((node) => node.read()))
-  } while (nodes.some((node) => node.status().pending > 0))
+    // Nothing is pending for a moment between two parts of a compaction.
+  } while (before !== applied() || nodes.some((node) => node.status().pending > 0))
 }
