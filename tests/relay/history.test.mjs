@@ -42,6 +42,8 @@ const world = (t) => {
     },
     /** The padding makes nodes take snapshots often. */
     async add(node, count) {
+      // Actions that are committed before `ready` have one `commit` event for all.
+      await node.ready
       for (let left = count; left > 0; left -= 25) {
         await Promise.all(
           Array.from({ length: Math.min(25, left) }, () =>
