@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, afterEach, describe, it } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { readDatabases } from './databases.mjs'
 import {
   ROUNDS,
   acknowledged,
@@ -77,20 +78,7 @@ const silence = async (pages) => {
 }
 
 /** How many nodes of the cluster have a log in the browser's storage. */
-const copies = (page) =>
-  page.evaluate(async (begin) => {
-    const done = (request) => new Promise((resolve, reject) => Object.assign(request, { onsuccess: () => resolve(request.result), onerror: reject }))
-    const databases = (await indexedDB.databases()).filter((one) => one.name.startsWith(begin))
-    let count = 0
-    for (const { name } of databases) {
-      const database = await done(indexedDB.open(name))
-      // Besides entries there are numbers, which fence off earlier owners.
-      const log = await done(database.transaction('log').objectStore('log').getAll())
-      if (log.some((value) => ArrayBuffer.isView(value))) count++
-      database.close()
-    }
-    return count
-  }, `conflux:${name}:`)
+const copies = async (page) => (await readDatabases(page, `conflux:${name}:`, 'log')).length
 
 /** Random numbers from 0 to 1, the same ones in every run. */
 const random = (() => {

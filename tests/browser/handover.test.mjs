@@ -2,6 +2,7 @@
 // and a frozen or stalled tab holds nothing that it needs.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { untilStored } from './databases.mjs'
 import { KINDS, append, expectState, newContext, open, prepare } from './saving.mjs'
 import { closePage, eventually, unlocked } from './support.mjs'
 
@@ -93,23 +94,16 @@ it('a stalled tab that replaces what another has sent is told', async (t) => {
   await expectState(first, [...'abc'])
 })
 
-const isCached = async (word) => {
-  const done = (request) =>
-    new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-  const copy = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:room:'))
-  const database = await done(indexedDB.open(copy.name))
-  const records = await done(database.transaction('records').objectStore('records').getAll())
-  database.close()
-  return records.some((bytes) => new TextDecoder().decode(bytes).includes(word))
-}
+const untilCached = (page, word) =>
+  untilStored(page, 'conflux:room:', (text) => text.includes(word))
 
 it('the cached copy is written beside an older tab that has stopped without an event', async (t) => {
   const [context, options] = [await newContext(t), optionsOf('offline', 'copy')]
   const old = await open(context, options, "start().perform('append', ['Monday'])")
-  await eventually(old, isCached, 'Monday')
+  await untilCached(old, 'Monday')
   await old.evaluate(OFFLINE)
   const page = await open(context, options, "start().perform('append', ['Tuesday'])")
-  await eventually(page, isCached, 'Tuesday')
+  await untilCached(page, 'Tuesday')
   // The lock goes back to the old tab, whose state must not replace the copy.
   await page.reload()
   await eventually(old, async () => (await navigator.locks.query()).pending.length === 0)
@@ -122,11 +116,11 @@ it('the cached copy is written beside an older tab that has stopped without an e
 it('a frozen tab releases the lock of the cached copy, and takes it again', async (t) => {
   const page = await open(await newContext(t), optionsOf('room', 'frozen-copy'))
   await page.evaluate("node.perform('append', ['Monday'])")
-  await eventually(page, isCached, 'Monday')
+  await untilCached(page, 'Monday')
   await page.evaluate(FREEZE)
   await unlocked(page, 'conflux:room:')
   await page.evaluate(`${RESUME}; node.perform('append', ['Tuesday'])`)
-  await eventually(page, isCached, 'Tuesday')
+  await untilCached(page, 'Tuesday')
 })
 
 it('does not claim that an expired perform had no effect, if its page may have come back', async (t) => {

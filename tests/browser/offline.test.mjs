@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
 import { snippets } from '../node/support.mjs'
 import { startConnection } from './connection.mjs'
+import { untilStored } from './databases.mjs'
 import { ROUNDS, crash, launch, openContext, openPage, startSite, unlocked } from './support.mjs'
 
 describe('performs that outlive their page', () => {
@@ -69,26 +70,11 @@ describe('performs that outlive their page', () => {
    * call is committed.
    */
   const stored = (page, word) =>
-    page.evaluate(async (word) => {
-      const done = (request) =>
-        new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-      for (
-        let text = '';
-        !text.includes(JSON.stringify([word])) && !globalThis.node.getState().includes(word);
-      ) {
-        const queues = (await indexedDB.databases()).filter(({ name }) =>
-          name.startsWith('conflux:queue:'),
-        )
-        for (const { name } of queues) {
-          const database = await done(indexedDB.open(name))
-          const records = await done(
-            database.transaction('records').objectStore('records').getAll(),
-          )
-          database.close()
-          text += records.map((bytes) => new TextDecoder().decode(bytes)).join()
-        }
-      }
-    }, word)
+    untilStored(
+      page,
+      'conflux:queue:',
+      async (text) => text.includes(JSON.stringify([word])) || (await state(page)).includes(word),
+    )
   const settled = (page) =>
     page.waitForFunction("node.status().phase === 'member' && node.status().pending === 0")
 

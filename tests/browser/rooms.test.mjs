@@ -2,6 +2,7 @@
 // acknowledged is lost or done twice. `CONFLUX_ROUNDS=20` runs the long version.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
+import { untilStored } from './databases.mjs'
 import { acknowledged, check, crash, openPage, openSite, openTab, state } from './support.mjs'
 
 const { site, browser } = await openSite()
@@ -27,24 +28,14 @@ describe('rooms', () => {
   }
   const roleOf = async (page) => (await page.evaluate('tab.status()')).role
 
-  /** Waits in a page until its copy of the room has this text. */
-  const untilStored = async (wanted) => {
-    const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-    for (let text = ''; !text.includes(wanted); ) {
-      const { name } = (await indexedDB.databases()).find(({ name }) => name.startsWith('conflux:'))
-      const database = await done(indexedDB.open(name))
-      const records = await done(database.transaction('records').objectStore('records').getAll())
-      database.close()
-      text = records.map((bytes) => new TextDecoder().decode(bytes)).join()
-    }
-  }
+  const untilCached = (page, wanted) => untilStored(page, 'conflux:room:', (text) => text.includes(wanted))
 
   it('a page that is left at once keeps what it has just performed', async () => {
     const context = await browser.newContext()
     const page = await open(context, 'left')
     // Of all pages of the room one writes. Once this one does, it needs no time for that.
     await page.evaluate('tab.burst(1)')
-    await page.evaluate(untilStored, `tab-${tabs}-burst-0`)
+    await untilCached(page, `tab-${tabs}-burst-0`)
     await page.evaluate('tab.burst(2)')
     await page.goto('about:blank')
     await context.routeWebSocket(/./, (socket) => socket.close())
@@ -63,7 +54,7 @@ describe('rooms', () => {
     await second.evaluate('tab.burst(3)')
     const known = await state(second)
     assert.equal(known.length, 6)
-    await second.evaluate(untilStored, `tab-${tabs}-burst-2`)
+    await untilCached(second, `tab-${tabs}-burst-2`)
     await second.close()
     let isCut = true
     await context.routeWebSocket(/./, (socket) => (isCut ? socket.close() : socket.connectToServer()))
@@ -85,7 +76,7 @@ describe('rooms', () => {
     const context = await browser.newContext()
     const first = await open(context, 'slow')
     await first.evaluate('tab.burst(3)')
-    await first.evaluate(untilStored, `tab-${tabs}-burst-2`)
+    await untilCached(first, `tab-${tabs}-burst-2`)
     await first.close()
     const other = await openPage(context, `${site.origin}/blank.html`)
     await other.evaluate(async () => {

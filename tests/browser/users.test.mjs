@@ -15,7 +15,8 @@ import {
   visit,
   workOffline,
 } from './accounts.mjs'
-import { closePage, eventually, unlocked } from './support.mjs'
+import { storedText, untilStored } from './databases.mjs'
+import { closePage, unlocked } from './support.mjs'
 
 for (const offline of [false, true, 'named']) {
   it(`offline: ${offline}: a closed page's work waits for its user's next login`, async (t) => {
@@ -97,29 +98,12 @@ it("a page that performs before its first token sends as that token's user", asy
   assert.equal(await page.evaluate("start('first').perform('add', ['hello'])"), 'visit-2:hello')
 })
 
-/** The bytes of all cached rooms. */
-const cachedBytes = async () => {
-  const done = (request) =>
-    new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-  let text = ''
-  for (const { name } of (await indexedDB.databases()).filter(({ name }) =>
-    name.startsWith('conflux:room:'),
-  )) {
-    const database = await done(indexedDB.open(name))
-    text += (await done(database.transaction('records').objectStore('records').getAll()))
-      .map((bytes) => new TextDecoder().decode(bytes))
-      .join()
-    database.close()
-  }
-  return text
-}
-
 it('logout() empties the copies of rooms that are not open', async (t) => {
   const page = await cache(await newContext(t), 'cached')
   await page.evaluate('node.close()')
-  assert.match(await page.evaluate(cachedBytes), /private/)
+  assert.match(await storedText(page, 'conflux:room:'), /private/)
   await logOut(page)
-  assert.equal(await page.evaluate(cachedBytes), '')
+  assert.equal(await storedText(page, 'conflux:room:'), '')
 })
 
 it('a page that the relay refuses stops showing its copy, but not one whose token has expired', async (t) => {
@@ -142,7 +126,7 @@ it('a page that the relay refuses stops showing its copy, but not one whose toke
     { polling: 100 },
   )
   assert.equal(await page.evaluate('node.status().hasState'), false)
-  await eventually(page, `(${cachedBytes})().then((text) => !text.includes('private'))`)
+  await untilStored(page, 'conflux:room:', (text) => !text.includes('private'))
 })
 
 it('an open page drops its copy of a deleted room', async (t) => {
@@ -155,7 +139,7 @@ it('an open page drops its copy of a deleted room', async (t) => {
     null,
     { polling: 100 },
   )
-  await eventually(page, `(${cachedBytes})().then((text) => !text.includes('private'))`)
+  await untilStored(page, 'conflux:room:', (text) => !text.includes('private'))
 })
 
 for (const offline of [false, true]) {

@@ -1,6 +1,7 @@
 // One person's tab and network connection.
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { readDatabases } from '../browser/databases.mjs'
 import { startBalancer } from '../operations/balancer.mjs'
 
 /** Longer than the 30 s after which an open page sends a closed page's queue. */
@@ -17,20 +18,6 @@ export const eventually = async (check) => {
       await sleep(pause)
     }
   }
-}
-
-/** Runs in the page: how many records the browser has of a document's room. */
-const countStored = async (room) => {
-  const result = (request) =>
-    new Promise((resolve) => (request.onsuccess = () => resolve(request.result)))
-  const found = (await indexedDB.databases()).find(
-    ({ name }) => name.startsWith('conflux:room:') && name.endsWith(room),
-  )
-  if (!found) return 0
-  const database = await result(indexedDB.open(found.name))
-  const count = await result(database.transaction('records').objectStore('records').count())
-  database.close()
-  return count
 }
 
 export class User {
@@ -130,7 +117,9 @@ export class User {
     if (this.kind !== 'offline-room' || this.#upstream.port) return
     await eventually(async () =>
       assert.ok(
-        await this.page.evaluate(countStored, this.document),
+        (await readDatabases(this.page, 'conflux:room:')).some(({ name }) =>
+          name.endsWith(this.document),
+        ),
         `${this.name} waits for a stored copy`,
       ),
     )
