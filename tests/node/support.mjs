@@ -109,6 +109,13 @@ export const cluster = (conflux, size, options = {}) => {
 export const leaderOf = (nodes) =>
   until(nodes, () => nodes.find((node) => node.status().role === 'leader'), 'a leader')
 
+/** Sets `NODE_ENV` for the nodes and stores that a test creates from now on. */
+export const useNodeEnv = (t, NODE_ENV) => {
+  const { env } = process
+  t.after(() => (process.env = env))
+  process.env = { ...env, NODE_ENV }
+}
+
 export const closeAll = (nodes) => Promise.all(nodes.map((node) => node.close()))
 
 /** Returns a port on which nobody listens. It is none of those that systems give to outgoing connections. */

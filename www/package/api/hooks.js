@@ -10,6 +10,12 @@ import { retire } from './shutdown.js'
 /** @import { Callback, Context } from './context.js' */
 
 /**
+ * Optimistic performs beyond so many are reduced twice, unless the reducer is seen to mutate
+ * (`OLDEST_STATES` in src/host/web/mod.rs).
+ */
+const LONG_QUEUE = 1024
+
+/**
  * An event's `action` field, which snapshots lack.
  * @param {string | undefined} json
  */
@@ -28,7 +34,10 @@ export const createHooks = (context) => {
       if (context.localRun) run.before = context.node.getProvisionalState()
       return (run.action = machine.judge(context.node, name, args))
     },
-    reduce: (state, action, isExact) => machine.reduce(state, JSON.parse(action), isExact),
+    reduce: (state, action, isExact) =>
+      context.tickets.performs.size > LONG_QUEUE
+        ? machine.reduceWatched(state, JSON.parse(action), isExact)
+        : machine.reduce(state, JSON.parse(action), isExact),
     replay: (state, action, from, isMigrated) =>
       machine.replay(state, JSON.parse(action), from, isMigrated),
     mayRepeat: () => !machine.mutates,

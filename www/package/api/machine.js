@@ -1,5 +1,6 @@
 // The user's methods and reducer, as the core calls them. To the core actions are JSON, and states
 // are any values.
+import { isProduction } from '../common/development.js'
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
@@ -46,6 +47,7 @@ export class Machine {
    * @type {ReturnType<typeof createViews> | undefined}
    */
   #views
+  #isProduction = isProduction()
   /**
    * The names of `undefined` properties that have had their warning.
    * @type {Set<unknown>}
@@ -182,11 +184,20 @@ export class Machine {
   }
 
   /**
-   * What the app gets instead of a state.
+   * What the app gets for the node's state. A production build saves the cost of the copy.
    * @param {unknown} state
    * @returns {any}
    */
   view(state) {
+    return this.#isProduction ? state : this.copy(state)
+  }
+
+  /**
+   * A frozen copy of a state, if views.js makes one. That also finds a reducer that mutates.
+   * @param {unknown} state
+   * @returns {any}
+   */
+  copy(state) {
     const view = this.#views?.get(state)
     // `get` may have detected a mutation.
     return this.#views ? view : state
@@ -230,6 +241,18 @@ export class Machine {
     if (next === undefined)
       throw fail('REDUCER_FAILED', 'the reducer returned nothing: it must return a state')
     refusePromise(next, 'REDUCER_FAILED', 'the reducer returned a Promise: it must be synchronous')
+    return next
+  }
+
+  /**
+   * Like `reduce`, and finds a reducer that mutates in a production build too, where reading the
+   * state does not.
+   * @type {Machine['reduce']}
+   */
+  reduceWatched(state, action, isExact) {
+    if (this.#isProduction) this.copy(state)
+    const next = this.reduce(state, action, isExact)
+    if (this.#isProduction) this.copy(state)
     return next
   }
 

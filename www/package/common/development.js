@@ -1,10 +1,14 @@
-// Whether the app is a development build.
+// Which build of the app this is. It can be neither: a page without a bundler, or a test.
 
-export const isDevelopment = () => {
+const nodeEnv = () => {
   try {
     // Bundlers replace this expression. Without one, a browser has no `process`.
-    return process.env.NODE_ENV === 'development'
+    return process.env.NODE_ENV
   } catch {
-    return false
+    return undefined
   }
 }
+
+export const isDevelopment = () => nodeEnv() === 'development'
+
+export const isProduction = () => nodeEnv() === 'production'

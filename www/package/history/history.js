@@ -215,9 +215,9 @@ class History {
   getState() {
     const { machine } = this.#context
     const { state } = this.#place
-    if (!machine.hooks.plain) return machine.view(state)
+    if (!machine.hooks.plain) return machine.copy(state)
     if (this.#plain?.of !== state) this.#plain = { of: state, state: machine.hooks.plain(state) }
-    return machine.view(this.#plain?.state)
+    return machine.copy(this.#plain?.state)
   }
 
   getProvisionalState() {

@@ -1,0 +1,129 @@
+// A production build does no work for the unchanged parts of a state, and still gets the same
+// results. mutation.test.mjs has the guard of other builds.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { disk, warnings } from './stores.mjs'
+import { closeAll, cluster, imported as conflux, leaderOf, until, useNodeEnv } from './support.mjs'
+
+const methods = { run: (action) => action }
+const range = (count) => Array.from({ length: count }, (_, i) => i)
+
+const start = async (t, size, options) => {
+  const nodes = cluster(conflux, size, { methods, ...options })
+  t.after(() => closeAll(nodes))
+  const leader = await leaderOf(nodes)
+  const own = nodes.find((node) => node !== leader) ?? leader
+  const run = async (action) => {
+    await own.perform('run', [action])
+    await Promise.all(nodes.map((node) => node.read()))
+  }
+  return { nodes, own, run }
+}
+
+/** How many unchanged shapes are read while one is moved and each node's app reads its state. */
+const visitsPerMove = async (t, count) => {
+  const tally = { visits: 0, isCounting: false }
+  const shape = () => ({
+    get x() {
+      tally.visits += tally.isCounting
+      return 0
+    },
+  })
+  // Only synchronous calls count, because a periodic consistency check serializes everything.
+  const counted = (call) => () => {
+    tally.isCounting = true
+    const result = call()
+    tally.isCounting = false
+    return result
+  }
+  const reduce = (shapes = {}, action) => {
+    if (action === 'fill') return Object.fromEntries(range(count).map((i) => [`s${i}`, shape()]))
+    return action ? { ...shapes, s7: action } : shapes
+  }
+  const { nodes, own, run } = await start(t, 3, { optimistic: true, reduce })
+  await run('fill')
+  await run({ x: 1 })
+  for (const node of nodes) node.subscribe(counted(() => node.getState()))
+  own.on('provisional', () => {})
+  await counted(() => own.perform('run', [{ x: 2 }]))()
+  await Promise.all(nodes.map((node) => node.read()))
+  for (const node of nodes) assert.equal(node.getState().s7.x, 2)
+  return tally.visits
+}
+
+it('visits no unchanged value in production, and all of them in development', async (t) => {
+  useNodeEnv(t, 'production')
+  for (const count of [1_000, 3_000]) assert.equal(await visitsPerMove(t, count), 0)
+  process.env.NODE_ENV = 'development'
+  assert.ok((await visitsPerMove(t, 1_000)) >= 3 * 999)
+})
+
+it('normalizes and refuses the changed items of a map, wherever they are', async (t) => {
+  const items = Object.fromEntries(range(100).map((i) => [`s${i}`, { x: i }]))
+  const changes = {
+    clear: (map) => ({ ...map, s50: undefined }),
+    prepend: (map) => ({ first: { x: -0, y: undefined }, ...map }),
+    invalid: (map) => ({ ...map, s99: { x: NaN } }),
+  }
+  const reduce = (map = items, name) => changes[name]?.(map) ?? map
+  const { own, run } = await start(t, 1, { reduce })
+  await run('clear')
+  await run('prepend')
+  const { s50: _, ...rest } = items
+  assert.deepEqual(own.getState(), { first: { x: 0 }, ...rest })
+  await assert.rejects(run('invalid'), { code: 'NOT_JSON', message: /s99\.x is NaN/ })
+})
+
+/** It starts to mutate after the first actions, which are checked in every build. */
+const mutating = (state = { items: [] }, item) => {
+  if (typeof item !== 'number') return state
+  state.items.push(item)
+  return { ...state }
+}
+
+it('keeps the results of a reducer that mutates, on all nodes and after a restart', async (t) => {
+  useNodeEnv(t, 'production')
+  for (const [size, storage] of [[3], [1, disk()]]) {
+    const channel = { name: 'memory', channel: `mutating-${size}` }
+    const options = { reduce: mutating, optimistic: true, channel, storage }
+    const { nodes, own, run } = await start(t, size, options)
+    own.on('provisional', () => {})
+    for (const action of [...Array(30).fill('nothing'), 1, 2, 3]) await run(action)
+    for (const node of nodes) assert.deepEqual(node.getState().items, [1, 2, 3])
+    if (!storage) continue
+    await closeAll(nodes)
+    const restarted = await start(t, 1, options)
+    await restarted.own.ready
+    assert.deepEqual(restarted.own.getState().items, [1, 2, 3])
+  }
+})
+
+it('runs a reducer that mutates once for each perform of a long queue', async (t) => {
+  useNodeEnv(t, 'production')
+  const warned = warnings(t)
+  const { own } = await start(t, 1, { reduce: mutating, optimistic: true })
+  own.on('provisional', () => {})
+  const actions = range(1_300).map((i) => (i > 1_100 && i % 10 === 0 ? i : 'nothing'))
+  await Promise.all(actions.map((action) => own.perform('run', [action])))
+  assert.deepEqual(own.getState().items, actions.filter(Number.isInteger))
+  assert.match(warned.join('\n'), /^conflux: the reducer has changed the old state.*$/)
+})
+
+it('finds and repairs a node whose app has mutated the state', async (t) => {
+  useNodeEnv(t, 'production')
+  const reduce = (items = [], item) => (typeof item === 'string' ? [...items, item] : items)
+  const { nodes, own, run } = await start(t, 3, { reduce })
+  const diverged = []
+  for (const node of nodes) {
+    node.on('divergence', ({ code }) => diverged.push([node === own, code]))
+    node.on('error', () => {})
+  }
+  await run('milk')
+  await run('bread')
+  own.getState().sort()
+  assert.deepEqual(own.getState(), ['bread', 'milk'])
+  await until([own], () => own.getState()[0] === 'milk', 'the repair')
+  await run('apples')
+  for (const node of nodes) assert.deepEqual(node.getState(), ['milk', 'bread', 'apples'])
+  assert.deepEqual(diverged, [[true, 'DIVERGED']])
+})
