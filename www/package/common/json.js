@@ -8,6 +8,11 @@ import { stringify } from './stringify.js'
  * that, and no node can know how much the others have.
  */
 const DEEPEST = 1000
+/**
+ * For objects of these sizes, listing the values is much faster than looking them up. V8 stores
+ * larger ones as hash tables, where it is slower.
+ */
+const [MIN_MAP_KEYS, MAX_MAP_KEYS] = [32, 1020]
 const SERIALIZED = 'what `serialize` returned'
 
 /** @param {any} value */
@@ -128,6 +133,19 @@ const countSame = (list, i, before, at) => {
 }
 
 /**
+ * The keys of an object, without those whose object `before` has at the same position. That saves
+ * two lookups for each unchanged item of a map.
+ * @param {object} object
+ * @param {object} before
+ */
+const keysToCheck = (object, before) => {
+  const keys = Object.keys(object)
+  if (keys.length < MIN_MAP_KEYS || keys.length > MAX_MAP_KEYS) return keys
+  const [parts, old] = [Object.values(object), Object.values(before)]
+  return keys.filter((_, i) => typeof parts[i] !== 'object' || parts[i] !== old[i])
+}
+
+/**
  * Adds a value from JSON with all its parts to those that are known to be what JSON gives back.
  * @param {object} state
  * @param {WeakSet<object>} seen
@@ -218,7 +236,7 @@ const asJson = (state, seen, before) => {
         else settlePart(i, given, known[at])
       }
     } else {
-      for (const key of Object.keys(value)) {
+      for (const key of keysToCheck(value, known)) {
         const given = value[key]
         // Only of objects the part before is looked up, which takes as long as to look at a text.
         const was = typeof given === 'object' && given !== null ? known[key] : undefined
