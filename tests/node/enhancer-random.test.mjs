@@ -12,7 +12,7 @@ import {
   createSlice,
 } from '@reduxjs/toolkit'
 import { members, redux, settle } from './stores.mjs'
-import { closeAll, imported as conflux } from './support.mjs'
+import { closeAll, imported as conflux, useNodeEnv } from './support.mjs'
 
 const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 8)
 const generator = (seed) => (below) =>
@@ -103,8 +103,17 @@ const step = (random) => {
   ][random(8)]
 }
 
+/** Every other seed is a production build, whose nodes reuse the results of their stores. */
+function* seeds(t) {
+  useNodeEnv(t, undefined)
+  for (let seed = 1; seed <= 2 * SEEDS; seed++) {
+    process.env.NODE_ENV = seed % 2 ? 'production' : 'test'
+    yield seed
+  }
+}
+
 it('has the state of plain Redux after every step', async (t) => {
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (const seed of seeds(t)) {
     const random = generator(seed)
     const [plain, stores] = [make(), members(1 + 2 * random(2)).map((member) => make(member))]
     const close = () => closeAll(stores.map(({ node }) => node))
@@ -126,7 +135,7 @@ it('has the state of plain Redux after every step', async (t) => {
 
 it('converges in three stores on what plain Redux computes from the committed order', async (t) => {
   const sharedPart = ({ jobs, count }) => JSON.parse(JSON.stringify({ jobs, count }))
-  for (let seed = 1; seed <= SEEDS; seed++) {
+  for (const seed of seeds(t)) {
     const [random, sent, order] = [generator(seed), [], []]
     const stores = members(3).map((member) => make(member, sent))
     const close = () => closeAll(stores.map(({ node }) => node))
@@ -147,6 +156,8 @@ it('converges in three stores on what plain Redux computes from the committed or
     const expected = sharedPart(order.map((number) => sent[number]).reduce(reducer, undefined))
     for (const store of stores)
       assert.deepEqual(sharedPart(store.getState()), expected, `seed ${seed}`)
+    const states = stores.map(({ node }) => JSON.stringify(node.getState()))
+    assert.equal(new Set(states).size, 1, `seed ${seed}`)
     await close()
   }
 })

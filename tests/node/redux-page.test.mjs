@@ -192,7 +192,7 @@ it('a store of Redux Toolkit runs thunks in the page, and shares the actions', a
 
 it('each way to share a store stays within its size in a bundle', (t) => {
   for (const [names, entry, limit] of [
-    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 26_000],
+    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 27_000],
     ['createStore, reduxOptions', 'redux', 10_000],
     ['shared', 'zustand', 26_000],
   ]) {

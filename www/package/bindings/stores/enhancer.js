@@ -137,6 +137,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     // A slice's own action suggests that it was just injected, and its reducer may throw without
     // its real state.
     const input = mayChange && known && !(type.split('/')[0] in known) ? state : known
+    if (mayChange) model.reducer?.inspect(action)
     let next = reducer(input, action)
     checkRoot(next)
     /** @type {Slices | undefined} */

@@ -1,9 +1,11 @@
 // The options of the Redux enhancer: which parts and actions are shared, and which actions load
 // data or log out.
 import { fail } from '../../common/errors.js'
+import { FrozenSlices } from './frozen-slices.js'
+import { SharedReducer } from './shared-reducer.js'
 import { nodeOptions } from './slices.js'
 import { partsOf, rulesOf } from './sync.js'
-import { META, encode, isPlain, map } from './values.js'
+import { META, encode, isPlain } from './values.js'
 
 /** @import { SharedOptions } from '../../types/redux.js' */
 /** @import { Action, Model, Slices, StoreOptions } from './slices.js' */
@@ -82,8 +84,15 @@ export const split = ({
   const rules = rulesOf(merge)
   const parts = partsOf(keys, sync, local, rules)
   const isNamed = matcher('load` and `logout', [load ?? [], logout ?? []].flat())
+  const reducer = new SharedReducer(shared)
+  const initial = reducer.reduce({}, INIT)
+  const frozen = new FrozenSlices(initial)
   /** @type {Model['reduce']} */
-  const reduce = (slices, action) => map(shared, (reducer, key) => reducer(slices[key], action))
+  const reduce = (slices, action) => {
+    const next = reducer.reduce(slices, action)
+    frozen.reduced(slices, next)
+    return next
+  }
   /** @type {Model['accepts']} */
   const accepts = (action) =>
     (keys.some((key) => String(action.type).startsWith(`${key}/`)) || predicate?.(action)) &&
@@ -106,8 +115,10 @@ export const split = ({
     keys,
     parts,
     merge: rules,
-    initial: reduce({}, INIT),
+    initial,
     reduce,
+    reducer,
+    frozen,
     accepts,
     missed,
     encode: encodeAction,

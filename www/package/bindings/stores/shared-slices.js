@@ -41,7 +41,10 @@ export class SharedSlices {
    */
   current({ name, scope }, shown, state, isOrdered) {
     const initial = this.#model.initial[name]
-    return reconcile(shown, state ? this.first.choose(name, state, state[name]) : initial, scope, {
+    const next = state ? this.first.choose(name, state, state[name]) : initial
+    const isShareable = state && next === state[name] && scope.local.length === 0
+    if (isShareable && this.#model.frozen?.offer(name, shown, next)) return next
+    return reconcile(shown, next, scope, {
       twins: (this.#twins[name] ??= new WeakMap()),
       rechecks: RECHECKS,
       isOrdered,
@@ -56,7 +59,10 @@ export class SharedSlices {
   edit(before, after, action) {
     if (!this.#outbox.isClosed)
       this.first.send(this.#model.keys.filter((key) => !Object.is(before[key], after[key])))
-    this.#outbox.send(action)
+    // First, because a listener of `provisional` makes the node reduce the action at once.
+    const forget = this.#model.reducer?.remember({ action, before, after })
+    const sending = this.#outbox.send(action)
+    if (forget) sending.then(forget, forget)
   }
 
   /**

@@ -30,6 +30,8 @@ import { IMPORT, META, clone, decode, getIn, pick, setIn } from './values.js'
  * @property {Slices} initial The first value of each slice.
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have
  *   changed.
+ * @property {import('./shared-reducer.js').SharedReducer} [reducer] In Redux, what `reduce` calls.
+ * @property {import('./frozen-slices.js').FrozenSlices} [frozen] Only in Redux.
  * @property {(action: Action) => unknown} accepts Whether an action is shared.
  * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of
  *   `missed` after an action.

@@ -1,0 +1,126 @@
+// The node's reducer for the slices of Redux's `shared`. In production it reuses the result that
+// the store has computed for its own action, instead of reducing that action a second time.
+//
+// A result should be what every other node computes, so it is reused only if:
+// - The action and the slice before it equal the node's. A remote action may have come first, and
+//   JSON may have changed the action.
+// - The action has no frozen part. That could be an object of the state, which other nodes get as a
+//   copy, or hide a writable one from Immer.
+// - The slice is frozen, so neither a reducer nor the app can mutate what store and node now share.
+// - The first action of this type had the same result in both, because the app's root reducer may
+//   differ from the shared ones. A later difference is left to the nodes' consistency checks.
+import { isProduction } from '../../common/development.js'
+import { isContainer, isSameKind, map } from './values.js'
+
+/** @import { Action, Slices } from './slices.js' */
+/** @typedef {{ action: Action, before: Slices, after: Slices }} Result */
+
+/** Each result may hold a copy of a large list, so a long queue keeps only its oldest ones. */
+const MAX_RESULTS = 1024
+
+/**
+ * Deep equality, including the order of keys, which nodes compare too.
+ * @type {(a: any, b: any) => boolean}
+ */
+const isSame = (a, b) => {
+  if (Object.is(a, b)) return true
+  if (!isSameKind(a, b)) return false
+  const [keys, others] = [Object.keys(a), Object.keys(b)]
+  return (
+    keys.length === others.length &&
+    keys.every((key, i) => key === others[i] && isSame(a[key], b[key]))
+  )
+}
+
+/** @param {Action} action */
+const hasFrozenPart = (action) => {
+  const parts = new Set([action])
+  for (const part of parts)
+    for (const inner of Object.values(part).filter(isContainer)) {
+      if (Object.isFrozen(inner)) return true
+      parts.add(inner)
+    }
+  return false
+}
+
+/**
+ * Whether the store has changed this slice, starting from the same value as the node.
+ * @type {(result: Result, key: string, slice: unknown) => boolean}
+ */
+const fits = ({ before, after }, key, slice) =>
+  before[key] !== after[key] && Object.isFrozen(after[key]) && isSame(before[key], slice)
+
+export class SharedReducer {
+  #reducers
+  #isProduction = isProduction()
+  /**
+   * The actions whose results may be reused.
+   * @type {WeakSet<Action>}
+   */
+  #reusable = new WeakSet()
+  /**
+   * The store's results that the node has not reached yet, oldest first.
+   * @type {Set<Result>}
+   */
+  #results = new Set()
+  /**
+   * For each slice and action type, whether the store's first result equalled the node's.
+   * @type {Record<string, Map<string, boolean>>}
+   */
+  #agreements
+
+  /** @param {Record<string, (slice: any, action: Action) => unknown>} reducers */
+  constructor(reducers) {
+    this.#reducers = reducers
+    this.#agreements = map(reducers, () => new Map())
+  }
+
+  /**
+   * Call this before the store reduces an action, which may freeze its parts.
+   * @param {Action} action
+   */
+  inspect(action) {
+    if (this.#isProduction && !hasFrozenPart(action)) this.#reusable.add(action)
+    else this.#reusable.delete(action)
+  }
+
+  /**
+   * Keeps a result of the store until it is used, or the returned function is called.
+   * @param {Result} result
+   */
+  remember(result) {
+    if (this.#reusable.has(result.action) && this.#results.size < MAX_RESULTS)
+      this.#results.add(result)
+    return () => this.#results.delete(result)
+  }
+
+  /** @type {(slices: Slices, action: Action) => Slices} */
+  reduce(slices, action) {
+    const result = this.#take(action)
+    return map(this.#reducers, (_, key) => this.#reduceSlice(key, slices[key], action, result))
+  }
+
+  /** @param {Action} action */
+  #take(action) {
+    for (const result of this.#results) {
+      if (!isSame(result.action, action)) continue
+      this.#results.delete(result)
+      return result
+    }
+    return undefined
+  }
+
+  /** @type {(key: string, slice: unknown, action: Action, result?: Result) => unknown} */
+  #reduceSlice(key, slice, action, result) {
+    const reducer = this.#reducers[key]
+    if (!result || !fits(result, key, slice)) return reducer(slice, action)
+    const stored = result.after[key]
+    const agrees = this.#agreements[key].get(action.type)
+    if (agrees) return stored
+    const next = reducer(slice, action)
+    // The same object tells the node that the slice was not written.
+    const isEqual = next !== slice && isSame(next, stored)
+    this.#agreements[key].set(action.type, agrees ?? isEqual)
+    return isEqual ? stored : next
+  }
+}
