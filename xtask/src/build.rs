@@ -179,12 +179,17 @@ fn small() -> Result<Command> {
 
 /// No text for panics, which nobody would see in a browser, and none for `{:?}`, which no user sees.
 /// Functions of a few instructions are put into their callers, which `opt-level = "z"` does too
-/// rarely. With 10 in place of 15 a page downloads 0.3 KB less, and a perform takes a tenth longer; 25
-/// makes it 1.8 KB more, and performs no faster.
-const SMALL: [&str; 5] = [
+/// rarely. A lower threshold makes a perform slower, and a higher one only adds bytes.
+///
+/// The threshold and both costs are multiplied by 20, which shrinks LLVM's fixed bonus for inlining a
+/// function into its only caller. With the full bonus, each input passes through functions of 10 to
+/// 18 KB that are mostly cold, and V8 optimizes all of that during each tab's first drag.
+const SMALL: [&str; 7] = [
     "-Zunstable-options",
     "-Cpanic=immediate-abort",
     "-Zlocation-detail=none",
     "-Zfmt-debug=none",
-    "-Cllvm-args=-inline-threshold=15",
+    "-Cllvm-args=-inline-threshold=300",
+    "-Cllvm-args=-inline-instr-cost=100",
+    "-Cllvm-args=-inline-call-penalty=500",
 ];
