@@ -8,7 +8,7 @@ import { imported as conflux, packageDir } from '../node/support.mjs'
 
 export const compares =
   'The CPU time of a Node.js process with three replicas, for one move of a shape at 60 moves per second. Each replica reads its state after ' +
-  'each move. The Conflux nodes are an optimistic cluster in memory. The Yjs documents pass updates to each other directly.'
+  'each move. The Conflux nodes are an optimistic cluster in memory, with `NODE_ENV=production`. The Yjs documents pass updates to each other directly.'
 
 const Y = createRequire(`${process.env.CONFLUX_COMPETITORS}/`)('yjs')
 const { empty, setMany, update } = await import(

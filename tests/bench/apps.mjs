@@ -8,16 +8,17 @@ import { COLLECTIONS, WORKLOADS, paintIn } from './summary.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
-  'App workloads in three Chromium windows. Inputs follow a schedule (a drag at 60 Hz, a key or a message every 60 ms, ' +
+  'Production builds of app workloads in three Chromium windows. Inputs follow a schedule (a drag at 60 Hz, a key or a message every 60 ms, ' +
   'an import as 5,000 actions at once), and are timed from when they are due until a paint shows them. The view is ' +
   'minimal, and the same for all. Conflux is optimistic and writes to IndexedDB. Toolkit is Redux Toolkit, with the enhancer; ' +
   'the others use spread reducers or a collection, and Conflux its text add-on. Plain Redux shares nothing. Minimal replication is the floor ' +
   'for three durable replicas: each tab reduces each action once and writes it to IndexedDB, without acknowledgements, and with ' +
   'Conflux’s JSON checks of actions and states. Yjs sends each update by BroadcastChannel. A busy page skips moves of a drag. CPU time is ' +
-  'that of the whole browser, and reducer calls are those of the own tab, both per input that was not skipped. The longest task is that of the ' +
+  'that of the whole browser, and reducer calls are those of the own tab, both per input that was not skipped. The baseline for CPU time is ' +
+  'minimal replication with the same kind of reducer, or Yjs for a collection. The longest task is that of the ' +
   'own and the other tab, and 0 below 50 ms. Memory is that of the own tab, without workers.'
 
-const [FLOOR, YJS] = ['Redux', 'Yjs with y-indexeddb']
+const [FLOOR, MINIMAL, YJS] = ['Redux', 'Minimal replication', 'Yjs with y-indexeddb']
 
 const subjectsOf = ({ name, path: url, folder }) => [
   {
@@ -31,8 +32,8 @@ const subjectsOf = ({ name, path: url, folder }) => [
 
 const SUBJECTS = [
   { who: FLOOR, store: 'redux', isAlone: true },
-  { who: 'Minimal replication', store: 'replicated' },
-  { who: 'Minimal replication, Toolkit', store: 'replicated', isToolkit: true },
+  { who: MINIMAL, store: 'replicated' },
+  { who: `${MINIMAL}, Toolkit`, store: 'replicated', isToolkit: true },
   { who: YJS, store: 'yjs' },
   ...BUILDS.flatMap(subjectsOf),
 ]
@@ -76,7 +77,9 @@ const measure = async ({ results }, profile, setup) => {
     )
   }
   await waitFor(() => own.isSettled())
-  add('CPU per input', 'ms', (1000 * ((await profile.cpuSeconds()) - cpu)) / made, YJS)
+  const minimal = who.endsWith('Toolkit') ? `${MINIMAL}, Toolkit` : MINIMAL
+  const baseline = COLLECTIONS.includes(workloadName) ? YJS : minimal
+  add('CPU per input', 'ms', (1000 * ((await profile.cpuSeconds()) - cpu)) / made, baseline)
   if (who !== YJS)
     add('reducer calls per input', 'calls', ((await own.reducerCalls()) - calls) / made)
   add('longest task', 'ms', Math.max(await own.longestTask(), await other.longestTask()))
@@ -88,7 +91,7 @@ export default async (bench) => {
   const profile = await openProfile()
   const only = new RegExp(process.env.CONFLUX_ONLY ?? '')
   let runs = 0
-  for (const round of bench.rounds(bench.quick ? 1 : 3)) {
+  for (const round of bench.rounds(bench.quick ? 1 : 5)) {
     for (const workloadName of [...WORKLOADS, ...COLLECTIONS]) {
       const isWanted = ({ who }) =>
         only.test(`${workloadName}: ${who}`) &&

@@ -3,8 +3,8 @@ import { openSite, openTabs } from './site.mjs'
 
 export const compares =
   'A production build of one Redux Toolkit app in three Chromium tabs: plain, with redux-state-sync, and with the ' +
-  'enhancer (IndexedDB). The shared action updates one of 10,000 entities; with `shared` the enhancer reduces it twice, in the ' +
-  'store and in the node, and with `sync` it compares the states. With `merge` that happens after the dispatch has returned. ' +
+  'enhancer (IndexedDB). The shared action updates one of 10,000 entities; with `shared` the node reuses the store’s ' +
+  'result, and with `sync` the enhancer compares the states. With `merge` that happens after the dispatch has returned. ' +
   'Another action updates one of 10,000 rows without ids, which `sync` alone sends whole. For the last rows, the tabs concurrently append 1,000 items to one list.'
 
 const PLAIN = 'Redux Toolkit'

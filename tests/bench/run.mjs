@@ -16,7 +16,7 @@ import { print } from './table.mjs'
  */
 const CONTESTS = {
   network: [480, 180],
-  apps: [900, 300],
+  apps: [1800, 300],
   large: [480, 160],
   actions: [120, 30],
   process: [75, 25],
@@ -52,7 +52,9 @@ const elapsed = () => Math.round((performance.now() - began) / 1000)
 /** Runs a contest in a process of its own, so that none finds what another has left behind. */
 const run = async (name) => {
   const limit = CONTESTS[name][options.quick ? 1 : 0]
-  const child = fork(fileURLToPath(new URL('contest.mjs', import.meta.url)), [name, limit, options.quick ? 'quick' : 'full'])
+  const child = fork(fileURLToPath(new URL('contest.mjs', import.meta.url)), [name, limit, options.quick ? 'quick' : 'full'], {
+    env: { ...process.env, NODE_ENV: 'production' },
+  })
   // The rows so far, which arrive every few seconds. So a contest that fails has not been in vain.
   let contest = { name, rows: [] }
   const say = (text) => console.error(`${String(elapsed()).padStart(4)} s  ${name}: ${text}`)

@@ -11,13 +11,16 @@ import { BUILDS } from './builds.mjs'
 const source = (name) => fileURLToPath(new URL(`page/${name}`, import.meta.url))
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm' }
 
+/** Sets `NODE_ENV` in a file of the package, as an app's bundler does. esbuild does that for the competitors. */
+const inProduction = (file, bytes) => (file.endsWith('.js') ? `${bytes}`.replaceAll('process.env.NODE_ENV', '"production"') : bytes)
+
 /** Serves the bundled pages and the package of each build. */
 const serve = async (folder) => {
   const server = createServer(async ({ url }, response) => {
     const { pathname } = new URL(url, 'http://localhost')
     const build = BUILDS.find((build) => pathname.startsWith(`${build.path}/`))
     const file = build ? path.join(build.folder, pathname.slice(build.path.length)) : path.join(folder, pathname)
-    const text = await readFile(file).catch(() => undefined)
+    const text = await readFile(file).then((bytes) => (build ? inProduction(file, bytes) : bytes), () => undefined)
     response.writeHead(text ? 200 : 404, {
       'Content-Type': TYPES[path.extname(file)] ?? 'text/plain',
       // With these two headers Chromium tells a page the time in steps of 5 µs instead of 100.

@@ -1,7 +1,7 @@
 // Selects the rows that docs/performance.md shows: its tables, chart panels and budgets.
-import { number, table } from './table.mjs'
+import { number, percent, table } from './table.mjs'
 
-/** @typedef {{ what: string, who: string, unit: string, p50: number, over?: boolean, ratio?: number }} Row */
+/** @typedef {{ what: string, who: string, unit: string, p50: number, over?: boolean, ratio?: number, spread?: number }} Row */
 /** @typedef {(contest: string, what: string, who: string) => Row} Find */
 
 const OWN = 'conflux-wasm'
@@ -145,11 +145,11 @@ export const panels = (find) =>
     })),
   }))
 
-/** @type {(label: string, value: number, limit: number, unit?: string) => string[]} */
-const budget = (label, value, limit, unit = '×') => [
+/** @type {(label: string, value: number, limit: number, unit?: string, spread?: number) => string[]} */
+const budget = (label, value, limit, unit = '×', spread = undefined) => [
   label,
   `≤ ${number(limit)} ${unit}`,
-  `${number(value)} ${unit}`,
+  `${number(value)} ${unit} ${percent(spread)}`.trim(),
   value <= limit ? 'met' : '**missed**',
 ]
 
@@ -158,6 +158,11 @@ export const budgets = (find) => {
   /** @type {(contest: string, what: string, who: string, baseline: string) => number} */
   const ratio = (contest, what, who, baseline) =>
     find(contest, what, who).p50 / find(contest, what, baseline).p50
+  /** @type {(label: string, what: string, kind: string, limit: number) => string[]} */
+  const ofApp = (label, what, kind, limit) => {
+    const { ratio = NaN, spread } = find('apps', what, `Conflux${kind}`)
+    return budget(label, ratio, limit, '×', spread)
+  }
   const [large, small] = ['100,000', '100'].map(
     (count) => find('actions', `CPU per move, ${count} shapes`, `${OWN}, collection`).p50,
   )
@@ -172,21 +177,21 @@ export const budgets = (find) => {
     [
       budget('CPU per action on a collection of 100,000 items, vs. 100', large / small, 1.5),
       ...COLLECTIONS.map((workload) =>
-        budget(
-          `Another tab paints a ${workload}, vs. ${YJS}`,
-          ratio('apps', paintIn(workload, 'other'), 'Conflux', YJS),
-          1.2,
-        ),
+        ofApp(`Another tab paints a ${workload}, vs. ${YJS}`, paintIn(workload, 'other'), '', 1.2),
       ),
       ...['', ', Toolkit'].flatMap((kind) => [
-        budget(
-          `CPU per action that copies 10,000 items${kind}, vs. minimal replication`,
-          ratio('apps', `${WORKLOADS[1]}: CPU per input`, `Conflux${kind}`, MINIMAL + kind),
-          1.3,
+        ...['1,000', '10,000'].map((count) =>
+          ofApp(
+            `CPU per action that copies ${count} items${kind}, vs. minimal replication`,
+            `drag, ${count} shapes: CPU per input`,
+            kind,
+            1.3,
+          ),
         ),
-        budget(
+        ofApp(
           `Another tab paints an import of 5,000 rows${kind}, vs. ${YJS}`,
-          ratio('apps', paintIn(IMPORT, 'other'), `Conflux${kind}`, YJS),
+          paintIn(IMPORT, 'other'),
+          kind,
           1,
         ),
       ]),

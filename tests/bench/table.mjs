@@ -82,6 +82,9 @@ export const measured = ({ p50, over }) => `${over ? 'over ' : ''}${number(p50)}
 /** A ratio; a small one as a fraction, like 1/250. */
 const fraction = (ratio) => (ratio < 0.1 && ratio > 0 ? `1/${number(1 / ratio)}` : number(ratio))
 
+/** A row's spread, if it has one. */
+export const percent = (spread) => (spread === undefined ? '' : `± ${Math.round(spread * 100)} %`)
+
 const NUMBERS = ['p50', 'p99', 'Ratio', 'Spread']
 
 /** A Markdown table, padded so that it also reads well in a terminal. */
@@ -96,8 +99,7 @@ export const table = (head, lines) => {
 const HEAD = ['Scenario', 'Subject', 'p50', 'p99', 'Unit', 'Ratio', 'Spread']
 
 const cells = ({ what, who, p50, over, p99, unit, ratio, spread }) => {
-  const range = spread === undefined ? '' : `± ${Math.round(spread * 100)} %`
-  return [what, who, measured({ p50, over }), number(p99), unit, fraction(ratio), range]
+  return [what, who, measured({ p50, over }), number(p99), unit, fraction(ratio), percent(spread)]
 }
 
 /** One Markdown section per contest, with its method and results. */
