@@ -83,7 +83,7 @@ it(`passes the API tests of ${name}`, { skip }, async (t) => {
   // This one lists all methods of a node, so it must know the added ones.
   await patch('node/api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'")
   // This one is a size budget. The current one is in the same file of this repository.
-  await patch('node/redux-page', 'bytes < 10_000', 'bytes < 27_000')
+  await patch('node/redux-page', /bytes < [\d_]+/, 'bytes < 27_000')
   // This one expects frozen copies in a production build, which now saves their cost.
   await patch('node/mutation', "['production', ", '[undefined, ')
   // This one makes the method of IndexedDB fail with which that release writes its records.
