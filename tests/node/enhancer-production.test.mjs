@@ -2,6 +2,9 @@
 // own action, and the store takes the node's result of a remote one.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { setImmediate as nextTask } from 'node:timers/promises'
+import v8 from 'node:v8'
+import vm from 'node:vm'
 import { combineReducers, configureStore, createSlice, freeze, original } from '@reduxjs/toolkit'
 import { leaderFirst, members, redux, settle, warnings } from './stores.mjs'
 import { imported as conflux, until, useNodeEnv } from './support.mjs'
@@ -36,6 +39,9 @@ const open = (t, member, { slice = list.reducer, wrap = (reducer) => reducer } =
 /** Two stores, the leader's first. */
 const start = (t, options, env = 'production') => {
   useNodeEnv(t, env)
+  // When commits stall, a timer makes the store read the node's provisional state, which may reduce
+  // pending actions again.
+  t.mock.timers.enable({ apis: ['setTimeout'] })
   return leaderFirst(members(2).map((member) => open(t, member, options)))
 }
 
@@ -141,6 +147,7 @@ it('keeps a writable slice apart from the node, so its reducer and the app may m
   ]) {
     const slice = (state = [], action) =>
       added.match(action) ? append(state, action.payload) : state
+    t.mock.timers.reset()
     const stores = await start(t, { slice })
     for (const item of [3, 2, 1]) await callsOf(stores, stores[1], added(item))
     assertAgree(stores, [3, 2, 1])
@@ -163,6 +170,28 @@ it('keeps at most 1,024 results of a burst', async (t) => {
   assert.deepEqual(await callsOf(stores, stores[0], ...items.map((n) => added(n))), [1_176, 1_100])
   assertAgree(stores, [0, ...items])
   assert.deepEqual(await callsOf(stores, stores[0], added(0)), [1, 1])
+})
+
+it('holds a limited number of states while its actions are pending', async (t) => {
+  v8.setFlagsFromString('--expose-gc')
+  for (const isRead of [false, true]) {
+    useNodeEnv(t, 'production')
+    const stores = await leaderFirst(members(2).map((member) => open(t, member)))
+    const [leader, own] = stores
+    await callsOf(stores, own, added(0))
+    if (isRead) own.node.on('provisional', () => {})
+    leader.node.simulate({ paused: true })
+    const states = Array.from({ length: 1_500 }, (_, i) => {
+      own.dispatch(added(i))
+      return new WeakRef(own.getState().list)
+    })
+    await nextTask()
+    vm.runInNewContext('gc')()
+    const held = states.filter((state) => state.deref()).length
+    leader.node.simulate({ paused: false })
+    await settle(...stores)
+    assert.ok(held <= 1_024 + 16 + 2, `${held} states`)
+  }
 })
 
 it('shows a remote action without visiting the other items', async (t) => {

@@ -35,7 +35,7 @@ export const createHooks = (context) => {
       return (run.action = machine.judge(context.node, name, args))
     },
     reduce: (state, action, isExact) =>
-      context.tickets.performs.size > LONG_QUEUE
+      context.tickets.performs.size > LONG_QUEUE && context.node.optimistic
         ? machine.reduceWatched(state, JSON.parse(action), isExact)
         : machine.reduce(state, JSON.parse(action), isExact),
     replay: (state, action, from, isMigrated) =>

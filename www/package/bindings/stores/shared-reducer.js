@@ -60,9 +60,9 @@ export class SharedReducer {
   #reusable = new WeakSet()
   /**
    * The store's results that the node has not reached yet, oldest first.
-   * @type {Set<Result>}
+   * @type {Map<symbol, Result>}
    */
-  #results = new Set()
+  #results = new Map()
   /**
    * For each slice and action type, whether the store's first result equalled the node's.
    * @type {Record<string, Map<string, boolean>>}
@@ -89,9 +89,11 @@ export class SharedReducer {
    * @param {Result} result
    */
   remember(result) {
-    if (this.#reusable.has(result.action) && this.#results.size < MAX_RESULTS)
-      this.#results.add(result)
-    return () => this.#results.delete(result)
+    if (!this.#reusable.has(result.action) || this.#results.size >= MAX_RESULTS) return undefined
+    // The function lives as long as the action is pending, so it must not hold the states.
+    const key = Symbol()
+    this.#results.set(key, result)
+    return () => this.#results.delete(key)
   }
 
   /** @type {(slices: Slices, action: Action) => Slices} */
@@ -102,9 +104,9 @@ export class SharedReducer {
 
   /** @param {Action} action */
   #take(action) {
-    for (const result of this.#results) {
+    for (const [key, result] of this.#results) {
       if (!isSame(result.action, action)) continue
-      this.#results.delete(result)
+      this.#results.delete(key)
       return result
     }
     return undefined
