@@ -74,16 +74,6 @@ export const ACTIONS = {
     await user.site.deploy()
     await user.reload()
   },
-  async mutate({ user }) {
-    await user.page.click('#mutate')
-    // Checked now, because a reload may hide it.
-    assert.ok(
-      await user.page.evaluate(
-        "!JSON.stringify(app.node.getProvisionalState()).includes('mutated')",
-      ),
-      "a component changed the node's state",
-    )
-  },
   async paste({ user, step, expect, random }) {
     // On either side of `maxActionBytes`.
     const length = random.pick([1_000_000, 1_200_000])

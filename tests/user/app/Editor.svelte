@@ -5,7 +5,7 @@
   let name = $state(route())
   const node = useNode(() => open(name), () => name)
   const shown = useProvisional(() => node.current, select)
-  const on = handlers(() => node.current, () => shown.current)
+  const on = handlers(() => node.current)
 </script>
 
 <svelte:window onhashchange={() => (name = route())} />

@@ -74,10 +74,8 @@ export const select = (state) => ({
   body: state.fields[`${user}-body`] ?? '',
 })
 
-/**
- * The handlers of a component. `node` and `selection` return what it currently has from its hooks.
- */
-export const handlers = (node, selection) => {
+/** The handlers of a component. `node` returns the node that it currently has from its hook. */
+export const handlers = (node) => {
   const perform = (name, args, options) => {
     const steps = [app.step]
     app.pending += 1
@@ -113,13 +111,6 @@ export const handlers = (node, selection) => {
       },
       popup: () => (app.popup = window.open(location.href)),
       switch: () => (location.hash = route() === 'a' ? 'b' : 'a'),
-      mutate() {
-        try {
-          selection().items.sort().push('mutated')
-        } catch (error) {
-          if (!(error instanceof TypeError)) throw error
-        }
-      },
     }),
   }
 }

@@ -12,10 +12,7 @@ const Editor = () => {
   const name = useSyncExternalStore(watchRoute, route)
   const node = useNode(() => open(name), [name])
   const shown = useProvisional(node, select)
-  const on = handlers(
-    () => node,
-    () => shown,
-  )
+  const on = handlers(() => node)
   return (
     shown &&
     h(

@@ -10,7 +10,7 @@ addEventListener('hashchange', () => setName(route()))
 const Editor = () => {
   const node = useNode(() => open(name()), name)
   const shown = useProvisional(node, select)
-  const on = handlers(node, shown)
+  const on = handlers(node)
   return h(
     'main',
     { id: () => shown() && name() },

@@ -12,10 +12,7 @@ createApp({
       () => name.value,
     )
     const shown = useProvisional(node, select)
-    const on = handlers(
-      () => node.value,
-      () => shown.value,
-    )
+    const on = handlers(() => node.value)
     return () =>
       shown.value &&
       h('main', { id: name.value }, [
