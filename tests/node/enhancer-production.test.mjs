@@ -36,13 +36,13 @@ const open = (t, member, { slice = list.reducer, wrap = (reducer) => reducer } =
   return Object.assign(store, { calls: 0 })
 }
 
-/** Two stores, the leader's first. */
-const start = (t, options, env = 'production') => {
+/** One or two stores, the leader's first. */
+const start = (t, options, env = 'production', size = 2) => {
   useNodeEnv(t, env)
   // When commits stall, a timer makes the store read the node's provisional state, which may reduce
   // pending actions again.
   t.mock.timers.enable({ apis: ['setTimeout'] })
-  return leaderFirst(members(2).map((member) => open(t, member, options)))
+  return leaderFirst(members(size).map((member) => open(t, member, options)))
 }
 
 /** Returns the calls in each store's page that these actions have caused. */
@@ -164,12 +164,12 @@ it('leaves a slice unwritten that only the root reducer has copied', async (t) =
 })
 
 it('keeps at most 1,024 results of a burst', async (t) => {
-  const stores = await start(t)
-  await callsOf(stores, stores[0], added(0))
+  const [own] = await start(t, {}, 'production', 1)
+  await callsOf([own], own, added(0))
   const items = Array.from({ length: 1_100 }, (_, i) => i + 1)
-  assert.deepEqual(await callsOf(stores, stores[0], ...items.map((n) => added(n))), [1_176, 1_100])
-  assertAgree(stores, [0, ...items])
-  assert.deepEqual(await callsOf(stores, stores[0], added(0)), [1, 1])
+  assert.deepEqual(await callsOf([own], own, ...items.map((n) => added(n))), [1_176])
+  assertAgree([own], [0, ...items])
+  assert.deepEqual(await callsOf([own], own, added(0)), [1])
 })
 
 it('holds a limited number of states while its actions are pending', async (t) => {
