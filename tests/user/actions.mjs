@@ -1,5 +1,4 @@
 // What users do. Each action calls `expect` with the work that must survive it (see oracle.mjs).
-import assert from 'node:assert/strict'
 import { engine } from '../browser/support.mjs'
 
 const click = async ({ user, step, expect }) => {
