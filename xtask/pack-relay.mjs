@@ -52,6 +52,7 @@ export const launcher = (version) => ({
   ...common,
   type: 'module',
   bin: 'conflux-relay.mjs',
+  main: 'program.cjs',
   engines: { node: '>=20' },
   optionalDependencies: Object.fromEntries(
     PLATFORMS.map((platform) => [packageOf(platform), version]),
@@ -80,6 +81,8 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   pack(
     launcher(version),
     into,
-    ['conflux-relay.mjs', 'README.md'].map((name) => path.join(root, 'relay/npm', name)),
+    ['conflux-relay.mjs', 'program.cjs', 'README.md'].map((name) =>
+      path.join(root, 'relay/npm', name),
+    ),
   )
 }

@@ -1,25 +1,13 @@
 #!/usr/bin/env node
-// Runs the relay. The program itself is in a package of its own for each platform, of which npm
-// installs one.
+// Runs the relay.
 import { spawn } from 'node:child_process'
-import { createRequire } from 'node:module'
-
-const platform = `${process.platform}-${process.arch}`
+import { program } from './program.cjs'
 
 const find = () => {
-  const file = process.platform === 'win32' ? 'conflux-relay.exe' : 'conflux-relay'
   try {
-    const require = createRequire(import.meta.url)
-    const name = Object.keys(require('./package.json').optionalDependencies).find((name) =>
-      name.endsWith(platform),
-    )
-    return require.resolve(`${name}/${file}`)
-  } catch {
-    console.error(
-      `conflux-relay has no program for ${platform} here. Either npm was told to leave out optional dependencies: ` +
-        'install it again without `--omit=optional`. Or there is none for this platform: install Rust (https://rustup.rs) ' +
-        'and run `cargo install conflux-relay`.',
-    )
+    return program()
+  } catch (/** @type {any} */ error) {
+    console.error(error.message)
     process.exit(1)
   }
 }

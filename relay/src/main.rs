@@ -98,8 +98,12 @@ async fn main() -> anyhow::Result<()> {
     let relay = Relay::new(options, stopping.clone())?;
     println!("Conflux: open http://{address}/ (the relay is at ws://{address}/ws)");
     let serve = listen::serve(listener, &relay);
+    let exit_with_stdin = relay.options.exit_with_stdin;
     tokio::spawn(async move {
-        shutdown_signal().await;
+        tokio::select! {
+            () = shutdown_signal() => {}
+            () = stdin_closed(), if exit_with_stdin => {}
+        }
         tracing::info!("shutting down");
         // Sending fails if the server has already ended, and then there is nothing to stop.
         let _ = stop.send(true);
@@ -149,6 +153,16 @@ fn log_to_stderr(format: LogFormat) {
         LogFormat::Text => log.init(),
         LogFormat::Json => log.json().flatten_event(true).init(),
     }
+}
+
+/// Returns when standard input ends or fails.
+async fn stdin_closed() {
+    let (closed, wait) = tokio::sync::oneshot::channel();
+    // The runtime would wait for a read on one of its own threads before the relay could exit.
+    std::thread::spawn(move || {
+        closed.send(std::io::copy(&mut std::io::stdin(), &mut std::io::sink()))
+    });
+    drop(wait.await);
 }
 
 /// Returns when the process gets SIGTERM or Ctrl-C.

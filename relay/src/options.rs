@@ -148,6 +148,10 @@ pub(crate) struct Options {
         default_value = "text"
     )]
     pub(crate) log_format: LogFormat,
+    /// Shut down when standard input closes. A parent process that keeps a pipe open then leaves no
+    /// relay behind, even if it is killed.
+    #[arg(long, help_heading = "Operation")]
+    pub(crate) exit_with_stdin: bool,
 
     #[command(flatten)]
     pub(crate) limits: Limits,

@@ -191,6 +191,10 @@ impl Tokens {
         let subject = subject.ok_or(CloseReason::Unauthorized(why))?;
         let name = text("name").unwrap_or_default();
         claims.insert("sub".into(), subject.clone().into());
+        // Methods that only the server may call look for this.
+        if role.as_deref() == Some("judge") {
+            claims.insert("role".into(), "judge".into());
+        }
         let claims = Value::Object(claims).to_string();
         let life = Some(life);
         Ok((scope, Access { subject, name, claims, role, may_write, may_judge, life, issued }))
