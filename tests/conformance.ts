@@ -9,6 +9,7 @@ import * as edge from '../www/package/entries/edge.js'
 import * as effects from '../www/package/addons/effects.js'
 import * as history from '../www/package/history/history.js'
 import * as inline from '../www/package/entries/inline.js'
+import * as methods from '../www/package/addons/methods.js'
 import * as node from '../www/package/entries/node.js'
 import * as react from '../www/package/bindings/react.js'
 import * as redux from '../www/package/bindings/stores/redux.js'
@@ -19,6 +20,7 @@ import * as solid from '../www/package/bindings/solid.js'
 import * as svelte from '../www/package/bindings/svelte.js'
 import * as text from '../www/package/addons/text/text.js'
 import * as undo from '../www/package/addons/undo.js'
+import * as vite from '../www/package/entries/vite.js'
 import * as vue from '../www/package/bindings/vue.js'
 import * as yjs from '../www/package/addons/yjs/yjs.js'
 import * as zustand from '../www/package/bindings/stores/zustand.js'
@@ -29,6 +31,7 @@ import type * as effectsTypes from '../www/package/types/effects.js'
 import type * as historyTypes from '../www/package/types/history.js'
 import type * as indexTypes from '../www/package/types/index.js'
 import type * as inlineTypes from '../www/package/types/inline.js'
+import type * as methodsTypes from '../www/package/types/methods.js'
 import type * as reactTypes from '../www/package/types/react.js'
 import type * as reduxTypes from '../www/package/types/redux.js'
 import type * as serverTypes from '../www/package/types/server.js'
@@ -38,6 +41,7 @@ import type * as solidTypes from '../www/package/types/solid.js'
 import type * as svelteTypes from '../www/package/types/svelte.js'
 import type * as textTypes from '../www/package/types/text.js'
 import type * as undoTypes from '../www/package/types/undo.js'
+import type * as viteTypes from '../www/package/types/vite.js'
 import type * as vueTypes from '../www/package/types/vue.js'
 import type * as yjsTypes from '../www/package/types/yjs.js'
 import type * as zustandTypes from '../www/package/types/zustand.js'
@@ -64,6 +68,7 @@ edge satisfies Entry<typeof edge, typeof indexTypes>
 effects satisfies Entry<typeof effects, typeof effectsTypes>
 history satisfies Entry<typeof history, typeof historyTypes>
 inline satisfies Entry<typeof inline, typeof inlineTypes>
+methods satisfies Entry<typeof methods, typeof methodsTypes>
 node satisfies Entry<typeof node, typeof indexTypes>
 /** replicated.js has no types. */
 type Untyped = 'reduxOptions' | 'createStore'
@@ -77,6 +82,7 @@ slim satisfies Entry<typeof slim, typeof slimTypes>
 socketIo satisfies Entry<typeof socketIo, typeof socketIoTypes>
 text satisfies Entry<typeof text, typeof textTypes>
 undo satisfies Entry<typeof undo, typeof undoTypes>
+vite satisfies Entry<typeof vite, typeof viteTypes>
 yjs satisfies Entry<typeof yjs, typeof yjsTypes>
 // Zustand's `StateCreator` is too generic. zustand.js compares what it adds with `SharedApi`.
 zustand satisfies Entry<typeof zustand, ExceptResults<typeof zustandTypes, 'shared'>>

@@ -36,6 +36,7 @@ const STANDALONE = [
   'collection.js',
   'history.js',
   'effects.js',
+  'methods.js',
   'yjs.js',
 ]
 /** Published only as part of a CommonJS bundle. */
@@ -90,10 +91,10 @@ export const bundle = async (folder) => {
     build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
     build({
       ...common,
-      entryPoints: ['server.js'],
+      entryPoints: ['server.js', 'vite.js'],
       outdir: '.',
       platform: 'node',
-      external: ['./node.cjs'],
+      external: ['./node.cjs', 'vite'],
     }),
   ])
   const inputs = results

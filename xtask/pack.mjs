@@ -38,6 +38,7 @@ for (const name of [
   'text',
   'collection',
   'effects',
+  'methods',
   'yjs',
   'server',
 ]) {

@@ -101,6 +101,7 @@ const PROVOKED = {
   },
   'Errors of serveRooms': {
     HOOK_FAILED: 'tests/relay/services.test.mjs: failing method or hook',
+    RELAY: 'tests/relay/app-server.test.mjs: says why its relay cannot start',
     FORBIDDEN: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
     UNAUTHORIZED: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
     OUTDATED: 'tests/relay/services.test.mjs: prefers the newest app version',
@@ -115,6 +116,8 @@ const NO_CODES = [
   'BAD_SNAPSHOT',
   // Parts of a token, and a tag name.
   'ES256', 'HS256', 'JWT', 'RS256', 'INPUT',
+  // HTTP methods, and a signal.
+  'GET', 'OPTIONS', 'POST', 'SIGKILL',
   // Redis commands.
   'CLIENT', 'LIST', 'NUMSUB', 'PUBSUB', 'TYPE',
   // What the Redux DevTools send and get.

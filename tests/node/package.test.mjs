@@ -69,6 +69,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'edge.js', 'edge.js.map', 'effects.cjs', 'effects.d.cts', 'undo.cjs', 'undo.d.cts',
         'text.cjs', 'text.d.cts', 'text.d.ts', 'text.js', 'text.js.map',
         'collection.cjs', 'collection.d.cts', 'collection.d.ts', 'collection.js', 'collection.js.map',
+        'methods.cjs', 'methods.d.cts', 'methods.d.ts', 'methods.js', 'methods.js.map', 'vite.d.ts', 'vite.js', 'vite.js.map',
         'history.d.ts', 'history.js', 'history.js.map',
         'yjs.cjs', 'yjs.d.cts', 'yjs.d.ts', 'yjs.js', 'yjs.js.map',
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
@@ -97,7 +98,8 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'conflux-wasm/history': ['openHistory', 'recordHistory', 'timeline'],
         'conflux-wasm/effects': ['runEffects'],
         'conflux-wasm/background': ['closeInBackground', 'listUnsent', 'logout', 'pendingInBackground', 'sendUnsent'],
-        'conflux-wasm/server': ['serveRooms', 'signToken'],
+        'conflux-wasm/server': ['createServer', 'serveRooms', 'signToken'],
+        'conflux-wasm/methods': ['serverOnly', 'withArgs'],
         'conflux-wasm/devtools': ['changes', 'devtools'],
         'conflux-wasm/socket.io': ['enhanceServerForSocketIOChannel'],
         'conflux-wasm/inline': ['conflux', 'default'],
@@ -133,8 +135,8 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       assert.deepEqual(JSON.parse(out), pinned)
       const { exports } = JSON.parse(await readFile(path.join(folder, 'node_modules/conflux-wasm/package.json'), 'utf8'))
       const entries = Object.keys(pinned).map((entry) => entry.replace('conflux-wasm', '.'))
-      // tests/node/yjs.test.mjs imports that entry, which needs its peers.
-      assert.deepEqual(Object.keys(exports).sort(), [...entries, './yjs', './conflux_bg.wasm', './openapi.json', './package.json'].sort())
+      // tests/node/yjs.test.mjs and tests/relay/vite.test.mjs import the entries that need their peers.
+      assert.deepEqual(Object.keys(exports).sort(), [...entries, './yjs', './vite', './conflux_bg.wasm', './openapi.json', './package.json'].sort())
     })
 
     it('names the version of redis that the channel needs if an older one is installed', async () => {

@@ -1,91 +1,67 @@
-// Runs docs/production.md and docs/backend.md as written, with Express, Caddy and PostgreSQL.
+// Runs docs/production.md, server.md and backend.md as written, with Express, Fastify, Caddy and
+// PostgreSQL.
 import assert from 'node:assert/strict'
-import { mkdirSync, symlinkSync } from 'node:fs'
-import path from 'node:path'
+import { randomBytes } from 'node:crypto'
 import { it } from 'node:test'
+import { Signer } from '@fastify/cookie'
 import WebSocket from 'ws'
 import { needs } from '../needs.mjs'
-import { freePort, imported as conflux, packageDir, snippets } from '../node/support.mjs'
+import { freePort, imported as conflux, snippets } from '../node/support.mjs'
+import { answers, block, project, requestToken, toJs, visitor } from './app-server.mjs'
 import { call, judgeToken, secured, sign } from './backend.mjs'
-import { postgres } from './servers.mjs'
-import { eventually, folderWith, join, relay, run, secret, start } from './support.mjs'
+import { postgres, redis } from './servers.mjs'
+import { eventually, join, secret, start } from './support.mjs'
 
 const methods = { add: (text) => text }
 const reduce = (state = [], action) => (action ? [...state, action] : state)
 const blocks = async (page, language) =>
   (await snippets(`docs/${page}.md`, language)).map(({ code }) => code)
 
-const project = (files) => {
-  const cwd = folderWith({
-    'package.json': '{"type": "module"}',
-    'app.js': `export const methods = { add: ${methods.add} }, reduce = ${reduce}`,
+const PERMISSIONS = `export const userOf = (request) => request.headers.cookie
+  export const roleOf = (sub, room) => ({ 'ann doc-1': 'write', 'ann doc-2': 'write', 'bob doc-1': 'read' })[sub + ' ' + room]`
+
+/** Runs a server of the docs on a free port, beside the `server.js` of docs/production.md. */
+const startServer = async (t, code, { env, files } = {}) => {
+  const port = await freePort()
+  const cwd = project({
+    'start.js': toJs(code.replaceAll('3000', port)),
+    'server.js': await block('production', 'authorize'),
+    'permissions.js': PERMISSIONS,
     ...files,
   })
-  mkdirSync(path.join(cwd, 'node_modules'))
-  symlinkSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'), 'junction')
-  for (const name of ['express', 'pg', 'ws'])
-    symlinkSync(
-      path.resolve('node_modules', name),
-      path.join(cwd, 'node_modules', name),
-      'junction',
-    )
-  return cwd
+  const server = start(t, process.execPath, ['start.js'], { cwd, env: { ...process.env, ...env } })
+  const site = `http://127.0.0.1:${port}`
+  await answers(site)
+  return Object.assign(server, { cwd, port, site })
 }
 
 it(
   'docs/production.md gives each user exactly their documents',
-  { skip: needs('caddy', 'openssl'), timeout: 120_000 },
+  { skip: needs('caddy'), timeout: 120_000 },
   async (t) => {
-    const [[commands], [server, page, deleting], [caddyfile]] = await Promise.all(
-      ['sh', 'js', 'Caddyfile'].map((language) => blocks('production', language)),
-    )
-    const [relayPort, appPort, port] = [await freePort(), await freePort(), await freePort()]
-    const site = `127.0.0.1:${port}`
-    const local = (text) =>
-      text
-        .replaceAll('8080', relayPort)
-        .replaceAll('3000', appPort)
-        .replace(/^example\.org/, `http://${site}`)
-        .replace(/s:\/\/example\.org/, `://${site}`)
-    const cwd = project({
-      'server.js': local(server + deleting),
-      'dist/index.html': 'the app',
-      Caddyfile: `{\n\tadmin off\n\tdefault_bind 127.0.0.1\n}\n${local(caddyfile)}`,
-      'permissions.js': `export const userOf = (request) => request.get('cookie')
-      export const roleOf = (sub, room) => ({ 'ann doc-1': 'write', 'ann doc-2': 'write', 'bob doc-1': 'read' })[sub + ' ' + room]`,
+    const server = await startServer(t, await block('production', 'createServer'), {
+      env: { NODE_ENV: 'production' },
+      files: { 'dist/index.html': 'the app' },
     })
-    const [makeKey, startRelay] = local(commands).trim().split('\n')
-    await run('sh', ['-c', makeKey], { cwd })
-    await relay(t, startRelay.split(' ').slice(1), { cwd, port: relayPort })
-    start(t, process.execPath, ['server.js'], { cwd })
+    const site = `http://127.0.0.1:${await freePort()}`
+    const caddyfile = (await block('production', 'reverse_proxy', 'Caddyfile'))
+      .replace('3000', server.port)
+      .replace('example.org', site)
+    const cwd = project({ Caddyfile: `{\n\tadmin off\n\tdefault_bind 127.0.0.1\n}\n${caddyfile}` })
     start(t, 'caddy', ['run'], {
       cwd,
       env: { ...process.env, HOME: cwd, XDG_CONFIG_HOME: cwd, XDG_DATA_HOME: cwd },
     })
-    await eventually(() =>
-      fetch(`http://${site}/`).then(
-        async (response) => (await response.text()) === 'the app',
-        () => false,
-      ),
-    )
+    await answers(site)
+    assert.equal(await (await fetch(site)).text(), 'the app')
 
-    const open = (user, room) => {
-      const create = ({ channel, ...options }) =>
-        conflux({ ...options, channel: { ...channel, WebSocket } })
-      const request = (url, options) =>
-        fetch(`http://${site}${url}`, { ...options, headers: { cookie: user } })
-      const node = new Function(
-        'conflux',
-        'fetch',
-        'methods',
-        'reduce',
-        `${local(page)}; return openDocument`,
-      )(
-        create,
-        request,
-        methods,
-        reduce,
-      )(room)
+    const page = (await block('production', 'openDocument')).replace(/^import .*|^export /gm, '')
+    const open = (cookie, room) => {
+      // What a browser adds.
+      const more = { url: `${site}/conflux`, headers: { cookie }, WebSocket }
+      const create = (options) => conflux({ ...options, channel: { ...options.channel, ...more } })
+      const load = new Function('conflux', 'methods', 'reduce', `${page}; return openDocument`)
+      const node = load(create, methods, reduce)(room)
       t.after(() => node.close())
       return node
     }
@@ -94,16 +70,14 @@ it(
     await reader.ready
     assert.deepEqual(reader.getState(), ['doc-1'])
     await assert.rejects(reader.perform('add', ['x']), { code: 'FORBIDDEN' })
-    assert.match(
-      (await new Promise((resolve) => open('bob', 'doc-2').on('error', resolve))).message,
-      /no access to doc-2: 403/,
-    )
-    for (const hidden of ['/metrics', '/api/rooms', '/relay.key'])
-      assert.equal((await fetch(`http://${site}${hidden}`)).status, 404, hidden)
+    const refusal = await new Promise((resolve) => open('bob', 'doc-2').on('error', resolve))
+    assert.equal(refusal.cause.status, 403)
+    assert.equal((await requestToken(site, {}, 'room=doc-1&user=ann')).status, 403)
+    for (const hidden of ['/metrics', '/api/rooms', '/conflux-data/relay.key'])
+      assert.equal((await fetch(site + hidden)).status, 404, hidden)
 
     const remove = async (cookie) =>
-      (await fetch(`http://${site}/documents/doc-1`, { method: 'DELETE', headers: { cookie } }))
-        .status
+      (await fetch(`${site}/documents/doc-1`, { method: 'DELETE', headers: { cookie } })).status
     // `RELAY` only reports the closed connection.
     const stopped = new Promise((resolve) =>
       reader.on('error', (error) => error.code !== 'RELAY' && resolve(error)),
@@ -112,6 +86,68 @@ it(
       [await remove('bob'), await remove('ann'), (await stopped).code],
       [403, 204, 'ROOM_DELETED'],
     )
+    await server.stop('SIGTERM')
+    assert.equal(server.child.exitCode, 0, server.log)
+  },
+)
+
+it("docs/server.md validates arguments, and reads Express's session", async (t) => {
+  const notes = toJs(await block('server', 'notes.ts'))
+  const login = ".use(session).get('/', (q, r) => r.json((q.session.user = 'ann')))"
+  const code = (await block('server', 'cookieSession')).replace('.use(session)', login)
+  const { site } = await startServer(t, code, {
+    env: { SESSION_SECRET: secret },
+    files: { 'app.js': `${notes}\nexport const reduce = ${reduce}` },
+  })
+  const cookies = (await fetch(site)).headers.getSetCookie().map((it) => it.split(';')[0])
+  const node = visitor(t, site, cookies.join('; '))
+  const { text, author } = (await node.perform('add', [' milk '])).note
+  assert.deepEqual([text, author], ['milk', 'ann'])
+  await assert.rejects(node.perform('add', [' ']), {
+    code: 'INVALID_ARGUMENT',
+    message: 'Write something',
+  })
+  await assert.rejects(node.perform('clear'), { code: 'FORBIDDEN' })
+  assert.equal((await requestToken(site, { cookie: cookies[0] })).status, 401)
+})
+
+it("docs/server.md reads Fastify's signed cookie", async (t) => {
+  const code = `${await block('server', 'fastify()')}\nprocess.once('SIGTERM', () => app.close())`
+  const server = await startServer(t, code, { env: { SESSION_SECRET: secret } })
+  const cookie = `user=${encodeURIComponent(new Signer(secret).sign('ann'))}`
+  assert.equal(await visitor(t, server.site, cookie).perform('add', ['milk']), 'milk')
+  for (const cookie of ['user=ann', 'user=ann.forged', ''])
+    assert.equal((await requestToken(server.site, { cookie })).status, 401, cookie)
+  // It ends by itself, so nothing of the server is left running.
+  await server.stop('SIGTERM')
+  assert.equal(server.child.exitCode, 0, server.log)
+})
+
+it(
+  'docs/server.md runs two servers, of which one is killed',
+  { skip: needs('postgres', 'redis'), timeout: 120_000 },
+  async (t) => {
+    const env = {
+      DATABASE_URL: (await (await postgres(t)).database()).url,
+      REDIS_URL: (await redis(t)).url,
+      CONFLUX_KEY: randomBytes(32).toString('hex'),
+    }
+    const code = await block('server', 'REDIS_URL')
+    const [one, two] = [await startServer(t, code, { env }), await startServer(t, code, { env })]
+    const room = 'doc-1'
+    await visitor(t, one.site, 'ann', { room }).perform('add', ['one'])
+    // A load balancer may send the socket to another server than the request for its token.
+    const { text: token } = await requestToken(one.site, { cookie: 'ann' }, `room=${room}`)
+    const node = join(
+      t,
+      { url: `ws://127.0.0.1:${two.port}/conflux/ws` },
+      { room, token },
+      { reduce },
+    )
+    await node.perform('add', ['two'])
+    await one.stop('SIGKILL')
+    await node.perform('add', ['three'])
+    assert.deepEqual(node.getState(), ['one', 'two', 'three'])
   },
 )
 

@@ -32,8 +32,11 @@ const extractExamples = (page) => {
   for (const { 1: code, index } of text.matchAll(/```[jt]s\n([^]*?)```/g)) {
     if (!code.includes("from 'conflux-wasm")) continue
     const line = text.slice(0, index).split('\n').length
-    // Examples that import each other begin with their file's name.
-    const name = /^\/\/ (.*\.ts)\n/.exec(code)?.[1] ?? `${page.replaceAll('/', '-')}-${line}.ts`
+    // Examples that import each other begin with their file's name. Those with JSDoc types stay
+    // JavaScript.
+    const [, given] =
+      (code.includes('@type') ? /^\/\/ (.*\.js)\n/ : /^\/\/ (.*\.ts)\n/).exec(code) ?? []
+    const name = given ?? `${page.replaceAll('/', '-')}-${line}.ts`
     writeFileSync(path.join(project, 'examples', name), '\n'.repeat(line) + code)
   }
 }

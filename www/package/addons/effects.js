@@ -1,13 +1,22 @@
-// Effects outside of the state, such as mails and calls of an API. Part of the state is their
-// outbox. One node at a time, the leader's or the judge's, carries out what is there, and a method
-// says when it is done.
-import { report } from '../common/errors.js'
+// `runEffects`: jobs outside the state, such as emails and API calls. A part of the state is their
+// outbox. The leader or judge runs each item that is due, and then performs a method that removes it.
+import { fail, report } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
 
-/** @import { Runner } from '../common/finishing.js' */
+/** @import { Runner, Step } from '../common/finishing.js' */
 /** @import { Node } from '../types/index.js' */
 /** @typedef {{ id: string | number }} Item */
+/**
+ * @typedef {object} Options
+ * @property {(state: any) => Iterable<Item>} outbox
+ * @property {(item: any, signal: AbortSignal) => unknown} run
+ * @property {string} done
+ * @property {(item: any) => number | string | undefined} [due]
+ * @property {boolean} [cancelable]
+ * @property {number} [attempts]
+ * @property {string} [failed]
+ */
 
 const SHORTEST_PAUSE = 1000
 const LONGEST_PAUSE = 60_000
@@ -15,144 +24,304 @@ const LONGEST_PAUSE = 60_000
 const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
 
 /**
- * Resolves after so many ms, or when the signal is aborted.
- * @param {number} ms
+ * The pause after so many failures in a row. Ends early when the signal is aborted.
+ * @param {number} failures
  * @param {AbortSignal} signal
+ * @returns {Promise<void>}
  */
-const wait = (ms, signal) =>
-  /** @type {Promise<void>} */ (
-    new Promise((resolve) => {
-      const timer = setTimeout(resolve, ms)
-      signal.addEventListener('abort', () => {
-        clearTimeout(timer)
-        resolve()
-      })
-    })
-  )
+const backOff = (failures, signal) =>
+  new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer)
+      signal.removeEventListener('abort', end)
+      resolve()
+    }
+    const timer = setTimeout(end, Math.min(SHORTEST_PAUSE * 2 ** (failures - 1), LONGEST_PAUSE))
+    signal.addEventListener('abort', end)
+    if (signal.aborted) end()
+  })
 
 /**
- * @param {Node<any, any>} node
- * @param {{
- *   outbox: (state: any) => Iterable<Item>,
- *   run: (item: any, signal: AbortSignal) => unknown,
- *   done: string,
- *   due?: (item: any) => number | string | undefined,
- * }} options
+ * @param {Options} options
+ * @returns {Required<Options>}
  */
-export const runEffects = (node, { outbox, run, done, due = () => 0 }) => {
-  checkFunction('outbox', outbox)
-  checkFunction('run', run)
-  checkFunction('due', due)
-  if (typeof done !== 'string')
-    throw invalid(`\`done\` must be the name of a method, and is ${describe(done)}`)
+const withDefaults = (options) => {
+  const { outbox, run, done, due = () => 0, cancelable = false } = options
+  const { attempts = Infinity, failed = done } = options
+  for (const [name, value] of Object.entries({ outbox, run, due })) checkFunction(name, value)
+  for (const [name, value] of Object.entries({ done, failed })) {
+    if (typeof value !== 'string')
+      throw invalid(`\`${name}\` must be the name of a method, and is ${describe(value)}`)
+  }
+  if (typeof cancelable !== 'boolean')
+    throw invalid(`\`cancelable\` must be true or false, and is ${describe(cancelable)}`)
+  if (attempts !== Infinity && !(Number.isInteger(attempts) && attempts > 0))
+    throw invalid(`\`attempts\` must be a whole number above 0, and is ${describe(attempts)}`)
+  if (options.failed !== undefined && options.attempts === undefined)
+    throw invalid('`failed` needs `attempts`: without a limit, an effect is retried for ever')
+  return { outbox, run, done, due, cancelable, attempts, failed }
+}
+
+/** @implements {Runner} */
+class Effects {
+  #node
+  #options
+  /** A service's `onError`. */
+  #onError
   /**
-   * What is carried out here, by id.
+   * The items that are being worked on, by id.
    * @type {Map<Item['id'], AbortController>}
    */
-  const running = new Map()
-  /** @type {Set<Promise<unknown>>} */
-  const attempts = new Set()
-  const ended = new AbortController()
+  #jobs = new Map()
+  /** @type {Set<Step>} */
+  #steps = new Set()
+  /**
+   * The items whose time cannot be read. Each is reported once.
+   * @type {Set<Item['id']>}
+   */
+  #unreadable = new Set()
+  #hasOutboxFailed = false
+  #hasUnstableIds = false
+  /** Everything that was due by this time has been started. */
+  #updatedAt = 0
+  #stopped = new AbortController()
   /** @type {ReturnType<typeof setTimeout> | undefined} */
-  let timer
-  /** @type {Set<Item['id']>} */
-  const reported = new Set()
+  #timer
+
+  /**
+   * @param {Node<any, any>} node
+   * @param {Options} options
+   */
+  constructor(node, options) {
+    this.#options = withDefaults(options)
+    this.#node = node
+    this.#onError = contextOf(node)?.machine.hooks.onError
+  }
+
+  /** Starts the jobs that are due, cancels those that are not, and sets the timer for the next. */
+  update() {
+    const { phase, role } = this.#node.status()
+    if (['closed', 'refused'].includes(phase)) this.#stopped.abort()
+    const isInCharge = phase === 'member' && ['leader', 'judge'].includes(role)
+    if (!isInCharge || this.#stopped.signal.aborted) return this.#abortAll()
+    const now = (this.#updatedAt = this.#node.now())
+    const items = this.#items().map((item) => ({ id: item.id, time: this.#timeOf(item) }))
+    const due = new Set(items.filter(({ time }) => time <= now).map(({ id }) => id))
+    if (this.#options.cancelable) for (const id of this.#jobs.keys()) due.has(id) || this.#abort(id)
+    for (const id of due) if (!this.#jobs.has(id)) this.#start(id)
+    clearTimeout(this.#timer)
+    const next = this.next()
+    if (next === undefined) return undefined
+    // The clock may be corrected meanwhile.
+    this.#timer = setTimeout(() => this.update(), Math.min(next - now, LONGEST_PAUSE))
+    return undefined
+  }
+
+  stop() {
+    this.#stopped.abort()
+    this.#abortAll()
+  }
+
+  steps() {
+    this.update()
+    return [...this.#steps]
+  }
+
+  isBehind() {
+    return this.#jobs.size > 0 || this.#hasOutboxFailed
+  }
+
+  next() {
+    const times = this.#items().map((item) => this.#timeOf(item))
+    const later = times.filter((time) => time > this.#updatedAt && time < Infinity)
+    return later.length > 0 ? later.reduce((first, time) => Math.min(first, time)) : undefined
+  }
+
+  /** Never throws, because a service asks for these where an exception would end all its rooms. */
+  #items() {
+    try {
+      const items = [...this.#options.outbox(this.#node.getState())]
+      if (items.some((item) => item === null || item === undefined))
+        throw invalid('`outbox` must return items with an `id`, and one of them is missing')
+      this.#hasOutboxFailed = false
+      return items
+    } catch (error) {
+      if (!this.#hasOutboxFailed) this.#report('`outbox`', error)
+      this.#hasOutboxFailed = true
+      return []
+    }
+  }
+
   /**
    * An item whose time cannot be read waits, because running it now could be days early.
    * @param {Item} item
    */
-  const dueOf = (item) => {
-    const given = due(item) ?? 0
-    const time = ISO_TIME.test(String(given)) ? Date.parse(String(given)) : Number(given)
-    if (!Number.isNaN(time)) return time
-    if (!reported.has(item.id))
-      report(
-        invalid(
-          `\`due\` must return a time in ms or an ISO string, and got ${describe(given)}: this effect does not run`,
-        ),
+  #timeOf(item) {
+    try {
+      const given = this.#options.due(item) ?? 0
+      const time = ISO_TIME.test(String(given)) ? Date.parse(String(given)) : given
+      if (!Number.isNaN(Number(time))) return Number(time)
+      throw invalid(
+        `\`due\` must return a time in ms or an ISO string, and got ${describe(given)}: this effect does not run`,
       )
-    reported.add(item.id)
-    return Infinity
+    } catch (error) {
+      if (!this.#unreadable.has(item.id)) this.#report(`the effect ${describe(item.id)}`, error)
+      this.#unreadable.add(item.id)
+      return Infinity
+    }
   }
-  /** @param {Item} item */
-  const isDue = (item) => dueOf(item) <= node.now()
-  /** @param {Item[]} items */
-  const next = (items) => items.reduce((first, item) => Math.min(first, dueOf(item)), Infinity)
-  /** @param {Item} item */
-  const isThere = ({ id }) => [...outbox(node.getState())].some((item) => item.id === id)
+
+  /** @param {Item['id']} id */
+  #find(id) {
+    return this.#items().find((item) => item.id === id)
+  }
+
+  /** @param {Item['id']} id */
+  #findDue(id) {
+    const item = this.#find(id)
+    return item && this.#timeOf(item) <= this.#node.now() ? item : undefined
+  }
+
+  /** @param {Item['id']} id */
+  async #start(id) {
+    if (!this.#find(id)) {
+      const why = `an item's \`id\` must be the same each time, and ${describe(id)} is not`
+      if (!this.#hasUnstableIds) this.#report('`outbox`', invalid(why))
+      this.#hasUnstableIds = true
+      return
+    }
+    const job = new AbortController()
+    this.#jobs.set(id, job)
+    await this.#work(id, job.signal)
+    if (this.#jobs.get(id) !== job) return
+    this.#jobs.delete(id)
+    this.update()
+  }
 
   /**
-   * Repeats something until it succeeds, or nobody needs it here any more. Returns whether it has
-   * succeeded.
-   * @param {Item} item
+   * Runs an item until it is removed or has another time.
+   * @param {Item['id']} id
    * @param {AbortSignal} signal
-   * @param {() => unknown} attempt
    */
-  const insist = async (item, signal, attempt) => {
-    for (
-      let pause = SHORTEST_PAUSE;
-      !signal.aborted && isThere(item);
-      pause = Math.min(2 * pause, LONGEST_PAUSE)
-    ) {
-      try {
-        const call = (async () => attempt())()
-        // It ends a task later, when the step after it has begun.
-        /** @type {Promise<unknown>} */
-        const tracked = call
-          .catch(() => {})
-          .then(() => new Promise((resolve) => setTimeout(resolve)))
-          .then(() => attempts.delete(tracked))
-        attempts.add(tracked)
-        await call
-        return true
-      } catch (error) {
-        if (signal.aborted) return false
-        report(error)
-        await wait(pause, signal)
-      }
+  async #work(id, signal) {
+    for (let rounds = 1, item; !signal.aborted && (item = this.#findDue(id)); rounds++) {
+      const time = this.#timeOf(item)
+      const method = await this.#run(id, signal)
+      // A `run` that is cancelled may return early. Any other has finished, so its result also
+      // counts if another node has taken over meanwhile.
+      if (!method || (signal.aborted && this.#options.cancelable)) return
+      await this.#record(method, id)
+      const left = this.#find(id)
+      if (!left || this.#timeOf(left) !== time) return
+      // The method has left it as it was, which must not become a busy loop.
+      await backOff(rounds, signal)
     }
-    return false
   }
-  /** @param {Item} item */
-  const carryOut = async (item) => {
-    const controller = new AbortController()
-    running.set(item.id, controller)
-    const isDone = await insist(item, controller.signal, () => run(item, controller.signal))
-    // Also when another node has taken over meanwhile: it need not do it again then.
-    if (isDone) await insist(item, ended.signal, () => node.perform(done, [item.id]))
-    if (running.get(item.id) === controller) running.delete(item.id)
-  }
-  const abortAll = () => {
-    clearTimeout(timer)
-    running.forEach((controller) => controller.abort())
-    running.clear()
-  }
-  const look = () => {
-    const { phase, role } = node.status()
-    if (['closed', 'refused'].includes(phase)) ended.abort()
-    if (phase !== 'member' || !['leader', 'judge'].includes(role)) return abortAll()
-    for (const item of outbox(node.getState()))
-      if (!running.has(item.id) && isDue(item)) carryOut(item)
-    const time = next(waiting())
-    clearTimeout(timer)
-    // The clock may be corrected meanwhile.
-    if (time < Infinity) timer = setTimeout(look, Math.min(time - node.now(), LONGEST_PAUSE))
+
+  /**
+   * Resolves with the method that records the result, or with nothing if the item is no longer due.
+   * @param {Item['id']} id
+   * @param {AbortSignal} signal
+   */
+  async #run(id, signal) {
+    const { run, done, failed, attempts } = this.#options
+    for (let count = 1, item; !signal.aborted && (item = this.#findDue(id)); count++) {
+      const current = item
+      if (await this.#attempt(id, signal, (signal) => run(current, signal))) return done
+      if (signal.aborted) break
+      if (count >= attempts) return failed
+      const pause = backOff(count, signal)
+      // The count would be lost if a service left the room now.
+      await (attempts < Infinity ? this.#track({ ended: pause, interrupt() {} }) : pause)
+    }
     return undefined
   }
-  const waiting = () => [...outbox(node.getState())].filter(({ id }) => !running.has(id))
-  /** @type {Runner} */
-  const runner = {
-    attempts: () => (look(), [...attempts]),
-    isBehind: () => running.size > 0,
-    next: () => [next(waiting())].find(Number.isFinite),
+
+  /**
+   * @param {string} method
+   * @param {Item['id']} id
+   */
+  async #record(method, id) {
+    const { signal } = this.#stopped
+    for (let count = 1; !signal.aborted && this.#find(id); count++) {
+      if (await this.#attempt(id, signal, () => this.#node.perform(method, [id]))) return
+      await backOff(count, signal)
+    }
   }
-  const { effects } = contextOf(node) ?? {}
-  effects?.add(runner)
-  const stops = [node.subscribe(look), node.on('status', look), () => effects?.delete(runner)]
-  look()
+
+  /**
+   * Resolves with whether a call has succeeded. Reports its error, unless `signal` is aborted.
+   * @param {Item['id']} id
+   * @param {AbortSignal} signal
+   * @param {(signal: AbortSignal) => unknown} call
+   */
+  async #attempt(id, signal, call) {
+    const controller = new AbortController()
+    const abort = () => controller.abort()
+    signal.addEventListener('abort', abort)
+    /** @type {Step['interrupt']} */
+    let interrupt = () => {}
+    const ended = new Promise((resolve, reject) => {
+      interrupt = (error) => {
+        reject(error)
+        controller.abort(error)
+      }
+      Promise.resolve(call(controller.signal)).then(resolve, reject)
+    })
+    try {
+      await this.#track({ ended, interrupt })
+      return true
+    } catch (error) {
+      if (!signal.aborted) this.#report(`the effect ${describe(id)}`, error)
+      return false
+    } finally {
+      signal.removeEventListener('abort', abort)
+    }
+  }
+
+  /** @param {Step} step */
+  #track(step) {
+    this.#steps.add(step)
+    return step.ended.finally(() => this.#steps.delete(step))
+  }
+
+  /**
+   * @param {string} what
+   * @param {any} cause
+   */
+  #report(what, cause) {
+    if (!this.#onError) return report(cause)
+    const message = `${what} failed: ${cause instanceof Error ? cause.message : describe(cause)}`
+    return this.#onError(Object.assign(fail('HOOK_FAILED', message), { cause }))
+  }
+
+  /** @param {Item['id']} id */
+  #abort(id) {
+    const job = this.#jobs.get(id)
+    this.#jobs.delete(id)
+    job?.abort()
+  }
+
+  #abortAll() {
+    clearTimeout(this.#timer)
+    for (const id of this.#jobs.keys()) this.#abort(id)
+  }
+}
+
+/**
+ * @param {Node<any, any>} node
+ * @param {Options} options
+ */
+export const runEffects = (node, options) => {
+  const effects = new Effects(node, options)
+  const runners = contextOf(node)?.effects
+  runners?.add(effects)
+  const update = () => effects.update()
+  const unsubscribes = [node.subscribe(update), node.on('status', update)]
+  update()
   return () => {
-    stops.forEach((stop) => stop())
-    ended.abort()
-    abortAll()
+    unsubscribes.forEach((unsubscribe) => unsubscribe())
+    runners?.delete(effects)
+    effects.stop()
   }
 }

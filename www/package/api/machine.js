@@ -58,6 +58,7 @@ export class Machine {
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action. A store's `flush` performs what it
    * has held back, `ready` delays the node's promise, and `plain` turns a state into the app's.
+   * A service's `onError` gets the errors of effects.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
@@ -65,6 +66,7 @@ export class Machine {
    *   ready?(): Promise<void>,
    *   plain?(state: unknown): unknown,
    *   greeted?(greeting: Greeting): void,
+   *   onError?(error: Error): void,
    *   load?(state: unknown): void,
    *   call?(node: AnyNode, name: string, args: unknown[]): void,
    *   replay?(action: unknown, isMigrated: boolean): void,

@@ -1,5 +1,6 @@
 // The public API: `conflux({...})` and the methods of a node. The WebAssembly core makes all
 // decisions.
+import { expandChannel } from '../common/address.js'
 import { call, fail } from '../common/errors.js'
 import { badArgument, describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
@@ -8,6 +9,7 @@ import { crashed } from './guard.js'
 import { submit } from './performs.js'
 import { start } from './startup.js'
 
+/** @import { AppOptions } from '../common/options.js' */
 /** @import { CoreClass } from '../types/asks.js' */
 /** @import * as api from '../types/index.js' */
 /** @import { AnyNode, Callback, EventName, Judge, Runtime } from './context.js' */
@@ -20,14 +22,15 @@ import { start } from './startup.js'
  */
 export const createConflux = (load, platform) => {
   const handles = new Map()
-  /** @param {api.Options<any, any>} options */
-  function conflux(options) {
+  /** @param {api.Options<any, any>} given */
+  function conflux(given) {
+    const options = /** @type {AppOptions} */ (expandChannel(given))
     const context = new Context(load, platform, handles)
     context.node = new Conflux(context)
     start(context, options)
     if (context.journals?.database) {
       const same = { ...options, channel: { ...options.channel }, hot: undefined }
-      context.reopen = () => conflux(same)
+      context.reopen = () => conflux(/** @type {typeof given} */ (same))
     }
     // Writable, because apps may have put their own `room` on a node.
     Object.defineProperty(context.node, 'room', {

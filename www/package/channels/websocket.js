@@ -217,6 +217,12 @@ export const websocket = (options, platform, report, isRoom, core) => {
           (error) => {
             if (isClosed) return
             core.token?.(undefined)
+            // The app's server also has the socket, so this is like a relay that is down.
+            if (error?.isOutage) {
+              lose(error.message)
+              core.lost?.()
+              return tell('ended', 'lost')
+            }
             withoutToken(
               'UNAUTHORIZED',
               `\`channel.token\` has no token for this node: ${error?.message ?? error}`,

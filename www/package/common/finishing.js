@@ -155,7 +155,13 @@ const resend = ({ node, options, journals, listeners, reopen }) => {
 /**
  * What `serveRooms` asks each `runEffects` before it leaves a room.
  * @typedef {object} Runner
- * @property {() => Promise<unknown>[]} attempts The calls that are running now.
+ * @property {() => Step[]} steps What keeps the room open now.
  * @property {() => boolean} isBehind Whether an effect is due and not done.
  * @property {() => number | undefined} next When the first of the others is due.
+ */
+/**
+ * A part of an effect's work, such as one call of `run`.
+ * @typedef {object} Step
+ * @property {Promise<unknown>} ended
+ * @property {(error: Error) => void} interrupt Makes the step fail, and aborts its signal.
  */

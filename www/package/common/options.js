@@ -5,7 +5,7 @@ import { fail } from './errors.js'
 /** @import * as api from '../types/index.js' */
 /**
  * The fields of all channels, for code that reads one without checking the channel's name.
- * @typedef {Pick<api.Options<unknown, {}>['channel'], 'name'> & Partial<
+ * @typedef {{ name: NonNullable<api.Options<unknown, {}>['channel']['name']> } & Partial<
  *   Omit<api.MemoryChannel, 'name'> & Omit<api.WebsocketChannel, 'name'> &
  *   Omit<api.RedisChannel, 'name'> & Omit<api.SocketIoChannel, 'name'> &
  *   Omit<api.CustomChannel, 'name'>

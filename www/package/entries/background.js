@@ -1,4 +1,5 @@
 // The entry `conflux-wasm/background`: work that belongs to documents that are no longer open.
+import { socketUrl } from '../common/address.js'
 import { drawSecret } from '../common/channel.js'
 import { fail, report } from '../common/errors.js'
 import { contextOf, jobs } from '../common/finishing.js'
@@ -135,7 +136,7 @@ export const listUnsent = async (conflux, owner) => {
   })
   try {
     const { core } = /** @type {Context & { core: Core }} */ (contextOf(decoder))
-    return await countUnsent(core, { url, user, offline })
+    return await countUnsent(core, { url: socketUrl(url), user, offline })
   } catch (error) {
     throw fail('STORAGE_FAILED', `the offline queues cannot be read (${error})`)
   } finally {
@@ -149,17 +150,18 @@ export const sendUnsent = async (conflux, settings) => {
   if (typeof settings?.open !== 'function')
     throw badArgument('open', "a function that creates a room's node", settings?.open)
   const [unsent, offline] = [await listUnsent(conflux, settings), offlineOf(settings)]
+  const relay = socketUrl(settings.url)
   for (const { room } of unsent) {
     const resends = [...jobs()].filter(({ isResend, node }) => isResend && node.room === room)
     await Promise.all(resends.map((job) => (job.end(), job.closed)))
     if (logouts !== jobs().logouts) break
     // An open node sends its room's other journals too.
-    const database = queueName(settings.url, room, offline)
+    const database = queueName(relay, room, offline)
     if ([...(jobs().journals ?? [])].some((journals) => journals.database === database)) continue
     const [node, release] = acquire(() => settings.open(room), settings)
     const { options, journals } = contextOf(node) ?? {}
     const { url, room: opened } = options?.channel ?? {}
-    if (options?.offline !== offline || url !== settings.url || opened !== room) {
+    if (options?.offline !== offline || url !== relay || opened !== room) {
       await node?.close?.()
       throw fail(
         'INVALID_ARGUMENT',

@@ -1,7 +1,10 @@
 // The entry for trusted backends. Node.js only.
+import { AppServer } from '../server/appserver.js'
 import { Service } from '../server/service.js'
 import conflux from './node.cjs'
 
 /** @type {typeof import('../types/server.js').serveRooms} */
 export const serveRooms = (options) => new Service(conflux, options)
+/** @param {any} options */
+export const createServer = (options) => AppServer.start(conflux, options)
 export { signToken } from '../server/sign.js'

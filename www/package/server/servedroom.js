@@ -63,16 +63,19 @@ export class ServedRoom {
 
   /**
    * Leaves an idle room, whether or not its hooks succeed. The relay opens it again for what is
-   * left.
+   * left. Resolves with `false` if a long effect keeps it open: the relay repeats its request for as
+   * long as the room is empty.
    */
   async release() {
-    if (this.#isReleasing) return
+    if (this.#isReleasing) return false
     const { announcedAt } = this
     this.#isReleasing = true
-    await Promise.race([this.#visit?.finish(true), this.closed.catch(() => {})])
+    const isFinished = await Promise.race([this.#visit?.finish(true), this.closed.catch(() => {})])
     this.#isReleasing = false
+    if (isFinished === false) return false
     // Unless the relay has asked for a judge meanwhile.
     if (announcedAt === this.announcedAt) this.#stop.abort()
+    return true
   }
 
   async close() {

@@ -6,13 +6,18 @@ import { ServedRoom } from './servedroom.js'
 import { readSettings } from './settings.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { ServeOptions } from './settings.js' */
+/** @import { Caller, ServeOptions } from './settings.js' */
 
 /**
  * So many rooms without users are worked on at once, so that failing or slow hooks leave
  * connections and memory to users.
  */
 const MAX_JOBS = 100
+/**
+ * So many more may be kept open by a long effect without counting as jobs, so that they do not delay
+ * the timers of other rooms. Both together are half of a relay's default `--max-rooms`.
+ */
+const MAX_LONG_JOBS = 400
 /** The first and the longest time until a room whose work has failed is opened again, in ms. */
 const RETRIES = [1_000, 300_000]
 
@@ -28,6 +33,7 @@ export class Service {
   #due = new Set()
   /** @type {Set<Promise<void>>} */
   #jobs = new Set()
+  #longJobs = 0
   /**
    * The deletions for which `onDelete` has not succeeded yet.
    * @type {Map<string, { index: number, call?: Promise<void> }>}
@@ -50,9 +56,10 @@ export class Service {
   /**
    * @param {Conflux} conflux
    * @param {ServeOptions} options
+   * @param {Caller} [caller]
    */
-  constructor(conflux, options) {
-    this.#settings = readSettings(conflux, options)
+  constructor(conflux, options, caller) {
+    this.#settings = readSettings(conflux, options, caller)
     /** @type {Promise<void>} */
     this.ready = new Promise((resolve, reject) => (this.#starting = { resolve, reject }))
     this.#announcements = new Announcements(this.#settings, {
@@ -121,9 +128,12 @@ export class Service {
     if (this.#rooms.has(name)) return undefined
     const served = this.#serve(name, false)
     const room = /** @type {ServedRoom} */ (this.#rooms.get(name))
-    await room.release()
+    const isLeaving = await room.release()
     // A room that users have joined meanwhile is no job any more.
-    return room.announcedAt === -Infinity ? served : undefined
+    if (room.announcedAt !== -Infinity) return undefined
+    if (isLeaving || this.#longJobs >= MAX_LONG_JOBS) return served
+    this.#longJobs++
+    return void served.finally(() => this.#longJobs--)
   }
 
   /**

@@ -1,13 +1,11 @@
 // Validates the options of `serveRooms`.
 import { randomUUID } from 'node:crypto'
-import { inspect } from 'node:util'
 import { fail } from '../common/errors.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { reporter, throttle } from './reporting.js'
 import { signToken } from './sign.js'
-import { throttle } from './throttle.js'
 import { Watchdog } from './watchdog.js'
 
-/** @import { ConfluxError } from '../types/index.js' */
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode, Conflux } from '../api/context.js' */
 /** @import { Greeting } from '../common/channel.js' */
@@ -35,6 +33,7 @@ const TIMES = {
   debounce: 2_000,
   maxDebounce: 10_000,
   hookTimeout: 30_000,
+  effectTimeout: 900_000,
   methodTimeout: 10_000,
 }
 const KNOWN = [
@@ -50,14 +49,29 @@ const KNOWN = [
   ...Object.keys(TIMES),
 ]
 
-/** @param {ServeOptions} options */
-const check = (options) => {
+/**
+ * What differs under `createServer`.
+ * @typedef {object} Caller
+ * @property {string} name
+ * @property {string[]} options Its own options.
+ * @property {boolean} hidesBugs Users do not get the message of a method's bug.
+ */
+
+/** @type {Caller} */
+const SERVE_ROOMS = { name: 'serveRooms', options: [], hidesBugs: false }
+
+/**
+ * @param {ServeOptions} options
+ * @param {Caller} caller
+ */
+const check = (options, caller) => {
+  const known = [...caller.options, ...KNOWN]
   for (const name of /** @type {const} */ (['url', 'key', 'rooms', 'methods', 'reduce'])) {
     if (isMissing(options?.[name])) throw invalid(`\`${name}\` is required`)
   }
   for (const [name, value] of Object.entries(options).filter(([, value]) => value !== undefined)) {
-    if (!KNOWN.includes(name))
-      throw invalid(`serveRooms() has no option \`${name}\`; it has ${KNOWN.join(', ')}`)
+    if (!known.includes(name))
+      throw invalid(`${caller.name}() has no option \`${name}\`; it has ${known.join(', ')}`)
     if (HOOKS.includes(name)) checkFunction(name, value)
     if (name in TIMES && !(Number.isInteger(value) && value >= 0 && value < 2 ** 31)) {
       throw invalid(`\`${name}\` must be a whole number of milliseconds, and is ${describe(value)}`)
@@ -73,27 +87,13 @@ const check = (options) => {
   }
 }
 
-/** @param {string} text */
-const escapeControls = (text) =>
-  text.replace(/\p{Cc}/gu, (it) => `\\x${it.charCodeAt(0).toString(16).padStart(2, '0')}`)
-
-/**
- * A message can quote a user's text, which must not pass for a line of the log or control a
- * terminal. So the lines of the cause are indented.
- * @type {(error: Error, room?: string) => void}
- */
-const log = (error, room) => {
-  const title = `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`
-  const cause = error.cause === undefined ? [] : inspect(error.cause).split('\n')
-  console.error('%s', [title, ...cause].map(escapeControls).join('\n  '))
-}
-
 /**
  * @param {Conflux} conflux
  * @param {ServeOptions} options
+ * @param {Caller} [caller]
  */
-export const readSettings = (conflux, options) => {
-  check(options)
+export const readSettings = (conflux, options, caller = SERVE_ROOMS) => {
+  check(options, caller)
   const {
     rooms,
     key,
@@ -104,7 +104,7 @@ export const readSettings = (conflux, options) => {
     mirror,
     onOpen,
     onDelete,
-    onError = log,
+    onError,
     WebSocket = globalThis.WebSocket,
   } = options
   if (typeof WebSocket !== 'function') {
@@ -121,6 +121,8 @@ export const readSettings = (conflux, options) => {
       ]),
     )
   )
+  // Apps of earlier releases have raised `hookTimeout` for their long effects.
+  times.effectTimeout = options.effectTimeout ?? Math.max(times.effectTimeout, times.hookTimeout)
   const prefix = rooms.endsWith('*') ? rooms.slice(0, -1) : undefined
   const scope = prefix === undefined ? { room: rooms } : { roomPrefix: prefix }
   const token = () =>
@@ -144,12 +146,9 @@ export const readSettings = (conflux, options) => {
   // A bad key or reducer fails here instead of in the first room.
   token()
   conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
-  /** @type {typeof log} */
-  const report = (error, room) =>
-    void (async () => onError(/** @type {ConfluxError} */ (error), room))().catch((cause) =>
-      log(new Error(`onError failed on: ${error.message}`, { cause }), room),
-    )
-  const [watchdog, reportBug] = [new Watchdog(times.methodTimeout), throttle(report)]
+  const report = reporter(onError)
+  const [reportBug, reportEffect] = [throttle(report), throttle(report)]
+  const watchdog = new Watchdog(times.methodTimeout, caller.hidesBugs)
   const url = new URL(options.url)
   url.pathname = url.pathname.replace(/\/+$/, '')
   const address = url.href
@@ -197,6 +196,7 @@ export const readSettings = (conflux, options) => {
         [Symbol.for('conflux.hooks')]: {
           ...storeHooks,
           greeted,
+          onError: (/** @type {Error} */ error) => reportEffect(error, room),
           found() {
             const state = found()
             return state && storeHooks.seed ? storeHooks.seed(state) : state

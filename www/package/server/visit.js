@@ -1,5 +1,5 @@
 // One node of a service in one room: runs `onOpen`, and finishes the room's work before it leaves.
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { Mirror } from './mirror.js'
@@ -7,7 +7,7 @@ import { runHook } from './runhook.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */
-/** @import { Runner } from '../common/finishing.js' */
+/** @import { Runner, Step } from '../common/finishing.js' */
 /**
  * What the relay learns when a service leaves (relay/src/services/reports.rs).
  * @typedef {{
@@ -60,11 +60,15 @@ const whenLoaded = async (node) => {
 
 export class Visit {
   #settings
-  #room
   #mirror
   /** Resolves when `onOpen` has ended. */
   #opened
   #hasOpened = false
+  /**
+   * When each step of an effect was first seen in the empty room.
+   * @type {WeakMap<Step, number>}
+   */
+  #seen = new WeakMap()
   /**
    * Rejects when the node cannot judge any more, and resolves when it must be replaced.
    * @type {Promise<void>}
@@ -95,7 +99,6 @@ export class Visit {
       greeted: (greeting) => this.#mirror?.resume(greeting.room),
     }))
     this.#settings = settings
-    this.#room = room
     /** @type {Mirror | undefined} */
     this.#mirror = settings.mirror && new Mirror(settings, room, node)
     this.ended = new Promise((resolve, reject) => {
@@ -125,30 +128,41 @@ export class Visit {
   }
 
   /**
-   * Finishes what can be finished now. Never rejects.
+   * Finishes what can be finished now. Resolves with `false` if an effect is still running after
+   * `hookTimeout`. Never rejects.
    * @param {boolean} waits Whether effects that are running get time to end.
    */
   async finish(waits) {
-    const { hookTimeout } = this.#settings
-    if (waits) await within(this.#opened, hookTimeout)
+    if (waits) await within(this.#opened, this.#settings.hookTimeout)
     // A user may already have the acknowledgement of an action that is not applied here yet.
     await within(this.node.read(), CATCH_UP)
-    const deadline = performance.now() + hookTimeout
-    for (
-      let attempts;
-      waits && (attempts = this.#runners.flatMap((runner) => runner.attempts())).length > 0;
-    ) {
-      if (await within(Promise.all(attempts), deadline - performance.now())) continue
-      this.#settings.report(
-        fail(
-          'HOOK_FAILED',
-          `an effect took over ${hookTimeout} ms in an idle room, and is run again later: see \`hookTimeout\``,
-        ),
-        this.#room,
-      )
-      break
-    }
+    if (waits && !(await this.#finishEffects())) return false
     await this.#mirror?.flush()
+    return true
+  }
+
+  /**
+   * Interrupts the steps that have had their time, and waits a while for the others. That happens
+   * only when the relay has just said that the room is empty, because a user may come back unnoticed.
+   */
+  async #finishEffects() {
+    const { hookTimeout, effectTimeout } = this.#settings
+    const why = `it took over ${effectTimeout} ms in an empty room: see \`effectTimeout\``
+    const steps = () => this.#runners.flatMap((runner) => runner.steps())
+    const now = performance.now()
+    for (const step of steps()) {
+      if (!this.#seen.has(step)) this.#seen.set(step, now)
+      if (now - Number(this.#seen.get(step)) >= effectTimeout) step.interrupt(fail('TIMEOUT', why))
+    }
+    const deadline = now + Math.min(hookTimeout, effectTimeout)
+    for (let running; (running = steps()).length > 0;) {
+      const ended = Promise.allSettled(running.map(({ ended }) => ended))
+      if (performance.now() > deadline || !(await within(ended, deadline - performance.now())))
+        return false
+      // By then, the steps that follow these have begun.
+      await nextTask()
+    }
+    return true
   }
 
   /**

@@ -4,13 +4,22 @@
 // An interruption skips every frame inside the guard, and would leave the core borrowed for good.
 // So nothing in the guard may enter WebAssembly: a method gets its values up front. That also keeps
 // a stack overflow in JavaScript, where it only fails its perform.
+import { AssertionError } from 'node:assert'
 import vm from 'node:vm'
 import { fail } from '../common/errors.js'
 
 /** @import { Judge } from '../api/context.js' */
 
 /** Errors that come from a bug. Methods throw others to reject a perform. */
-const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError, URIError]
+const BUGS = [
+  TypeError,
+  ReferenceError,
+  RangeError,
+  SyntaxError,
+  URIError,
+  AssertionError,
+  DOMException,
+]
 /** So many performs are remembered that have been interrupted. */
 const MAX_REMEMBERED = 1_000
 /** The node's functions that only add or remove a listener, or read what JavaScript has. */
@@ -29,6 +38,7 @@ const script = new vm.Script('run()')
 
 export class Watchdog {
   #timeout
+  #hidesBugs
   /**
    * A perform is sent again if its judge was replaced meanwhile, and must not block this process
    * twice.
@@ -36,9 +46,13 @@ export class Watchdog {
    */
   #interrupted = new Map()
 
-  /** @param {number} timeout In ms; 0 for none. */
-  constructor(timeout) {
+  /**
+   * @param {number} timeout In ms; 0 for none.
+   * @param {boolean} hidesBugs A bug rejects its perform without its message.
+   */
+  constructor(timeout, hidesBugs) {
     this.#timeout = timeout
+    this.#hidesBugs = hidesBugs
   }
 
   /**
@@ -66,14 +80,12 @@ export class Watchdog {
           const isBug =
             !(error instanceof Error) ||
             BUGS.some((kind) => error instanceof kind) ||
+            'syscall' in error ||
             (code === 'REDUCER_FAILED' && !('code' in error))
-          if (isBug)
-            report(
-              Object.assign(fail(code, `${what} threw: ${error?.message ?? error}`), {
-                cause: error,
-              }),
-            )
-          throw error
+          if (!isBug) throw error
+          const bug = fail(code, `${what} threw: ${error?.message ?? error}`)
+          report(Object.assign(bug, { cause: error }))
+          throw this.#hidesBugs ? fail(code, `${what} failed on the server: see its log`) : error
         }
         const timedOut = fail(
           code,

@@ -2,7 +2,7 @@ import type { conflux } from './index.js'
 
 /** Selects one user's offline queues on one relay. */
 export interface Owner {
-  /** The rooms' `channel.url`. */
+  /** The rooms' `channel.url`. For rooms of `createServer`, it is `/conflux/ws`. */
   url: string
   /**
    * The user name passed as `offline`. With `offline: true` it is the token's `sub`, and by default

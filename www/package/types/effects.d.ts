@@ -1,5 +1,13 @@
 import type { Methods, Node } from './index.js'
 
+/** The names of the methods that take only an item's id. */
+type TakesId<M, Id> = {
+  // With method syntax this also holds for `string | number`, which `Id` is until it is inferred.
+  [K in keyof M & string]: M[K] extends { method(id: Id, ...none: never[]): unknown }['method']
+    ? K
+    : never
+}[keyof M & string]
+
 export interface EffectOptions<State, M extends Methods, Item extends { id: string | number }> {
   /**
    * Selects the pending effects from the committed state. Each item needs an `id`, such as
@@ -7,10 +15,10 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
    */
   outbox(state: State): Iterable<Item>
   /**
-   * Runs one effect, and is retried with backoff until it succeeds. Its errors are reported as
-   * uncaught errors. An effect can run twice if its node crashes, closes or loses its role, so use
-   * `item.id` as an idempotency key. Pass `signal` to `fetch`: it aborts when another node takes
-   * over.
+   * Runs one effect, and is retried with backoff if it fails. Its errors go to a server's `onError`,
+   * and are otherwise reported as uncaught. An effect can run twice if its node crashes, closes or
+   * loses its role, so use `item.id` as an idempotency key. Pass `signal` to `fetch`: it aborts when
+   * another node takes over.
    */
   run(item: Item, signal: AbortSignal): unknown
   /**
@@ -18,10 +26,23 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
    * An ISO string with its offset works too. Default: at once.
    */
   due?(item: Item): number | string | undefined
-  /** The method that removes a finished item from the outbox. It receives the item's `id`. */
-  done: {
-    [K in keyof M & string]: M[K] extends (id: Item['id'], ...none: never[]) => unknown ? K : never
-  }[keyof M & string]
+  /**
+   * The method that removes a finished item from the outbox. It receives the item's `id`. If it
+   * gives the item another time instead, the effect runs again then.
+   */
+  done: TakesId<M, Item['id']>
+  /**
+   * Aborts the `signal` of a running effect when its item is removed or postponed. `done` is not
+   * performed after an abort. Default `false`.
+   */
+  cancelable?: boolean
+  /**
+   * How often `run` may fail before the effect is given up. The count starts again if another node
+   * takes over. Default: no limit.
+   */
+  attempts?: number
+  /** With `attempts`: the method that is performed instead of `done` after the last failure. */
+  failed?: TakesId<M, Item['id']>
 }
 
 /**
@@ -34,3 +55,5 @@ export declare function runEffects<State, M extends Methods, Item extends { id: 
   node: Node<State, M>,
   options: EffectOptions<State, M, Item>,
 ): () => void
+
+export {}

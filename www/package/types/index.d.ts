@@ -25,10 +25,31 @@ export type Methods = { [name: string]: Method }
  * types `this`, and keeps each action's `type` literal, so that a reducer can narrow
  * `Action<typeof methods>`.
  */
-export type MethodsFor<State> = ThisType<Judging<State>> & {
-  [name: string]: {
-    method(...args: unknown[]): { type: Uppercase<string> } | {} | null | void
-  }['method']
+export type MethodsFor<State> = MethodsOn<Judging<State>>
+
+/**
+ * `MethodsFor` for methods that a server runs: `this.performer.claims.sub` and `this.room` are
+ * strings.
+ */
+export type ServerMethodsFor<State> = MethodsOn<Serving<State>>
+
+/**
+ * What a method returns. `Uppercase` keeps the `type` literal.
+ * @internal
+ */
+export type MethodResult = { type: Uppercase<string> } | {} | null | void
+
+/**
+ * Passes the type of `this` to `withArgs` and `serverOnly`, whose arguments `ThisType` does not
+ * reach. No method has this property.
+ * @internal
+ */
+export interface RunsOn<This> {
+  readonly '~this'?: This
+}
+
+type MethodsOn<This> = ThisType<This> & {
+  [name: string]: { method(...args: unknown[]): MethodResult }['method'] & RunsOn<This>
 }
 
 /**
@@ -82,7 +103,7 @@ export interface BroadcastChannelOptions {
 /** Connects browsers and machines through a `conflux-relay`. */
 export interface WebsocketChannel {
   name: 'websocket'
-  /** The relay's address, such as `ws://localhost:8080/ws`. */
+  /** The relay's address, such as `ws://localhost:8080/ws`. In a page it can be relative: `/ws`. */
   url: string
   /** The room, 1 to 255 bytes: nodes in the same room reach each other. */
   room: string
@@ -96,6 +117,26 @@ export interface WebsocketChannel {
    * A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20, which has no
    * global WebSocket.
    */
+  WebSocket?: new (url: string) => object
+}
+
+/** Joins a room of your app's `createServer`, and gets its tokens there: `{ room: 'board' }`. */
+export interface ServerChannel {
+  name?: undefined
+  /** The room, 1 to 255 bytes. */
+  room: string
+  /**
+   * The server's `path`, or a URL such as `https://api.example.org/conflux`. Default `/conflux`.
+   * Outside a page, it must be a full URL.
+   */
+  url?: string
+  /**
+   * Headers for the server's `authorize`, such as `Authorization`. A function is called for each
+   * token. Cookies are always sent.
+   */
+  headers?:
+    Record<string, string> | (() => Record<string, string> | Promise<Record<string, string>>)
+  /** A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20. */
   WebSocket?: new (url: string) => object
 }
 
@@ -209,6 +250,7 @@ export interface Options<State, M extends Methods> {
     | MemoryChannel
     | BroadcastChannelOptions
     | WebsocketChannel
+    | ServerChannel
     | RedisChannel
     | SocketIoChannel
     | CustomChannel
@@ -797,8 +839,11 @@ export interface Node<State, M extends Methods = Methods> {
   close(callback: (error: null) => void): void
 }
 
-/** What methods have as `this`: the node that runs them. */
-interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
+/**
+ * What methods have as `this`: the node that runs them.
+ * @internal
+ */
+export interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
   readonly performer: Performer
   readonly performId: string
   /**
@@ -806,6 +851,15 @@ interface Judging<State, M extends Methods = Methods> extends Node<State, M> {
    * `this` assignable to `Node`.
    */
   readonly now: number & (() => number)
+}
+
+/**
+ * The same on a server, where every caller has a token.
+ * @internal
+ */
+export interface Serving<State> extends Judging<State> {
+  readonly performer: Performer & { claims: { sub: string; [claim: string]: Json } }
+  readonly room: string
 }
 
 // The arguments may be omitted if the method can be called without any.
@@ -836,7 +890,18 @@ type Known<T> = unknown extends T ? never : T
  * some strings and not others, as with `Uppercase`. So the reducer can tell the actions apart by
  * their `type`, without `as const`.
  */
-type Creators = { [name: string]: (...args: unknown[]) => { type: Uppercase<string> } }
+type Creators<This> = {
+  [name: string]: ((...args: unknown[]) => { type: Uppercase<string> }) & RunsOn<This>
+}
+
+/**
+ * The option `methods` for inference. `Wrapped` is `this` in `withArgs` and `serverOnly`, which
+ * cannot depend on a state that is still being inferred.
+ * @internal
+ */
+export type InferredMethods<M, This, Wrapped = Judging<any>> = M &
+  (Creators<Wrapped> | {}) &
+  ThisType<This>
 
 /**
  * `Options` for inference: with types of its own for every function that gets or returns the state. @internal
@@ -845,7 +910,7 @@ export interface InferredOptions<State, M extends Methods, Declared, This> exten
   any,
   any
 > {
-  methods: M & (Creators | {}) & ThisType<Judging<Inferred<any, This>>>
+  methods: InferredMethods<M, Judging<Inferred<any, This>>>
   reduce: (
     state: Known<Declared | undefined>,
     action: Action<M> | null,

@@ -54,7 +54,9 @@ export declare function confluxEnhancer<Shared = any, Auto extends boolean = tru
  * `conflux(sharedOptions({ shared, validate, channel }))`.
  */
 export declare function sharedOptions<Shared = any>(
-  options: SharedOptions<Shared> & {
+  options: Omit<SharedOptions<Shared>, 'channel'> & {
+    /** Left out for `createServer` and `serveRooms`. */
+    channel?: SharedOptions<Shared>['channel']
     /** The app's initial state, which `validate` sees for `sync` paths that nobody has written. */
     initialState?: object
   },

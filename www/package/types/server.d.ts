@@ -1,4 +1,15 @@
-import type { ConfluxError, Inferred, InferredOptions, Methods, Node } from './index.js'
+// @ts-ignore: `signToken` and `serveRooms` work without the types of Node.js.
+import type { IncomingMessage, Server as HttpServer, ServerResponse } from 'node:http'
+import type {
+  ConfluxError,
+  Inferred,
+  InferredMethods,
+  InferredOptions,
+  Methods,
+  Node,
+  Options,
+  Serving,
+} from './index.js'
 
 /**
  * The contents of the relay's secret file (HS256), or a private key as PEM, JWK or `KeyObject`:
@@ -91,8 +102,8 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
    */
   onDelete?(context: HookContext & { index: number }): unknown
   /**
-   * Receives the errors of hooks, rooms and the connection, which the service then retries, and the
-   * bugs of methods and the reducer. Default: `console.error`.
+   * Receives the errors of hooks, effects, rooms and the connection, which the service then retries,
+   * and the bugs of methods and the reducer. Default: `console.error`.
    */
   onError?(error: ConfluxError, room?: string): void
   /** How long the service stays in a room without users, in ms. Default 10,000. */
@@ -103,6 +114,11 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   maxDebounce?: number
   /** After this long a hook counts as failed, in ms. Default 30,000. */
   hookTimeout?: number
+  /**
+   * How long an attempt of an effect keeps a room open after its last user has left, in ms. It then
+   * counts as failed. Default 15 minutes, or `hookTimeout` if that is more.
+   */
+  effectTimeout?: number
   /**
    * After this long a method or the reducer is interrupted, and its perform is rejected, in ms. 0
    * turns that off. Default 10,000.
@@ -123,6 +139,21 @@ export interface Service {
   close(): Promise<void>
 }
 
+/** The options that each room's node gets, besides `methods`. */
+type Rules =
+  | 'reduce'
+  | 'version'
+  | 'migrate'
+  | 'migrateAction'
+  | 'migratePerform'
+  | 'serialize'
+  | 'deserialize'
+  | 'maxActionBytes'
+
+type InferredRules<State, M extends Methods, Declared, This> = {
+  methods: InferredMethods<M, Serving<Inferred<any, This>>, Serving<any>>
+} & Pick<InferredOptions<State, M, Declared, This>, Rules>
+
 /**
  * Judges rooms on demand. The relay needs `--auth-key` and `--judges role`. Throws
  * `INVALID_OPTIONS` for a bad option.
@@ -133,16 +164,124 @@ export declare function serveRooms<
   Declared = State,
   This = Declared,
 >(
-  options: Pick<
-    InferredOptions<State, M, Declared, This>,
-    | 'methods'
-    | 'reduce'
-    | 'version'
-    | 'migrate'
-    | 'migrateAction'
-    | 'serialize'
-    | 'deserialize'
-    | 'maxActionBytes'
-  > &
-    ServiceOptions<Inferred<State, Declared>, M>,
+  options: InferredRules<State, M, Declared, This> & ServiceOptions<Inferred<State, Declared>, M>,
 ): Service
+
+/** What `authorize` returns. Other properties are ignored. */
+export interface User {
+  /** The user's id, which methods read as `this.performer.claims.sub`. Nothing: not logged in. */
+  sub: string | number | null | undefined
+  /** `read` receives the state, and `write` can also perform. Nothing: no access to this room. */
+  role: 'read' | 'write' | false | null | undefined
+  /** A display name, which all users of the room see. */
+  name?: string | null | undefined
+  /** Your own claims for methods. `history: true` lets the user read the room's history. */
+  claims?: Record<string, unknown> | undefined
+}
+
+type MaybeUser = User | false | null | undefined
+
+/**
+ * Decides who may enter a room. It runs when a page connects, and about every ten minutes after
+ * that. Under `vite dev`, `devUser` is the made-up user of a window that was opened with
+ * `?conflux-user=NAME`. Anywhere else it is `undefined`.
+ */
+export type Authorize = {
+  // With method syntax, `request` can be annotated with the type of your framework.
+  authorize(
+    request: IncomingMessage,
+    room: string,
+    devUser: string | undefined,
+  ): MaybeUser | Promise<MaybeUser>
+}['authorize']
+
+/** A middleware of Express or Connect. */
+export type Middleware = {
+  handle(request: IncomingMessage, response: ServerResponse, next: (error?: any) => void): unknown
+}['handle']
+
+/** The options that `createServer` adds to those of `serveRooms`. */
+export interface ServerSettings {
+  /** Decides who may enter a room. */
+  authorize: Authorize
+  /** Runs before `authorize`, for example your session middleware. */
+  middleware?: Middleware[]
+  /** Other origins whose pages may connect with their user's cookies. Default: none. */
+  allowOrigins?: string[]
+  /** The path below which the server has its routes. Default `/conflux`. */
+  path?: string
+  /** The folder for the rooms and the key. Default `conflux-data`. */
+  data?: string | undefined
+  /** More flags for the relay, such as `['--history', '30']`. */
+  relayArgs?: string[]
+  /** Stores the rooms in PostgreSQL instead: its connection string. */
+  database?: string | undefined
+  /** The Redis that connects several servers with one `database`. Needs `key`. */
+  bus?: string | undefined
+  /** Uses the relay at this URL instead of starting one. Needs its `key`. */
+  url?: string | undefined
+  /**
+   * A secret of at least 32 bytes that signs the tokens. With `url`, any key that `serveRooms`
+   * takes. Default: a random secret, which is kept in `data`.
+   */
+  key?: SigningKey | (() => SigningKey) | undefined
+}
+
+type Hooks<State, M extends Methods> = Omit<ServiceOptions<State, M>, 'url' | 'key' | 'rooms'>
+
+/** The methods, the reducer and the hooks of one kind of room. */
+export type RoomOptions<State = any, M extends Methods = any> = Hooks<State, M> &
+  Pick<Options<State, M>, Rules> & { methods: M & ThisType<Serving<State>> }
+
+/**
+ * The options of `createServer`, for a module of their own:
+ * `export default { … } satisfies ServerOptions<State, typeof methods>`.
+ */
+export type ServerOptions<State = any, M extends Methods = any> = ServerSettings &
+  (
+    | (RoomOptions<State, M> & { rooms?: string })
+    | (Hooks<State, M> & { rooms: Record<string, RoomOptions> })
+  )
+
+/** A running server. */
+export interface Server {
+  /**
+   * Serves the routes below `path` on your HTTP or HTTPS server. Its other requests and WebSockets
+   * stay yours.
+   */
+  attach(httpServer: { listen(...args: any[]): unknown; address(): unknown }): void
+  /** Serves only these routes, on an HTTP server of its own. `host` is 127.0.0.1 by default. */
+  listen(port: number, host?: string): Promise<HttpServer>
+  /**
+   * Calls the relay's HTTP API with the `judge` role for all rooms, or reads `/readyz` or
+   * `/metrics`. Encode a room's name with `encodeURIComponent`.
+   */
+  fetch(path: string, init?: RequestInit): Promise<Response>
+  /** Disconnects the pages, mirrors and leaves all rooms, and stops the relay. */
+  close(): Promise<void>
+}
+
+/**
+ * Starts a relay, and judges its rooms as `serveRooms` does. `rooms` is `*` by default. Resolves
+ * when the server is ready. Rejects with `INVALID_OPTIONS`, with `MISSING_PEER` without the package
+ * `conflux-relay`, or with `RELAY` if the relay cannot start.
+ */
+export declare function createServer<
+  State,
+  M extends Methods = {},
+  Declared = State,
+  This = Declared,
+>(
+  options: InferredRules<State, M, Declared, This> &
+    Hooks<Inferred<State, Declared>, M> &
+    ServerSettings & { rooms?: string },
+): Promise<Server>
+/**
+ * The same for several kinds of rooms. Each key of `rooms` is a name, or a prefix followed by `*`.
+ * Hooks beside `rooms` are the defaults for all of them.
+ */
+export declare function createServer(
+  options: ServerSettings & Hooks<any, any> & { rooms: Record<string, RoomOptions> },
+): Promise<Server>
+
+export {}

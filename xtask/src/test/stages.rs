@@ -50,7 +50,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 10] = [
+const SEEDS: [(&str, &str); 11] = [
     ("tests/core/", "1000"),
     ("sim/tests/sim/", "2000"),
     ("package-sim/seeds.", "300"),
@@ -61,6 +61,7 @@ const SEEDS: [(&str, &str); 10] = [
     ("node/yjs.", "50"),
     ("node/yjs-compaction.", "50"),
     ("relay/conformance.", "10"),
+    ("relay/app-server-faults.", "10"),
 ];
 const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
 const IN_ALL_ENGINES: &[&str] =
@@ -76,6 +77,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",
+    "browser/own-server.",
     "packaging/editors.",
     "packaging/fields.",
 ];

@@ -147,7 +147,9 @@ export class ConfluxProvider {
    */
   #createNode(create, options, isOpen) {
     this.#gate = { isOpen }
-    const hasSocket = options.channel?.name === 'websocket' && 'room' in options.channel
+    // Without a name, it is the app's own server.
+    const { name = 'websocket' } = options.channel ?? {}
+    const hasSocket = name === 'websocket' && options.channel && 'room' in options.channel
     const channel = hasSocket ? { ...options.channel, [GATE]: this.#gate } : options.channel
     return create(/** @type {Options<any, any>} */ (yjsOptions({ ...options, channel })))
   }

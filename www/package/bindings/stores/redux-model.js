@@ -126,6 +126,8 @@ export const split = ({
   return [model, { ...options, allowImport: options.allowImport ?? load !== undefined }]
 }
 
-/** @param {SharedOptions<any> & { initialState?: Slices }} options */
+/** @param {Partial<SharedOptions<any>> & { initialState?: Slices }} options */
 export const sharedOptions = ({ initialState = {}, derive: _, onUnshared: __, ...options }) =>
-  nodeOptions(...split(options), { defaults: () => initialState })
+  nodeOptions(...split(/** @type {SharedOptions<any>} */ (options)), {
+    defaults: () => initialState,
+  })

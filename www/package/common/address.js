@@ -1,0 +1,81 @@
+// Expands the short forms of a `websocket` channel: a relative URL, and `{ room }` for an app's own
+// server (server/gateway.js).
+import { isDevelopment } from './development.js'
+import { describe, invalid } from './options.js'
+
+/** @import { ServerChannel } from '../types/index.js' */
+
+/** The query parameter that names a made-up user in development. */
+const DEV_USER = 'conflux-user'
+/** What a proxy answers while the server behind it restarts. */
+const OUTAGES = [502, 503, 504]
+
+/** @param {unknown} url */
+const isRelative = (url) => typeof url === 'string' && /^\.{0,2}\//.test(url)
+
+/**
+ * The WebSocket URL for a relative one. Any other value is returned as it is.
+ * @param {string} url
+ */
+export const socketUrl = (url) => (isRelative(url) ? absolute(url).replace(/^http/, 'ws') : url)
+
+/** @param {string} url */
+const absolute = (url) => {
+  try {
+    return new URL(url, globalThis.location?.href).href
+  } catch {
+    throw invalid(`\`channel.url\` must be a full URL outside a page, and is ${describe(url)}`)
+  }
+}
+
+/** The window keeps its made-up user when the app navigates. */
+const devUser = () => {
+  try {
+    const named = new URLSearchParams(location.search).get(DEV_USER)
+    if (named !== null) sessionStorage.setItem(DEV_USER, named)
+    return sessionStorage.getItem(DEV_USER)
+  } catch {
+    return null
+  }
+}
+
+/**
+ * Rejects with `isOutage` if the server cannot be reached.
+ * @param {string} base
+ * @param {ServerChannel} channel
+ */
+const fetchToken = async (base, { room, headers }) => {
+  const user = isDevelopment() && devUser()
+  const url = `${base}/token?${new URLSearchParams({ room, ...(user && { user }) })}`
+  const sent = await (typeof headers === 'function' ? headers() : headers)
+  const request = new Request(url, { method: 'POST', credentials: 'include', headers: sent })
+  const response = await fetch(request).catch((cause) => {
+    throw Object.assign(new Error(`${base} cannot be reached`, { cause }), { isOutage: true })
+  })
+  const { ok, status } = response
+  const text = await response.text()
+  if (ok) return text
+  const why = /^conflux: (.*)/.exec(text)?.[1] ?? 'is `createServer` attached there?'
+  const error = new Error(`${base} responded with ${status}: ${why}`)
+  throw Object.assign(error, { status, isOutage: OUTAGES.includes(status) })
+}
+
+/**
+ * Returns the options with a `channel` that has a name and a WebSocket URL.
+ * @template {{ channel: any }} Options
+ * @param {Options} options
+ * @returns {Options}
+ */
+export const expandChannel = (options) => {
+  const channel = options?.channel
+  if (channel?.name === 'websocket' && isRelative(channel.url))
+    return { ...options, channel: { ...channel, url: socketUrl(channel.url) } }
+  if (!channel?.room || channel.name !== undefined) return options
+  const { url = '/conflux' } = channel
+  // With a relay's URL, the name has been forgotten, which the core reports.
+  if (!isRelative(url) && !/^https?:/.test(url)) return options
+  const base = absolute(url).replace(/\/$/, '')
+  const { token = () => fetchToken(base, channel) } = channel
+  const socket = `${base.replace(/^http/, 'ws')}/ws`
+  return { ...options, channel: { ...channel, name: 'websocket', url: socket, token } }
+}

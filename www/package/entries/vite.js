@@ -1,0 +1,122 @@
+// The Vite plugin, which runs `createServer` inside `vite dev` and `vite preview`.
+import { once } from 'node:events'
+import path from 'node:path'
+import { resolveConfig, runnerImport } from 'vite'
+import { describe, invalid } from '../common/options.js'
+import { attach } from '../server/attach.js'
+import { KEY_FILE } from '../server/childrelay.js'
+import { DevServer } from '../server/devserver.js'
+import createNode from './node.cjs'
+
+/** @import { EnvironmentModuleNode, Plugin, PreviewServer, ViteDevServer } from 'vite' */
+/** @import { ServerModule } from '../server/devserver.js' */
+
+/** The relay's files are matched by name, because the app's module chooses their folder later. */
+const PRIVATE = ['conflux-data/**', `${KEY_FILE}*`, 'rooms.sqlite*', 'rooms.redb*'].map(
+  (pattern) => `**/${pattern}`,
+)
+
+/**
+ * Whether `file` is one of these modules, or imports one of them.
+ * @param {string} file
+ * @param {EnvironmentModuleNode[]} modules
+ */
+const dependsOn = (file, modules) => {
+  const affected = new Set(modules)
+  for (const { importers } of affected) for (const importer of importers) affected.add(importer)
+  return [...affected].some((module) => module.file && path.resolve(module.file) === file)
+}
+
+/**
+ * Resolves `data` in the project, and keeps it out of what Vite serves without checks.
+ * @param {ServerModule} module
+ * @param {{ root: string, publicDir: string, build: { outDir: string } }} config
+ * @returns {ServerModule}
+ */
+const inProject = (module, { root, publicDir, build }) => {
+  const options = module.default
+  if (!options?.authorize || options.url !== undefined) return module
+  const data = path.resolve(root, options.data ?? 'conflux-data')
+  for (const folder of [publicDir, build.outDir].filter(Boolean)) {
+    if (`${data}${path.sep}`.startsWith(`${path.resolve(root, folder)}${path.sep}`))
+      throw invalid(`\`data\` must not be in ${folder}, whose files are public`)
+  }
+  return { ...module, default: { ...options, data } }
+}
+
+/**
+ * Runs the server for as long as Vite's listens.
+ * @param {ViteDevServer | PreviewServer} vite
+ * @param {() => Promise<any>} load
+ * @param {boolean} allowsDevUsers
+ */
+const serve = (vite, load, allowsDevUsers) => {
+  const { config, httpServer, middlewares } = vite
+  // Vitest has this config too. In middleware mode, the app attaches a server of its own.
+  if (!httpServer || config.mode === 'test') return undefined
+  const server = new DevServer(createNode, {
+    load: async () => inProject(await load(), config),
+    allowsDevUsers,
+    report: (error) => config.logger.error(`conflux: ${error?.stack ?? error}`, { error }),
+  })
+  // Not through `attach`, so that Vite's check of the host name comes first.
+  middlewares.use((...args) => server.middleware(...args).catch(args[2]))
+  attach(httpServer, server)
+  // When Vite restarts, its old server holds the data folder until the new one listens.
+  const started = once(httpServer, 'listening').then(
+    () => server.restart(),
+    // The port is in use, and Vite tries the next.
+    () => new Promise((resolve) => httpServer.once('listening', () => resolve(server.restart()))),
+  )
+  httpServer.once('close', () => server.close())
+  return { server, started }
+}
+
+/**
+ * @param {{ server: string }} options
+ * @returns {Plugin}
+ */
+export const conflux = (options) => {
+  if (typeof options?.server !== 'string')
+    throw invalid(`\`server\` must be the path of a module, and is ${describe(options?.server)}`)
+  let file = ''
+  /** @type {DevServer | undefined} */
+  let running
+  return {
+    name: 'conflux',
+    apply: 'serve',
+    async config({ server }) {
+      // A list in the config replaces Vite's own, while two lists are joined.
+      const defaults = await resolveConfig({ configFile: false }, 'serve')
+      const deny = [...(server?.fs?.deny ? [] : defaults.server.fs.deny), ...PRIVATE]
+      return {
+        server: { fs: { deny }, ...(server?.watch !== null && { watch: { ignored: PRIVATE } }) },
+      }
+    },
+    configResolved({ root }) {
+      file = path.resolve(root, options.server)
+    },
+    configureServer(vite) {
+      const served = serve(vite, () => vite.ssrLoadModule(file), !vite.config.isProduction)
+      running = served?.server
+      served?.started.then((options) => {
+        const [url] = vite.resolvedUrls?.local ?? []
+        // Only an `authorize` with its third parameter knows made-up users.
+        if (!url || vite.config.isProduction || !(options?.authorize.length > 2)) return
+        const links = ['ann', 'bob'].map((user) => `${url}?conflux-user=${user}`)
+        vite.config.logger.info(`  ➜  Users:   ${links.join('  ')}`)
+      })
+    },
+    configurePreviewServer(vite) {
+      const { root, resolve } = vite.config
+      const config = { root, resolve: { alias: resolve.alias } }
+      serve(vite, async () => (await runnerImport(file, config)).module, false)
+    },
+    hotUpdate({ modules }) {
+      if (this.environment.name !== 'ssr' || !running) return
+      // A module that has never loaded has no known imports.
+      if (!running.isRunning || dependsOn(file, modules)) running.restart()
+    },
+  }
+}
+export default conflux

@@ -1,0 +1,204 @@
+// `createServer`: a relay, a service for each kind of room, and a gateway on the app's port.
+import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
+import http from 'node:http'
+import net from 'node:net'
+import path from 'node:path'
+import { fail } from '../common/errors.js'
+import { badArgument } from '../common/options.js'
+import { OWN_OPTIONS, covers, readOptions } from './appoptions.js'
+import { attach } from './attach.js'
+import { ChildRelay, storeKey } from './childrelay.js'
+import { Gateway } from './gateway.js'
+import { reporter, throttle } from './reporting.js'
+import { Service } from './service.js'
+import { signToken } from './sign.js'
+
+/** @import { Conflux } from '../api/context.js' */
+/** @import { Server, ServerOptions, SigningKey, TokenOptions } from '../types/server.js' */
+/** @import { ServeOptions } from './settings.js' */
+
+const CALLER = { name: 'createServer', options: OWN_OPTIONS, hidesBugs: true }
+
+/**
+ * Loads an optional peer dependency.
+ * @param {Conflux} conflux
+ * @param {string} name
+ * @param {string} needed What needs it.
+ */
+const requirePeer = (conflux, name, needed) => {
+  try {
+    return Reflect.get(conflux, Symbol.for('conflux.platform')).require(name)
+  } catch (cause) {
+    const message = `${needed} needs the npm package ${name}: npm install ${name}`
+    throw Object.assign(fail('MISSING_PEER', message), { cause })
+  }
+}
+
+/** @implements {Server} */
+export class AppServer {
+  #options
+  /** @type {SigningKey | (() => SigningKey) | undefined} */ #key
+  /** @type {ChildRelay | undefined} */ #relay
+  /** @type {Service[]} */ #services = []
+  /**
+   * The HTTP servers that `listen` has created.
+   * @type {http.Server[]}
+   */
+  #listeners = []
+  /** @type {Promise<void> | undefined} */ #closing
+
+  /**
+   * @param {Conflux} conflux
+   * @param {ServerOptions} options
+   * @param {{ allowsDevUsers?: boolean }} [mode]
+   */
+  static async start(conflux, options, { allowsDevUsers = false } = {}) {
+    const server = new AppServer(options, allowsDevUsers)
+    try {
+      if (options.url === undefined) await server.#startRelay(conflux)
+      await server.#startServices(conflux)
+    } catch (error) {
+      await server.close()
+      throw error
+    }
+    return server
+  }
+
+  /**
+   * @param {ServerOptions} given
+   * @param {boolean} allowsDevUsers
+   */
+  constructor(given, allowsDevUsers) {
+    const options = (this.#options = readOptions(given))
+    this.#key = options.key
+    this.gateway = new Gateway({
+      ...options,
+      allowsDevUsers,
+      serves: (room) => room !== '' && options.services.some(({ rooms }) => covers(rooms, room)),
+      sign: ({ sub, name, role, claims }, room) =>
+        this.#sign({ sub, name: name ?? undefined, role, claims, room }),
+      locate: (route) => this.#locate(route),
+      report: throttle(reporter(options.onError)),
+    })
+  }
+
+  /** @param {unknown} server */
+  attach(server) {
+    if (!(server instanceof net.Server)) {
+      const expected =
+        "an HTTP server, such as the result of Express's `app.listen()` or Fastify's `app.server`"
+      throw badArgument('attach', expected, server)
+    }
+    attach(server, this.gateway)
+  }
+
+  /** @param {number} port */
+  async listen(port, host = '127.0.0.1') {
+    const server = http.createServer((_, response) => response.writeHead(404).end())
+    this.attach(server)
+    await once(server.listen(port, host), 'listening')
+    this.#listeners.push(server)
+    return server
+  }
+
+  /**
+   * @param {string} route
+   * @param {RequestInit} [init]
+   */
+  async fetch(route, init) {
+    if (typeof route !== 'string' || !route.startsWith('/'))
+      throw badArgument('fetch', 'a path of the HTTP API, such as "/api/rooms"', route)
+    const headers = new Headers(init?.headers)
+    const token = this.#sign({
+      sub: 'conflux-service',
+      role: 'judge',
+      roomPrefix: '',
+      claims: { history: true },
+    })
+    if (!headers.has('authorization')) headers.set('authorization', `Bearer ${token}`)
+    return fetch(this.#locate(route), { ...init, headers })
+  }
+
+  close() {
+    return (this.#closing ??= this.#shutDown())
+  }
+
+  async #shutDown() {
+    this.gateway.close()
+    for (const server of this.#listeners) server.close().closeAllConnections()
+    await Promise.all(this.#services.map((service) => service.close()))
+    await this.#relay?.stop()
+  }
+
+  /** @param {Conflux} conflux */
+  async #startRelay(conflux) {
+    const { relayArgs, database, bus, onError, key } = this.#options
+    const data = path.resolve(this.#options.data)
+    const program =
+      process.env.CONFLUX_RELAY || requirePeer(conflux, 'conflux-relay', 'createServer()').program()
+    const keyFile = storeKey(data, /** @type {string | Uint8Array | undefined} */ (key))
+    this.#key = readFileSync(keyFile)
+    // Other users of the machine can read a process's arguments, and these have passwords.
+    const env = {
+      ...process.env,
+      ...(database && { CONFLUX_DATABASE: database }),
+      ...(bus && { CONFLUX_BUS: bus }),
+    }
+    const relay = new ChildRelay({
+      program,
+      data,
+      keyFile,
+      args: relayArgs,
+      env,
+      report: reporter(onError),
+    })
+    this.#relay = relay
+    await relay.start()
+    // This opens the storage, which may be locked or unreachable.
+    const answer = await this.fetch('/api/rooms?limit=1').catch(async () => {
+      throw await relay.exited
+    })
+    const { error } = await answer.json()
+    if (error) throw fail('RELAY', `the relay cannot open its rooms: ${error.message}`)
+    relay.keepRunning()
+  }
+
+  /** @param {Conflux} conflux */
+  async #startServices(conflux) {
+    const relay = this.#relay
+    const Socket =
+      this.#options.WebSocket ??
+      globalThis.WebSocket ??
+      requirePeer(conflux, 'ws', 'before Node.js 22, createServer()')
+    /** Connects to the relay's current port. */
+    class WebSocket extends Socket {
+      /** @param {string} url */
+      constructor(url) {
+        super(relay ? url.replace(/:\d+/, `:${new URL(relay.url).port}`) : url)
+      }
+    }
+    const common = { url: relay?.url ?? this.#options.url, key: this.#key, WebSocket }
+    for (const own of this.#options.services) {
+      const options = /** @type {ServeOptions} */ ({ ...own, ...common })
+      this.#services.push(new Service(conflux, options, CALLER))
+    }
+    await Promise.all(this.#services.map((service) => service.ready))
+  }
+
+  /** @param {object} claims */
+  #sign(claims) {
+    const { kid, audience, issuer } = this.#options
+    const key = typeof this.#key === 'function' ? this.#key() : this.#key
+    return signToken(/** @type {TokenOptions} */ ({ ...claims, key, kid, audience, issuer }))
+  }
+
+  /**
+   * The HTTP URL of one of the relay's routes. A proxy may have put it below a path.
+   * @param {string} route
+   */
+  #locate(route) {
+    const socket = String(this.#relay?.url ?? this.#options.url).replace(/^ws/, 'http')
+    return new URL(route === '/ws' ? socket : `.${route}`, socket.replace(/\/+$/, ''))
+  }
+}

@@ -1,0 +1,49 @@
+// Takes Conflux's requests from an HTTP server before the app's listeners see them.
+//
+// A listener cannot stop an event, and WebSocket servers such as `ws` answer every upgrade. So this
+// wraps the server's `emit`, which also covers listeners that are added later.
+import { Server as TlsServer } from 'node:tls'
+
+/** @import { IncomingMessage, ServerResponse } from 'node:http' */
+/** @import { Server, Socket } from 'node:net' */
+/**
+ * Each returns whether the request was its own.
+ * @typedef {object} Handlers
+ * @property {(request: IncomingMessage, response: ServerResponse) => boolean} [handleRequest]
+ * @property {(request: IncomingMessage, socket: Socket, head: Buffer) => boolean} handleUpgrade
+ */
+
+/**
+ * Without an `upgrade` listener, Node.js handles an upgrade as a plain request. Some HTTP clients
+ * depend on that: they offer HTTP/2 in this way. So the server reads the request again, without the
+ * header.
+ * @this {Server}
+ * @param {IncomingMessage} request
+ * @param {Socket} socket
+ * @param {Buffer} head
+ */
+function ignoreUpgrade(request, socket, head) {
+  if (this.listenerCount('upgrade') > 1) return
+  const { method, url, httpVersion, rawHeaders } = request
+  const lines = rawHeaders.flatMap((name, i) =>
+    i % 2 === 0 && !/^upgrade$/i.test(name) ? `${name}: ${rawHeaders[i + 1]}\r\n` : [],
+  )
+  const text = `${method} ${url} HTTP/${httpVersion}\r\n${lines.join('')}\r\n`
+  socket.unshift(Buffer.concat([Buffer.from(text, 'latin1'), head]))
+  this.emit(this instanceof TlsServer ? 'secureConnection' : 'connection', socket)
+}
+
+/**
+ * @param {Server} server
+ * @param {Handlers} handlers
+ */
+export const attach = (server, handlers) => {
+  const emit = server.emit.bind(server)
+  /** @type {(event: string, ...args: any[]) => boolean} */
+  const intercept = (event, ...args) =>
+    (event === 'request' && handlers.handleRequest?.(args[0], args[1])) ||
+    (event === 'upgrade' && handlers.handleUpgrade(args[0], args[1], args[2])) ||
+    emit(event, ...args)
+  server.emit = intercept
+  server.off('upgrade', ignoreUpgrade).on('upgrade', ignoreUpgrade)
+}

@@ -1,0 +1,147 @@
+// Runs the packaged relay as a child process on loopback, and restarts it if it exits.
+import { spawn } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
+import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { createInterface } from 'node:readline'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fail } from '../common/errors.js'
+import { backoff } from './runhook.js'
+
+/** @import { ChildProcess } from 'node:child_process' */
+/** @import { Report } from './reporting.js' */
+/**
+ * @typedef {object} RelaySettings
+ * @property {string} program
+ * @property {string} data
+ * @property {string} keyFile
+ * @property {string[]} args
+ * @property {Record<string, string | undefined>} env
+ * @property {Report} report
+ */
+
+export const KEY_FILE = 'relay.key'
+/** After a relay has run for so long, its next restart is quick again, in ms. */
+const STABLE = 30_000
+/** A relay shuts down within five seconds. One that takes this long is killed, in ms. */
+const LONGEST_SHUTDOWN = 10_000
+
+/**
+ * Returns the path of a file in the data folder with this key, for the relay. Without a key, the
+ * file has the folder's own, which is created once.
+ * @param {string} data
+ * @param {string | Uint8Array} [key]
+ */
+export const storeKey = (data, key) => {
+  const file = path.join(data, key === undefined ? KEY_FILE : `${KEY_FILE}.given`)
+  const options = { mode: 0o600, flush: true }
+  try {
+    if (mkdirSync(data, { recursive: true, mode: 0o700 }))
+      writeFileSync(path.join(data, '.gitignore'), '*\n')
+    if (key !== undefined) {
+      // Another server's relay may be reading the file.
+      writeFileSync(`${file}.${process.pid}`, key, options)
+      renameSync(`${file}.${process.pid}`, file)
+    } else if (!existsSync(file)) {
+      writeFileSync(file, randomBytes(32).toString('hex'), { ...options, flag: 'wx' })
+    }
+  } catch (/** @type {any} */ cause) {
+    const message = `cannot write to ${data} (${cause.message}): check its owner, or set \`data\``
+    throw Object.assign(fail('RELAY', message), { cause })
+  }
+  return file
+}
+
+/**
+ * A line of the relay's log as an object, or nothing for the text of a fatal error.
+ * @param {string} line
+ * @returns {{ level: string, message: string, timestamp: string } | undefined}
+ */
+const parseLog = (line) => {
+  try {
+    return line.startsWith('{') ? JSON.parse(line) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+export class ChildRelay {
+  #settings
+  /** @type {ChildProcess | undefined} */ #child
+  /**
+   * Resolves with why the current process has exited.
+   * @type {Promise<Error>}
+   */
+  exited = Promise.resolve(fail('RELAY', 'the relay has not been started'))
+  #stop = new AbortController()
+  /** Its WebSocket URL. The port is a free one, so it changes with each restart. */
+  url = ''
+
+  /** @param {RelaySettings} settings */
+  constructor(settings) {
+    this.#settings = settings
+  }
+
+  /** Resolves when the relay listens, and rejects if it exits first. */
+  async start() {
+    const { program, data, keyFile, args, env, report } = this.#settings
+    // The last of two equal flags counts, so the app's cannot replace those after them.
+    const flags = [
+      ...['--port', '0', '--data', data, ...args, '--host', '127.0.0.1', '--judges', 'role'],
+      ...['--auth-key', keyFile, '--log-format', 'json', '--exit-with-stdin'],
+    ]
+    // Detached, so that Ctrl-C reaches only this process, which may still need the relay.
+    const child = spawn(program, flags, { env, detached: true, windowsHide: true })
+    this.#child = child
+    /** @type {string[]} */
+    const reasons = []
+    child.on('error', ({ message }) => reasons.push(message))
+    child.stdin?.on('error', () => {})
+    this.exited = new Promise((resolve) =>
+      child.on('close', (code, signal) => {
+        const why = reasons.join(' ').trim() || (signal ?? `code ${code}`)
+        resolve(fail('RELAY', `the relay has exited: ${why}`))
+      }),
+    )
+    const listening = new Promise((resolve) => {
+      // Without free file descriptors, a child has no streams.
+      if (!child.stdout) return
+      createInterface(child.stdout).on('line', (line) => {
+        const [url] = /ws:\/\/[^\s)]+/.exec(line) ?? []
+        if (url) resolve(void (this.url = url))
+      })
+      createInterface(child.stderr).on('line', (line) => {
+        const { level, message, timestamp: _, ...fields } = parseLog(line) ?? {}
+        const details = Object.keys(fields).length > 0 ? ` ${JSON.stringify(fields)}` : ''
+        if (!level) reasons.push(line)
+        else if (/WARN|ERROR/.test(level)) report(fail('RELAY', `the relay: ${message}${details}`))
+      })
+    })
+    const error = await Promise.race([listening, this.exited])
+    if (error) throw error
+  }
+
+  /** Restarts the relay whenever it exits, until `stop`. */
+  async keepRunning() {
+    const { signal } = this.#stop
+    for (let failures = 0; ; failures++) {
+      const since = performance.now()
+      const error = await this.exited
+      if (signal.aborted) return
+      if (performance.now() - since > STABLE) failures = 0
+      this.#settings.report(fail('RELAY', `${error.message}. Restarting it`))
+      await sleep(backoff(failures), undefined, { signal }).catch(() => {})
+      if (signal.aborted) return
+      // The next round reports a failure.
+      await this.start().catch(() => {})
+    }
+  }
+
+  async stop() {
+    this.#stop.abort()
+    this.#child?.stdin?.end()
+    const timer = setTimeout(() => this.#child?.kill('SIGKILL'), LONGEST_SHUTDOWN)
+    await this.exited
+    clearTimeout(timer)
+  }
+}

@@ -1,0 +1,106 @@
+// The server inside Vite: starts it from the app's module, and replaces it when that changes.
+import { invalid } from '../common/options.js'
+import { AppServer } from './appserver.js'
+import { refuse, refuseUpgrade } from './forward.js'
+import { DEFAULT_PATH, routeOf } from './gateway.js'
+
+/** @import { IncomingMessage, ServerResponse } from 'node:http' */
+/** @import { Socket } from 'node:net' */
+/** @import { Conflux } from '../api/context.js' */
+/** @import { Middleware, Server, ServerOptions } from '../types/server.js' */
+/** @typedef {{ default: ServerOptions, routes?: (server: Server) => Middleware }} ServerModule */
+/**
+ * @typedef {object} Host
+ * @property {() => Promise<ServerModule>} load
+ * @property {boolean} allowsDevUsers
+ * @property {(error: Error) => void} report
+ */
+
+export class DevServer {
+  #conflux
+  #host
+  #path = DEFAULT_PATH
+  /** @type {AppServer | undefined} */ #server
+  /** @type {Middleware | undefined} */ #routes
+  /**
+   * Starts and stops run one at a time. Requests wait for them.
+   * @type {Promise<unknown>}
+   */
+  #turn = Promise.resolve()
+  #isClosed = false
+
+  /**
+   * @param {Conflux} conflux
+   * @param {Host} host
+   */
+  constructor(conflux, host) {
+    this.#conflux = conflux
+    this.#host = host
+  }
+
+  get isRunning() {
+    return this.#server !== undefined
+  }
+
+  /** Resolves with the new server's options, or with nothing after it has reported an error. */
+  restart() {
+    const started = this.#turn.then(() => this.#replace()).catch(this.#host.report)
+    this.#turn = started
+    return started
+  }
+
+  async close() {
+    this.#isClosed = true
+    await (this.#turn = this.#turn.then(() => this.#stop()))
+  }
+
+  /**
+   * @param {IncomingMessage} request
+   * @param {ServerResponse} response
+   * @param {(error?: unknown) => void} next
+   */
+  async middleware(request, response, next) {
+    await this.#turn
+    if (this.#server?.gateway.handleRequest(request, response)) return
+    if (routeOf(request, this.#path))
+      refuse(response, 503, "the server has failed: see Vite's output")
+    else if (this.#routes) await this.#routes(request, response, next)
+    else next()
+  }
+
+  /**
+   * @param {IncomingMessage} request
+   * @param {Socket} socket
+   * @param {Buffer} head
+   */
+  handleUpgrade(request, socket, head) {
+    if (routeOf(request, this.#path)?.route !== '/ws') return false
+    socket.on('error', () => {})
+    this.#turn.then(
+      () =>
+        this.#server?.gateway.handleUpgrade(request, socket, head) || refuseUpgrade(socket, 503),
+    )
+    return true
+  }
+
+  async #replace() {
+    if (this.#isClosed) return undefined
+    // If the module does not compile, the last server stays.
+    const { default: options, routes } = await this.#host.load()
+    if (typeof options !== 'object' || options === null || options instanceof AppServer)
+      throw invalid(
+        "the server's module must have the options of createServer() as its default export",
+      )
+    await this.#stop()
+    const { allowsDevUsers } = this.#host
+    this.#server = await AppServer.start(this.#conflux, options, { allowsDevUsers })
+    this.#path = options.path ?? DEFAULT_PATH
+    this.#routes = routes?.(this.#server)
+    return options
+  }
+
+  async #stop() {
+    await this.#server?.close()
+    this.#server = this.#routes = undefined
+  }
+}

@@ -1,0 +1,94 @@
+// Forwards a GET request or a WebSocket to the relay. Both directions are piped, so a slow reader
+// slows the relay's socket down, whose queue has a limit.
+import http from 'node:http'
+import https from 'node:https'
+import { pipeline } from 'node:stream'
+
+/** @import { IncomingMessage, ServerResponse } from 'node:http' */
+/** @import { Socket } from 'node:net' */
+
+/**
+ * A connection on which nothing has moved for so long is closed, in ms. While its reader is stuck,
+ * nothing is read from the relay, so it would not be noticed that the relay has given up.
+ */
+const STALLED = 120_000
+
+/**
+ * The relay gets no cookies and no origin: only the token admits a user.
+ * @param {URL} target
+ * @param {IncomingMessage} request
+ * @param {RegExp} passed The names of the headers to pass on.
+ */
+const open = (target, request, passed) => {
+  const headers = Object.fromEntries(
+    Object.entries(request.headers).filter(([name]) => passed.test(name)),
+  )
+  // The relay reads this list from its end, so a user cannot forge their address.
+  headers['x-forwarded-for'] = [request.headers['x-forwarded-for'], request.socket.remoteAddress]
+    .filter(Boolean)
+    .join(', ')
+  const { get } = target.protocol === 'https:' ? https : http
+  const outgoing = get(target, { headers, agent: false, timeout: STALLED })
+  return outgoing.on('timeout', () => outgoing.destroy())
+}
+
+/**
+ * Responds with a text, which pages show in their error (common/address.js).
+ * @param {ServerResponse} response
+ * @param {number} status
+ * @param {string} why
+ */
+export const refuse = (response, status, why) => {
+  if (response.headersSent) return void response.destroy()
+  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' })
+  response.end(`conflux: ${why}\n`)
+}
+
+/**
+ * @param {Socket} socket
+ * @param {number} status
+ */
+export const refuseUpgrade = (socket, status) => {
+  const head = `HTTP/1.1 ${status} ${http.STATUS_CODES[status]}\r\nconnection: close\r\n\r\n`
+  socket.end(head, () => socket.destroy())
+}
+
+/**
+ * @param {URL} target
+ * @param {IncomingMessage} request
+ * @param {ServerResponse} response
+ */
+export const forwardRequest = (target, request, response) => {
+  const outgoing = open(target, request, /^authorization$/)
+  outgoing.on('error', () => refuse(response, 502, 'the relay is not responding'))
+  outgoing.on('response', (incoming) => {
+    const type = incoming.headers['content-type'] ?? 'text/plain'
+    response.writeHead(incoming.statusCode ?? 502, { 'content-type': type })
+    pipeline(incoming, response, () => {})
+  })
+  response.on('close', () => outgoing.destroy())
+}
+
+/**
+ * @param {URL} target
+ * @param {IncomingMessage} request
+ * @param {Socket} socket
+ * @param {Buffer} head What the client has sent after its request.
+ */
+export const forwardUpgrade = (target, request, socket, head) => {
+  const outgoing = open(target, request, /^(connection|upgrade|sec-websocket-.*)$/)
+  socket.on('close', () => outgoing.destroy())
+  outgoing.on('error', () => refuseUpgrade(socket, 502))
+  outgoing.on('response', ({ statusCode = 502 }) => refuseUpgrade(socket, statusCode))
+  outgoing.on('upgrade', ({ headers }, relay, relayHead) => {
+    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`)
+    socket.write(`HTTP/1.1 101 Switching Protocols\r\n${lines.join('')}\r\n`)
+    socket.write(relayHead)
+    relay.write(head)
+    for (const end of [socket, relay]) end.setNoDelay().setTimeout(STALLED, () => end.destroy())
+    // The relay counts a connection only until it has closed it, so the user's must end too.
+    socket.on('close', () => relay.destroy())
+    pipeline(relay, socket, () => socket.destroy())
+    socket.pipe(relay)
+  })
+}
