@@ -1,12 +1,15 @@
 // `npm create conflux` outside the repository, with the release's tarballs in place of the public
 // registry.
 import assert from 'node:assert/strict'
-import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises'
+import { once } from 'node:events'
+import { cp, mkdir, mkdtemp, readFile, readdir, rm } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after, it } from 'node:test'
-import { launch } from '../browser/support.mjs'
-import { FRAMEWORKS, npm, serving, sharesTodos } from './project.mjs'
+import { launch, openPage } from '../browser/support.mjs'
+import { freePort } from '../node/support.mjs'
+import { eventually, run, start } from '../relay/support.mjs'
+import { FRAMEWORKS, addTodo, hasTwoUsers, npm, serving, sharesTodos } from './project.mjs'
 import { startRegistry } from './registry.mjs'
 
 const release = process.env.CONFLUX_RELEASE
@@ -23,6 +26,7 @@ after(async () => {
 const env = {
   ...process.env,
   NODE_PATH: '',
+  CONFLUX_RELAY: undefined,
   PATH: process.env.PATH.split(path.delimiter)
     .filter((folder) => !folder.includes('cargo'))
     .join(path.delimiter),
@@ -61,6 +65,93 @@ for (const framework of FRAMEWORKS) {
     })
   }
 }
+
+/** The processes whose command line names a file in this folder, as a relay's does. */
+const processesIn = async (cwd) =>
+  (await run('ps', ['-A', '-ww', '-o', 'args='])).split('\n').filter((line) => line.includes(cwd))
+
+const createWithServer = async (name) => {
+  const flags = ['--framework', 'react', '--share', 'devices']
+  await npm(['create', 'conflux@latest', name, '--', ...flags], { cwd: folder, env })
+  return { cwd: path.join(folder, name), env }
+}
+
+it('an app with a server goes from development to production, and survives SIGKILL', async () => {
+  const options = await createWithServer('own-server')
+  const { cwd } = options
+  const isClean = () => eventually(async () => (await processesIn(cwd)).length === 0)
+  const read = (name) => readFile(path.join(cwd, name), 'utf8')
+  const glue = [
+    ...`${await read('src/server.ts')}${await read('src/start.ts')}`.split('\n'),
+    ...(await read('vite.config.ts')).split('\n').filter((line) => line.includes('conflux')),
+  ].filter((line) => !/^\s*(\/\/|$)/.test(line))
+  assert.ok(glue.length <= 15, glue.join('\n'))
+
+  await npm(['install'], options)
+  await serving('dev', options, (address) => hasTwoUsers(browser, address, cwd))
+  await isClean()
+  await npm(['run', 'build'], options)
+  const listed = async (address, texts) => {
+    const page = await openPage(await browser.newContext(), address)
+    await page.waitForSelector(`li:nth-child(${texts.length})`)
+    assert.deepEqual(await page.locator('li label').allTextContents(), texts)
+    return page
+  }
+  await serving('start', options, async (address, child) => {
+    const refused = await fetch(`${address}conflux/token?room=own-server&user=ann`, {
+      method: 'POST',
+    })
+    assert.equal(refused.status, 403)
+    await addTodo(await listed(address, ['milk', 'TEA']), 'jam')
+    await listed(address, ['milk', 'TEA', 'JAM'])
+    assert.equal((await processesIn(cwd)).length, 1)
+    // The relay is in another process group, so it gets no signal.
+    process.kill(-child.pid, 'SIGKILL')
+    await once(child, 'close')
+  })
+  await isClean()
+  await serving('start', options, (address) => listed(address, ['milk', 'TEA', 'JAM']))
+  await isClean()
+})
+
+it("the steps of the template's Dockerfile give a server that needs only its volume", async (t) => {
+  const { cwd: context } = await createWithServer('container')
+  const steps = (await readFile(path.join(context, 'Dockerfile'), 'utf8')).trim().split(/\n+/)
+  const [stages, variables] = [[], {}]
+  let command
+  // Without a container engine, each stage is a folder that stands for /app.
+  for (const [, step, text] of steps.map((line) => /^(\w+) (.*)/.exec(line))) {
+    const cwd = stages.at(-1)
+    if (step === 'FROM') await mkdir(stages[stages.push(`${context}-${stages.length}`) - 1])
+    if (step === 'RUN') await run('sh', ['-c', text.replace('--owner node ', '')], { cwd, env })
+    if (step === 'ENV')
+      Object.assign(variables, Object.fromEntries(text.split(' ').map((it) => it.split('='))))
+    if (step === 'CMD') command = JSON.parse(text)
+    if (step !== 'COPY') continue
+    const [to, from, flag] = text.split(' ').reverse()
+    const source = flag
+      ? from.replace('/app', stages[0])
+      : path.join(context, from.replace('*', ''))
+    const target = path.join(cwd, to.endsWith('/') ? path.basename(source) : to)
+    await cp(source, target, { recursive: true, verbatimSymlinks: true })
+  }
+  assert.deepEqual(variables, { NODE_ENV: 'production', HOST: '0.0.0.0', PORT: '3000' })
+  await rm(stages[0], { recursive: true })
+  const [cwd, PORT] = [stages[1], await freePort()]
+  const before = await readdir(cwd, { recursive: true })
+  const server = start(t, command[0], command.slice(1), {
+    cwd,
+    env: { ...env, ...variables, HOST: '127.0.0.1', PORT },
+  })
+  await sharesTodos(browser, (await server.logged(/http:\S+/))[0], 'devices')
+  await server.stop('SIGTERM')
+  const written = (await readdir(cwd, { recursive: true })).filter((name) => !before.includes(name))
+  assert.deepEqual(
+    [server.child.exitCode, [...new Set(written.map(path.dirname))]],
+    [0, ['conflux-data']],
+  )
+  assert.ok(steps.includes('VOLUME /app/conflux-data') && !before.includes('node_modules/vite'))
+})
 
 it('the documented flags work with npm 12, which refuses those that it does not know', async () => {
   await npm(['install', '--prefix', 'tools', 'npm@12', 'node@24'], { cwd: folder })

@@ -2,9 +2,12 @@
 import assert from 'node:assert/strict'
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { readFile, writeFile } from 'node:fs/promises'
+import path from 'node:path'
 import { promisify, stripVTControlCharacters } from 'node:util'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
+import { eventually } from '../relay/support.mjs'
 import { shot } from '../site/host.mjs'
 
 export const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid', 'none']
@@ -18,8 +21,10 @@ export const npm = (args, options) =>
  * Starts a script that serves the app, and calls `use` with its address. Ends it as Ctrl-C does.
  */
 export const serving = async (script, options, use) => {
-  const child = spawn('npm', ['run', script, '--', '--port', await freePort()], {
+  const port = await freePort()
+  const child = spawn('npm', ['run', script, '--', '--port', port], {
     ...options,
+    env: { ...(options.env ?? process.env), PORT: port },
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
@@ -33,9 +38,9 @@ export const serving = async (script, options, use) => {
     closed.then(() => reject(new Error(`npm run ${script} ended: ${output}`)))
   })
   try {
-    await use(address)
+    await use(address, child)
   } finally {
-    process.kill(-child.pid, 'SIGINT')
+    if (child.signalCode === null) process.kill(-child.pid, 'SIGINT')
     await closed
   }
 }
@@ -58,4 +63,46 @@ export const sharesTodos = async (browser, address, share) => {
   for (const text of ['milk', '<b>tea</b>']) await one.click(`[aria-label="Remove ${text}"]`)
   await two.waitForSelector('li', { state: 'detached' })
   for (const context of contexts) await context.close()
+}
+
+export const addTodo = async (page, text) => {
+  await page.fill('form input', text)
+  await page.press('form input', 'Enter')
+}
+
+/** The message with which a page rejects what this function does. */
+const alertOf = async (page, act) => {
+  const shown = new Promise((resolve) =>
+    page.once('dialog', (dialog) => dialog.dismiss().then(() => resolve(dialog.message()))),
+  )
+  await act()
+  return shown
+}
+
+/**
+ * In the template with a server, under `npm run dev`: two windows of one browser are two users, and
+ * an edited method applies to the same list. Leaves "milk" and "TEA" on it.
+ */
+export const hasTwoUsers = async (browser, address, cwd) => {
+  const context = await browser.newContext()
+  const ann = await openPage(context, `${address}?conflux-user=ann`)
+  const bob = await openPage(context, `${address}?conflux-user=bob`)
+  await addTodo(ann, 'milk')
+  const remove = () => bob.click('[aria-label="Remove milk"]')
+  assert.equal(await alertOf(bob, remove), 'Only ann can remove this.')
+  assert.equal(await alertOf(bob, () => addTodo(bob, ' ')), 'Write something.')
+
+  const file = path.join(cwd, 'src/methods.ts')
+  const code = await readFile(file, 'utf8')
+  await writeFile(file, code.replace('performId, text,', 'performId, text: text.toUpperCase(),'))
+  // Once Vite serves the new code, it has also begun to restart the server.
+  const served = async () => (await fetch(`${address}src/methods.ts`)).text()
+  await eventually(async () => (await served()).includes('toUpperCase'))
+  // Without the query, a window stays its user.
+  await bob.goto(address)
+  await addTodo(bob, 'tea')
+  const removeTea = () => ann.click('[aria-label="Remove TEA"]')
+  assert.equal(await alertOf(ann, removeTea), 'Only bob can remove this.')
+  await bob.waitForSelector('li:has-text("milk")')
+  await context.close()
 }

@@ -59,6 +59,9 @@ it(
       'conflux-wasm',
       'svelte',
       'conflux-relay',
+      'express',
+      'ws',
+      'zod',
     ])
   },
 )

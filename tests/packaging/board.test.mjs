@@ -20,14 +20,11 @@ await writeFile(path.join(process.env.CONFLUX_PACKAGING, 'lerna.json'), '{}')
 const browser = await launch()
 after(() => browser.close())
 
-const serve = async (t, ...args) => {
-  const port = await freePort()
-  const server = start(t, process.execPath, ['server.mjs', ...args], {
-    cwd,
-    env: { ...env, PORT: port },
-    killSignal: 'SIGTERM',
-  })
-  await server.logged(/Log in as/)
+const serve = async (t, command = 'dev', port) => {
+  port ??= await freePort()
+  const args = [command, '--host', '127.0.0.1', '--port', port]
+  const server = start(t, 'vite', args, { cwd, env, killSignal: 'SIGTERM' })
+  await server.logged(/Local/)
   return Object.assign(server, { address: `http://127.0.0.1:${port}` })
 }
 
@@ -173,8 +170,8 @@ it('two users edit 240 cards on a slow connection, while a third reads', async (
   await carl.click('text=Log out')
   await carl.waitForSelector('.login')
   await shot(carl, 'login')
-  for (const secret of ['/data/relay.key', '/data/session.key?raw', '/data/rooms.sqlite'])
-    assert.equal((await fetch(address + secret)).status, 403, secret)
+  for (const secret of ['relay.key', 'session.key?raw', 'rooms.sqlite'])
+    assert.equal((await fetch(`${address}/conflux-data/${secret}`)).status, 403, secret)
 })
 
 it(
@@ -182,7 +179,7 @@ it(
   leftOut({ others: 'downloads are not automated' }),
   async (t) => {
     await run('vite', ['build'], { cwd, env })
-    const server = await serve(t, '--preview')
+    const server = await serve(t, 'preview')
     const ann = await logIn(t, server.address, 'ann')
     await ann.waitForFunction('navigator.serviceWorker.controller')
     await server.stop()
@@ -195,11 +192,7 @@ it(
     await ann.click('text=Undo')
     await ann.waitForSelector('[role=status]:text-is("Offline, 3 unsaved")')
     await shot(ann, 'offline')
-    await start(t, process.execPath, ['server.mjs', '--preview'], {
-      cwd,
-      env: { ...env, PORT: new URL(server.address).port },
-      killSignal: 'SIGTERM',
-    }).logged(/Log in as/)
+    await serve(t, 'preview', new URL(server.address).port)
     await saved(ann)
     const [download] = await Promise.all([ann.waitForEvent('download'), ann.click('text=Export')])
     const titles = Object.values(

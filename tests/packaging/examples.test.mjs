@@ -19,7 +19,7 @@ const start = async (name, args = [], env = {}) => {
   const options = { cwd: path.join(folder, name), env: { ...process.env, ...env }, detached: true, stdio: ['ignore', 'pipe', 'inherit'] }
   const child = spawn('npm', ['start', '--silent', ...args], options)
   let text = ''
-  for await (const chunk of child.stdout) {
+  for await (const chunk of child.stdout.iterator({ destroyOnReturn: false })) {
     text += chunk
     // Some tools colour their output even when it does not go to a terminal.
     const found = /http:\/\/[\w.]+:\d+/.exec(stripVTControlCharacters(text))
@@ -179,7 +179,7 @@ describe('examples', () => {
   })
 
   it('form: several people fill it in, each sees where the others are, and it is sent once', async () => {
-    const { address, stop } = await start('form', [], { PORT: String(await freePort()) })
+    const { address, stop } = await vite('form')
     const contexts = await Promise.all([1, 2].map(() => browser.newContext()))
     const [one, two] = await Promise.all(contexts.map((context) => openPage(context, address)))
     await one.fill('header input', 'Ann')
@@ -226,10 +226,9 @@ describe('examples', () => {
     const cheat = (page) =>
       page.evaluate(async () => {
         const { default: conflux } = await import('/conflux-wasm/browser.js')
-        const { url, token } = await (await fetch('/login', { method: 'POST' })).json()
         const room = `game/table/${new URLSearchParams(location.search).get('table')}`
         const methods = { move: (place) => ({ type: 'MOVE', user: 'somebody else', place }) }
-        const node = conflux({ channel: { name: 'websocket', url, room, token }, methods, reduce: (state = null) => state })
+        const node = conflux({ channel: { room }, methods, reduce: (state = null) => state })
         const errors = []
         for (const place of [3, '3', 99]) await node.perform('move', [place]).catch(({ message }) => errors.push(message))
         await node.close()

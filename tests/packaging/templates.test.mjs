@@ -2,12 +2,12 @@
 // also installs each one.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { cp, mkdir, symlink, writeFile } from 'node:fs/promises'
+import { cp, mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launcher, packageOf } from '../../xtask/pack-relay.mjs'
 import { launch } from '../browser/support.mjs'
-import { FRAMEWORKS, npm, serving, sharesTodos } from '../install/project.mjs'
+import { FRAMEWORKS, hasTwoUsers, npm, serving, sharesTodos } from '../install/project.mjs'
 
 const browser = await launch()
 after(() => browser.close())
@@ -35,19 +35,26 @@ for (const framework of FRAMEWORKS) {
   })
 }
 
-it('the template for devices starts its relay, serves no private files, and passes the shared test', async () => {
-  const options = create('none', 'devices')
+it('the template for devices starts its server, serves no private files, and passes its test', async () => {
+  const options = create('vue', 'devices')
   const at = (name) => path.join(options.cwd, name)
-  await cp('relay/npm', at('node_modules/conflux-relay'), { recursive: true })
-  await writeFile(at('node_modules/conflux-relay/package.json'), JSON.stringify(launcher('0.0.0')))
-  const binaries = `node_modules/${packageOf(`${process.platform}-${process.arch}`)}`
-  await mkdir(at(binaries), { recursive: true })
-  await symlink(process.env.CONFLUX_RELAY, at(`${binaries}/conflux-relay`))
+  // The package looks for its peers beside itself.
+  const modules = path.join(process.env.CONFLUX_PACKAGING, 'node_modules')
+  const binaries = path.join(modules, packageOf(`${process.platform}-${process.arch}`))
+  await cp('relay/npm', path.join(modules, 'conflux-relay'), { recursive: true })
+  await writeFile(
+    path.join(modules, 'conflux-relay/package.json'),
+    JSON.stringify(launcher('0.0.0')),
+  )
+  await mkdir(binaries, { recursive: true })
+  await cp(process.env.CONFLUX_RELAY, path.join(binaries, 'conflux-relay'))
+  options.env = { ...process.env, CONFLUX_RELAY: undefined }
   await writeFile(at('.npmrc'), '')
-  for (const script of ['check', 'test']) await npm(['run', script], options)
+  for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
+  await serving('start', options, (address) => sharesTodos(browser, address, 'devices'))
   await serving('dev', options, async (address) => {
-    await sharesTodos(browser, address, 'devices')
-    for (const name of ['conflux-data/rooms.sqlite', '.npmrc'])
+    await hasTwoUsers(browser, address, options.cwd)
+    for (const name of ['conflux-data/rooms.sqlite', 'conflux-data/relay.key', '.npmrc'])
       assert.equal((await fetch(address + name)).status, 403, name)
   })
 })

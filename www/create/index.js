@@ -17,7 +17,7 @@ const QUESTIONS = {
     message: 'Share the state between',
     options: [
       { value: 'tabs', label: 'Tabs', hint: 'of one browser, without a server' },
-      { value: 'devices', label: 'Devices', hint: 'through a relay, which is included' },
+      { value: 'devices', label: 'Devices', hint: 'through your own Node.js server' },
     ],
   },
 }

@@ -36,12 +36,22 @@ const merge = (base, more) => {
 }
 
 /**
- * A later template adds to a JSON or Markdown file, and replaces any other.
+ * Adds the first import and the plugin of one Vite config to another.
+ * @type {(base: string, more: string) => string}
+ */
+const addPlugin = (base, more) => {
+  const [, firstLine, plugin] = /^(.*\n)[^]*\[(.*)\]/.exec(more) ?? []
+  return firstLine + base.replace('()]', `(), ${plugin}]`)
+}
+
+/**
+ * A later template adds to a JSON file, a Markdown file or the Vite config, and replaces any other.
  * @type {(name: string, base: string | undefined, more: string) => string}
  */
 const combine = (name, base, more) => {
   if (base && name.endsWith('.json'))
     return `${JSON.stringify(merge(JSON.parse(base), JSON.parse(more)), null, 2)}\n`
+  if (base && name === 'vite.config.ts') return addPlugin(base, more)
   return base && name.endsWith('.md') ? `${base}\n${more}` : more
 }
 

@@ -1,15 +1,15 @@
-// Judges the lobby and every table, and gives each browser a user and a token.
-import { randomUUID } from 'node:crypto'
+// Judges the lobby and every table, and gives each browser a user.
+import { randomBytes, randomUUID } from 'node:crypto'
 import { runEffects } from 'conflux-wasm/effects'
-import { serveRooms, signToken } from 'conflux-wasm/server'
+import { createServer } from 'conflux-wasm/server'
 import cookieSession from 'cookie-session'
 import express from 'express'
-import WebSocket from 'ws'
 import { lobby } from './public/lobby.js'
 import { table } from './public/table.js'
 
-const { RELAY_URL: url, RELAY_KEY: key, SESSION_SECRET: secret, PORT } = process.env
-await serveRooms({ url, key, WebSocket, rooms: 'game/lobby', ...lobby }).ready
+// Without a secret of your own, a restart logs everybody out.
+const { SESSION_SECRET: secret = randomBytes(32).toString('hex'), PORT = 8000 } = process.env
+const session = cookieSession({ secret, sameSite: 'strict' })
 
 // The turn timer. It also fires when both players have closed their tabs: the relay wakes the
 // table.
@@ -20,20 +20,19 @@ const onOpen = ({ node }) =>
     run() {},
     done: 'timeUp',
   })
-await serveRooms({ url, key, WebSocket, rooms: 'game/table/*', ...table, onOpen }).ready
 
-// Replace the random user with your own login.
-const login = ({ session }, response) => {
-  const user = (session.user ??= randomUUID())
-  response.json({
-    url,
-    user,
-    token: signToken({ key, roomPrefix: 'game/', sub: user, role: 'write' }),
-  })
-}
+const server = await createServer({
+  rooms: { 'game/lobby': lobby, 'game/table/*': { ...table, onOpen } },
+  middleware: [session],
+  authorize: (request) => ({ sub: request.session.user, role: 'write' }),
+})
 
-export const server = express()
-  .post('/login', cookieSession({ secret, sameSite: 'strict' }), login)
+const app = express()
+  // Replace the random user with your own login.
+  .post('/login', session, (request, response) =>
+    response.json({ user: (request.session.user ??= randomUUID()) }),
+  )
   .use(express.static('public'))
   .use('/conflux-wasm', express.static('node_modules/conflux-wasm'))
-  .listen(PORT, '127.0.0.1')
+server.attach(app.listen(PORT, '127.0.0.1'))
+console.log(`Open http://localhost:${PORT}/ in two browsers, or in a normal and a private window.`)

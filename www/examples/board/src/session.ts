@@ -17,10 +17,3 @@ export const showLogin = () => {
   localStorage.removeItem('user')
   location.reload()
 }
-
-export const token = async () => {
-  const response = await fetch('/api/token', { method: 'POST' })
-  if (response.status === 401) showLogin()
-  if (!response.ok) throw new Error(`The login server returned ${response.status}`)
-  return response.text()
-}

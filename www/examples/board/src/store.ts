@@ -3,10 +3,9 @@ import conflux, { type Present } from 'conflux-wasm'
 import { usePresence } from 'conflux-wasm/react'
 import { createUndo } from 'conflux-wasm/undo'
 import type { Field } from './board'
-import { methods } from './methods'
-import { migrate, migrateAction, migratePerform } from './migrations'
-import { invert, reduce } from './reducer'
-import { currentUser, showLogin, token, type User } from './session'
+import { invert } from './reducer'
+import { rules } from './rules'
+import { currentUser, showLogin, type User } from './session'
 
 const user = currentUser()
 if (!user) throw new Error('Log in first')
@@ -14,21 +13,16 @@ export const me = user
 export const mayWrite = me.role === 'write'
 
 export const node = conflux({
-  channel: {
-    name: 'websocket',
-    url: `${location.origin.replace(/^http/, 'ws')}/ws`,
-    room: 'board',
-    token,
-  },
-  methods,
-  reduce,
-  version: 2,
-  migrate,
-  migrateAction,
-  migratePerform,
+  channel: { room: 'board' },
+  ...rules,
   optimistic: true,
   offline: me.user,
   hot: import.meta.hot,
+})
+node.on('error', (error) => {
+  // The session has ended. Pending work is kept for this user's next login.
+  if (Object(error.cause).status === 401) showLogin()
+  else console.error(error)
 })
 export const undo = createUndo(node, { invert, pause: 1000 })
 

@@ -1,7 +1,8 @@
 <script setup>
 import { usePresence, useProvisional, useStatus } from 'conflux-wasm/vue'
 import { ref, watchEffect } from 'vue'
-import { fields, node } from './node.js'
+import { fields } from './form.js'
+import { node } from './node.js'
 
 const animals = ['Badger', 'Fox', 'Hare', 'Heron', 'Lynx', 'Otter', 'Owl', 'Stork']
 const name = ref((localStorage.name ??= animals[Math.floor(Math.random() * animals.length)]))

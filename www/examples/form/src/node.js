@@ -1,48 +1,6 @@
-// Everything that the pages share: the form, the methods and the reducer.
 import conflux from 'conflux-wasm'
+import { methods, reduce } from './form.js'
 
-export const fields = [
-  { name: 'place', label: 'Where do we go?' },
-  { name: 'day', label: 'On which day?', type: 'date' },
-  { name: 'people', label: 'How many are we?', type: 'number' },
-  { name: 'food', label: 'What do we eat?' },
-  { name: 'notes', label: 'Anything else?', isOptional: true },
-]
-
-const empty = { values: {}, sentBy: null }
-
-export const node = conflux({
-  channel: {
-    name: 'websocket',
-    url: new URL('/ws', location.href.replace(/^http/, 'ws')).href,
-    room: 'trip',
-  },
-  // What somebody types shows at once. So the methods run in advance, too, and only read and
-  // return.
-  optimistic: true,
-  methods: {
-    fill(field, text) {
-      const { sentBy } = this.getProvisionalState()
-      return sentBy ? new Error(`${sentBy} has sent the form.`) : { type: 'FILLED', field, text }
-    },
-    send(name) {
-      const { values, sentBy } = this.getProvisionalState()
-      if (sentBy) return new Error(`${sentBy} has sent the form.`)
-      const missing = fields.find((field) => !field.isOptional && !values[field.name])
-      return missing ? new Error(`Not yet: ${missing.label}`) : { type: 'SENT', name }
-    },
-    startAnew: () => ({ type: 'STARTED_ANEW' }),
-  },
-  reduce(state = empty, action) {
-    switch (action?.type) {
-      case 'FILLED':
-        return { ...state, values: { ...state.values, [action.field]: action.text } }
-      case 'SENT':
-        return { ...state, sentBy: action.name }
-      case 'STARTED_ANEW':
-        return empty
-      default:
-        return state
-    }
-  },
-})
+// With `optimistic`, what somebody types shows at once. So the methods also run in the page, and
+// must only read and return.
+export const node = conflux({ channel: { room: 'trip' }, methods, reduce, optimistic: true })

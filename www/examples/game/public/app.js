@@ -5,17 +5,11 @@ import { isOver, table, turn, winner } from './table.js'
 const $ = (selector) => document.querySelector(selector)
 const create = (tag, properties) => Object.assign(document.createElement(tag), properties)
 
-const login = async () => (await fetch('/login', { method: 'POST' })).json()
-const { url, user } = await login()
+const { user } = await (await fetch('/login', { method: 'POST' })).json()
 
 const id = new URLSearchParams(location.search).get('table')
 const node = conflux({
-  channel: {
-    name: 'websocket',
-    url,
-    room: id ? `game/table/${id}` : 'game/lobby',
-    token: async () => (await login()).token,
-  },
+  channel: { room: id ? `game/table/${id}` : 'game/lobby' },
   ...(id ? table : lobby),
 })
 

@@ -3,12 +3,8 @@ import { methods } from './methods'
 import { reduce } from './reducer'
 
 export const node = conflux({
-  // Pages in the same room share one state, which the relay stores.
-  channel: {
-    name: 'websocket',
-    url: `${location.origin.replace('http', 'ws')}/ws`,
-    room: '__NAME__',
-  },
+  // Pages in the same room share one state. src/server.ts decides who may enter.
+  channel: { room: '__NAME__' },
   // Shows changes before they are committed.
   optimistic: true,
   hot: import.meta.hot,

@@ -1,0 +1,11 @@
+// The production server. In development, the plugin in vite.config.ts runs src/server.ts instead.
+import { createServer } from 'conflux-wasm/server'
+import express from 'express'
+import options from './server'
+
+const { PORT = '3000', HOST = '127.0.0.1' } = process.env
+
+const server = await createServer(options)
+server.attach(express().use(express.static('dist')).listen(Number(PORT), HOST))
+process.once('SIGTERM', () => server.close().then(() => process.exit()))
+console.log(`Open http://${HOST}:${PORT}/`)
