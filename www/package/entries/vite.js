@@ -53,7 +53,7 @@ const inProject = (module, { root, publicDir, build }) => {
 const serve = (vite, load, allowsDevUsers) => {
   const { config, httpServer, middlewares } = vite
   // Vitest has this config too. In middleware mode, the app attaches a server of its own.
-  if (!httpServer || config.mode === 'test') return undefined
+  if (!httpServer || process.env.VITEST) return undefined
   const server = new DevServer(createNode, {
     load: async () => inProject(await load(), config),
     allowsDevUsers,
