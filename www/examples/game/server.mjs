@@ -34,5 +34,9 @@ const app = express()
   )
   .use(express.static('public'))
   .use('/conflux-wasm', express.static('node_modules/conflux-wasm'))
-server.attach(app.listen(PORT, '127.0.0.1'))
-console.log(`Open http://localhost:${PORT}/ in two browsers, or in a normal and a private window.`)
+const http = app.listen(PORT, '127.0.0.1').on('listening', () => {
+  console.log(
+    `Open http://localhost:${PORT}/ in two browsers, or in a normal and a private window.`,
+  )
+})
+server.attach(http)

@@ -6,6 +6,6 @@ import options from './server'
 const { PORT = '3000', HOST = '127.0.0.1' } = process.env
 
 const server = await createServer(options)
-server.attach(express().use(express.static('dist')).listen(Number(PORT), HOST))
+const http = express().use(express.static('dist')).listen(Number(PORT), HOST)
+server.attach(http.on('listening', () => console.log(`Open http://${HOST}:${PORT}/`)))
 process.once('SIGTERM', () => server.close().then(() => process.exit()))
-console.log(`Open http://${HOST}:${PORT}/`)
