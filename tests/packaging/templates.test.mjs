@@ -36,7 +36,7 @@ for (const framework of FRAMEWORKS) {
 }
 
 it('the template for devices starts its server, serves no private files, and passes its test', async () => {
-  const options = create('vue', 'devices')
+  const options = create('svelte', 'devices')
   const at = (name) => path.join(options.cwd, name)
   // The package looks for its peers beside itself.
   const modules = path.join(process.env.CONFLUX_PACKAGING, 'node_modules')

@@ -8,13 +8,24 @@ import { KEY_FILE } from '../server/childrelay.js'
 import { DevServer } from '../server/devserver.js'
 import createNode from './node.cjs'
 
-/** @import { EnvironmentModuleNode, Plugin, PreviewServer, ViteDevServer } from 'vite' */
+/** @import { EnvironmentModuleNode, Plugin, PreviewServer, UserConfig, ViteDevServer } from 'vite' */
 /** @import { ServerModule } from '../server/devserver.js' */
 
 /** The relay's files are matched by name, because the app's module chooses their folder later. */
 const PRIVATE = ['conflux-data/**', `${KEY_FILE}*`, 'rooms.sqlite*', 'rooms.redb*'].map(
   (pattern) => `**/${pattern}`,
 )
+
+/**
+ * The settings that keep Vite from serving or watching the relay's files.
+ * @param {UserConfig['server']} given
+ */
+const hideData = async (given) => {
+  // A list in the config replaces Vite's own, while two lists are joined.
+  const defaults = await resolveConfig({ configFile: false }, 'serve')
+  const deny = [...(given?.fs?.deny ? [] : defaults.server.fs.deny), ...PRIVATE]
+  return { fs: { deny }, ...(given?.watch !== null && { watch: { ignored: PRIVATE } }) }
+}
 
 /**
  * Whether `file` is one of these modules, or imports one of them.
@@ -84,14 +95,10 @@ export const conflux = (options) => {
   let running
   return {
     name: 'conflux',
-    apply: 'serve',
-    async config({ server }) {
-      // A list in the config replaces Vite's own, while two lists are joined.
-      const defaults = await resolveConfig({ configFile: false }, 'serve')
-      const deny = [...(server?.fs?.deny ? [] : defaults.server.fs.deny), ...PRIVATE]
-      return {
-        server: { fs: { deny }, ...(server?.watch !== null && { watch: { ignored: PRIVATE } }) },
-      }
+    async config({ server, ssr }, { command }) {
+      // Svelte's plugin would bundle the package, which then cannot find its WebAssembly file.
+      const external = ssr?.external === true ? {} : { ssr: { external: ['conflux-wasm'] } }
+      return command === 'serve' ? { ...external, server: await hideData(server) } : external
     },
     configResolved({ root }) {
       file = path.resolve(root, options.server)
