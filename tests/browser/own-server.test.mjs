@@ -134,7 +134,9 @@ it("a page of another origin gets a token with the user's cookie only if it is a
   })
   const url = `${siteOf(await server.listen(0))}/conflux`
   const context = await openContext(t, browser)
-  const [one, two] = [await openPage(context, friend), await openPage(context, other)]
+  // Firefox's driver reports the blocked request as an uncaught error, which `openPage` refuses.
+  const [one, two] = [await openPage(context, friend), await context.newPage()]
+  await two.goto(other)
   // Cookies belong to a host, whatever its port.
   await one.evaluate("document.cookie = 'user=ann'")
   const channel = { room: 'r', url, headers: { authorization: 'Bearer 1' } }
