@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { describe, it } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import WebSocket from 'ws'
 import { reduce } from '../node/support.mjs'
-import { secured, sign } from './backend.mjs'
+import { secured } from './backend.mjs'
 import { idle, runEffects, serve, user } from './service.mjs'
 import { eventually, numbers } from './support.mjs'
 
@@ -90,20 +91,30 @@ describe('an effect in an empty room', { concurrency: 3, timeout: 120_000 }, () 
   })
 
   it('does not keep the timers of other rooms waiting', async (t) => {
-    let running = 0
-    const run = ({ id }) => (id === 'timer' ? undefined : new Promise(() => running++))
-    const effects = { run, due: (job) => job.due }
-    const { server, ends, leaveJob } = await serveJobs(t, effects, { hookTimeout: 1_000 })
-    // As many rooms as a service works on at once, each of which it opens for a timer.
-    const body = (id, due) => ({ method: 'add', args: [{ id, due }] })
-    const token = sign({ roomPrefix: '' })
-    const due = Date.now() + 10_000
-    await Promise.all(
-      numbers(1, 100).map((n) => server.perform(body('hangs', due), { room: `doc-${n}`, token })),
+    // The test wakes the rooms in the relay's place, so that their order is certain.
+    let [time, wake] = [Infinity]
+    class Tapped extends WebSocket {
+      constructor(url) {
+        super(url)
+        if (!url.includes('/judges')) return
+        wake = (room) =>
+          this.emit('message', Buffer.from(JSON.stringify({ wake: { room } })), false)
+      }
+    }
+    const { service, ends, leaveJob } = await serveJobs(
+      t,
+      { run: ({ id }) => id === 'timer' || new Promise(() => {}), due: () => time },
+      { hookTimeout: 1_000, WebSocket: Tapped },
     )
-    await eventually(() => running >= 100)
-    await leaveJob({ id: 'timer', due: Date.now() + 2_000 }, 'doc-timer')
-    assert.equal(await eventually(() => ends[0]), 'done timer')
+    // As many rooms as a service works on at once.
+    const rooms = numbers(1, 100).map((n) => `doc-${n}`)
+    await Promise.all(rooms.map((room) => leaveJob({ id: 'hangs' }, room)))
+    await leaveJob({ id: 'timer' }, 'doc-timer')
+    await idle(service)
+    time = 0
+    for (const room of rooms) wake(room)
+    // The relay repeats it too: a service leaves a room that has not loaded within `hookTimeout`.
+    assert.equal(await eventually(() => ends[0] ?? void wake('doc-timer')), 'done timer')
   })
 
   it('does not delay `close`', async (t) => {

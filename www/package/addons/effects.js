@@ -82,8 +82,6 @@ class Effects {
   #unreadable = new Set()
   #hasOutboxFailed = false
   #hasUnstableIds = false
-  /** Everything that was due by this time has been started. */
-  #updatedAt = 0
   #stopped = new AbortController()
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer
@@ -104,7 +102,7 @@ class Effects {
     if (['closed', 'refused'].includes(phase)) this.#stopped.abort()
     const isInCharge = phase === 'member' && ['leader', 'judge'].includes(role)
     if (!isInCharge || this.#stopped.signal.aborted) return this.#abortAll()
-    const now = (this.#updatedAt = this.#node.now())
+    const now = this.#node.now()
     const items = this.#items().map((item) => ({ id: item.id, time: this.#timeOf(item) }))
     const due = new Set(items.filter(({ time }) => time <= now).map(({ id }) => id))
     if (this.#options.cancelable) for (const id of this.#jobs.keys()) due.has(id) || this.#abort(id)
@@ -132,9 +130,12 @@ class Effects {
   }
 
   next() {
-    const times = this.#items().map((item) => this.#timeOf(item))
-    const later = times.filter((time) => time > this.#updatedAt && time < Infinity)
-    return later.length > 0 ? later.reduce((first, time) => Math.min(first, time)) : undefined
+    const waiting = this.#items().filter(({ id }) => !this.#jobs.has(id))
+    const times = waiting.map((item) => Math.max(0, this.#timeOf(item)))
+    // An item with an unstable id is due and never starts, which must not become a busy loop.
+    const next = this.#hasUnstableIds ? times.filter((time) => time > this.#node.now()) : times
+    const first = next.reduce((first, time) => Math.min(first, time), Infinity)
+    return first < Infinity ? first : undefined
   }
 
   /** Never throws, because a service asks for these where an exception would end all its rooms. */
