@@ -191,8 +191,11 @@ class Conflux {
   get performer() {
     const performer = this.#context.core.performer?.()
     if (!performer) return null
-    const [id, name, claims] = performer
-    return { id, ...(name && { name }), ...(claims && { claims: JSON.parse(claims) }) }
+    const [id, name, json] = performer
+    const claims = json && JSON.parse(json)
+    // For `serverOnly`. Not enumerable, because apps copy and compare the claims.
+    if (claims?.role) Object.defineProperty(claims, 'role', { enumerable: false })
+    return { id, ...(name && { name }), ...(claims && { claims }) }
   }
 
   get performId() {
