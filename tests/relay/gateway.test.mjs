@@ -1,16 +1,19 @@
 // `createServer` on the app's port: what it takes, what it leaves to the app, and what stays private.
 import assert from 'node:assert/strict'
-import { randomBytes, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import http from 'node:http'
 import { text } from 'node:stream/consumers'
 import { describe, it } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
 import fastifyWebsocket from '@fastify/websocket'
 import express from 'express'
 import fastify from 'fastify'
 import { Server as SocketIo } from 'socket.io'
 import { io } from 'socket.io-client'
 import WebSocket, { WebSocketServer } from 'ws'
+import { modulesDir } from '../modules.mjs'
 import { appServer, entry, listening, requestToken, siteOf, visitor } from './app-server.mjs'
 import { eventually } from './support.mjs'
 
@@ -198,42 +201,37 @@ describe("a server on the app's port", { timeout: 180_000 }, () => {
     assert.match(await enter('127.0.0.1', forwarded('192.0.2.2')), /your address has 1 connections/)
   })
 
-  it('buffers little for a user who does not read, until the relay drops that user', async (t) => {
-    const options = { reduce: (count = 0, action) => count + (action ? 1 : 0) }
-    const server = await appServer(t, {
-      ...options,
-      relayArgs: ['--max-queue', '2000000', '--idle-timeout', '600'],
+  // The sender stands in for the relay: how much fills the kernel's buffers differs by megabytes
+  // from run to run, which performs would need minutes for.
+  it('buffers little for a user who does not read, and stops the sender instead', async (t) => {
+    const { forwardUpgrade } = await import(pathToFileURL(`${modulesDir}/forward.js`))
+    const [chunk, total] = [Buffer.alloc(1 << 16), 1 << 28]
+    let [sent, toUser] = [0]
+    const sender = (await listen(t, http.createServer())).on('upgrade', async (_, socket) => {
+      socket.write('HTTP/1.1 101 \r\nconnection: upgrade\r\nupgrade: websocket\r\n\r\n')
+      for (; sent < total; sent += chunk.length)
+        if (!socket.write(chunk)) await once(socket, 'drain')
+      socket.end()
     })
-    const httpServer = await server.listen(0)
-    const sockets = []
-    httpServer.on('connection', (socket) => sockets.push(socket))
-    const site = siteOf(httpServer)
-    let stuck
-    class Pausable extends WebSocket {
-      constructor(url) {
-        if (stuck) throw new Error('a new connection would replace the stuck one')
-        super(url)
-        stuck = this
-      }
-    }
-    const reader = visitor(t, site, 'bob', { WebSocket: Pausable }, options)
-    await reader.ready
-    stuck.pause()
-    // Its node notices the silence, but must not leave.
-    stuck.close = () => {}
-    t.after(() => stuck.terminate())
-    const writer = visitor(t, site, 'ann', {}, options)
-    const hasDropped = async () =>
-      /conflux_closed_total\{.*4408.*\} [1-9]/.test(await (await server.fetch('/metrics')).text())
-    let most = 0
-    await eventually(async () => {
-      await writer.perform('append', [randomBytes(400_000).toString('base64')])
-      most = Math.max(most, ...sockets.map((socket) => socket.writableLength))
-      return hasDropped()
-    })
-    t.diagnostic(
-      `at most ${most} bytes were buffered while ${writer.getState()} actions of 533 KB were sent`,
+    const gateway = (await listen(t, http.createServer())).on('upgrade', (request, socket, head) =>
+      forwardUpgrade(new URL(siteOf(sender)), request, (toUser = socket), head),
     )
-    assert.ok(most > 0 && most < 256 << 10, `${most} bytes`)
+    const headers = { connection: 'upgrade', upgrade: 'websocket' }
+    const [, user, head] = await once(
+      http.get(siteOf(gateway), { headers, agent: false }),
+      'upgrade',
+    )
+    t.after(() => user.destroy())
+
+    await eventually(async () => {
+      const before = sent
+      await sleep(200)
+      return sent === before && toUser.writableLength > 0
+    })
+    t.diagnostic(`${toUser.writableLength} bytes are buffered after ${sent}`)
+    assert.ok(sent < total && toUser.writableLength < 256 << 10, `${toUser.writableLength} bytes`)
+    let received = head.length
+    for await (const data of user) received += data.length
+    assert.equal(received, total)
   })
 })
