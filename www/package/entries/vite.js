@@ -1,5 +1,4 @@
 // The Vite plugin, which runs `createServer` inside `vite dev` and `vite preview`.
-import { once } from 'node:events'
 import path from 'node:path'
 import { resolveConfig, runnerImport } from 'vite'
 import { describe, invalid } from '../common/options.js'
@@ -74,10 +73,8 @@ const serve = (vite, load, allowsDevUsers) => {
   middlewares.use((...args) => server.middleware(...args).catch(args[2]))
   attach(httpServer, server)
   // When Vite restarts, its old server holds the data folder until the new one listens.
-  const started = once(httpServer, 'listening').then(
-    () => server.restart(),
-    // The port is in use, and Vite tries the next.
-    () => new Promise((resolve) => httpServer.once('listening', () => resolve(server.restart()))),
+  const started = new Promise((resolve) =>
+    httpServer.once('listening', () => resolve(server.restart())),
   )
   httpServer.once('close', () => server.close())
   return { server, started }
