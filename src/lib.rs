@@ -10,6 +10,7 @@
 //! - [`room`], what guests of a room and their relay say to each other
 //! - [`flow`], priorities, windows and compression on a guest's connection
 //! - [`presence`], what nodes say about themselves and nobody keeps
+//! - [`broadcast`], small values for everyone who is there now
 //! - [`node`], one node: Raft, the store, and the order of their effects
 //! - [`client`], what the user asks for, and the session in which it is done
 //! - [`storage`], the records of a node as bytes
@@ -24,6 +25,7 @@
 //! All modules except `js` and `host::web` are pure: time and seed come in as arguments, effects go
 //! out as values. `tests/core/purity.rs` checks that.
 
+pub mod broadcast;
 pub mod client;
 pub mod connection;
 pub mod elastic;

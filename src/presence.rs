@@ -140,6 +140,11 @@ impl Presence {
         self.schedule(now, EVERYONE);
     }
 
+    /// The node's id, while it can send.
+    pub fn joined_as(&self) -> Option<&str> {
+        self.is_joined.then_some(&self.people[0].id)
+    }
+
     /// The node is about to lose the others, or has lost them. Returns what to tell them, if that
     /// is still possible.
     #[must_use]

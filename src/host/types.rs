@@ -206,6 +206,8 @@ pub enum Notice {
     },
     /// The relay vouches that the guest with this id has this name.
     Named(String, Blob),
+    /// The node with this id has broadcast this JSON.
+    Broadcast(String, Blob),
     /// An error.
     Error(Failure),
     /// The host is closed and does nothing any more.

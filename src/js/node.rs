@@ -97,6 +97,11 @@ impl CoreNode {
         self.0.present(json);
     }
 
+    /// Sends JSON to all other nodes. Returns `false` if that exceeds the rate.
+    pub fn broadcast(&self, json: &str) -> bool {
+        self.0.broadcast(json)
+    }
+
     /// A frame has arrived.
     pub fn receive(&self, frame: Vec<u8>) {
         self.0.receive(frame);

@@ -2,7 +2,7 @@
 
 use crate::common::host_cluster::{Hosts, forge, size, three};
 use conflux::host::transport::Message;
-use conflux::host::types::Input;
+use conflux::host::types::{Input, Notice};
 use conflux::presence::{self, Person};
 use conflux::raft::Time;
 use conflux::wire::{FrameWriter, Header, hash64};
@@ -96,4 +96,24 @@ fn only_members_are_heard() {
     hosts.handle("a", Input::Frame(writer.finish().remove(0)));
     hosts.run(100);
     assert!(news(&mut hosts, "a").is_empty());
+}
+
+#[test]
+fn broadcasts_keep_their_order_on_a_channel_that_reorders_and_repeats() {
+    let mut hosts = three();
+    hosts.deliver_all();
+    for value in ["1", "2", "3"] {
+        let now = hosts.now;
+        assert!(hosts.hosts.get_mut("a").expect("a host").core.broadcast(now, value.into()));
+        hosts.handle("a", Input::Tick);
+    }
+    let frames: Vec<_> = hosts.network.drain(..).filter(|frame| frame.to == "b").collect();
+    for place in [0, 0, 2, 1, 2] {
+        hosts.handle("b", Input::Frame(frames[place].bytes.clone()));
+    }
+    let heard = hosts.host("b").notices.iter().filter_map(|notice| match notice {
+        Notice::Broadcast(id, value) => Some(format!("{id} {}", value.text())),
+        _ => None,
+    });
+    assert_eq!(heard.collect::<Vec<_>>(), ["a 1", "a 3"]);
 }

@@ -18,7 +18,7 @@ use syn::{Item, UseTree};
 const NOT_PURE: [&str; 2] = ["src/host/web/", "src/js/"];
 
 /// The folders and what each may import, besides itself.
-const LAYERS: [(&str, &[&str]); 19] = [
+const LAYERS: [(&str, &[&str]); 20] = [
     ("lib", &[]),
     ("mistakes", &[]),
     ("encode", &[]),
@@ -32,8 +32,9 @@ const LAYERS: [(&str, &[&str]); 19] = [
     ("storage", &["raft", "wire", "mistakes", "sorted", "encode"]),
     ("formation", &["raft", "wire", "mistakes", "sorted", "encode"]),
     ("elastic", &["raft", "mistakes", "sorted", "encode"]),
-    ("room", &["presence", "wire", "order", "raft", "mistakes", "sorted", "encode"]),
+    ("room", &["broadcast", "presence", "wire", "order", "raft", "mistakes", "sorted", "encode"]),
     ("presence", &["raft", "sorted"]),
+    ("broadcast", &["raft"]),
     ("flow", &["presence", "wire", "raft", "encode"]),
     ("connection", &["raft"]),
     (
@@ -43,6 +44,7 @@ const LAYERS: [(&str, &[&str]); 19] = [
             "order",
             "room",
             "presence",
+            "broadcast",
             "elastic",
             "formation",
             "storage",

@@ -7,7 +7,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use axum::body::Bytes;
 use axum::extract::ws::{Message, WebSocket};
 use conflux::presence::EVERYONE;
-use conflux::room::service::{Input, Received, Visitor};
+use conflux::room::service::{Input, Received, Visitor, count_broadcasts};
 use conflux::room::{ConnectionId, Epoch, GuestId};
 use conflux_relay::log::Status;
 use tokio::sync::watch;
@@ -293,8 +293,8 @@ impl Visit for Connection<'_> {
         let what = Received::read(&bytes, self.guest, self.limits.max_message);
         let what = what.map_err(|_| UNREADABLE)?;
         self.rates.admit(bytes.len()).await;
-        if matches!(what, Received::Frame(EVERYONE, _)) {
-            self.rates.admit_to_all().await;
+        if let Received::Frame(EVERYONE, frame) = &what {
+            self.rates.admit_to_all(count_broadcasts(frame)).await;
         }
         // While the room's task has much to do, nothing more is read.
         let size = bytes.len().min(self.limits.max_queue).min(u32::MAX as usize) as u32;

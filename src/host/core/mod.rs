@@ -11,6 +11,7 @@
 //!
 //! While user code runs, all other work waits in the queue. The result of the code comes first.
 
+mod broadcasts;
 mod nodes;
 mod status;
 
@@ -22,6 +23,7 @@ use super::fixed::FixedCluster;
 use super::room::RoomCluster;
 use super::transport::{Message, Transport};
 use super::types::{Effect, Input, Kind, Notice, Output, Phase, Settings};
+use crate::broadcast::Broadcasts;
 use crate::client::{Client, Perform};
 use crate::elastic::{self, View};
 use crate::node::{self, Node};
@@ -92,6 +94,7 @@ pub struct Host<S> {
     generation: u32,
     transport: Transport,
     presence: Presence,
+    broadcasts: Broadcasts,
     queue: VecDeque<Work<S>>,
     /// The own node waits for user code to return.
     calling: bool,
@@ -140,6 +143,7 @@ impl<S: Clone + PartialEq> Host<S> {
                 cluster.max_frame(),
             ),
             presence: Presence::new(seed as u32, !cluster.vouches_for_senders()),
+            broadcasts: Broadcasts::new((seed >> 32) as u32),
             seen: (0, initial.clone()),
             incarnation: 0,
             is_snapshot_wanted: false,
@@ -326,7 +330,9 @@ impl<S: Clone + PartialEq> Host<S> {
                 }
                 self.do_first(actions.into_iter().map(Work::Action));
             }
-            Work::Message(header, Message::Relay(_)) if header.from != 0 => {}
+            Work::Message(header, Message::Relay(message)) if header.from != 0 => {
+                out.notices.extend(self.receive_broadcast(&header, message));
+            }
             Work::Message(header, Message::Presence(mut message)) => {
                 if self.cluster.vouches_for_senders() {
                     message.id = self.cluster.name(header.from, None).unwrap_or_default();

@@ -323,6 +323,13 @@ impl WebHost {
         self.enqueue(Input::Tick);
     }
 
+    /// Sends JSON to all other nodes. Returns `false` if that exceeds the rate.
+    pub fn broadcast(&self, json: &str) -> bool {
+        let is_sent = self.core.borrow_mut().broadcast(now(), json.into());
+        self.enqueue(Input::Tick);
+        is_sent
+    }
+
     fn report_presence(&self, at_once: bool) {
         loop {
             let news = self.core.borrow_mut().take_news(now(), at_once);
@@ -634,6 +641,7 @@ impl WebHost {
                 self.hooks.notice("status", "", "")
             }
             Notice::Named(id, name) => self.hooks.notice("named", &id, name.text()),
+            Notice::Broadcast(id, json) => self.hooks.notice("broadcast", &id, json.text()),
             Notice::State => self.hooks.notice("state", "", ""),
             Notice::Closed => self.hooks.notice("closed", "", ""),
             Notice::Outdated(u32::MAX) => self.hooks.notice("outdated", "Infinity", ""),

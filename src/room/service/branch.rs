@@ -7,7 +7,7 @@ use rand::{Rng, SeedableRng};
 use rand_xoshiro::Xoshiro256PlusPlus;
 
 use super::close::CloseReason;
-use super::frames::{Frames, Received, is_presence};
+use super::frames::{Frames, Received, count_broadcasts, is_presence};
 use super::life::Life;
 use super::messages::{ToBranch, ToRoom};
 use super::replay::{Replay, Stage};
@@ -166,7 +166,8 @@ impl Branch {
                 let connection = self.connection(socket);
                 let Some(guest) = self.guests.get_mut(&connection) else { return };
                 // Dropping a reader's other frames is what keeps it from performing.
-                let is_allowed = guest.visitor.may_write || is_presence(&frame);
+                let is_allowed =
+                    guest.visitor.may_write || is_presence(&frame) || count_broadcasts(&frame) > 0;
                 if is_allowed && !matches!(guest.phase, Phase::Arrived | Phase::Expired) {
                     guest.is_present |= to == EVERYONE;
                     self.to_owner.push(ToRoom::Frame { connection, to, frame });

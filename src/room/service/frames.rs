@@ -1,5 +1,6 @@
 //! Encodes the relay's frames and decodes those of guests.
 
+use crate::broadcast;
 use crate::presence::{self, EVERYONE};
 use crate::raft::Blob;
 use crate::room::protocol::{FromRelay, GuestId, ToRelay};
@@ -56,6 +57,21 @@ pub(super) fn is_presence(frame: &Blob) -> bool {
     let messages =
         wire::read_within::<(u32, presence::Message)>(frame.as_slice(), 2 * wire::TARGET_FRAME);
     messages.is_ok_and(|(_, all)| all.iter().all(|(kind, _)| *kind == PRESENCE_MESSAGE))
+}
+
+/// How many broadcasts a frame has; 0 unless it consists entirely of such as a client makes.
+pub fn count_broadcasts(frame: &Blob) -> u32 {
+    let Some((Header { to: EVERYONE, .. }, mut messages)) = wire::peek(frame.as_slice()) else {
+        return 0;
+    };
+    let mut count = 0;
+    while let Ok((broadcast::KIND, rest)) = postcard::take_from_bytes(messages)
+        && let Ok((message, rest)) = postcard::take_from_bytes::<broadcast::Message>(rest)
+        && message.id.len() + message.value.len() <= broadcast::MAX_BYTES
+    {
+        (count, messages) = (count + 1, rest);
+    }
+    if messages.is_empty() && frame.len() <= 2 * wire::TARGET_FRAME { count } else { 0 }
 }
 
 /// What a guest has sent.

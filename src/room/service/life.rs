@@ -48,7 +48,7 @@ impl Life {
     }
 
     /// Why a guest that remembers this epoch must not enter. One that remembers nothing passes 0.
-    pub(super) fn refusal(self, epoch: Epoch) -> Option<CloseReason> {
+    pub fn refusal(self, epoch: Epoch) -> Option<CloseReason> {
         let is_old = (1..=self.deleted_epoch).contains(&epoch) && !made(Mistake::DeletedWorkSent);
         if self.is_deleted {
             Some(CloseReason::Deleted)

@@ -36,7 +36,7 @@ mod types;
 mod visitor;
 
 pub use self::close::CloseReason;
-pub use self::frames::Received;
+pub use self::frames::{Received, count_broadcasts};
 pub use self::life::Life;
 pub use self::log::{MemoryLog, Reader, Request, Response, Snapshot};
 pub use self::machine::Service;

@@ -21,7 +21,7 @@ pub struct Visitor {
     pub guest: GuestId,
     /// A random number for this connection.
     pub connection: ConnectionId,
-    /// Other guests get all that it sends, and not only its presence.
+    /// Other guests get all that it sends, and not only its presence and broadcasts.
     pub may_write: bool,
     /// It may judge.
     pub may_judge: bool,
