@@ -43,7 +43,7 @@ use std::time::Duration;
 use anyhow::{Context as _, bail, ensure};
 use clap::Parser as _;
 use tokio::net::TcpListener;
-use tokio::sync::watch;
+use tokio::sync::{Mutex, watch};
 
 use crate::access::Revocations;
 use crate::addresses::Addresses;
@@ -53,7 +53,7 @@ use crate::cluster_leases::Leases;
 use crate::health::Health;
 use crate::metrics::Metrics;
 use crate::options::{Judges, Limits, LogFormat, Options};
-use crate::room::{Changes, Forgetting, Logs, Registry, Storage, forget};
+use crate::room::{Changes, Extras, Forgetting, Logs, Registry, Storage, forget};
 use crate::rooms::Rooms;
 use crate::tokens::Tokens;
 
@@ -72,6 +72,9 @@ struct Relay {
     running: api::Running,
     state_turns: api::Turns,
     perform_turns: api::Turns,
+    /// Uploads take turns at writing, and at checking their hashes.
+    file_writes: Mutex<()>,
+    file_checks: Mutex<()>,
     addresses: Arc<Addresses>,
     metrics: Arc<Metrics>,
     /// `None` if rooms are open.
@@ -214,7 +217,8 @@ impl Relay {
         let (bus, messages) = bus.context(why)?.unzip();
         let metrics = Arc::new(Metrics::default());
         let health = Arc::new(Health::new(metrics.clone(), bus.is_some()));
-        let logs = Logs::new(storage, options.retention(), id, bus, health);
+        let extras = Extras { history: options.retention(), has_files: options.quota().is_some() };
+        let logs = Logs::new(storage, extras, id, bus, health);
         let limits = Limits { on_demand: options.judges == Judges::Role, ..options.limits };
         let registry = Registry::new(logs, limits, metrics.clone(), stopping.clone());
         let changes = Changes::new(registry.clone());
@@ -237,6 +241,8 @@ impl Relay {
             running: api::Running::default(),
             state_turns: api::Turns::new(1),
             perform_turns: api::Turns::new(api::max_perform_bytes(&limits)),
+            file_writes: Mutex::default(),
+            file_checks: Mutex::default(),
             addresses,
             metrics,
             tokens,

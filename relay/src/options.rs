@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Error, ensure};
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum, value_parser};
-use conflux_relay::log::{PostgresLog, Retention};
+use conflux_relay::log::{PostgresLog, Quota, Retention};
 use ipnet::IpNet;
 
 use crate::folder;
@@ -100,6 +100,19 @@ pub(crate) struct Options {
     #[arg(value_parser = at_least::<u64, 1>)]
     max_history: u64,
 
+    /// Store users' files, up to this size for all rooms together. Without it, uploads are refused.
+    #[arg(long, help_heading = "Rooms", value_name = "BYTES", conflicts_with = "memory")]
+    #[arg(value_parser = at_least::<u64, 1>)]
+    files: Option<u64>,
+    /// Maximum size of a room's files.
+    #[arg(long, help_heading = "Rooms", value_name = "BYTES", default_value_t = 1 << 30)]
+    #[arg(value_parser = at_least::<u64, 1>)]
+    max_room_files: u64,
+    /// Maximum size of one file.
+    #[arg(long, help_heading = "Rooms", value_name = "BYTES", default_value_t = 25 << 20)]
+    #[arg(value_parser = at_least::<u32, 1>)]
+    max_file: u32,
+
     /// Allow pages from this origin, such as https://example.org, in addition to the relay's own.
     /// Takes a comma-separated list, or may be repeated; `*` allows all.
     #[arg(long = "allow-origin", help_heading = "Access", value_name = "ORIGIN")]
@@ -176,6 +189,12 @@ pub(crate) struct Options {
 impl Options {
     pub(crate) fn retention(&self) -> Option<Retention> {
         self.history.map(|days| Retention { days, max_bytes: self.max_history })
+    }
+
+    /// `None` if the relay stores no files.
+    pub(crate) fn quota(&self) -> Option<Quota> {
+        let (file, room) = (self.max_file.into(), self.max_room_files);
+        self.files.map(|total| Quota { file, room, total })
     }
 
     /// SQLite accepts every name, and may already have such a room.
@@ -308,7 +327,7 @@ pub(crate) struct Limits {
     /// Set for each room: a service seeds it.
     #[arg(skip)]
     pub(crate) is_seeded: bool,
-    /// Maximum size of a guest's message or an HTTP request body.
+    /// Maximum size of a guest's message or an HTTP request body, except for files.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
     #[arg(value_parser = at_least::<usize, 16>)]
     pub(crate) max_message: usize,

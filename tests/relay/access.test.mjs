@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'
 import { call, connect, enter, judge, openapi, revoke, secured, sign } from './backend.mjs'
+import { FILES, idOf } from './files.mjs'
 import { join, relay } from './support.mjs'
 
 const token = (claims, key) => sign({ role: 'judge', roomPrefix: 'doc-', ...claims }, key)
@@ -53,6 +54,12 @@ const TABLE = {
     '401 401  401    401    403   403    403  403   403    403  403   403    403',
   'PUT /api/rooms/{room}/history/state':
     '401 401  401    401    403   403    403  403   403    403  403   403    403',
+  'PUT /api/rooms/{room}/files/{id}':
+    '401  401   401    401    403   403    403  200   200    403  200   200    404',
+  'GET /api/rooms/{room}/files/{id}':
+    '401  401   401    401    403   403    200  200   200    200  200   200    404',
+  'DELETE /api/rooms/{room}/files/{id}':
+    '401  401   401    401    403   403    403  200   200    403  200   200    404',
   'POST /api/rooms/{room}/perform':
     '401  401   401    401    403   403    403  200   200    403  200   200    200',
   'DELETE /api/rooms/{room}':
@@ -110,8 +117,16 @@ const request = async (route, server, credential) => {
   const isDeleted = async () =>
     (await call(server, 'GET /api/rooms/{room}', { token: token(), room: `doc-x${id}` })).status ===
     410
+  const file = { id: idOf(id), body: Buffer.from(id) }
+  const onFile = (method, body) =>
+    call(server, `${method} /api/rooms/{room}/files/{id}`, { token: token(), id: file.id, body })
+  if (/^(GET|DELETE) .*files/.test(route)) await onFile('PUT', file.body)
+  const fileHas = (status) => async () => (await onFile('GET')).status === status
   const { hasEffect, ...input } =
     {
+      'PUT /api/rooms/{room}/files/{id}': { ...file, hasEffect: fileHas(200) },
+      'GET /api/rooms/{room}/files/{id}': { id: file.id },
+      'DELETE /api/rooms/{room}/files/{id}': { id: file.id, hasEffect: fileHas(410) },
       'GET /api/rooms/{room}/history/state': { query: { index: 1 } },
       'DELETE /api/rooms/{room}/history': { query: { before: 1 } },
       'GET /api/rooms': { query: { prefix: 'doc-' } },
@@ -137,7 +152,7 @@ it('the table has every route of the OpenAPI file', () => {
 })
 
 it('each credential gets exactly its access', async (t) => {
-  const [closed, open] = await Promise.all([secured(t, ['--memory']), relay(t, ['--memory'])])
+  const [closed, open] = await Promise.all([secured(t, FILES), relay(t, ['--memory'])])
   await Promise.all([
     judge(t, closed, 'doc-1'),
     judge(t, open, 'doc-1'),

@@ -61,25 +61,28 @@ export const judge = async (t, server, room) => {
 export const call = async (
   server,
   route,
-  { token, room = 'doc-1', query = {}, headers = {}, body } = {},
+  { token, room = 'doc-1', id, query = {}, headers = {}, body } = {},
 ) => {
   const [method, template] = route.split(' ')
-  const url = `http://${server.address}${template.replace('{room}', encodeURIComponent(room))}?${new URLSearchParams(query)}`
+  const url = `http://${server.address}${template.replace('{room}', encodeURIComponent(room)).replace('{id}', id)}?${new URLSearchParams(query)}`
   const response = await fetch(url, {
     method,
     headers: { ...headers, ...(token && { authorization: `Bearer ${token}` }) },
-    body: JSON.stringify(body),
+    body: body instanceof Uint8Array ? body : JSON.stringify(body),
   })
   const [status, [type]] = [response.status, response.headers.get('content-type').split(';')]
   const { parameters, requestBody, responses } = paths[template][method.toLowerCase()]
   const schema = responses[status]?.content[type]?.schema
   assert.ok(schema, `${route} does not document ${status} as ${type}`)
   if (response.ok) {
-    if (requestBody) conforms(requestBody.content['application/json'].schema, body)
+    const json = requestBody?.content['application/json']
+    if (json) conforms(json.schema, body)
     for (const [name, value] of Object.entries({ ...query, ...headers }))
       conforms(parameters.find((it) => it.name === name).schema, value)
   }
   if (type === 'text/event-stream') return { status, body: response }
+  if (type === 'application/octet-stream')
+    return { status, headers: response.headers, body: Buffer.from(await response.arrayBuffer()) }
   const received = await (type === 'application/json' ? response.json() : response.text())
   conforms(schema, received)
   const code = received.error?.code

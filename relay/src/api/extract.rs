@@ -24,6 +24,16 @@ pub(super) fn invalid(why: impl ToString) -> Answer {
     Answer::error(400, "INVALID_ARGUMENT", why)
 }
 
+pub(super) fn check_may_write(grant: &Grant) -> Result<(), Answer> {
+    let refusal = || Answer::error(403, "READ_ONLY", "the token's role is `read`");
+    if grant.access.may_write { Ok(()) } else { Err(refusal()) }
+}
+
+#[derive(Deserialize)]
+struct InPath {
+    room: String,
+}
+
 #[derive(Deserialize)]
 struct Named {
     name: Option<String>,
@@ -36,8 +46,8 @@ impl FromRequestParts<Arc<Relay>> for Admitted {
     type Rejection = Answer;
 
     async fn from_request_parts(parts: &mut Parts, relay: &Arc<Relay>) -> Result<Self, Answer> {
-        let Path(mut room) =
-            Path::<String>::from_request_parts(parts, relay).await.map_err(invalid)?;
+        let Path(InPath { mut room }) =
+            Path::from_request_parts(parts, relay).await.map_err(invalid)?;
         // URL parsers remove `.` and `..` from a path, however they are encoded.
         if room == "-" {
             room =

@@ -2,6 +2,7 @@
 
 mod body;
 mod extract;
+mod files;
 mod history;
 mod idempotency;
 mod lifecycle;
@@ -39,7 +40,9 @@ use crate::origin::{Allowed, check_origin};
 const ROUTES: &str = "use GET /api/rooms, GET, PUT or DELETE /api/rooms/NAME, \
                       GET /api/rooms/NAME/info, \
                       GET /api/rooms/NAME/state, GET /api/rooms/NAME/actions, \
-                      GET /api/rooms/NAME/history, POST /api/rooms/NAME/perform or \
+                      GET /api/rooms/NAME/history, \
+                      GET, PUT or DELETE /api/rooms/NAME/files/ID, \
+                      POST /api/rooms/NAME/perform or \
                       POST /api/revocations, and write a / in NAME as %2F";
 
 /// How many bytes of performs may be on their way to one judge. More would overflow its queue, and
@@ -81,6 +84,7 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
         ("rooms/{room}/info", get(listing::info)),
         ("rooms/{room}/state", get(state::state)),
         ("rooms/{room}/actions", get(actions)),
+        ("rooms/{room}/files/{id}", get(files::download).put(files::upload).delete(files::remove)),
         ("rooms/{room}/history", get(history::outline).delete(history::forget)),
         ("rooms/{room}/history/actions", get(history::actions)),
         ("rooms/{room}/history/state", get(history::state).put(history::put_state)),
@@ -141,9 +145,7 @@ async fn perform(
     Admitted(room, grant): Admitted,
     request: Request,
 ) -> Result<Answer, Answer> {
-    if !grant.access.may_write {
-        return Err(Answer::error(403, "READ_ONLY", "the token's role is `read`"));
-    }
+    extract::check_may_write(&grant)?;
     let key = request.headers().get("idempotency-key").cloned();
     let limits = &relay.options.limits;
     let limit = (limits.max_message, "see --max-message")

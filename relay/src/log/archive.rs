@@ -16,7 +16,8 @@ use conflux::wire::hash64;
 use serde::{Deserialize, Serialize};
 
 use super::database::DatabaseLog;
-use super::files::sync_folder;
+use super::files::rows::{self as files, FileKey};
+use super::filesystem::sync_folder;
 use super::lifecycle::Ending;
 use super::sql::{Database, Problem, Transaction};
 use super::tables::{self, Room};
@@ -25,6 +26,8 @@ use super::{ArchiveError, Error, Log as _, deletion, history};
 
 /// How an archive begins.
 const MAGIC: &[u8; 8] = b"CfxRoom1";
+/// How an archive with files begins. Older relays cannot import it.
+const MAGIC_WITH_FILES: &[u8; 8] = b"CfxRoom2";
 /// No row is larger, in bytes.
 const MAX_ROW: usize = 1 << 30;
 
@@ -53,6 +56,10 @@ pub(super) enum Row {
     Record(Index, Blob),
     Chunk(u64, u32, Blob),
     End,
+    /// A file's id, and its size unless it was removed.
+    File(String, Option<u64>),
+    /// A file's id, an offset, and the bytes from there.
+    FilePiece(String, u64, Blob),
 }
 
 fn write_row(out: &mut dyn Write, row: &Row) -> io::Result<()> {
@@ -104,10 +111,45 @@ pub(super) fn write_archive(path: &Path, room: &str, rows: &[Row]) -> io::Result
     sync_folder(path)
 }
 
+/// Creates a file durably. If `write` fails, nothing of it is left.
+pub(super) fn create_file(
+    path: &Path,
+    write: impl FnOnce(&mut dyn Write) -> Result<(), ArchiveError>,
+) -> Result<(), ArchiveError> {
+    let file = File::create_new(path)?;
+    let written = write(&mut BufWriter::new(&file));
+    let synced = written.and_then(|()| Ok(file.sync_all().and_then(|()| sync_folder(path))?));
+    synced.inspect_err(|_| drop(fs::remove_file(path)))
+}
+
+fn export_file(
+    sql: &mut impl Transaction,
+    key: &FileKey,
+    file: files::File,
+    put: &mut dyn FnMut(Row),
+) -> Result<(), Problem> {
+    put(Row::File(key.id.clone(), (!file.is_removed()).then_some(file.size)));
+    let mut offset = 0;
+    while offset < file.size {
+        let bytes = files::read(sql, key, file, offset)?;
+        if bytes.is_empty() {
+            return Err(Problem::Damaged(format!("a part of the file {} is missing", key.id)));
+        }
+        let next = offset + bytes.len() as u64;
+        put(Row::FilePiece(key.id.clone(), std::mem::replace(&mut offset, next), bytes.into()));
+    }
+    Ok(())
+}
+
 /// Puts a row of an archive into a room. Returns `false` if there is such a room already.
 pub(super) fn put_row(sql: &mut impl Transaction, name: &str, row: &Row) -> Result<bool, Problem> {
+    let key = |id: &str| FileKey { room: name.into(), id: id.into() };
     match row {
         Row::Name(_) | Row::End => {}
+        Row::File(id, size) => files::import_file(sql, &key(id), *size)?,
+        Row::FilePiece(id, offset, bytes) => {
+            files::import_piece(sql, &key(id), *offset, bytes.as_slice())?;
+        }
         Row::Room(room) => {
             let room: Room = decode(room.as_slice(), "the room's list")?;
             return tables::create(sql, name, &room);
@@ -176,16 +218,9 @@ impl<D: Database> DatabaseLog<D> {
     /// # Errors
     /// When there is no such room, its log is damaged, or `out` fails.
     pub fn export(&self, name: &str, out: &mut dyn Write) -> Result<(), ArchiveError> {
-        let mut written = out.write_all(MAGIC);
-        let is_there = self.read_room(name, |sql| {
+        let is_there = self.export_rows(name, out, |sql, put| {
             let found = tables::find(sql, name)?.filter(|room| room.end != Life::TOMBSTONE);
             let Some(room) = found else { return Ok(false) };
-            let mut put = |row| {
-                if written.is_ok() {
-                    written = write_row(out, &row);
-                }
-            };
-            put(Row::Name(name.into()));
             put(Row::Room(encode(&room).into()));
             let mut next = 0;
             while next <= room.end.index {
@@ -200,11 +235,40 @@ impl<D: Database> DatabaseLog<D> {
                 let chunk = tables::chunk(sql, name, id, number)?.unwrap_or_default();
                 put(Row::Chunk(id, number, chunk.into()));
             }
+            Ok(true)
+        })?;
+        if is_there { Ok(()) } else { Err(ArchiveError::Missing(name.into())) }
+    }
+
+    /// Writes an archive with the rows that `log` puts, and the room's files. Both return `false` if
+    /// there is no log to export.
+    pub(super) fn export_rows(
+        &self,
+        name: &str,
+        out: &mut dyn Write,
+        log: impl FnOnce(&mut D::Transaction<'_>, &mut dyn FnMut(Row)) -> Result<bool, Problem>,
+    ) -> Result<bool, ArchiveError> {
+        let mut written = Ok(());
+        let is_there = self.read_room(name, |sql| {
+            let files = files::list(sql, name)?;
+            written = out.write_all(if files.is_empty() { MAGIC } else { MAGIC_WITH_FILES });
+            let mut put = |row| {
+                if written.is_ok() {
+                    written = write_row(out, &row);
+                }
+            };
+            put(Row::Name(name.into()));
+            if !log(sql, &mut put)? {
+                return Ok(false);
+            }
+            for (key, file) in files {
+                export_file(sql, &key, file, &mut put)?;
+            }
             put(Row::End);
             Ok(true)
         });
-        written?;
-        if is_there? { Ok(out.flush()?) } else { Err(ArchiveError::Missing(name.into())) }
+        written.and_then(|()| out.flush())?;
+        Ok(is_there?)
     }
 
     /// Writes everything that there is of a room to a new file, which is on the disk when this returns.
@@ -212,15 +276,7 @@ impl<D: Database> DatabaseLog<D> {
     /// # Errors
     /// As for [`DatabaseLog::export`], or when the file exists. Then it is as it was.
     pub fn export_to(&self, name: &str, path: &Path) -> Result<(), ArchiveError> {
-        let file = File::create_new(path)?;
-        let write = || {
-            self.export(name, &mut BufWriter::new(&file))?;
-            file.sync_all()?;
-            sync_folder(path)?;
-            Ok(())
-        };
-        // What is there is not complete. That it exists was not so before.
-        write().inspect_err(|_| drop(fs::remove_file(path)))
+        create_file(path, |out| self.export(name, out))
     }
 
     /// Brings an exported room back, in one transaction. `name` is its new name, if it gets one.
@@ -247,8 +303,10 @@ impl<D: Database> DatabaseLog<D> {
         name: Option<String>,
         replaces: bool,
     ) -> Result<String, ArchiveError> {
-        if read_bytes(input)? != *MAGIC {
-            return Err(ArchiveError::Damaged);
+        match &read_bytes(input)? {
+            MAGIC => {}
+            MAGIC_WITH_FILES => self.enable_files()?,
+            _ => return Err(ArchiveError::Damaged),
         }
         let Row::Name(old) = read_row(input)? else { return Err(ArchiveError::Damaged) };
         let name = name.unwrap_or(old);

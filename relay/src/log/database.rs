@@ -14,7 +14,7 @@ use super::sql::{Database, Problem};
 use super::values::seal_chunk;
 use super::{
     Append, ArchiveError, Duty, Error, Log, Reading, Report, Snapshot, Status, Swap, deletion,
-    requests, revocations, tables,
+    files, requests, revocations, tables,
 };
 use crate::repeats;
 
@@ -237,6 +237,7 @@ impl<D: Database> Log for DatabaseLog<D> {
             let now = tables::trusted_time(sql, clock)?;
             requests::expire(sql, now).map(|()| now)
         })?;
+        files::cleanup::expire(&self.0, now).map_err(|problem| problem.of(""))?;
         if let Some(Retention { days, .. }) = self.1 {
             self.expire_histories(1000 * now.saturating_sub(u64::from(days) * 24 * 60 * 60))?;
         }

@@ -4,21 +4,18 @@
 //! and the room cannot be opened until the last transaction has removed the note.
 
 use std::thread::sleep;
-use std::time::Duration;
 
 use conflux::room::service::Life;
 
 use super::lifecycle::{self, Ending};
-use super::sql::{Database, Problem, Transaction, Value};
+use super::sql::{Database, PAUSE, Problem, Transaction, Value};
 use super::tables::{self, DELETING};
-use super::{history, requests};
+use super::{files, history, requests};
 
 /// About how many bytes of records one transaction deletes.
 const STEP_BYTES: usize = 4 << 20;
 /// How many snapshot chunks one transaction deletes.
 const STEP_CHUNKS: u64 = 16;
-/// The pause between two transactions of a long job, in which others can write.
-pub(super) const PAUSE: Duration = Duration::from_millis(5);
 
 /// A time that never comes, so that no relay forgets a tombstone.
 const NEVER: u64 = u64::MAX >> 1;
@@ -39,7 +36,8 @@ pub(super) fn delete(
     Ok(existed)
 }
 
-/// Removes a room's log in the caller's transaction, to make way for an archive.
+/// Removes a room's log in the caller's transaction, to make way for an archive. Its files stay, like
+/// its history.
 pub(super) fn clear(sql: &mut impl Transaction, name: &str) -> Result<Life, Problem> {
     let begun = begin(sql, name, Ending::Import)?;
     while !log_step(sql, name)? {}
@@ -133,7 +131,10 @@ fn step(sql: &mut impl Transaction, name: &str) -> Result<bool, Problem> {
     {
         return Ok(true);
     }
-    Ok(requests::clear_step(sql, name)? && history::clear_step(sql, name)? && log_step(sql, name)?)
+    Ok(requests::clear_step(sql, name)?
+        && history::clear_step(sql, name)?
+        && files::cleanup::clear_step(sql, name)?
+        && log_step(sql, name)?)
 }
 
 /// The same for its log, which comes last.

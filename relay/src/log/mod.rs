@@ -21,11 +21,13 @@
 //! - `values`, `tables`, `requests`: what is stored in one, and what a transaction does with it
 //! - `notes`, `revocations`, `lifecycle`, `duties`: revoked tokens, deletions and wake-up times
 //! - `history`: each room's actions and some of its states, with `--history`
+//! - `files`: each room's files, with `--files`
 //! - `deletion`: deletes a room in small transactions
-//! - `files`: file system helpers
+//! - `filesystem`: file system helpers
 //! - `database`: logs in a database
 //! - `archive`: one room of it, to keep it or to take it elsewhere
 //! - `moments`: reads a history, and exports a moment of it
+//! - `uploads`: stores, verifies, reads and removes files
 //! - `sqlite`: the database in a file
 //! - `postgres`: the database for several relays
 //! - `leases`: which of them keeps a room
@@ -39,6 +41,7 @@ mod database;
 mod deletion;
 mod duties;
 mod files;
+mod filesystem;
 mod history;
 mod leases;
 mod lifecycle;
@@ -53,6 +56,7 @@ mod sql;
 mod sqlite;
 mod tables;
 mod types;
+mod uploads;
 mod values;
 
 pub use self::appender::Appender;
@@ -60,7 +64,8 @@ pub use self::archive::{RoomInfo, archive_name};
 pub use self::clock::{Clock, Reading, now};
 pub use self::database::DatabaseLog;
 pub use self::duties::{Duty, Page, Report, Status};
-pub use self::files::{FileId, inherit_owner};
+pub use self::files::rows::{File, FileKey, PIECE, UNIT};
+pub use self::filesystem::{FileId, inherit_owner};
 pub use self::history::{Entry, Forgotten, Moment, Outline, Retention, Saved, Window};
 pub use self::lifecycle::now_ms;
 pub use self::memory::MemoryLog;
@@ -70,3 +75,4 @@ pub use self::requests::RUNNING;
 pub use self::sql::Database;
 pub use self::sqlite::SqliteLog;
 pub use self::types::{Append, ArchiveError, Error, Log, Snapshot, Swap};
+pub use self::uploads::{FileError, Files, Quota, Seen};

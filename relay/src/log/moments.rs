@@ -8,11 +8,10 @@ use conflux::raft::Blob;
 use conflux::room::{Content, Position, Record};
 use conflux::store::{Command, Performer, Sessions, encode_snapshot};
 
-use super::archive::{Row, write_archive};
+use super::archive::{Row, create_file};
 use super::database::DatabaseLog;
-use super::deletion::PAUSE;
 use super::history::{self, Cut, Entry, Forgotten, Moment, Outline, Retention, Window};
-use super::sql::{Database, Problem, Transaction};
+use super::sql::{Database, PAUSE, Problem, Transaction};
 use super::tables::{self, Room};
 use super::{ArchiveError, Error, Snapshot};
 
@@ -138,13 +137,18 @@ impl<D: Database> DatabaseLog<D> {
         Ok(if is_kept { self.outline(room, time)?.last } else { None })
     }
 
-    /// Writes an archive of a room as it was at a moment.
+    /// Writes an archive of a room as it was at a moment, with the files that it has now.
     ///
     /// # Errors
     /// When the history has no state up to that moment, or the file cannot be written.
     pub fn export_at(&self, room: &str, at: Moment, path: &Path) -> Result<(), ArchiveError> {
-        let rows = self.read_room(room, |sql| archive(sql, room, at.index))?;
-        Ok(write_archive(path, room, &rows.ok_or(ArchiveError::Forgotten)?)?)
+        create_file(path, |out| {
+            let is_there = self.export_rows(room, out, |sql, put| {
+                let rows = archive(sql, room, at.index)?;
+                Ok(rows.map(|rows| rows.into_iter().for_each(put)).is_some())
+            })?;
+            if is_there { Ok(()) } else { Err(ArchiveError::Forgotten) }
+        })
     }
 }
 

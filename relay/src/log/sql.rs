@@ -3,7 +3,12 @@
 //! Statements name their values `$1`, `$2` and so on, each for the first time in this order: SQLite
 //! numbers them by that.
 
+use std::time::Duration;
+
 use super::{Append, Error};
+
+/// The pause between two transactions of a long job, in which others can write.
+pub(super) const PAUSE: Duration = Duration::from_millis(5);
 
 /// A value that goes into a statement.
 #[derive(Clone, Copy, Debug)]

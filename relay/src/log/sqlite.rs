@@ -20,9 +20,8 @@ use rusqlite::types::{Assign, ValueRef};
 use rusqlite::{Connection, ErrorCode, ToSql, TransactionBehavior};
 
 use super::database::DatabaseLog;
-use super::deletion::PAUSE;
-use super::files::{FileId, inherit_owner, sync_folder};
-use super::sql::{self, Cell, Database, Problem, Value};
+use super::filesystem::{FileId, inherit_owner, sync_folder};
+use super::sql::{self, Cell, Database, PAUSE, Problem, Value};
 use super::{redb, tables};
 
 /// How long a transaction waits for those of other programs, such as `conflux-relay room import`.
@@ -194,7 +193,7 @@ fn prepare(writer: &mut Connection) -> Result<(), Problem> {
 /// A statement that creates a table, for SQLite.
 fn table(statement: &str) -> String {
     // One page less to write for each record. Chunks and states are too large for that.
-    let is_small = !statement.contains("conflux_chunks") && !statement.contains("conflux_history");
+    let is_small = !statement.contains("_chunks") && !statement.contains("conflux_history");
     statement.replace("BYTES", "BLOB") + if is_small { " WITHOUT ROWID" } else { "" }
 }
 

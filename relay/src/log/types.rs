@@ -294,7 +294,7 @@ pub trait Log: Send + Sync {
     /// As for [`Log::append`].
     fn swap_requests(&self, swaps: &[Swap]) -> Result<Vec<bool>, Error>;
 
-    /// Deletes expired keys, and finishes interrupted deletions. Returns the time by which rooms
+    /// Deletes expired keys and abandoned uploads, and finishes interrupted deletions. Returns the time by which rooms
     /// expire, in seconds since 1970.
     ///
     /// # Errors

@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use conflux::room::service::RelayId;
 use conflux_relay::log::{
-    Appender, Error, History, Log, MemoryLog, PostgresLog, Retention, SqliteLog,
+    Appender, Database, DatabaseLog, Error, Files, History, Log, MemoryLog, PostgresLog, Retention,
+    SqliteLog,
 };
 use tokio::runtime::Handle;
 use tokio::sync::{OnceCell, watch};
@@ -39,6 +40,13 @@ pub(crate) enum Storage {
     },
 }
 
+/// What a relay keeps besides the logs.
+#[derive(Clone, Copy)]
+pub(crate) struct Extras {
+    pub(crate) history: Option<Retention>,
+    pub(crate) has_files: bool,
+}
+
 /// What relays with one database need besides it.
 #[derive(Clone)]
 struct Sharing {
@@ -58,38 +66,53 @@ pub(crate) struct Opened {
     pub(crate) log: Arc<dyn Log>,
     /// With `--history`.
     pub(crate) history: Option<Arc<dyn History>>,
+    /// With `--files`.
+    pub(crate) files: Option<Arc<dyn Files>>,
     _lock: Option<File>,
     sharing: Option<Sharing>,
 }
 
 impl Opened {
-    fn new(log: Arc<dyn Log>, lock: Option<File>, sharing: Option<Sharing>) -> Self {
-        Self { appender: Appender::new(log.clone()), log, history: None, _lock: lock, sharing }
+    fn new(log: Arc<dyn Log>) -> Self {
+        let appender = Appender::new(log.clone());
+        Self { appender, log, history: None, files: None, _lock: None, sharing: None }
     }
 
-    fn in_folder(folder: &Path, retention: Option<Retention>) -> Result<Self, String> {
+    fn with_extras<D: Database + 'static>(
+        log: &Arc<DatabaseLog<D>>,
+        extras: Extras,
+    ) -> Result<Self, String> {
+        if extras.has_files {
+            log.enable_files().map_err(|why| format!("cannot store files (--files): {why}"))?;
+        }
+        let history = extras.history.map(|_| log.clone() as _);
+        let files = extras.has_files.then(|| log.clone() as _);
+        Ok(Self { history, files, ..Self::new(log.clone()) })
+    }
+
+    fn in_folder(folder: &Path, extras: Extras) -> Result<Self, String> {
         let lock = lock(folder)?;
-        let log = Arc::new(open_logs(folder, SqliteLog::open)?.with_history(retention)?);
+        let log = Arc::new(open_logs(folder, SqliteLog::open)?.with_history(extras.history)?);
+        let opened = Self::with_extras(&log, extras)?;
         tracing::info!("the rooms are in {}", folder.join(FILE).display());
-        let history = retention.map(|_| log.clone() as _);
-        Ok(Self { history, ..Self::new(log, Some(lock), None) })
+        Ok(Self { _lock: Some(lock), ..opened })
     }
 
     fn in_database(
         log: PostgresLog,
-        retention: Option<Retention>,
+        extras: Extras,
         id: RelayId,
         bus: Option<Bus>,
         health: Arc<Health>,
     ) -> Result<Self, String> {
-        let (runtime, log) = (Handle::current(), Arc::new(log.with_history(retention)?));
+        let (runtime, log) = (Handle::current(), Arc::new(log.with_history(extras.history)?));
+        let opened = Self::with_extras(&log, extras)?;
         log.live(id)?;
         tracing::info!("the rooms are in the database");
         let (sender, given_up) = watch::channel(());
-        let sharing = Sharing { id, database: log.clone(), bus, given_up };
+        let sharing = Sharing { id, database: log, bus, given_up };
         runtime.spawn(live(sharing.clone(), sender, health));
-        let history = retention.map(|_| log.clone() as _);
-        Ok(Self { history, ..Self::new(log, None, Some(sharing)) })
+        Ok(Self { sharing: Some(sharing), ..opened })
     }
 
     /// The relay that keeps this room, if it is not this one. `claim`: see [`Opened::release`].
@@ -161,7 +184,7 @@ async fn live(sharing: Sharing, given_up: watch::Sender<()>, health: Arc<Health>
 /// Where the logs are.
 pub(crate) struct Logs {
     storage: Storage,
-    retention: Option<Retention>,
+    extras: Extras,
     /// This relay's number, and its end of the bus, if there is one.
     id: RelayId,
     pub(crate) bus: Option<Bus>,
@@ -173,27 +196,27 @@ impl Logs {
     /// Logs that are not open yet.
     pub(crate) fn new(
         storage: Storage,
-        retention: Option<Retention>,
+        extras: Extras,
         id: RelayId,
         bus: Option<Bus>,
         health: Arc<Health>,
     ) -> Self {
-        Self { storage, retention, id, bus, health, opened: OnceCell::new() }
+        Self { storage, extras, id, bus, health, opened: OnceCell::new() }
     }
 
     /// Opens the logs, unless they are open. The error says what to do.
     pub(crate) async fn open(&self) -> Result<Arc<Opened>, String> {
         let open = async || {
             let (storage, id, bus) = (self.storage.clone(), self.id, self.bus.clone());
-            let (health, retention) = (self.health.clone(), self.retention);
+            let (health, extras) = (self.health.clone(), self.extras);
             let opened = spawn_blocking(move || match storage {
-                Storage::Memory => Ok(Opened::new(Arc::new(MemoryLog::default()), None, None)),
-                Storage::Folder(folder) => Opened::in_folder(&folder, retention),
+                Storage::Memory => Ok(Opened::new(Arc::new(MemoryLog::default()))),
+                Storage::Folder(folder) => Opened::in_folder(&folder, extras),
                 Storage::Database { address, connections, exports } => {
                     let log = PostgresLog::connect_with(&address, connections);
                     let log = log.and_then(|log| log.migrate(&exports).map(|()| log));
                     let name = |why| format!("cannot use the database (CONFLUX_DATABASE): {why}");
-                    Opened::in_database(log.map_err(name)?, retention, id, bus, health)
+                    Opened::in_database(log.map_err(name)?, extras, id, bus, health)
                 }
             });
             opened.await.map_err(|error| error.to_string())?.map(Arc::new)

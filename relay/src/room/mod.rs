@@ -33,5 +33,5 @@ mod task;
 pub(crate) use self::changes::Changes;
 pub(crate) use self::events::Event;
 pub(crate) use self::forget::{Forgetting, forget};
-pub(crate) use self::logs::{Logs, Opened, Storage};
+pub(crate) use self::logs::{Extras, Logs, Opened, Storage};
 pub(crate) use self::registry::{Entrance, Registry};

@@ -18,6 +18,7 @@ mod archive;
 mod disk;
 mod expiry;
 mod faults;
+mod files;
 #[path = "../common/port.rs"]
 mod port;
 #[allow(dead_code, reason = "other test programs use the rest")]
