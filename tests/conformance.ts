@@ -9,6 +9,7 @@ import * as edge from '../www/package/entries/edge.js'
 import * as effects from '../www/package/addons/effects.js'
 import * as history from '../www/package/history/history.js'
 import * as inline from '../www/package/entries/inline.js'
+import * as files from '../www/package/files/files.js'
 import * as methods from '../www/package/addons/methods.js'
 import * as node from '../www/package/entries/node.js'
 import * as react from '../www/package/bindings/react.js'
@@ -31,6 +32,7 @@ import type * as effectsTypes from '../www/package/types/effects.js'
 import type * as historyTypes from '../www/package/types/history.js'
 import type * as indexTypes from '../www/package/types/index.js'
 import type * as inlineTypes from '../www/package/types/inline.js'
+import type * as filesTypes from '../www/package/types/files.js'
 import type * as methodsTypes from '../www/package/types/methods.js'
 import type * as reactTypes from '../www/package/types/react.js'
 import type * as reduxTypes from '../www/package/types/redux.js'
@@ -68,6 +70,7 @@ edge satisfies Entry<typeof edge, typeof indexTypes>
 effects satisfies Entry<typeof effects, typeof effectsTypes>
 history satisfies Entry<typeof history, typeof historyTypes>
 inline satisfies Entry<typeof inline, typeof inlineTypes>
+files satisfies Entry<typeof files, typeof filesTypes>
 methods satisfies Entry<typeof methods, typeof methodsTypes>
 node satisfies Entry<typeof node, typeof indexTypes>
 /** replicated.js has no types. */

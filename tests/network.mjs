@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 const MBIT = 125
 /** Connections take turns of this many ms. */
 const TURN = 5
-/** How many ms of data are scheduled in advance, so that a late timer costs no bandwidth. */
+/** At least so many ms of data are scheduled in advance, so that a late timer costs no bandwidth. */
 const READ_AHEAD = 30
 
 /** Timers can fire early, hence the loop. */
@@ -30,16 +30,21 @@ const drained = (socket) =>
 
 /**
  * Starts a proxy for `port` on 127.0.0.1. `rtt` is in ms. `up` (towards `port`) and `down` are in
- * Mbit/s, above 0, and shared by all connections. In the result:
+ * Mbit/s, above 0, and shared by all connections. `queue` is how many ms of one connection's data
+ * the others may have to wait behind, as in a modem's buffer. In the result:
  *
  * - `port` is where the proxy listens.
  * - `bytes` counts what has been delivered in each direction.
  * - `connections` counts the accepted connections, including closed ones.
- * - `set(limits)` changes the given limits, also for open connections.
+ * - `set(limits)` changes the given limits, also for open connections. `isDown` refuses new ones.
+ * - `cut()` closes its connections.
  * - `stop()` closes the proxy and its connections.
  */
-export const limitedLink = async (port, { rtt = 0, up = Infinity, down = Infinity } = {}) => {
-  const limits = { rtt, up, down }
+export const limitedLink = async (
+  port,
+  { rtt = 0, up = Infinity, down = Infinity, queue = READ_AHEAD } = {},
+) => {
+  const limits = { rtt, up, down, queue }
   const busyUntil = { up: 0, down: 0 }
   const sockets = new Set()
 
@@ -61,7 +66,7 @@ export const limitedLink = async (port, { rtt = 0, up = Infinity, down = Infinit
             link.bytes[direction] += piece.length
             to.write(piece)
           })
-          await sleepUntil(sentAt - READ_AHEAD)
+          await sleepUntil(sentAt - limits.queue)
           if (to.writableNeedDrain) await drained(to)
         }
       }
@@ -73,6 +78,7 @@ export const limitedLink = async (port, { rtt = 0, up = Infinity, down = Infinit
 
   const options = { noDelay: true, allowHalfOpen: true }
   const server = net.createServer(options, (client) => {
+    if (limits.isDown) return client.destroy()
     link.connections++
     const upstream = net.connect({ ...options, host: '127.0.0.1', port })
     for (const [from, to, direction] of [
@@ -93,8 +99,9 @@ export const limitedLink = async (port, { rtt = 0, up = Infinity, down = Infinit
     bytes: { up: 0, down: 0 },
     connections: 0,
     set: (changes) => void Object.assign(limits, changes),
+    cut: () => sockets.forEach((socket) => socket.destroy()),
     stop: async () => {
-      for (const socket of sockets) socket.destroy()
+      link.cut()
       await new Promise((resolve) => server.close(resolve))
     },
   }

@@ -39,12 +39,14 @@ for (const name of [
   'collection',
   'effects',
   'methods',
+  'files',
   'yjs',
   'server',
 ]) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
-    outfile: inside(`${name}.cjs`),
+    // files.cjs is the storage in a folder.
+    outfile: inside(name === 'files' ? 'openfiles.cjs' : `${name}.cjs`),
     bundle: true,
     format: 'cjs',
     platform: 'node',
@@ -68,13 +70,14 @@ buildSync({
   target: 'es2022',
   loader: { '.wasm': 'binary' },
 })
-const [own, bundled] = [root, path.join(NODE_MODULES, 'diff')].map((place) =>
-  readFileSync(path.join(place, 'LICENSE'), 'utf8'),
+/** The libraries that are bundled into entries. */
+const BUNDLED = { text: 'diff', files: '@noble/hashes' }
+const licenseOf = (/** @type {string} */ place) => readFileSync(path.join(place, 'LICENSE'), 'utf8')
+const notices = Object.entries(BUNDLED).map(
+  ([entry, name]) =>
+    `The entry \`conflux-wasm/${entry}\` includes a part of the package \`${name}\`, under this license:\n\n${licenseOf(path.join(NODE_MODULES, name))}`,
 )
-writeFileSync(
-  inside('LICENSE'),
-  `${own}\n---\n\nThe entry \`conflux-wasm/text\` includes a part of the package \`diff\`, under this license:\n\n${bundled}`,
-)
+writeFileSync(inside('LICENSE'), [licenseOf(root), ...notices].join('\n---\n\n'))
 
 /** Builds between two releases differ, so that npm replaces one by the other. */
 const version = () => {

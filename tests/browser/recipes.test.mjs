@@ -40,6 +40,7 @@ it('the how-to pages have only code that is run by tests', () => {
     'Live cursors',
     'Live cursors, 2',
     'Selecting from presence',
+    'Reactions and other events',
     'Releasing a new version',
     'What can still arrive', // tests/node/upgrades.test.mjs
     'Rolling back', // tests/node/restarts.test.mjs
@@ -173,6 +174,14 @@ describe('recipes for pages', () => {
       await tab.waitForFunction((x) => globalThis.node.presence.all().some(({ value }) => value.x === x), x)
     }
     assert.equal(await tab.evaluate('renders'), renders)
+  })
+
+  it('every reaction reaches the other tab', async () => {
+    const files = { 'index.html': '<body><script type="module" src="main.js"></script>', 'store.js': store, 'main.js': recipe('Reactions and other events') }
+    const [tab, other] = [await open(files), await open(files)]
+    for (const page of [tab, other]) await page.evaluate(async () => (await import('./store.js')).node.ready)
+    await tab.evaluate("for (let i = 0; i < 20; i++) document.querySelector('button').click()")
+    await other.waitForFunction("document.body.innerText.split('Somebody: 👏').length === 21")
   })
 
   it('a page shows what is unsaved, and one message for nine rejections', async () => {

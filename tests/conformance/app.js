@@ -6,6 +6,7 @@ export class App {
   #lib
   #adapter
   #mounted
+  #files
   /** Also those that are finishing in the background. */
   #nodes = new Set()
   #ready = new WeakSet()
@@ -26,6 +27,7 @@ export class App {
   #watch() {
     const { node } = this.#mounted
     this.#nodes.add(node)
+    this.#files = this.#lib.files.openFiles(node)
     node.ready.then(
       () => this.#ready.add(node),
       () => {},
@@ -55,6 +57,22 @@ export class App {
   /** `+word` adds a word, and `-word` removes one. */
   edit(edit) {
     this.#mounted[edit[0] === '+' ? 'add' : 'remove'](edit.slice(1))
+  }
+
+  /** Adds a file with this text. Once that has resolved, the file's id becomes a word. */
+  attach(text) {
+    this.#files.add(new Blob([text])).then(
+      ({ id }) => this.edit(`+${id}`),
+      ({ code }) => this.#told.push(code),
+    )
+  }
+
+  /** The text of the file with this id, or why there is none. */
+  read(id, timeout = 60_000) {
+    return this.#files.get({ id }, { signal: AbortSignal.timeout(timeout) }).then(
+      (blob) => blob.text(),
+      ({ code, name }) => (name === 'Error' ? code : name),
+    )
   }
 
   reconnect() {

@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { startConnection } from '../browser/connection.mjs'
 import { call, judgeToken, sign } from '../relay/backend.mjs'
+import { FILES } from '../relay/files.mjs'
 import { eventually, folderWith, relay, secret } from '../relay/support.mjs'
 
 export const startRelay = (t, driver, args = [], options = {}) =>
-  relay(t, ['--auth-key', 'key', '--history', '7', ...driver.relayArgs, ...args], {
+  relay(t, ['--auth-key', 'key', '--history', '7', ...FILES, ...driver.relayArgs, ...args], {
     cwd: folderWith({ key: secret }),
     ...options,
   })

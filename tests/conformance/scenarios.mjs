@@ -3,6 +3,7 @@
 //
 // `skip(driver, adapter)` gives the reason for an empty cell in the table.
 import assert from 'node:assert/strict'
+import { idOf } from '../relay/files.mjs'
 import { serve } from '../relay/service.mjs'
 import { eventually } from '../relay/support.mjs'
 import { startRelay } from './room.mjs'
@@ -170,6 +171,44 @@ export const SCENARIOS = {
       await ann.goOnline()
       await room.has(['a', 'b', 'c'], ann, bob)
       await expectNoErrors(ann)
+    },
+  },
+
+  'a file': {
+    async run(room) {
+      const [[ann, bob], id] = [await begin(room), idOf('photo')]
+      const restore = await room.checkpoint()
+      await ann.call('remount')
+      await ann.loaded()
+      await ann.goOffline()
+      await ann.call('attach', 'photo')
+      await ann.until(({ pending }) => pending > 0)
+      assert.equal(await ann.call('read', id), 'photo')
+      await ann.goOnline()
+      await room.has(['a', 'b', id], ann, bob)
+      assert.equal(await bob.call('read', id), 'photo')
+      await expectNoErrors(ann, bob)
+      await restore()
+      await room.has(['a', 'b'], ann, bob)
+      assert.equal(await (await room.open('cy')).call('read', id), 'photo')
+    },
+  },
+
+  'a logout with an unsent file': {
+    logsOut: true,
+    skip: inBrowser,
+    async run(room) {
+      const [[ann, bob], id] = [await begin(room), idOf('private')]
+      await ann.goOffline()
+      await ann.call('attach', 'private')
+      await ann.shows(['a', 'b', id])
+      await ann.call('logout')
+      await ann.reload({ user: 'cy' })
+      await ann.goOnline()
+      await room.has(['a', 'b'], ann)
+      assert.equal(await ann.call('read', id, 500), 'TimeoutError')
+      await room.has(['a', 'b', id], await ann.reload({ user: 'ann' }), bob)
+      assert.equal(await bob.call('read', id), 'private')
     },
   },
 

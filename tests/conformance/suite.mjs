@@ -12,7 +12,16 @@ import { mix } from './mix.mjs'
 import { Room, startRelay } from './room.mjs'
 import { SCENARIOS } from './scenarios.mjs'
 
-export const ENTRIES = ['background', 'collection', 'history', 'redux', 'text', 'yjs', 'zustand']
+export const ENTRIES = [
+  'background',
+  'collection',
+  'files',
+  'history',
+  'redux',
+  'text',
+  'yjs',
+  'zustand',
+]
 
 const only = new RegExp(process.env.CONFLUX_ONLY ?? '')
 

@@ -79,6 +79,7 @@ const LAYERS = {
   bindings: [],
   addons: [],
   history: ['storage'],
+  files: ['api', 'channels', 'storage'],
   server: [],
   common: [],
 }

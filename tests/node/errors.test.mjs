@@ -17,6 +17,7 @@ const PROVOKED = {
     CANNOT_LOAD: 'tests/node/entries.test.mjs: says what to do if a bundler has left the WebAssembly module behind',
     NOT_JSON: 'tests/node/files.test.mjs: is refused with the path of the value',
     TOO_LARGE: 'tests/node/presence.test.mjs: refuses what JSON cannot carry and what is too large',
+    QUOTA_EXCEEDED: 'tests/relay/files.test.mjs: refuses before any content is sent',
     REDUCER_FAILED: 'tests/node/parity.test.mjs: reducers that return nothing, are refused',
     CRASHED: 'tests/node/crash.test.mjs: no other can be made there',
     NOT_FOUND: 'tests/relay/forgetting.test.mjs: by the command says what it would cost',
@@ -117,7 +118,9 @@ const NO_CODES = [
   // Parts of a token, and a tag name.
   'ES256', 'HS256', 'JWT', 'RS256', 'INPUT',
   // HTTP methods, and a signal.
-  'GET', 'OPTIONS', 'POST', 'SIGKILL',
+  'DELETE', 'GET', 'OPTIONS', 'POST', 'PUT', 'SIGKILL',
+  // Of the HTTP API. An app waits instead.
+  'FILE_NOT_FOUND',
   // Redis commands.
   'CLIENT', 'LIST', 'NUMSUB', 'PUBSUB', 'TYPE',
   // What the Redux DevTools send and get.

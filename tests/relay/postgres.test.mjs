@@ -3,6 +3,8 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { needs } from '../needs.mjs'
 import { RELEASES } from '../releases.mjs'
+import { testFileRoutes } from './files-api.mjs'
+import { COUNT_CHUNKS } from './files.mjs'
 import { pgDump, postgres, psql } from './servers.mjs'
 import { eventually, join, numbers, relay, visit } from './support.mjs'
 
@@ -26,6 +28,11 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     await server.start()
     // On a busy machine, the first actions are in a snapshot.
     assert.deepEqual(await visit(t, await on(t, db.url)), numbers(1, 30))
+  })
+
+  await testFileRoutes(t.test.bind(t), async () => {
+    const db = await server.database()
+    return { flags: ['--database', db.url], chunks: async () => Number(await db.sql(COUNT_CHUNKS)) }
   })
 
   await test('reads connection strings as other tools write them', async (t, db) => {

@@ -11,6 +11,7 @@ import { Tickets } from './tickets.js'
 /** @import { RoomCopy } from '../storage/copy.js' */
 /** @import { Records, Storage } from '../storage/records.js' */
 /** @import { CoreClass, CoreNode, CoreOrStub, Instance } from '../types/asks.js' */
+/** @import { Files } from '../types/files.js' */
 /** @import { Node, Performer, Status, conflux } from '../types/index.js' */
 /** @import { Machine } from './machine.js' */
 
@@ -45,6 +46,7 @@ export const EVENTS = /** @type {const} */ ([
   'outdated',
   'commit',
   'presence',
+  'broadcast',
   'provisional',
   'pending',
   'rejected',
@@ -180,6 +182,11 @@ export class Context {
    * @type {Set<Runner>}
    */
   effects = new Set()
+  /**
+   * Set by `openFiles`.
+   * @type {{ files: Files, uploads?: import('../files/uploads.js').Uploads } | undefined}
+   */
+  attached
   isNearLimit = false
   /** The relay has said that the room which this node knew is deleted. */
   wasDeleted = false

@@ -126,10 +126,20 @@ export const emitPending = (context) => {
   context.shownPending = status.pending
 }
 
+/** @type {(context: Context, id: string, isOwn: boolean, json: string) => void} */
+export const emitBroadcast = (context, id, isOwn, json) => {
+  try {
+    emit(context, 'broadcast', context.people.broadcastOf(id, isOwn, json))
+  } catch {
+    // In an open room anybody may send anything.
+  }
+}
+
 /**
  * @type {(context: Context, kind: string, code: string, message: string, cause?: unknown) => void}
  */
 export const notice = (context, kind, code, message, cause) => {
+  if (kind === 'broadcast') return emitBroadcast(context, code, false, message)
   if (kind === 'named') {
     const news = context.people.name(code, message)
     return void (news && emit(context, 'presence', news))

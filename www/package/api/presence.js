@@ -55,6 +55,15 @@ export class Presence {
   }
 
   /**
+   * The payload of a `broadcast` event. Throws unless the value is JSON.
+   * @type {(id: string, isOwn: boolean, json: string) => api.Broadcast}
+   */
+  broadcastOf(id, isOwn, json) {
+    const name = this.#names.get(id)
+    return { id, value: JSON.parse(json), isOwn, ...(name && { name }) }
+  }
+
+  /**
    * A guest's token has this name. Returns what is new.
    * @param {string} id
    * @param {string} name

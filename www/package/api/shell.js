@@ -2,9 +2,10 @@
 // decisions.
 import { expandChannel } from '../common/address.js'
 import { call, fail } from '../common/errors.js'
+import { toJson } from '../common/json.js'
 import { badArgument, describe, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
-import { emitRejected, emitStatus } from './events.js'
+import { emitBroadcast, emitRejected, emitStatus } from './events.js'
 import { crashed } from './guard.js'
 import { submit } from './performs.js'
 import { start } from './startup.js'
@@ -13,6 +14,9 @@ import { start } from './startup.js'
 /** @import { CoreClass } from '../types/asks.js' */
 /** @import * as api from '../types/index.js' */
 /** @import { AnyNode, Callback, EventName, Judge, Runtime } from './context.js' */
+
+/** The largest value of a broadcast, in characters of JSON (src/broadcast.rs). */
+const MAX_BROADCAST = 1024
 
 /**
  * Creates the `conflux` function.
@@ -222,6 +226,20 @@ class Conflux {
     return this.#presence
   }
 
+  /** @param {unknown} value */
+  broadcast(value) {
+    const json = toJson(value ?? null, 'the broadcast')
+    if (json.length > MAX_BROADCAST)
+      throw fail(
+        'TOO_LARGE',
+        `a broadcast may have ${MAX_BROADCAST} characters of JSON, and has ${json.length}`,
+      )
+    // As with `perform`, a method's broadcast counts only where it is judged.
+    if (this.optimistic || !this.#context.core.broadcast?.(json)) return false
+    emitBroadcast(this.#context, this.#context.status.id, true, json)
+    return true
+  }
+
   get ready() {
     if (this.#ready) return this.#ready
     const caughtUp = this.#context
@@ -259,6 +277,7 @@ class Conflux {
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     for (const ticket of this.#context.ownReads)
       if (status.pending > 0 && this.#context.tickets.waits(ticket)) status.pending -= 1
+    if (!this.#context.closing) status.pending += this.#context.attached?.uploads?.size ?? 0
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
     if (JSON.stringify(status) !== JSON.stringify(this.#context.status))
       this.#context.status = status

@@ -5,6 +5,7 @@
 // generation are ignored.
 import { fail } from '../common/errors.js'
 import { OVER, databaseNames, deleteDatabase, describe, historyName } from '../storage/database.js'
+import { clearFiles } from '../storage/filestore.js'
 import { Locks } from './locks.js'
 import { NodeStore, isNode } from '../storage/nodes.js'
 import { explain } from '../storage/owner.js'
@@ -367,7 +368,10 @@ export class Tabs {
         deleted.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : [])),
       )
     this.#registry.close()
-    if (nodes.length > 0) await deleteDatabase(historyName(this.#cluster))
+    if (nodes.length > 0) {
+      await deleteDatabase(historyName(this.#cluster))
+      await clearFiles(['tabs', this.#cluster])
+    }
     for (const one of deleted) if (one.status === 'rejected') throw one.reason
   }
 

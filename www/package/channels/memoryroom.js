@@ -24,6 +24,8 @@ let lastId = 1
 class Room {
   /** @type {Set<Guest>} */
   guests = new Set()
+  /** For `openFiles`. */
+  files = new Map()
   /**
    * Once a guest with the `judge` role has joined, writers no longer judge, as with
    * `--judges role`.
@@ -140,6 +142,7 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
     get connected() {
       return guest.socket !== undefined
     },
+    files: () => room.files,
     connect(_id, receive, changed, channel) {
       key = JSON.stringify([channel, name])
       room = rooms.get(key) ?? new Room(new CoreRoom(channel))

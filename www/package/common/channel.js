@@ -22,6 +22,7 @@ import { fail } from './errors.js'
  * @property {() => void} [check] Throws what `connect` would throw because the platform lacks
  *   something.
  * @property {() => number} [now] The relay's clock.
+ * @property {() => Map<string, any>} [files] The files of a room in memory.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
  * @property {() => void} [changeSecret] Replaces the connection at once, for another secret.
@@ -122,6 +123,7 @@ export const deferred = (channel) => {
   let isOpen = false
   return {
     now: channel.now,
+    files: channel.files,
     get connected() {
       return isOpen && channel.connected
     },

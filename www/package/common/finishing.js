@@ -14,12 +14,14 @@
  */
 
 /**
- * The page's jobs, how often it has logged out, what to call with the next login's id, and the
- * journals of its open nodes. Global, because each entry bundles its own copy of this file.
+ * The page's jobs, how often it has logged out, what to call with the next login's id, the
+ * journals of its open nodes, and its stopped nodes that still upload files.
+ * Global, because each entry bundles its own copy of this file.
  * @returns {Set<Job> & {
  *   logouts?: number,
  *   onLogout?: Set<(login: string) => void>,
  *   journals?: Set<{ database?: string }>,
+ *   uploading?: Set<Context>,
  * }}
  */
 export const jobs = () => {

@@ -8,7 +8,7 @@ import { contextOf, finish, jobs } from './finishing.js'
 /** @typedef {{ timeout?: number }} ReleaseOptions */
 
 /** The longest delay that `setTimeout` supports. */
-const MAX_TIMEOUT = 2 ** 31 - 1
+export const MAX_TIMEOUT = 2 ** 31 - 1
 
 /**
  * Emits `refused` for each pending perform that is not in storage. `rejected` follows when the node
@@ -64,7 +64,7 @@ export const acquire = (make, { timeout = 30_000 } = {}) => {
     if (!context) return node.close()
     // The old document must not update the page any more.
     context.subscribers.clear()
-    for (const event of /** @type {const} */ (['provisional', 'commit', 'presence']))
+    for (const event of /** @type {const} */ (['provisional', 'commit', 'presence', 'broadcast']))
       context.listeners[event].clear()
     const real = /** @type {N & AnyNode} */ (node)
     const done = logouts === jobs().logouts ? drain(real) : Promise.resolve()

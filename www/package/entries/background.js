@@ -5,9 +5,9 @@ import { fail, report } from '../common/errors.js'
 import { contextOf, jobs } from '../common/finishing.js'
 import { beginLogin, readLogin } from '../common/login.js'
 import { describe } from '../common/options.js'
-import { acquire } from '../common/release.js'
+import { MAX_TIMEOUT, acquire } from '../common/release.js'
 import { queueName } from '../storage/journals/tails.js'
-import { clearCopies, countUnsent, endJournals } from '../storage/journals/unsent.js'
+import { clearCopies, countUnsent, endJournals, endUploads } from '../storage/journals/unsent.js'
 
 /** @import { Context } from '../api/context.js' */
 /** @import { Core } from '../types/asks.js' */
@@ -36,12 +36,14 @@ const endLogin = () => {
       `conflux: localStorage cannot store the logout (${error}): only tabs that have loaded \`conflux-wasm/background\` learn of it`,
     )
   }
-  const hidden = Promise.all([endJournals(ended), clearCopies()]).catch((error) => {
-    throw fail(
-      'STORAGE_FAILED',
-      `the user's data in IndexedDB cannot be hidden from the next user (${error}): call logout() again`,
-    )
-  })
+  const hidden = Promise.all([endJournals(ended), endUploads(ended), clearCopies()]).catch(
+    (error) => {
+      throw fail(
+        'STORAGE_FAILED',
+        `the user's data in IndexedDB cannot be hidden from the next user (${error}): call logout() again`,
+      )
+    },
+  )
   return { id, hidden }
 }
 
@@ -92,10 +94,12 @@ export const closeInBackground = async (node, options) => {
 }
 
 /** @type {typeof api.pendingInBackground} */
-export const pendingInBackground = () =>
-  [...jobs()]
-    .filter(({ isResend }) => !isResend)
-    .reduce((sum, { node }) => sum + (contextOf(node)?.tickets.performs.size ?? 0), 0)
+export const pendingInBackground = () => {
+  const contexts = [...jobs()].flatMap(({ isResend, node }) => (!isResend && contextOf(node)) || [])
+  const performs = contexts.reduce((sum, { tickets }) => sum + tickets.performs.size, 0)
+  const uploading = [...new Set([...contexts, ...(jobs().uploading ?? [])])]
+  return uploading.reduce((sum, { attached }) => sum + (attached?.uploads?.size ?? 0), performs)
+}
 
 /** @type {(name: string, expected: string, value: unknown) => Error} */
 const badArgument = (name, expected, value) =>
@@ -144,6 +148,18 @@ export const listUnsent = async (conflux, owner) => {
   }
 }
 
+/**
+ * Waits for a node's uploads, which go on after the time limit.
+ * @param {unknown} node
+ * @param {{ timeout?: number }} options
+ */
+const uploaded = (node, { timeout = 30_000 }) =>
+  new Promise((resolve) => {
+    const timer = setTimeout(resolve, Math.min(timeout, MAX_TIMEOUT))
+    const idle = contextOf(node)?.attached?.uploads?.idle()
+    Promise.resolve(idle).then(() => resolve(clearTimeout(timer)))
+  })
+
 /** @type {typeof api.sendUnsent} */
 export const sendUnsent = async (conflux, settings) => {
   const { logouts } = jobs()
@@ -169,7 +185,7 @@ export const sendUnsent = async (conflux, settings) => {
       )
     }
     if (offline === true) journals?.user.pin(settings.user)
-    await release()
+    await Promise.all([release(), uploaded(node, settings)])
   }
   return listUnsent(conflux, settings)
 }

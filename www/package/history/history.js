@@ -310,6 +310,14 @@ class History {
 
   reconnect() {}
 
+  /**
+   * Nobody else is in a history.
+   * @param {unknown} _value
+   */
+  broadcast(_value) {
+    return false
+  }
+
   /** @returns {never} */
   destroy() {
     throw fail(

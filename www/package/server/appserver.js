@@ -171,13 +171,17 @@ export class AppServer {
       this.#options.WebSocket ??
       globalThis.WebSocket ??
       requirePeer(conflux, 'ws', 'before Node.js 22, createServer()')
+    /** @param {string} url */
+    const locate = (url) => (relay ? url.replace(/:\d+/, `:${new URL(relay.url).port}`) : url)
     /** Connects to the relay's current port. */
     class WebSocket extends Socket {
       /** @param {string} url */
       constructor(url) {
-        super(relay ? url.replace(/:\d+/, `:${new URL(relay.url).port}`) : url)
+        super(locate(url))
       }
     }
+    // `openFiles` needs that port too.
+    Object.assign(WebSocket, { locate })
     const common = { url: relay?.url ?? this.#options.url, key: this.#key, WebSocket }
     for (const own of this.#options.services) {
       const options = /** @type {ServeOptions} */ ({ ...own, ...common })

@@ -1,4 +1,4 @@
-// Forwards a GET request or a WebSocket to the relay. Both directions are piped, so a slow reader
+// Forwards a request or a WebSocket to the relay. Both directions are piped, so a slow reader
 // slows the relay's socket down, whose queue has a limit.
 import http from 'node:http'
 import https from 'node:https'
@@ -13,6 +13,17 @@ import { pipeline } from 'node:stream'
  */
 const STALLED = 120_000
 
+/** The headers that a request keeps, and those that its response keeps. */
+const REQUEST_HEADERS = /^(authorization|range|upload-offset|upload-length|content-length)$/
+const RESPONSE_HEADERS = /^content-(type|length|range|disposition|security-policy)$/
+
+/**
+ * @param {IncomingMessage} message
+ * @param {RegExp} passed
+ */
+const headersOf = (message, passed) =>
+  Object.fromEntries(Object.entries(message.headers).filter(([name]) => passed.test(name)))
+
 /**
  * The relay gets no cookies and no origin: only the token admits a user.
  * @param {URL} target
@@ -20,15 +31,14 @@ const STALLED = 120_000
  * @param {RegExp} passed The names of the headers to pass on.
  */
 const open = (target, request, passed) => {
-  const headers = Object.fromEntries(
-    Object.entries(request.headers).filter(([name]) => passed.test(name)),
-  )
+  const headers = headersOf(request, passed)
   // The relay reads this list from its end, so a user cannot forge their address.
   headers['x-forwarded-for'] = [request.headers['x-forwarded-for'], request.socket.remoteAddress]
     .filter(Boolean)
     .join(', ')
-  const { get } = target.protocol === 'https:' ? https : http
-  const outgoing = get(target, { headers, agent: false, timeout: STALLED })
+  const client = target.protocol === 'https:' ? https : http
+  const { method } = request
+  const outgoing = client.request(target, { method, headers, agent: false, timeout: STALLED })
   return outgoing.on('timeout', () => outgoing.destroy())
 }
 
@@ -59,13 +69,22 @@ export const refuseUpgrade = (socket, status) => {
  * @param {ServerResponse} response
  */
 export const forwardRequest = (target, request, response) => {
-  const outgoing = open(target, request, /^authorization$/)
-  outgoing.on('error', () => refuse(response, 502, 'the relay is not responding'))
+  // Only a PUT passes its body on, so only that may announce one.
+  const hasBody = request.method === 'PUT'
+  if (!hasBody) delete request.headers['content-length']
+  const outgoing = open(target, request, REQUEST_HEADERS)
+  // The relay refuses an upload without reading it, so sending may fail after its response.
+  outgoing.on(
+    'error',
+    () => response.headersSent || refuse(response, 502, 'the relay is not responding'),
+  )
   outgoing.on('response', (incoming) => {
-    const type = incoming.headers['content-type'] ?? 'text/plain'
-    response.writeHead(incoming.statusCode ?? 502, { 'content-type': type })
+    const headers = { 'content-type': 'text/plain', ...headersOf(incoming, RESPONSE_HEADERS) }
+    response.writeHead(incoming.statusCode ?? 502, headers)
     pipeline(incoming, response, () => {})
   })
+  if (hasBody) request.pipe(outgoing)
+  else outgoing.end()
   response.on('close', () => outgoing.destroy())
 }
 
@@ -76,7 +95,7 @@ export const forwardRequest = (target, request, response) => {
  * @param {Buffer} head What the client has sent after its request.
  */
 export const forwardUpgrade = (target, request, socket, head) => {
-  const outgoing = open(target, request, /^(connection|upgrade|sec-websocket-.*)$/)
+  const outgoing = open(target, request, /^(connection|upgrade|sec-websocket-.*)$/).end()
   socket.on('close', () => outgoing.destroy())
   outgoing.on('error', () => refuseUpgrade(socket, 502))
   outgoing.on('response', ({ statusCode = 502 }) => refuseUpgrade(socket, statusCode))

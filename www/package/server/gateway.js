@@ -1,5 +1,5 @@
-// The routes of `createServer` on the app's port: tokens, the room socket and reading a history. The
-// relay's other routes are not reachable from here.
+// The routes of `createServer` on the app's port: tokens, the room socket, files and reading a history.
+// The relay's other routes are not reachable from here.
 import { fail } from '../common/errors.js'
 import { describe } from '../common/options.js'
 import { forwardRequest, forwardUpgrade, refuse, refuseUpgrade } from './forward.js'
@@ -23,14 +23,18 @@ import { forwardRequest, forwardUpgrade, refuse, refuseUpgrade } from './forward
 
 export const DEFAULT_PATH = '/conflux'
 const HISTORY = '/api/rooms/-/history'
-/** The method of each route. */
+const FILE = /^\/api\/rooms\/-\/files\/[0-9a-f]{64}$/
+/** The methods of each other route. */
 const ROUTES = new Map([
-  ['/token', 'POST'],
-  ['/ws', 'GET'],
-  [HISTORY, 'GET'],
-  [`${HISTORY}/actions`, 'GET'],
-  [`${HISTORY}/state`, 'GET'],
+  ['/token', ['POST']],
+  ['/ws', ['GET']],
+  [HISTORY, ['GET']],
+  [`${HISTORY}/actions`, ['GET']],
+  [`${HISTORY}/state`, ['GET']],
 ])
+
+/** @param {string} route */
+const methodsOf = (route) => (FILE.test(route) ? ['GET', 'PUT', 'DELETE'] : ROUTES.get(route))
 
 /**
  * The route and the query of a request for a gateway at this path, or nothing for any other.
@@ -40,7 +44,7 @@ const ROUTES = new Map([
 export const routeOf = ({ url = '' }, path) => {
   if (!url.startsWith(path)) return undefined
   const [route, query] = url.slice(path.length).split(/\?(.*)/s)
-  return ROUTES.has(route) ? { route, query: new URLSearchParams(query) } : undefined
+  return methodsOf(route) ? { route, query: new URLSearchParams(query) } : undefined
 }
 
 /**
@@ -116,20 +120,25 @@ export class Gateway {
    */
   #respond(request, response, found) {
     const { origin = '', 'access-control-request-headers': wanted = '' } = request.headers
+    const methods = methodsOf(found.route) ?? []
     response.setHeader('cache-control', 'no-store')
     response.setHeader('x-content-type-options', 'nosniff')
     if (this.#settings.allowOrigins.includes(origin)) {
       response.setHeader('access-control-allow-origin', origin)
       response.setHeader('access-control-allow-credentials', 'true')
-      if (request.method === 'OPTIONS')
-        return void response.writeHead(204, { 'access-control-allow-headers': wanted }).end()
+      const allowed = {
+        'access-control-allow-headers': wanted,
+        'access-control-allow-methods': methods.join(', '),
+        'access-control-max-age': '600',
+      }
+      if (request.method === 'OPTIONS') return void response.writeHead(204, allowed).end()
     } else if (!isSameOrigin(request)) {
       // A page of another origin asks at the socket's address why it cannot connect.
       if (found.route === '/ws') response.setHeader('access-control-allow-origin', '*')
       return refuse(response, 403, 'this origin is not allowed: add it to `allowOrigins`')
     }
-    const method = ROUTES.get(found.route)
-    if (request.method !== method) return refuse(response, 405, `this route takes only ${method}`)
+    if (!methods.includes(request.method ?? ''))
+      return refuse(response, 405, `this route takes only ${methods.join(', ')}`)
     if (!this.#isOpen) return refuse(response, 503, 'the server is shutting down')
     if (found.route !== '/token') return forwardRequest(this.#target(found), request, response)
     const room = found.query.get('room') ?? ''

@@ -3,6 +3,7 @@
 import { ENDED, readLogin } from '../common/login.js'
 import { listen } from '../common/listen.js'
 import { requestLock } from '../common/weblock.js'
+import { clearFiles } from './filestore.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { PlainOptions } from '../common/options.js' */
@@ -18,12 +19,12 @@ export const COPY_PREFIX = 'conflux:room:'
 const LONGEST_READ = 1_000
 
 /**
- * Empties a copy. Deleting its database would stop the open nodes.
+ * Empties a copy and its downloads. Deleting its database would stop the open nodes.
  * @param {string} name
  */
 export const clearCopy = (name) => {
   const records = new IndexedDbRecords(name, 'strict')
-  return records.clear().finally(() => records.close())
+  return Promise.all([records.clear().finally(() => records.close()), clearFiles(['cached', name])])
 }
 
 /**
@@ -189,6 +190,7 @@ export class RoomCopy {
    */
   refuse(isDeleted) {
     this.#core.forget()
+    clearFiles(['cached', this.#name]).catch(() => {})
     const clear = async () =>
       (isDeleted || (await this.#storage.read((label) => this.#mayShow(label)))) &&
       this.#storage.clear()
@@ -218,10 +220,12 @@ export class RoomCopy {
   }
 
   /**
-   * Deletes the copy. Other pages of the room end, because the next user of this browser must not
-   * see it.
+   * Deletes the copy, its downloads and this user's unsent files. Other pages of the room end,
+   * because the next user of this browser must not see it.
    */
   async remove() {
     await this.#storage.remove()
+    await clearFiles(['unsent', this.#name], ({ stamp }) => this.#journals?.owns(stamp))
+    await clearFiles(['cached', this.#name])
   }
 }

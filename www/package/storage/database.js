@@ -91,7 +91,7 @@ const range = (group, last = group) => IDBKeyRange.bound([group].flat(), [...[la
  * @property {string | IDBValidKey[] | boolean} [clear]
  * @property {IDBValidKey[]} [until]
  * @property {IDBValidKey} [key]
- * @property {Uint8Array} [value]
+ * @property {object} [value]
  */
 
 /** @type {(store: IDBObjectStore, changes: Change[]) => void} */
@@ -226,7 +226,7 @@ export class Database {
 
   /**
    * Lists each part of one group or all, in key order.
-   * @type {(parts: ('keys' | 'values')[], group?: string) => Promise<any[][]>}
+   * @type {(parts: ('keys' | 'values')[], group?: string | string[]) => Promise<any[][]>}
    */
   read(parts, group) {
     return this.run('readonly', ([store]) =>

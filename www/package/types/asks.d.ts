@@ -130,6 +130,7 @@ export interface CoreNode extends Core {
     [id: string, name: string, claims: string, performId: string, optimistic: boolean] | undefined
   read(ticket: number): void
   present(json: string): void
+  broadcast(json: string): boolean
   receive(frame: Uint8Array): void
   changed(): void
   limit(max: number): void

@@ -434,7 +434,7 @@ export interface Status {
    * known.
    */
   present: number
-  /** The number of this node's pending performs and reads, excluding `ready`. */
+  /** The number of this node's pending performs, reads and uploads, excluding `ready`. */
   pending: number
   /**
    * `false` until the shared state, or a stored copy of it, has loaded. `getState()` returns the
@@ -559,6 +559,18 @@ export interface Presence {
    * mutate it.
    */
   all<Value = any>(): readonly Present<Value>[]
+}
+
+/** The payload of a `broadcast` event. */
+export interface Broadcast<Value = any> {
+  /** The sender's `status().id`. In a room, no other guest can use it. */
+  readonly id: string
+  /** What the sender has passed to `broadcast`. Validate it like any input from another user. */
+  readonly value: Value
+  /** Whether this node is the sender. */
+  readonly isOwn: boolean
+  /** In a room, the `name` in the sender's token, which the relay has verified. */
+  readonly name?: string
 }
 
 /** The payload of a `rejected` or `refused` event: a rejected or dropped perform. */
@@ -741,6 +753,16 @@ export interface Node<State, M extends Methods = Methods> {
   readonly now: () => number
   /** Ephemeral per-node data, such as cursors. */
   readonly presence: Presence
+  /**
+   * Sends a small value, such as a reaction, to every node that is connected now, and emits it on
+   * this node at once. It is not stored, and not sent again.
+   *
+   * Throws `NOT_JSON` if the value is not JSON-serializable, and `TOO_LARGE` if its JSON exceeds
+   * 1,024 characters.
+   * @returns `false` if it was dropped, because this node has stopped, or exceeds 20 broadcasts per
+   * second after a burst of 50
+   */
+  broadcast(value: unknown): boolean
   /** This node's view of itself and of the cluster. */
   status(): Status
   /**
@@ -787,6 +809,8 @@ export interface Node<State, M extends Methods = Methods> {
    * second for all others combined.
    */
   on<Value = any>(event: 'presence', callback: (change: PresenceChange<Value>) => void): () => void
+  /** Calls `callback` for each broadcast, including this node's, in the order of its sender. */
+  on<Value = any>(event: 'broadcast', callback: (broadcast: Broadcast<Value>) => void): () => void
   /** Calls `callback` with `status().pending` whenever it changes, also after a rejection. */
   on(event: 'pending', callback: (count: number) => void): () => void
   /**

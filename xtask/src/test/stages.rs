@@ -50,7 +50,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 11] = [
+const SEEDS: [(&str, &str); 12] = [
     ("tests/core/", "1000"),
     ("sim/tests/sim/", "2000"),
     ("package-sim/seeds.", "300"),
@@ -61,6 +61,7 @@ const SEEDS: [(&str, &str); 11] = [
     ("node/yjs.", "50"),
     ("node/yjs-compaction.", "50"),
     ("relay/conformance.", "10"),
+    ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
 ];
 const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
@@ -77,6 +78,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",
+    "browser/files.",
     "browser/own-server.",
     "packaging/editors.",
     "packaging/fields.",

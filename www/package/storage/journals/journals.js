@@ -174,6 +174,11 @@ export class Journals {
     return (this.#recovery?.get(this.#guest) ?? this.#own).epoch
   }
 
+  /** Changes when the node's work so far is left to other pages, or to another user. */
+  get ownId() {
+    return this.#own.id
+  }
+
   nextId() {
     return ++this.#lastId
   }
@@ -184,6 +189,14 @@ export class Journals {
    */
   isOwn(secret) {
     return secret === this.#own.secret
+  }
+
+  /**
+   * Whether an unsent file is this node's user's.
+   * @param {import('./ownership.js').Stamp} [stamp]
+   */
+  owns(stamp) {
+    return stamp !== undefined && this.user.owns(stamp, this.database !== undefined)
   }
 
   /**

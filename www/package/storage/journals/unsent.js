@@ -1,7 +1,8 @@
-// Looks at the stored journals and room copies of all rooms, for `conflux-wasm/background`.
+// Looks at the stored journals, files and copies of all rooms, for `conflux-wasm/background`.
 import { ENDED } from '../../common/login.js'
 import { COPY_PREFIX, clearCopy } from '../copy.js'
 import { databaseNames } from '../database.js'
+import { clearFiles, endFilesLogin, findFiles } from '../filestore.js'
 import { Queues } from './queue.js'
 import { StoredJournals } from './stored-journals.js'
 import { QUEUE_PREFIX, TAIL_PREFIX, readTails } from './tails.js'
@@ -32,7 +33,7 @@ const queueDatabases = async (url, offline) => {
 }
 
 /**
- * Counts a user's stored performs in each room of a relay.
+ * Counts a user's stored performs and unsent files in each room of a relay.
  * @param {Pick<import('../../types/asks.js').Core, 'left'>} core
  * @param {{ url: string, user?: string, offline: string | true }} owner
  */
@@ -40,16 +41,23 @@ export const countUnsent = async (core, { url, user, offline }) => {
   // With `offline: true`, one database has the journals of all users.
   const sender = new User({ channel: { url, token: () => {} } }, () => {})
   sender.pin(user)
-  const unsent = []
+  /** @param {Partial<import('./ownership.js').Stamp>} stamp */
+  const isSenders = (stamp) => (offline === true && stamp.user === '') || sender.owns(stamp)
+  /** @type {Map<string, number>} */
+  const counts = new Map()
   for (const { name, room } of await queueDatabases(url, offline)) {
     /** @param {import('./stored-journals.js').Found} found */
     const accepts = ({ database, header }) =>
-      database === name && (offline !== true || header.user === '' || sender.owns(header))
+      database === name && (offline !== true || isSenders(header))
     const storage = new StoredJournals(TAIL_PREFIX, name)
     const pending = await storage.count(core, accepts).finally(() => storage.close())
-    if (pending > 0) unsent.push({ room, pending })
+    if (pending > 0) counts.set(room, pending)
   }
-  return unsent
+  for (const { about } of await findFiles(['unsent'])) {
+    const { room = '', stamp = {} } = about
+    if (about.url === url && isSenders(stamp)) counts.set(room, (counts.get(room) ?? 0) + 1)
+  }
+  return [...counts].map(([room, pending]) => ({ room, pending }))
 }
 
 /**
@@ -70,7 +78,14 @@ export const endJournals = async ({ id, users }) => {
   )
 }
 
-/** Empties the copies of all rooms. */
+/**
+ * The same for unsent files.
+ * @param {import('../../common/login.js').Login} login
+ */
+export const endUploads = (login) => endFilesLogin(['unsent'], login, ENDED)
+
+/** Empties the copies of all rooms, and deletes all downloads. */
 export const clearCopies = async () => {
   await Promise.all((await databaseNames(COPY_PREFIX)).map((rest) => clearCopy(COPY_PREFIX + rest)))
+  await clearFiles(['cached'])
 }

@@ -1,0 +1,188 @@
+// The entry `conflux-wasm/files`: images and other files beside a node's state.
+import { call, fail } from '../common/errors.js'
+import { contextOf } from '../common/finishing.js'
+import { badArgument } from '../common/options.js'
+import { checkReference, idOf, toBlob, toImageUrl } from './content.js'
+import { browserStore, memoryStore } from './filestores.js'
+import { localFiles } from './localfiles.js'
+import { roomFiles } from './roomfiles.js'
+import { onAbort, orAbort } from './waiting.js'
+
+/** @import { Context } from '../api/context.js' */
+/** @import * as api from '../types/files.js' */
+/** @import { Uploads } from './uploads.js' */
+/**
+ * Where a kind of cluster keeps its files.
+ * @typedef {object} Backend
+ * @property {(file: api.FileReference, bytes: Uint8Array) => Promise<void>} add
+ * @property {(id: string, signal: AbortSignal) => Promise<Uint8Array>} get
+ * @property {(id: string) => Promise<void>} remove
+ * @property {Uploads} [uploads]
+ */
+
+/** The default of the relay's `--max-file`. */
+const MAX_FILE_BYTES = 25 << 20
+const MAX_CACHE_BYTES = 200 << 20
+
+/**
+ * Aborts when the node has stopped, with the error that calls then reject with.
+ * @param {Context} context
+ */
+const watchStop = (context) => {
+  const stop = new AbortController()
+  const check = () => {
+    if (context.wasDeleted && context.status.phase === 'refused')
+      stop.abort(fail('ROOM_DELETED', 'the room was deleted'))
+    else if (context.closing || context.status.phase === 'refused')
+      stop.abort(fail('CLOSED', 'the node has closed or stopped'))
+  }
+  context.node.on('status', check)
+  check()
+  return stop.signal
+}
+
+/**
+ * @param {Context} context
+ * @param {Parameters<typeof roomFiles>[1]} options
+ * @returns {Backend}
+ */
+const backendFor = (context, options) => {
+  const { kind, channel, cluster = '' } = context.options
+  if (kind === 'elastic') return localFiles(async () => browserStore, cluster)
+  if (kind === 'room' && channel.name === 'websocket') return roomFiles(context, options)
+  if (kind === 'room') {
+    const open = async () => {
+      await context.background
+      return memoryStore(context.channel?.files?.())
+    }
+    return localFiles(open, '')
+  }
+  const why = 'a fixed cluster has no place for files: use a room, or tabs without `clusterSize`'
+  throw fail('UNSUPPORTED', why)
+}
+
+/** @implements {api.Files} */
+class Files {
+  #context
+  #maxFileBytes
+  #stopped
+  #backend
+  /** @type {readonly api.Upload[]} */
+  #uploads = []
+  /** @type {Set<{ callback: () => void }>} */
+  #subscribers = new Set()
+  /** Vue must not wrap it. */
+  __v_skip = true
+
+  /**
+   * @param {Context} context
+   * @param {Required<api.FilesOptions>} options
+   */
+  constructor(context, { maxFileBytes, maxCacheBytes }) {
+    this.#context = context
+    this.#maxFileBytes = maxFileBytes
+    const stopped = (this.#stopped = watchStop(context))
+    this.#backend = backendFor(context, { maxCacheBytes, stopped, onChange: () => this.#notify() })
+    context.attached = { files: this, uploads: this.#backend.uploads }
+  }
+
+  #notify() {
+    this.#uploads = this.#backend.uploads?.list() ?? []
+    for (const subscriber of [...this.#subscribers])
+      if (this.#subscribers.has(subscriber)) call(subscriber.callback)
+  }
+
+  #checkMayWrite() {
+    this.#stopped.throwIfAborted()
+    if (this.#context.access === 'read') throw fail('FORBIDDEN', "the token's role is `read`")
+  }
+
+  /** @param {Blob} blob */
+  async add(blob) {
+    if (typeof blob?.arrayBuffer !== 'function' || typeof blob.size !== 'number')
+      throw badArgument('add', 'a Blob or a File', blob)
+    this.#checkMayWrite()
+    if (blob.size > this.#maxFileBytes) {
+      const why = `the file has ${blob.size} bytes, and may have ${this.#maxFileBytes}`
+      throw fail('TOO_LARGE', `${why}: see \`maxFileBytes\``)
+    }
+    const buffer = await blob.arrayBuffer().catch((cause) => {
+      const error = fail('INVALID_ARGUMENT', `the file cannot be read: ${cause?.message}`)
+      throw Object.assign(error, { cause })
+    })
+    const bytes = new Uint8Array(buffer)
+    const type = blob.type || 'application/octet-stream'
+    const file = { id: await idOf(bytes), type, size: bytes.length }
+    this.#stopped.throwIfAborted()
+    await this.#backend.add(file, bytes)
+    return file
+  }
+
+  /**
+   * @param {api.FileReference} file
+   * @param {{ signal?: AbortSignal }} [options]
+   */
+  async get(file, { signal } = {}) {
+    checkReference('get', file)
+    const either = new AbortController()
+    const unlisten = onAbort([signal, this.#stopped], (reason) => either.abort(reason))
+    try {
+      either.signal.throwIfAborted()
+      return toBlob(file, await orAbort(this.#backend.get(file.id, either.signal), either.signal))
+    } finally {
+      unlisten()
+    }
+  }
+
+  /** @param {api.FileReference} file */
+  async remove(file) {
+    checkReference('remove', file)
+    this.#checkMayWrite()
+    await this.#backend.remove(file.id)
+  }
+
+  /**
+   * @param {HTMLImageElement} image
+   * @param {api.FileReference} file
+   */
+  show(image, file) {
+    if (!image?.dataset) throw badArgument('show', 'an <img> element', image)
+    const release = new AbortController()
+    const { signal } = release
+    const load = async () => {
+      const url = await toImageUrl(file, await this.get(file, { signal }))
+      if (signal.aborted) return URL.revokeObjectURL(url)
+      image.src = url
+      image.dataset.state = 'ready'
+      signal.onabort = () => {
+        if (image.src === url) image.removeAttribute('src')
+        URL.revokeObjectURL(url)
+      }
+    }
+    image.dataset.state = 'loading'
+    load().catch(() => signal.aborted || (image.dataset.state = 'failed'))
+    return () => release.abort()
+  }
+
+  uploads = () => this.#uploads
+
+  subscribe = (/** @type {() => void} */ callback) => {
+    if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
+    const subscriber = { callback }
+    this.#subscribers.add(subscriber)
+    return () => void this.#subscribers.delete(subscriber)
+  }
+}
+
+/** @type {typeof api.openFiles} */
+export const openFiles = (node, options) => {
+  const context = contextOf(node)
+  if (!context) throw badArgument('openFiles', 'a node', node)
+  // A server has many rooms, and no disk for their caches.
+  const cacheByDefault = globalThis.document ? MAX_CACHE_BYTES : 0
+  const { maxFileBytes = MAX_FILE_BYTES, maxCacheBytes = cacheByDefault } = options ?? {}
+  for (const [name, bytes] of Object.entries({ maxFileBytes, maxCacheBytes }))
+    if (typeof bytes !== 'number' || !(bytes >= 0))
+      throw badArgument('openFiles', `\`${name}\` to be a number of bytes`, bytes)
+  return context.attached?.files ?? new Files(context, { maxFileBytes, maxCacheBytes })
+}

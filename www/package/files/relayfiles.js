@@ -1,0 +1,224 @@
+// A room's file routes on the relay (relay/src/api/files.rs), as the node's user.
+import { notice } from '../api/events.js'
+import { Tokens } from '../channels/tokens.js'
+import { joined } from '../common/channel.js'
+import { fail } from '../common/errors.js'
+import { onAbort, orAbort, pause } from './waiting.js'
+
+/** @import { Context } from '../api/context.js' */
+/** @import { WebsocketChannel } from '../types/index.js' */
+/**
+ * @typedef {object} Call
+ * @property {AbortSignal} signal
+ * @property {string} [method]
+ * @property {Record<string, string>} [headers]
+ * @property {{ epoch?: number, resume?: boolean }} [seen] See `Seen` in the relay.
+ * @property {Uint8Array} [body]
+ * @property {Uint8Array[]} [parts] Collects the response's body, also if it is cut off.
+ * @property {number} [patience] How long the relay may be silent, in ms.
+ */
+
+const PATIENCE = 60_000
+/** The first and the longest pause before a retry, in ms. */
+const PAUSES = [250, 15_000]
+/** The app is told of a transfer that has been failing for so long, in ms. */
+const REPORT_AFTER = 10_000
+/**
+ * The node's code for each of the HTTP API's refusals. Any other answer counts as an outage, such as
+ * that a file or its room is not there yet.
+ * @type {Record<string, string>}
+ */
+const REFUSALS = {
+  INVALID_ARGUMENT: 'INVALID_ARGUMENT',
+  TOO_LARGE: 'TOO_LARGE',
+  QUOTA_EXCEEDED: 'QUOTA_EXCEEDED',
+  READ_ONLY: 'FORBIDDEN',
+  FILE_REMOVED: 'NOT_FOUND',
+  ROOM_DELETED: 'ROOM_DELETED',
+  UNSUPPORTED: 'UNSUPPORTED',
+}
+/**
+ * The same for those that another token or another relay may not repeat. A relay of an earlier
+ * release lacks the route.
+ * @type {Record<string, string>}
+ */
+const PASSING = {
+  UNAUTHORIZED: 'UNAUTHORIZED',
+  FORBIDDEN: 'FORBIDDEN',
+  NOT_FOUND: 'UNSUPPORTED',
+}
+
+/** @type {(message: string, cause?: unknown) => Error} */
+export const outage = (message, cause) =>
+  Object.assign(fail('RELAY', message), { isTemporary: true, ...(cause ? { cause } : {}) })
+
+/**
+ * @param {number} status
+ * @param {string} text
+ * @param {string} origin
+ */
+const toError = (status, text, origin) => {
+  if (!text.startsWith('{"error"'))
+    return outage(`${origin} responded with ${status}: does its proxy forward /api?`)
+  const { code, message } = JSON.parse(text).error
+  const refusal = REFUSALS[code] ?? PASSING[code]
+  if (!refusal) return Object.assign(outage(message), { isExpected: code === 'FILE_NOT_FOUND' })
+  const why = code === 'NOT_FOUND' ? 'this relay stores no files: upgrade it' : message
+  return Object.assign(fail(refusal, why), { status, mayPass: code in PASSING })
+}
+
+export class RelayFiles {
+  #context
+  #channel
+  /** @type {Promise<string | undefined> | undefined} */
+  #token
+  /**
+   * Ends the pauses of transfers when the connection changes.
+   * @type {Set<() => void>}
+   */
+  #wakers = new Set()
+  /**
+   * The failures that were reported since the connection last changed.
+   * @type {Set<string>}
+   */
+  #reported = new Set()
+
+  /** @param {Context} context */
+  constructor(context) {
+    this.#context = context
+    this.#channel = /** @type {WebsocketChannel} */ (context.channelOptions)
+  }
+
+  wake() {
+    this.#reported.clear()
+    for (const wake of [...this.#wakers]) wake()
+  }
+
+  /**
+   * Returns a function that pauses after a failed attempt, each time longer, and emits `error` if
+   * the failures go on.
+   * @param {string} what
+   * @param {AbortSignal} signal
+   * @returns {(error?: any) => Promise<unknown>}
+   */
+  backoff(what, signal) {
+    let [ms, failingSince] = [PAUSES[0], Infinity]
+    return (error) => {
+      // The node reports its own outages.
+      const isFailing = error && !error.isExpected && this.isReachable
+      failingSince = isFailing ? Math.min(failingSince, performance.now()) : Infinity
+      const message = `a file cannot be ${what}, and is retried: ${error?.message}`
+      if (performance.now() > failingSince + REPORT_AFTER && !this.#reported.has(message)) {
+        this.#reported.add(message)
+        notice(this.#context, 'error', error.code ?? 'RELAY', message)
+      }
+      const paused = pause(ms, signal, this.#wakers)
+      // It grows slowly, because it also delays an image whose upload has just finished.
+      ms = Math.min(1.25 * ms, PAUSES[1])
+      return paused
+    }
+  }
+
+  /** Whether to try a request. The node knows best, as long as it runs. */
+  get isReachable() {
+    const { closing, status } = this.#context
+    return Boolean(closing) || status.phase === 'refused' || status.connected
+  }
+
+  /** @param {AbortSignal} signal */
+  async reachable(signal) {
+    while (!this.isReachable) await pause(Infinity, signal, this.#wakers)
+  }
+
+  /** The app may have logged in as somebody else, which the node learns only when it reconnects. */
+  async #currentToken() {
+    const { token } = this.#channel
+    if (typeof token !== 'function') return token
+    try {
+      const next = await (this.#token ??= new Tokens(token).next())
+      if (next && (this.#context.journals?.user.compare(next) ?? 'same') !== 'same')
+        throw new Error('it is for another user')
+      return next
+    } catch (/** @type {any} */ error) {
+      this.#token = undefined
+      throw outage(`\`channel.token\` has no token for this node: ${error?.message}`, error)
+    }
+  }
+
+  /** @type {(id: string, seen?: Call['seen']) => URL} */
+  #address(id, { epoch, resume } = {}) {
+    const { url, room = '', WebSocket } = this.#channel
+    // The relay of `createServer` changes its port when it restarts.
+    const socket = Object(WebSocket).locate?.(url) ?? url
+    const address = new URL(`api/rooms/-/files/${id}`, socket.replace(/^ws/, 'http'))
+    for (const [name, value] of Object.entries({ name: room, epoch, resume }))
+      if (value !== undefined) address.searchParams.set(name, String(value))
+    return address
+  }
+
+  /**
+   * Resolves with the response's body. An error has `isTemporary` if a retry may succeed.
+   * @type {(id: string, call: Call) => Promise<Uint8Array>}
+   */
+  async request(id, call) {
+    try {
+      return await this.#send(id, call)
+    } catch (/** @type {any} */ error) {
+      if (error?.status !== 401 && error?.status !== 403) throw error
+      this.#token = undefined
+      return this.#send(id, call)
+    }
+  }
+
+  /** @type {(id: string, signal: AbortSignal) => Promise<void>} */
+  async remove(id, signal) {
+    for (const retry = this.backoff('removed', signal); ;) {
+      try {
+        await this.reachable(signal)
+        const seen = { epoch: this.#context.status.term }
+        return void (await this.request(id, { method: 'DELETE', seen, signal }))
+      } catch (/** @type {any} */ error) {
+        if (!error.isTemporary) throw error
+        await retry(error)
+      }
+    }
+  }
+
+  /** @type {(id: string, call: Call) => Promise<Uint8Array>} */
+  async #send(id, { signal, method, headers, seen, body, parts = [], patience = PATIENCE }) {
+    const address = this.#address(id, seen)
+    const request = new AbortController()
+    const unlisten = onAbort([signal], (reason) => request.abort(reason))
+    const silent = () => request.abort(outage(`${address.origin} is not responding`))
+    let timer = setTimeout(silent, patience)
+    try {
+      const token = await orAbort(this.#currentToken(), request.signal)
+      const response = await fetch(address, {
+        method,
+        headers: { ...headers, ...(token && { authorization: `Bearer ${token}` }) },
+        body: /** @type {BodyInit | undefined} */ (body),
+        signal: request.signal,
+        // The browser's cache would keep a download after a logout. For a piece, this would also
+        // make Chromium repeat the CORS preflight.
+        cache: method ? 'default' : 'no-store',
+      })
+      if (!response.ok) throw toError(response.status, await response.text(), address.origin)
+      if (response.status !== 206) parts.length = 0
+      for (const reader = response.body?.getReader(); ;) {
+        const { value } = (await reader?.read()) ?? {}
+        if (!value) return joined(parts)
+        parts.push(value)
+        clearTimeout(timer)
+        timer = setTimeout(silent, patience)
+      }
+    } catch (/** @type {any} */ error) {
+      request.signal.throwIfAborted()
+      if (typeof error?.code === 'string' && !(error instanceof TypeError)) throw error
+      const hint = "does the page's Content-Security-Policy allow it in connect-src?"
+      throw outage(`${address.origin} cannot be reached (${error?.message}): ${hint}`, error)
+    } finally {
+      clearTimeout(timer)
+      unlisten()
+    }
+  }
+}

@@ -1,0 +1,71 @@
+import type { Node } from './index.js'
+
+/** Names a file. It is plain JSON, so put it into actions and the state. */
+export interface FileReference {
+  /** The SHA-256 of the content, in hexadecimal digits. */
+  id: string
+  /** The MIME type, as its author has given it. */
+  type: string
+  /** In bytes. */
+  size: number
+}
+
+/** A file that the relay does not have yet. */
+export interface Upload extends FileReference {
+  /** How many of its bytes the relay has. */
+  sent: number
+}
+
+/** The options of `openFiles`. */
+export interface FilesOptions {
+  /** The largest file that `add` takes. Default: 25 MiB, like the relay's `--max-file`. */
+  maxFileBytes?: number
+  /**
+   * The limit for the downloads of all rooms in this browser. The least recently used ones are
+   * deleted first. Default: 200 MiB in a page, and 0 elsewhere.
+   */
+  maxCacheBytes?: number
+}
+
+/** The files of a room, or of a cluster of tabs. */
+export interface Files {
+  /**
+   * Stores a file in the browser, and resolves with its reference. In a room it is then uploaded in
+   * the background, and counts in `status().pending`. If the relay refuses it, the node emits
+   * `rejected` with the name `files.add`.
+   *
+   * Without browser storage, as in Node.js, this waits for the upload, and rejects with its refusal.
+   */
+  add(blob: Blob): Promise<FileReference>
+  /**
+   * Resolves with a file's content. It waits for the connection, and for an upload that has not
+   * finished. Rejects with `NOT_FOUND` if the file was removed.
+   *
+   * A type in which a browser could run scripts, such as HTML or SVG, is replaced with
+   * `application/octet-stream`, so the blob's object URL is safe to open.
+   */
+  get(file: FileReference, options?: { signal?: AbortSignal }): Promise<Blob>
+  /**
+   * Deletes a file for everybody, also for undo and the history. In a room it waits for the
+   * connection. The same content can be added again.
+   */
+  remove(file: FileReference): Promise<void>
+  /**
+   * Shows a file in an `<img>`, and sets its `data-state` to `loading`, `ready` or `failed`.
+   * @returns a function that cancels the download and releases the URL
+   */
+  show(image: HTMLImageElement, file: FileReference): () => void
+  /** This user's unfinished uploads. The array is stable until one of them changes. */
+  uploads: () => readonly Upload[]
+  /**
+   * Calls `callback` when `uploads()` changes.
+   * @returns a function that removes the callback
+   */
+  subscribe: (callback: () => void) => () => void
+}
+
+/**
+ * Returns a node's files, and resumes the uploads that earlier pages have left. Later calls for the
+ * node return the same object. Throws `UNSUPPORTED` for a fixed cluster.
+ */
+export function openFiles(node: Node<any, any>, options?: FilesOptions): Files
