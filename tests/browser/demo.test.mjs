@@ -6,13 +6,14 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { startRelay } from '../node/support.mjs'
 import { PHONE, overflows, shot } from '../site/host.mjs'
+import { pasteImage } from './paste.mjs'
 import { launch, openPage } from './support.mjs'
 
 let browser, folder, relay
 
 const start = async (port) => {
   const site = process.env.CONFLUX_SITE ?? 'target/demo'
-  relay = await startRelay({ port, args: ['--static-dir', site, '--data', folder, '--history', '1'] })
+  relay = await startRelay({ port, args: ['--static-dir', site, '--data', folder, '--history', '1', '--files', '100000000'] })
 }
 before(async () => {
   folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-demo-'))
@@ -151,6 +152,56 @@ describe('the demo', () => {
       await context.close()
     })
   }
+
+  it('shares photos and reactions between tabs and with a phone, and has the photos in its history', async () => {
+    const [context, phone] = [await browser.newContext(), await browser.newContext({ ...PHONE, colorScheme: 'dark' })]
+    const [ann, tab] = [await open(context, '?room=photos'), await open(context, '?room=photos')]
+    const showsPhotos = (pages, widths) => everyoneSees(pages, `[...document.querySelectorAll('.photo img')].map((it) => it.naturalWidth).sort().join() === '${widths}'`)
+    const react = async (page, name, others) => {
+      const seen = others.map((other) => other.waitForFunction("document.querySelectorAll('.reaction').length === 3"))
+      await page.getByRole('button', { name }).evaluate((button) => [1, 2, 3].forEach(() => button.click()))
+      await Promise.all(seen)
+    }
+    await ann.evaluate(pasteImage, ['body', 600])
+    await showsPhotos([ann, tab], '600')
+    await tab.evaluate(pasteImage, ['#board', 500, [560, 330]])
+    await everyoneSees([ann, tab], 'node.getState().notes.length === 2')
+    const widths = '500,600'
+    await showsPhotos([ann, tab], widths)
+    const { x, y } = await ann.locator('.photo img').last().boundingBox()
+    const sum = 'node.getState().notes.reduce((sum, { y }) => sum + y, 0)'
+    const before = await ann.evaluate(sum)
+    await ann.mouse.move(x + 40, y + 40)
+    await ann.mouse.down()
+    await ann.mouse.move(x + 60, y + 100, { steps: 4 })
+    await ann.mouse.up()
+    await tab.waitForFunction(`${sum} > ${before + 50}`)
+    await ann.locator('.photo textarea').first().fill('Last night')
+    await react(tab, 'Heart', [ann, tab])
+    await shot(ann, 'photos')
+
+    await ann.click('#share')
+    await ann.waitForSelector('#invitation[open]')
+    const bob = await openPage(phone, await ann.inputValue('#address'))
+    await ann.click('#invitation form button')
+    await showsPhotos([ann, bob], widths)
+    const square = await bob.screenshot({ clip: { x: 0, y: 0, width: 200, height: 200 } })
+    await bob.setInputFiles('#chooser', { name: 'camera.png', mimeType: 'image/png', buffer: square })
+    await showsPhotos([ann, bob], `200,${widths}`)
+    await react(ann, 'Party', [bob])
+    assert.equal(await overflows(bob), false)
+    await shot(bob, 'photos on a phone')
+    await bob.setInputFiles('#chooser', { name: 'notes.txt', mimeType: 'text/plain', buffer: square })
+    await bob.waitForSelector('#note:text-is("notes.txt is not an image.")')
+
+    await ann.locator('.photo button').last().click()
+    await ann.waitForFunction('node.getState().notes.length === 2')
+    await ann.click('#history')
+    await ann.getByRole('slider', { name: 'Moment' }).press('ArrowLeft')
+    await showsPhotos([ann], `200,${widths}`)
+    await shot(ann, 'photos in the history')
+    await Promise.all([context.close(), phone.close()])
+  })
 
   it('makes notes of the words that its first version has stored', async () => {
     const context = await browser.newContext()

@@ -1,6 +1,7 @@
 // Makes the pictures of the README and of docs/internals/lab.md: a film of the demo in two tabs, and the lab. Run
 // `node tests/browser/shots.mjs docs` with the demo's address in $DEMO and the npm package sharp installed.
 import sharp from 'sharp'
+import { pasteImage } from './paste.mjs'
 import { launch } from './support.mjs'
 
 const folder = process.argv[2]
@@ -13,12 +14,12 @@ const STAGE = `<!doctype html><style>
   body { margin: 0; padding: 12px; display: grid; grid-template-columns: 1fr 1fr; gap: 12px; background: light-dark(#d8d3c6, #050708); color-scheme: light dark }
   div { border-radius: 10px; overflow: hidden; box-shadow: 0 3px 14px #0004; background: light-dark(#e9e5da, #1b2127); padding-top: 22px; position: relative }
   div::before { content: ""; position: absolute; left: 10px; top: 7px; width: 8px; height: 8px; border-radius: 50%; background: #ee6a5f; box-shadow: 14px 0 #f5bd4f, 28px 0 #61c454 }
-  iframe { border: 0; display: block; width: 100%; height: 560px }
+  iframe { border: 0; display: block; width: 100%; height: 583px }
 </style>`
 
 /** Films two people who draw, and what happens when the leader's tab crashes. */
 const film = async (colorScheme) => {
-  const context = await browser.newContext({ colorScheme, viewport: { width: 1280, height: 606 } })
+  const context = await browser.newContext({ colorScheme, viewport: { width: 1280, height: 629 } })
   const stage = await context.newPage()
   const room = `${process.env.DEMO}/?room=film-${colorScheme}`
   await stage.route('**/stage.html', (route) => route.fulfill({ contentType: 'text/html', body: STAGE }))
@@ -70,16 +71,28 @@ const film = async (colorScheme) => {
     return [x + r * Math.cos(angle), y + r * Math.sin(angle)]
   }
   await shoot(4)
-  await draw(ann, circle(420, 400, 190), 36)
-  await draw(ann, circle(350, 340, 14), 8, 8)
-  await draw(ann, circle(490, 340, 14), 8, 8)
-  await draw(bob, circle(420, 400, 110, 0.05, 0.45), 18)
-  await (await bob.$('#add-note')).click()
-  for (const letter of 'Who leads?') {
+  await draw(ann, circle(260, 300, 170), 30)
+  await draw(ann, circle(200, 250, 14), 8, 8)
+  await draw(ann, circle(320, 250, 14), 8, 8)
+  await draw(bob, circle(260, 300, 100, 0.05, 0.45), 14)
+  // Bob drops a photo, moves it and writes its caption. Ann likes it.
+  const at = await bob.evaluate("(({ x, y, width }) => [x + 0.45 * width, y + 0.3 * width])(document.getElementById('board').getBoundingClientRect())")
+  await bob.evaluate(pasteImage, ['#board', 600, at])
+  await Promise.all([ann, bob].map((tab) => tab.waitForSelector('.photo img[src]')))
+  await shoot(3)
+  const [photo, desk] = [await (await bob.$('.photo img')).boundingBox(), await board(bob)]
+  const [x, y] = [photo.x + 40 - desk.x, photo.y + 50 - desk.y].map((part) => (part * 1200) / desk.width)
+  await draw(bob, (t) => [x + 160 * t, y - 270 * t], 10, 1)
+  await (await bob.$('.photo textarea')).click()
+  for (const letter of 'Last night') {
     await stage.keyboard.type(letter)
     await shoot()
   }
-  await shoot(3)
+  for (const name of ['Heart', 'Party', 'Heart']) {
+    await ann.getByRole('button', { name }).click()
+    await shoot(2)
+  }
+  await shoot(5)
   // Ann crashes the leader, whoever that is, and goes on.
   const leads = await ann.evaluate('node.status().leaderId === node.status().id')
   const [here, there] = leads ? [bob, ann] : [ann, bob]
@@ -88,8 +101,10 @@ const film = async (colorScheme) => {
   await shoot(3)
   await crash.click()
   await shoot(5)
-  await draw(here, (t) => [760 + 300 * t, 620 - 60 * Math.sin(t * 9)], 30)
+  await draw(here, (t) => [200 + 600 * t, 570 - 50 * Math.sin(t * 12)], 30)
   await shoot(2)
+  // The two frames share their sessionStorage.
+  await there.evaluate((me) => sessionStorage.setItem('conflux-demo-me', JSON.stringify(me)), there === ann ? { name: 'Ann', hue: 25 } : { name: 'Bob', hue: 250 })
   await (await there.waitForSelector('#back')).click()
   await there.waitForFunction('window.node?.getState().strokes.keys.length === 5')
   await shoot(12)

@@ -4,14 +4,16 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { connect, createServer } from 'node:net'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { pasteImage } from '../browser/paste.mjs'
 import { launch } from '../browser/support.mjs'
 import { freePort, snippets, startRelay } from '../node/support.mjs'
+import { FILES } from '../relay/files.mjs'
 import { eventually, folderWith, program, run } from '../relay/support.mjs'
 import {
   acceptDialogs,
@@ -80,6 +82,7 @@ const serve = async (t, root, hasServer) => {
       data,
       '--history',
       '1',
+      ...FILES,
       '--allow-origin',
       address,
       ...(hasServer ? ['--auth-key', keyFile] : []),
@@ -227,6 +230,12 @@ it('workspace', async (t) => {
   const status = (page, text) => waitFor(page, 'output', { text })
   const welcome = (page) =>
     page.waitForFunction("location.hash === '#welcome'", null, { polling: 50 })
+  const showsImage = (page, editor = TEXT) =>
+    page.waitForFunction(
+      `document.querySelector('${editor} img[src]')?.naturalWidth === 480`,
+      null,
+      { polling: 50 },
+    )
   const rename = async (page, name) => {
     // The app starts after the page has loaded, and then sets the name.
     await waitFor(page, TEXT)
@@ -252,9 +261,12 @@ it('workspace', async (t) => {
     await click(tabs[0], TEXT)
     await type(tabs[0], 'No server')
     await expectLines(tabs, TEXT, ['No server'])
+    await tabs[0].evaluate(pasteImage, [TEXT, 480])
+    await showsImage(tabs[1])
     await Promise.all(tabs.map((tab) => tab.close()))
     const tab = await openTab()
     await expectLines([tab], TEXT, ['No server'])
+    await showsImage(tab)
     await click(tab, '#add')
     await type(tab, 'Draft')
     await status(tab, 'Saved')
@@ -368,6 +380,26 @@ it('workspace', async (t) => {
     await command('room', 'import', '--replace', 'good.room')
     await expectLines(pages, TEXT, lines)
     for (const page of pages) await status(page, 'Saved')
+    await moveTo(ben, 'start')
+  })
+
+  await t.test('an image that is pasted offline reaches everybody, and the history', async () => {
+    const [, , recipe] = await snippets('docs/files.md')
+    const example = await readFile('www/examples/workspace/src/picture.js', 'utf8')
+    assert.ok(example.endsWith(recipe.code), 'the docs have the code of the example')
+    ann.link.isDown = true
+    ann.link.cut()
+    await status(ann, 'Offline')
+    await moveTo(ann, 'end')
+    await ann.evaluate(pasteImage, [TEXT, 480])
+    await showsImage(ann)
+    ann.link.isDown = false
+    await showsImage(ben)
+    await status(ann, 'Saved')
+    await shot(ben, 'image')
+    await click(ben, '#versions')
+    await showsImage(ben, '#past')
+    await activate(ben, 'dialog form button', 'Close')
     await moveTo(ben, 'start')
   })
 

@@ -1,6 +1,7 @@
 // A board that tabs, and people on different devices, draw on together.
 import conflux from './conflux-wasm/browser.js'
 import { devtools } from './conflux-wasm/devtools.js'
+import { openFiles } from './conflux-wasm/files.js'
 import { recordHistory } from './conflux-wasm/history.js'
 import { createUndo } from './conflux-wasm/undo.js'
 import { showBoard } from './board.js'
@@ -8,6 +9,8 @@ import { $, make, tint } from './dom.js'
 import { invite, newRoom, roomOf } from './invite.js'
 import { watchParts } from './parts.js'
 import { offerHistory } from './past.js'
+import { bringPhotos } from './photos.js'
+import { offerReactions } from './reactions.js'
 import { invert, methods, migrate, reduce } from './shared.js'
 
 // ── This tab: its user, its board, its node ──────────────────────────────────────────────────────────
@@ -33,14 +36,17 @@ const board = new URL(location.href).searchParams.get('room') || 'demo'
 /** The board that this tab had when its user made the room: the room begins with it. */
 const brought = JSON.parse(sessionStorage.getItem(`conflux-demo-brought:${room}`)) ?? undefined
 const relay = `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/ws`
+const inTabs = (name) => ({ channel: { name: 'broadcast', channel: name }, cluster: `demo ${name}`, reduce })
 const place = room
   ? { channel: { name: 'websocket', url: relay, room }, reduce: (state = brought, action) => reduce(state, action) }
-  : { channel: { name: 'broadcast', channel: board }, cluster: `demo ${board}`, reduce }
-const node = conflux({ ...place, methods, version: 4, migrate, optimistic: true })
+  : inTabs(board)
+const common = { methods, version: 4, migrate, optimistic: true }
+const node = conflux({ ...place, ...common })
+const files = openFiles(node)
 recordHistory(node)
 const undo = createUndo(node, { invert })
 // For use from the console.
-Object.assign(window, { node, undo, conflux })
+Object.assign(window, { node, undo, files, conflux })
 
 // ── The board ────────────────────────────────────────────────────────────────────────────────────────
 
@@ -54,7 +60,9 @@ const note = (text) => {
 }
 const fail = (error) => note(error.message)
 const say = (change) => node.presence.set(Object.assign(me, change))
-offerHistory({ node, undo, me, fail, show: showBoard({ node, undo, me, say, fail }) })
+offerHistory({ node, undo, me, fail, show: showBoard({ node, undo, files, me, say, fail }) })
+offerReactions(node, me)
+node.on('rejected', ({ name, error }) => name === 'files.add' && fail(error))
 say({})
 
 $('name').value = me.name
@@ -116,11 +124,15 @@ if (room) {
   $('faults').hidden = true
   $('about').replaceChildren('This board is in a room: a relay stores it, and anyone with the link can join. ', make('a', { href: location.pathname, textContent: 'Back to the tabs of this browser' }))
   if (brought) node.ready.then(invite)
+  const photos = `conflux-demo-photos:${room}`
+  const tabs = sessionStorage.getItem(photos)
+  if (tabs) bringPhotos(files, brought, { ...inTabs(tabs), ...common }).then(() => sessionStorage.removeItem(photos), fail)
 } else {
   $('share').onclick = () => {
     if (lacksRelay()) return
     const name = newRoom()
     sessionStorage.setItem(`conflux-demo-brought:${name}`, JSON.stringify(node.getProvisionalState()))
+    sessionStorage.setItem(`conflux-demo-photos:${name}`, board)
     location.assign(`${location.pathname}#room=${name}`)
   }
   const orders = new BroadcastChannel(`conflux-demo-crash:${board}`)

@@ -3,6 +3,7 @@
 import { changes, empty, size, values } from './conflux-wasm/collection.js'
 import { bindText } from './conflux-wasm/text.js'
 import { $, make, tint } from './dom.js'
+import { acceptPhotos, makePhoto } from './photos.js'
 import { HEIGHT, WIDTH } from './shared.js'
 
 /** @import { Board, Note } from './shared.js' */
@@ -15,6 +16,9 @@ import { HEIGHT, WIDTH } from './shared.js'
 const STEP = 3
 /** So much of a stroke that is being drawn is shown to others: a message has a limit. */
 const SHOWN = 1200
+
+/** About how much of the board a photo takes. */
+const PHOTO = 340
 
 const contextOf = (/** @type {string} */ id) => {
   const canvas = /** @type {HTMLCanvasElement} */ ($(id))
@@ -58,12 +62,13 @@ const stroke = (context, points, hue) => {
  * @param {{
  *   node: import('../package/types/index.js').Node<Board, any>,
  *   undo: import('../package/types/undo.js').Undo<any>,
+ *   files: import('../package/types/files.js').Files,
  *   me: Me,
  *   say: (change: Partial<Me>) => void,
  *   fail: (error: Error) => void,
  * }} options
  */
-export const showBoard = ({ node, undo, me, say, fail }) => {
+export const showBoard = ({ node, undo, files, me, say, fail }) => {
   const board = $('board')
   const [ink, live] = [contextOf('ink'), contextOf('live')]
   /**
@@ -138,21 +143,22 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
     }
   }
 
-  const addNote = (/** @type {Note} */ { id }) => {
+  const addNote = (/** @type {Note} */ { id, image }) => {
+    const photo = image && makePhoto(files, image)
     const text = make('textarea', {
       rows: 1,
       maxLength: 500,
       ariaLabel: 'Text of the note',
       spellcheck: false,
-      placeholder: 'Write…',
+      placeholder: photo ? 'Caption…' : 'Write…',
     })
     const remove = make('button', {
       type: 'button',
       textContent: '×',
       ariaLabel: 'Remove the note',
     })
-    const handle = make('div', { className: 'handle' }, remove)
-    const element = make('div', { className: 'note' }, handle, text)
+    const handle = make('div', { className: 'handle' }, remove, ...(photo?.elements ?? []))
+    const element = make('div', { className: photo ? 'note photo' : 'note' }, handle, text)
     handle.onpointerdown = (event) => event.target !== remove && drag(event, id)
     remove.onclick = () => undo.perform('remove', [id]).catch(fail)
     // What is typed in one go is one step to undo.
@@ -169,7 +175,7 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
       onError: fail,
     })
     // A field that is removed while it has the focus may not fire `blur`.
-    const unbind = () => [stop, end].forEach((call) => call())
+    const unbind = () => [stop, end, photo?.release].forEach((call) => call?.())
     $('notes').append(element)
     if (fresh) {
       fresh = false
@@ -284,20 +290,26 @@ export const showBoard = ({ node, undo, me, say, fail }) => {
   }
   board.onpointerleave = () => say({ at: null })
 
-  const put = (/** @type {number} */ x, /** @type {number} */ y) => {
-    fresh = true
-    undo
-      .perform('put', [
-        { x, y, hue: me.hue, text: '' },
-        { name: me.name, hue: me.hue },
-      ])
-      .catch(fail)
+  /** @type {(at: number[], image?: Note['image']) => void} */
+  const put = ([x, y], image) => {
+    fresh = !image
+    const note = { x, y, hue: me.hue, text: '', ...(image && { image }) }
+    undo.perform('put', [note, { name: me.name, hue: me.hue }]).catch(fail)
   }
-  board.ondblclick = (event) => isBoard(event) && put(...place(event))
-  $('add-note').onclick = () => {
+  const nextPlace = () => {
     const { length } = node.getProvisionalState().notes
-    put(80 + ((length * 230) % 900), 90 + ((length * 130) % 500))
+    return [80 + ((length * 230) % 900), 90 + ((length * 130) % 500)]
   }
+  board.ondblclick = (event) => isBoard(event) && put(place(event))
+  $('add-note').onclick = () => put(nextPlace())
+  acceptPhotos({
+    files,
+    fail,
+    put(image, where) {
+      const [x, y] = where ? place(where) : nextPlace()
+      put([Math.min(x, WIDTH - PHOTO), Math.min(y, HEIGHT - PHOTO)], image)
+    },
+  })
 
   new ResizeObserver(resize).observe(board)
   matchMedia('(prefers-color-scheme: dark)').onchange = resize

@@ -9,7 +9,7 @@ export const [WIDTH, HEIGHT] = [1200, 800]
 const STROKES = 6000
 
 /** @typedef {{ id: string, hue: number, points: number[] }} Stroke `points` are x, y, x, y, … */
-/** @typedef {{ id: string, hue: number, x: number, y: number, text: import('../package/types/text.js').SharedText }} Note */
+/** @typedef {{ id: string, hue: number, x: number, y: number, text: import('../package/types/text.js').SharedText, image?: import('../package/types/files.js').FileReference }} Note */
 /** @typedef {{ strokes: import('../package/types/collection.js').Collection<Stroke, number>, drawn: number, notes: Note[] }} Board A stroke's key counts the strokes before it. */
 
 const gone = () => new Error('Somebody has removed that note.')

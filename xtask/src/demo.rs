@@ -114,7 +114,9 @@ impl Running<'_> {
     fn relay(&self) -> Command {
         let mut relay = command(relay(), ["--host", &self.host.to_string()]);
         relay.args(["--port", &self.options.port.to_string(), "--static-dir"]).arg(&self.site);
-        relay.args(["--history", "30", "--data"]).arg(tools::target().join("demo-data"));
+        relay
+            .args(["--history", "30", "--files", "1000000000", "--data"])
+            .arg(tools::target().join("demo-data"));
         relay
     }
 

@@ -10,11 +10,13 @@ import CollaborationCaret from '@tiptap/extension-collaboration-caret'
 import { Placeholder } from '@tiptap/extensions'
 import StarterKit from '@tiptap/starter-kit'
 import conflux from 'conflux-wasm'
+import { openFiles } from 'conflux-wasm/files'
 import { recordHistory } from 'conflux-wasm/history'
 import { ConfluxProvider } from 'conflux-wasm/yjs'
 import { yCollab, yUndoManagerKeymap } from 'y-codemirror.next'
 import * as Y from 'yjs'
 import { connection } from './connection.js'
+import { picture } from './picture.js'
 
 /**
  * @param {string} id
@@ -24,6 +26,9 @@ export const openDocument = (id, user) => {
   const doc = new Y.Doc()
   const provider = new ConfluxProvider(conflux, doc, connection(`document-${id}`))
   recordHistory(provider.node)
+  const files = openFiles(provider.node)
+  const refuse = (/** @type {Error} */ error) => alert(`The image was not saved: ${error.message}`)
+  provider.node.on('rejected', ({ name, error }) => name === 'files.add' && refuse(error))
 
   // The history names a change's author by an id, so each author notes who that is.
   const authors = doc.getMap('authors')
@@ -36,7 +41,10 @@ export const openDocument = (id, user) => {
     element: document.querySelector('#text'),
     extensions: [
       StarterKit.configure({ undoRedo: false, trailingNode: false }),
-      Placeholder.configure({ placeholder: 'Write something. Open a second tab to see it there.' }),
+      Placeholder.configure({
+        placeholder: 'Write something, or paste an image. Open a second tab to see it there.',
+      }),
+      picture(files, refuse),
       Collaboration.configure({ document: doc }),
       CollaborationCaret.configure({ provider, user: { ...user } }),
     ],

@@ -3,8 +3,10 @@
 import { Editor } from '@tiptap/core'
 import Collaboration from '@tiptap/extension-collaboration'
 import StarterKit from '@tiptap/starter-kit'
+import { openFiles } from 'conflux-wasm/files'
 import { openHistory, timeline } from 'conflux-wasm/history'
 import { toDoc } from 'conflux-wasm/yjs'
+import { picture } from './picture.js'
 
 const dialog = document.querySelector('dialog')
 
@@ -21,6 +23,7 @@ export const showVersions = async ({ provider, editor }) => {
       editable: false,
       extensions: [
         StarterKit.configure({ undoRedo: false, trailingNode: false }),
+        picture(openFiles(provider.node)),
         Collaboration.configure({ document: doc }),
       ],
     })

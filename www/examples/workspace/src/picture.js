@@ -1,0 +1,38 @@
+// A Tiptap node for pasted and dropped images. The document has only their references.
+import { Node } from '@tiptap/core'
+import FileHandler from '@tiptap/extension-file-handler'
+
+/**
+ * @param {import('conflux-wasm/files').Files} files
+ * @param {(error: Error) => void} [onError]
+ */
+export const picture = (files, onError) => {
+  /** @type {(editor: import('@tiptap/core').Editor, blobs: File[], at?: number) => void} */
+  const insert = (editor, blobs, at) => {
+    const images = blobs.filter(({ type }) => type.startsWith('image/'))
+    Promise.all(images.map((blob) => files.add(blob))).then((added) => {
+      const content = added.map((file) => ({ type: 'picture', attrs: { file } }))
+      editor.commands.insertContentAt(at ?? editor.state.selection, content)
+    }, onError)
+  }
+  return Node.create({
+    name: 'picture',
+    group: 'block',
+    atom: true,
+    draggable: true,
+    addAttributes: () => ({
+      file: { parseHTML: (image) => JSON.parse(image.dataset.file ?? 'null') },
+    }),
+    parseHTML: () => [{ tag: 'img[data-file]' }],
+    renderHTML: ({ node }) => ['img', { 'data-file': JSON.stringify(node.attrs.file) }],
+    addNodeView:
+      () =>
+      ({ node }) => {
+        const dom = Object.assign(document.createElement('img'), { alt: '' })
+        return { dom, destroy: files.show(dom, node.attrs.file) }
+      },
+    addExtensions: () => [
+      FileHandler.configure({ onPaste: (editor, blobs) => insert(editor, blobs), onDrop: insert }),
+    ],
+  })
+}
