@@ -19,7 +19,9 @@ export const compares =
   'Cursors are real clients in one process that aim at 30 moves per second; the rows give the ' +
   'rate achieved. Hocuspocus’s 40 cursors only send, because its clients would echo every ' +
   'update. Cases that are bound by the link run once, for all subjects at the same time, so the ' +
-  'time until an upload is confirmed includes waiting for the CPU.'
+  'time until an upload is confirmed includes waiting for the CPU. For files, the relay stores in ' +
+  'SQLite, and the link’s connections share a queue of 3 s, as in a modem. The link’s floor is the ' +
+  'file’s size at its bandwidth. The 20 files are one request each.'
 
 const SUBJECTS = [...BUILDS, { name: 'Hocuspocus' }]
 const ONLY = new RegExp(process.env.CONFLUX_ONLY ?? '')
@@ -30,6 +32,7 @@ const batches = ({ together = [], alone = [], hasRatios }, round) => {
   const trials = (cases) =>
     cases
       .flatMap((one) => inTurn(SUBJECTS, round).map((subject) => ({ ...one, subject, reference })))
+      .filter(({ hasFiles, subject }) => !hasFiles || subject === BUILDS[0])
       .filter(({ name, subject }) => ONLY.test(`${name}, ${subject.name}`))
   return [...together.map(trials), ...trials(alone).map((trial) => [trial])]
 }

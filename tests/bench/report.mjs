@@ -3,7 +3,7 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
 import { chart } from './chart.mjs'
-import { network } from './network/summary.mjs'
+import { files, network } from './network/summary.mjs'
 import { actions, budgets, headlines, largeStates, panels, workloads } from './summary.mjs'
 import { print } from './table.mjs'
 
@@ -71,8 +71,10 @@ export const renderReport = async (run) => {
       .find(({ name }) => name === contest)
       ?.rows.find(({ who }) => /^Conflux at \w+$/.test(who))?.who ?? 'the last release'
   page = fill(page, 'headlines', headlines(find))
-  if (run.contests.some(({ name }) => name === 'network'))
+  if (run.contests.some(({ name }) => name === 'network')) {
     page = fill(page, 'network', network(find, previous('network')))
+    page = fill(page, 'files', files(find))
+  }
   page = fill(page, 'workloads', workloads(find, previous('apps')))
   page = fill(page, 'actions', actions(find))
   page = fill(page, 'large', largeStates(find, previous('large')))

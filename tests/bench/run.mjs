@@ -15,7 +15,7 @@ import { print } from './table.mjs'
  * quick one. A second round may take half as long again, and `process` needs another minute in a full run.
  */
 const CONTESTS = {
-  network: [480, 180],
+  network: [570, 220],
   apps: [1800, 300],
   large: [480, 160],
   actions: [120, 30],

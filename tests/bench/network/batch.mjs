@@ -2,6 +2,7 @@
 //
 // A case is `{ name, prepare }`. `prepare(testbed)` sets it up, and returns an async function that
 // measures it and returns rows of `{ what, unit, value, over }`. `over` marks a lower bound.
+// A case with `hasFiles` runs only for this build, whose relay then stores in SQLite.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { median } from '../table.mjs'
 import { startTestbed } from './testbed.mjs'
@@ -38,7 +39,9 @@ export const runBatch = async (results, trials, site) => {
   const stop = () => Promise.allSettled(cleanups.map((cleanup) => cleanup()))
   process.once('exit', stop)
   const measures = await Promise.all(
-    trials.map(async ({ subject, prepare }) => prepare(await startTestbed(scope, subject, site))),
+    trials.map(async ({ subject, prepare, hasFiles }) =>
+      prepare(await startTestbed(scope, subject, site, hasFiles)),
+    ),
   )
   const rows = await Promise.all(measures.map((measure, i) => sleep(i * STAGGER).then(measure)))
   await stop()

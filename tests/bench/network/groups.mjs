@@ -1,5 +1,6 @@
 // Which cases run, and which of them at the same time.
 import { amongCursors, manyCursors } from './cursors.mjs'
+import { manyUploads, openGallery, uploadPhoto } from './files.mjs'
 import { loopback } from './loopback.mjs'
 import { openBoard, openSmallRoom } from './opening.mjs'
 import { CHROMIUM, FAST, NGINX, NODE, SLOW } from './testbed.mjs'
@@ -41,6 +42,18 @@ export const groups = (quick) => {
     trips: { together: [[openSmallRoom(false), openSmallRoom(true)]] },
     crowd: { alone: [manyCursors(times)], hasRatios: true },
     loopback: { alone: [loopback], hasRatios: true, rounds: quick ? 2 : 5 },
+    files: {
+      needsBrowser: !quick,
+      together: [
+        quick
+          ? [uploadPhoto(FAST, NODE, times)]
+          : networks.flatMap((network) =>
+              [NODE, CHROMIUM, NGINX].map((platform) => uploadPhoto(network, platform, times)),
+            ),
+        [openGallery(SLOW)],
+      ],
+      alone: process.platform === 'linux' ? [manyUploads(times)] : [],
+    },
     chromium: inTabs(CHROMIUM),
     nginx: inTabs(NGINX),
   }

@@ -54,6 +54,35 @@ const LINES = [
   ],
 ]
 
+const photo = `5 MB file, ${SLOW}, Chromium`
+const [gallery, many] = [`open 100 references, ${SLOW}`, '20 files of 25 MB at once, loopback']
+/** Label, scenario and optional target for files, which only this build has. */
+const FILE_LINES = [
+  [`A 5 MB photo, ${SLOW}: upload vs. its size`, `${photo}: upload`, 1.2],
+  [`A 5 MB photo, ${SLOW}: time vs. the link’s floor`, `${photo}: time vs. the link’s floor`, 1.3],
+  [`A 5 MB photo, ${SLOW}: worst delay meanwhile`, `${photo}: worst above idle`, 1],
+  ['Open a room with 100 images: download', `${gallery}: with files: download`],
+  ['Open a room with only their references: download', `${gallery}: without files: download`],
+  ['20 uploads of 25 MB: the relay’s memory', `${many}: relay’s peak memory`, 150],
+  [
+    '20 uploads of 25 MB: worst perform in another room',
+    `${many}: worst perform in another room`,
+    100,
+  ],
+]
+
+/** @type {(find: import('../summary.mjs').Find) => string} */
+export const files = (find) =>
+  table(
+    ['Scenario', 'Conflux', 'Target', 'Result'],
+    FILE_LINES.map(([label, what, limit]) => {
+      const own = find('network', what, 'Conflux')
+      const result = own.p50 <= limit && !own.over ? 'met' : '**missed**'
+      const verdict = limit ? [`≤ ${number(limit)} ${own.unit}`, result] : ['', '']
+      return [label, `${measured(own)} ${own.unit}`, ...verdict]
+    }),
+  )
+
 /** On a busy machine the 40 cursors move too rarely to fill the link, and any build passes. */
 const lacksLoad = (find, what) =>
   what.startsWith('40 cursors') &&

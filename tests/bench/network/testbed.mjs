@@ -1,10 +1,13 @@
 // The server, links and users of one case and subject. Servers and users have their own processes,
 // so that their work does not block the links.
 import { fork } from 'node:child_process'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { openPage } from '../../browser/support.mjs'
 import { limitedLink } from '../../network.mjs'
 import { freePort, snippets, startRelay } from '../../node/support.mjs'
+import { FILES } from '../../relay/files.mjs'
 import { certificate, nginx } from '../../relay/servers.mjs'
+import { folderWith } from '../../relay/support.mjs'
 
 export const SLOW = { name: '1/5 Mbit/s', limits: { rtt: 150, up: 1, down: 5 } }
 export const FAST = { name: '5/50 Mbit/s', limits: { rtt: 40, up: 5, down: 50 } }
@@ -25,12 +28,13 @@ const startProcess = (scope, file, args = []) => {
   return { child, reply }
 }
 
-const startServer = async (scope, { folder, relay: binary }, site) => {
+const startServer = async (scope, { folder, relay: binary }, site, hasFiles) => {
   if (!folder) {
     const { child, reply } = startProcess(scope, 'hocuspocus-process.mjs')
     return { pid: child.pid, port: await reply() }
   }
-  const args = ['--memory', ...(site ? ['--allow-origin', site.origin] : [])]
+  const storage = hasFiles ? ['--data', folderWith(), ...FILES] : ['--memory']
+  const args = [...storage, ...(site ? ['--allow-origin', site.origin] : [])]
   const relay = await startRelay({ binary, args })
   scope.after(() => relay.stop('SIGKILL'))
   return relay
@@ -70,8 +74,8 @@ const startTabUser = async (scope, { path }, { context, origin }) => {
 }
 
 /** `scope.after` takes what must be stopped. Only tabs need `site`. */
-export const startTestbed = async (scope, subject, site) => {
-  const server = await startServer(scope, subject, site)
+export const startTestbed = async (scope, subject, site, hasFiles) => {
+  const server = await startServer(scope, subject, site, hasFiles)
   const directUrl = `ws://127.0.0.1:${server.port}/ws`
 
   /** `call` runs a method of page/network/user.js or crowd.mjs. */
@@ -82,7 +86,9 @@ export const startTestbed = async (scope, subject, site) => {
       if (took === Infinity) throw new Error(`${subject.name} did not open the room`)
       return took
     }
-    return { call, open, openCrowd: (size) => call('openCrowd', url, 'board', size) }
+    /** Resolves with how long `startFiles` took. It polls, because a user answers one call at a time. */
+    const uploaded = async () => (await call('uploadTime')) ?? sleep(200).then(uploaded)
+    return { call, open, uploaded, openCrowd: (size) => call('openCrowd', url, 'board', size) }
   }
 
   return {

@@ -12,7 +12,8 @@ const require = createRequire(`${process.env.CONFLUX_COMPETITORS}/`)
 const connect = folder
   ? confluxClient(require(path.resolve(folder, 'node.cjs')))
   : hocuspocusClient(require('@hocuspocus/provider').HocuspocusProvider)
-const methods = { ...createUser(connect, WebSocket), ...createCrowd(connect, WebSocket) }
+const loadFiles = () => require(path.resolve(folder, 'openfiles.cjs'))
+const methods = { ...createUser(connect, WebSocket, loadFiles), ...createCrowd(connect, WebSocket) }
 
 process.on('message', async ([name, args]) => process.send({ value: await methods[name](...args) }))
 process.on('disconnect', () => process.exit())

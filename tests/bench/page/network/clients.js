@@ -14,6 +14,7 @@ export const confluxClient = (conflux) => (url, room, WebSocket) => {
   // An overloaded connection may be dropped. The node reconnects, which shows in the times.
   node.on('error', () => {})
   return {
+    node,
     ready: node.ready,
     edit: (edit) => node.perform('put', edit),
     state: () => node.getState(),

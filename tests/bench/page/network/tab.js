@@ -8,5 +8,9 @@ export const start = async (path) => {
   const connect = path
     ? confluxClient((await import(new URL(`${path}/browser.js`, location).href)).default)
     : hocuspocusClient(HocuspocusProvider)
-  window.user = createUser(connect, WebSocket)
+  window.user = createUser(
+    connect,
+    WebSocket,
+    () => import(new URL(`${path}/files.js`, location).href),
+  )
 }

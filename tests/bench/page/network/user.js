@@ -10,9 +10,9 @@ const time = async (action, cap = 60_000) => {
   return Promise.race([done, expired]).finally(() => clearTimeout(timer))
 }
 
-/** `connect` is one of clients.js. */
-export const createUser = (connect, WebSocket) => {
-  let client, socket, repeating
+/** `connect` is one of clients.js. `loadFiles` returns `conflux-wasm/files`. */
+export const createUser = (connect, WebSocket, loadFiles) => {
+  let client, socket, repeating, references, uploadTime
   let [keys, moves] = [0, 0]
   class Tracked extends WebSocket {
     constructor(...args) {
@@ -70,6 +70,23 @@ export const createUser = (connect, WebSocket) => {
       clearInterval(repeating.timer)
       return Promise.all(repeating.waits)
     },
+
+    /** Adds files. `uploadTime` returns a number once the relay has them all. */
+    async startFiles(count, size) {
+      const files = (await loadFiles()).openFiles(client.node)
+      const random = (_, i) => Math.random() * 2 ** 32 + i
+      const blobs = times(count, () => new Blob([new Uint32Array(size / 4).map(random)]))
+      const begin = performance.now()
+      const note = () => files.uploads().length === 0 && (uploadTime ??= performance.now() - begin)
+      Promise.all(blobs.map((blob) => files.add(blob))).then((added) => {
+        references = added
+        files.subscribe(note)
+        note()
+      })
+    },
+    uploadTime: () => uploadTime,
+    references: () => references,
+    place: (images) => client.edit(['images', { ...images }]),
 
     /** Times an image, or `count` new shapes. `size` is the length of the edits' JSON. */
     async upload({ imageBytes, count, offline }, cap) {
