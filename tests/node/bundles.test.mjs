@@ -130,8 +130,9 @@ it('only four source files use the IndexedDB API, apart from feature detection',
   )
 })
 
-it('each framework binding adds less than 3 KB to a bundle, and shared text or history less than 11 KB', (t) => {
-  for (const name of ['react', 'vue', 'svelte', 'solid', 'text', 'history', 'undo']) {
+it('each framework binding adds less than 3 KB to a bundle, and the larger add-ons stay within their limits', (t) => {
+  const limits = { text: 11_000, history: 11_000, files: 15_000 }
+  for (const name of ['react', 'vue', 'svelte', 'solid', 'undo', ...Object.keys(limits)]) {
     const entryPoints = [path.join(packageDir, `${name}.js`)]
     const bytes = gzipped(
       buildSync({
@@ -144,12 +145,12 @@ it('each framework binding adds less than 3 KB to a bundle, and shared text or h
       }).outputFiles[0].contents,
     )
     t.diagnostic(`${name}: ${bytes} bytes`)
-    assert.ok(bytes < (['text', 'history'].includes(name) ? 11_000 : 3000), name)
+    assert.ok(bytes < (limits[name] ?? 3000), name)
   }
 })
 
 it('the main entry has no binding and no add-on', () => {
-  const optional = ['bindings', 'addons'].flatMap((folder) =>
+  const optional = ['bindings', 'addons', 'files'].flatMap((folder) =>
     readdirSync(new URL(`../../www/package/${folder}`, import.meta.url), { recursive: true }),
   )
   const names = optional.map((file) => path.basename(file))
