@@ -350,7 +350,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         const [node] = cluster(conflux, 1)
         const own = Object.getOwnPropertyNames(Object.getPrototypeOf(node)).filter((name) => name !== '__v_skip').toSorted()
         assert.deepEqual(own, [
-          'close', 'constructor', 'destroy', 'getProvisionalState', 'getState', 'now', 'on', 'optimistic', 'perform', 'performId', 'performer', 'presence',
+          'broadcast', 'close', 'constructor', 'destroy', 'getProvisionalState', 'getState', 'now', 'on', 'optimistic', 'perform', 'performId', 'performer', 'presence',
           'read', 'ready', 'reconnect', 'settled', 'simulate', 'status', 'subscribe',
         ])
         assert.deepEqual(Object.keys(node), [])
@@ -375,7 +375,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         assert.equal(heard.leader.at(-1), first.status().id)
         assert.ok(heard.leader.every((id, i) => id !== heard.leader[i - 1]), 'each change once')
         assert.ok(heard.status.length > 0)
-        assert.throws(() => some[0].on('weather', () => {}), /knows the events leader, members, status, error, divergence, outdated, commit, presence, provisional, pending, rejected and refused/)
+        assert.throws(() => some[0].on('weather', () => {}), /knows the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused/)
         await closeAll(some)
       })
 

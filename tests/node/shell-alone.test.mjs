@@ -618,7 +618,7 @@ describe('listeners', () => {
   it('are asked for by name, with a function', () => {
     const { node } = make()
     assert.throws(() => node.on('weather', () => {}), {
-      code: 'INVALID_ARGUMENT', message: 'on() knows the events leader, members, status, error, divergence, outdated, commit, presence, provisional, pending, rejected and refused, and got "weather"',
+      code: 'INVALID_ARGUMENT', message: 'on() knows the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused, and got "weather"',
     })
     assert.throws(() => node.on('status', 5), { code: 'INVALID_ARGUMENT', message: 'on() expects a function, and got 5' })
     assert.throws(() => node.subscribe(null), { code: 'INVALID_ARGUMENT', message: 'subscribe() expects a function, and got nothing' })

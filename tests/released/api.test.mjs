@@ -82,6 +82,9 @@ it(`passes the API tests of ${name}`, { skip }, async (t) => {
   await patch('node/yjs', /=> code, backend\)$/m, '$&; await service.ready')
   // This one lists all methods of a node, so it must know the added ones.
   await patch('node/api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'")
+  await patch('node/api', /(?<!'broadcast', )'close', 'constructor'/, "'broadcast', $&")
+  // The same for its events.
+  await patch('node/api', 'presence, provisional', 'presence, broadcast, provisional')
   // This one is a size budget. The current one is in the same file of this repository.
   await patch('node/redux-page', /bytes < [\d_]+/, 'bytes < 27_000')
   // This one expects frozen copies in a production build, which now saves their cost.

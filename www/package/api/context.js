@@ -8,6 +8,7 @@ import { Tickets } from './tickets.js'
 /** @import { Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
 /** @import { Runner } from '../common/finishing.js' */
 /** @import { ChannelOptions, PlainOptions } from '../common/options.js' */
+/** @import { Uploads } from '../files/uploads.js' */
 /** @import { RoomCopy } from '../storage/copy.js' */
 /** @import { Records, Storage } from '../storage/records.js' */
 /** @import { CoreClass, CoreNode, CoreOrStub, Instance } from '../types/asks.js' */
@@ -184,7 +185,7 @@ export class Context {
   effects = new Set()
   /**
    * Set by `openFiles`.
-   * @type {{ files: Files, uploads?: import('../files/uploads.js').Uploads } | undefined}
+   * @type {{ files: Files, uploads?: Uploads } | undefined}
    */
   attached
   isNearLimit = false

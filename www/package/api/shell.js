@@ -277,7 +277,8 @@ class Conflux {
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     for (const ticket of this.#context.ownReads)
       if (status.pending > 0 && this.#context.tickets.waits(ticket)) status.pending -= 1
-    if (!this.#context.closing) status.pending += this.#context.attached?.uploads?.size ?? 0
+    const uploads = this.#context.attached?.uploads
+    if (uploads && !this.#context.closing) status.pending += uploads.size
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
     if (JSON.stringify(status) !== JSON.stringify(this.#context.status))
       this.#context.status = status
