@@ -759,7 +759,7 @@ export interface Node<State, M extends Methods = Methods> {
    *
    * Throws `NOT_JSON` if the value is not JSON-serializable, and `TOO_LARGE` if its JSON exceeds
    * 1,024 characters.
-   * @returns `false` if it was dropped, because this node has stopped, or exceeds 20 broadcasts per
+   * @returns `false` if it was dropped, because this node has closed, or exceeds 20 broadcasts per
    * second after a burst of 50
    */
   broadcast(value: unknown): boolean
