@@ -9,12 +9,20 @@ import { Random } from '../package-sim/random.mjs'
 import { judgeToken } from '../relay/backend.mjs'
 import { idOf } from '../relay/files.mjs'
 import { eventually as until, run } from '../relay/support.mjs'
-import { add, device, startRelay } from './files.mjs'
+import { add, device, reported, startRelay } from './files.mjs'
 import { closePage, crash, eventually } from './support.mjs'
 
 const ROUNDS = 8
 /** Some of each run's files do not fit. */
 const QUOTA = ['--max-room-files', '4500000']
+
+/** Runs in a page. The request is synchronous, so a crash cannot lose what the app was told. */
+const startReporting = (url) =>
+  void globalThis.start({ url, room: 'r' }).on('rejected', ({ args }) => {
+    const request = new XMLHttpRequest()
+    request.open('GET', `/report?${args[0].id}`, false)
+    request.send()
+  })
 
 const FAULTS = {
   'cut the link': ({ ann }) => ann.link.cut(),
@@ -35,18 +43,19 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 1); seed++)
       const random = new Random(seed)
       const server = await startRelay(t, QUOTA)
       const ann = await device(t, server, 'ann', { rtt: 20, up: 8 })
-      const [added, reported, pages] = [[], new Set(), [await ann.open(), await ann.open()]]
-      const noteReports = async (page) => {
-        for (const [, id] of await page.evaluate('told')) reported.add(id)
+      const open = async () => {
+        const page = await ann.blank()
+        await page.evaluate(startReporting, ann.url)
+        return page
       }
+      const [added, pages] = [[], [await open(), await open()]]
       const world = {
         t,
         ann,
         server,
         async replacePage(end) {
-          await noteReports(pages[0])
           await end(pages.shift())
-          pages.push(await ann.open())
+          pages.push(await open())
         },
       }
       /** Whether the relay serves the file. If it does, the content must be whole. */
@@ -67,12 +76,7 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 1); seed++)
         const cutAt = ann.link.bytes.up + random.between(20_000, size / 2)
         const file = await add(pages[0], 100 * seed + round, size)
         added.push(file)
-        await until(
-          async () => (
-            await noteReports(pages[0]),
-            reported.has(file.id) || ann.link.bytes.up > cutAt
-          ),
-        )
+        await until(() => reported.has(file.id) || ann.link.bytes.up > cutAt)
         if (deck.length === 0) deck.push(...Object.keys(FAULTS))
         const [fault] = deck.splice(random.below(deck.length), 1)
         t.diagnostic(`${size} bytes, and then: ${fault}`)
@@ -83,7 +87,6 @@ for (let seed = 1; seed <= Number(process.env.CONFLUX_SEEDS ?? 1); seed++)
       // A new page looks for what the others have left at once.
       await world.replacePage(closePage)
       await eventually(pages[1], "stored().then((kinds) => !kinds.includes('unsent'))")
-      for (const page of pages) await noteReports(page)
 
       const arrived = []
       for (const file of added) {

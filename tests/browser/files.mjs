@@ -16,7 +16,11 @@ export const site = folderWith({
   'page.js': await readFile(new URL('files-page.js', import.meta.url)),
 })
 cpSync(packageDir, path.join(site, 'conflux-wasm'), { recursive: true })
-export const origin = await serve({ after }, site)
+/** The ids of the files whose refusal a page has reported to `/report`. */
+export const reported = new Set()
+export const origin = await serve({ after }, site, {
+  '/report': (_, { url }) => (reported.add(url.split('?')[1]), ''),
+})
 export const browser = await launch()
 after(() => browser.close())
 
