@@ -12,7 +12,7 @@ import { inTurn } from './table.mjs'
 
 export const compares =
   'Tiptap in two Chromium profiles, with the Yjs provider (`offline`, a local relay) and with y-websocket and y-indexeddb. One user types ' +
-  '20,000 keys, each in a message of its own; a tenth delete, and the caret jumps every 100. The other page is the judge. CPU is that of both ' +
+  '20,000 keys (3,000 with `--quick`), each in a message of its own; a tenth delete, and the caret jumps every 100. The other page is the judge. CPU is that of both ' +
   'pages’ processes, including the editor and painting, over 500 keys at 40 ms each. The upload is that of both pages, with snapshots and ' +
   'without awareness. The state is compared with `Y.encodeStateAsUpdate` every 250 keys of the second half, and the largest ratio counts.'
 

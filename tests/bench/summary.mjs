@@ -1,22 +1,28 @@
-// Selects the rows that docs/performance.md shows: its tables, chart panels and budgets.
-import { number, percent, table } from './table.mjs'
+// Selects the rows that docs/performance.md shows, in its tables and its chart.
+import { measured, number, table } from './table.mjs'
 
-/** @typedef {{ what: string, who: string, unit: string, p50: number, over?: boolean, ratio?: number, spread?: number }} Row */
+/**
+ * @typedef {object} Row
+ * @property {string} what
+ * @property {string} who
+ * @property {string} unit
+ * @property {number} p50
+ * @property {number} [p99]
+ * @property {boolean} [over]
+ * @property {number} [ratio]
+ * @property {number} [spread]
+ * @property {number[]} rounds
+ */
 /** @typedef {(contest: string, what: string, who: string) => Row} Find */
 
-const OWN = 'conflux-wasm'
-const LEADER = 'conflux-wasm, leader'
-const FOLLOWER = 'conflux-wasm, follower'
-const MEMORY = '3 tabs, memory, 1 in flight'
-const BURST = '3 tabs, memory, 2,000 in flight'
-const DISK = '3 tabs, IndexedDB, 1 in flight'
-const BROADCAST = 'raw BroadcastChannel'
-const PUTS = 'raw MessagePort + 2 raw puts'
-const WORKER = 'Redux in a SharedWorker'
-const YJS = 'Yjs with y-indexeddb'
-const MINIMAL = 'Minimal replication'
-const IMPORT = 'import, 5,000 rows'
-const SIZES = ['1 MB', '9 MB']
+export const OWN = 'conflux-wasm'
+export const LEADER = 'conflux-wasm, leader'
+export const FOLLOWER = 'conflux-wasm, follower'
+export const DISK = '3 tabs, IndexedDB, 1 in flight'
+export const YJS = 'Yjs with y-indexeddb'
+export const IMPORT = 'import, 5,000 rows'
+export const SLOW = '1/5 Mbit/s'
+const TOOLKIT = 'Conflux, Toolkit'
 export const WORKLOADS = [
   'drag, 1,000 shapes',
   'drag, 10,000 shapes',
@@ -29,79 +35,133 @@ export const COLLECTIONS = ['drag, collection of 10,000', 'drag, collection of 1
 /** @type {(workload: string, tab: string) => string} */
 export const paintIn = (workload, tab) => `${workload}: paint in the ${tab} tab`
 
-/** Label, contest, scenario, subject and optional baseline. */
-const HEADLINES = [
-  ['Perform on the leader, 3 tabs, memory', 'tabs', MEMORY, LEADER, BROADCAST],
-  ['Perform on the leader, 3 tabs, IndexedDB', 'tabs', DISK, LEADER, PUTS],
-  ['Burst of 2,000 performs, 3 tabs, memory', 'tabs', BURST, LEADER, WORKER],
-  [
-    'Failover after the leader’s tab is killed',
-    'failover',
-    'the leader’s tab is killed',
-    'another tab',
-  ],
-  [
-    'Perform on the leader, 3 Node.js nodes',
-    'process',
-    '3 nodes, leader, 1 in flight',
-    OWN,
-    'conflux 1.1.8',
-  ],
-  [
-    'Burst of 2,000 performs, 3 Node.js nodes',
-    'process',
-    '3 nodes, 2,000 in flight',
-    OWN,
-    'conflux 1.1.8',
-  ],
-  ['Perform in a room, local relay', 'relay', '1 in flight', 'room, guest', 'raw round trip'],
-  [
-    '1,000 guests reconnect after a relay restart',
-    'rooms',
-    'relay restart',
-    'all guests reconnected',
-  ],
-  ['Browser download, gzipped', 'size', 'gzipped', OWN, 'yjs and y-webrtc'],
-]
-
 /** @param {Row} row */
-const amount = ({ p50, unit }) => `${number(p50)} ${unit}`
+const amount = (row) => `${measured(row)} ${row.unit}`
 
-/** @param {Find} find */
-export const headlines = (find) =>
+/**
+ * A table with a column for each subject, and a line for each label and scenario.
+ * @param {string} contest
+ * @param {Record<string, string>} subjects The subjects, by the titles of their columns.
+ * @param {string[][]} lines
+ * @returns {(find: Find) => string}
+ */
+const comparison = (contest, subjects, lines) => (find) =>
   table(
-    ['Scenario', 'Conflux (median)', 'Compared with'],
-    HEADLINES.map(([label, contest, what, who, baseline]) => [
-      `[${label}](internals/benchmarks.md#${contest})`,
-      amount(find(contest, what, who)),
-      baseline ? `${baseline}: ${amount(find(contest, what, baseline))}` : '',
+    ['Scenario', ...Object.keys(subjects)],
+    lines.map(([label, what]) => [
+      label,
+      ...Object.values(subjects).map((who) => amount(find(contest, what, who))),
     ]),
   )
 
-/** @type {(find: Find, previous: string) => string} */
-export const workloads = (find, previous) => {
-  const subjects = ['Conflux', 'Conflux, Toolkit', YJS]
-  const paints = (/** @type {string} */ workload, /** @type {string} */ who) =>
-    ['own', 'other'].map((tab) => number(find('apps', paintIn(workload, tab), who).p50)).join(' / ')
+const BESIDE_HOCUSPOCUS = { Conflux: 'Conflux', Hocuspocus: 'Hocuspocus' }
+
+/** @param {Find} find */
+const workloads = (find) => {
+  /** @type {(workload: string, tab: string, who: string) => string} */
+  const paint = (workload, tab, who) => number(find('apps', paintIn(workload, tab), who).p50)
   return table(
-    ['Workload', ...subjects, 'Last release', MINIMAL],
+    ['Workload', 'Conflux', 'Conflux with Redux Toolkit', YJS, 'Redux, not shared'],
     [
-      ...COLLECTIONS.map((workload) => [
-        workload,
-        ...subjects.map((who) => paints(workload, who)),
-        '',
-        '',
-      ]),
-      ...WORKLOADS.map((workload) => [
-        workload,
-        ...[...subjects, previous, MINIMAL].map((who) => paints(workload, who)),
-      ]),
-    ],
+      ['Send a chat message, 5,000 in the list', WORKLOADS[3]],
+      ['Type in a text of 10,000 characters', WORKLOADS[2]],
+      ['Drag one of 1,000 shapes', WORKLOADS[0]],
+      ['Drag one of 10,000 shapes', WORKLOADS[1]],
+      ['Drag one of 10,000 in a collection', COLLECTIONS[0]],
+      ['Drag one of 100,000 in a collection', COLLECTIONS[1]],
+      ['Import 5,000 rows, one action each', IMPORT],
+    ].map(([label, workload]) => [
+      label,
+      ...['Conflux', TOOLKIT, YJS].map(
+        (who) => `${paint(workload, 'own', who)} / ${paint(workload, 'other', who)}`,
+      ),
+      COLLECTIONS.includes(workload) ? '' : paint(workload, 'own', 'Redux'),
+    ]),
   )
 }
 
 /** @param {Find} find */
-export const actions = (find) =>
+const commits = (find) =>
+  table(
+    ['Scenario', 'Conflux', 'Compared with'],
+    [
+      ['Three tabs, stored in IndexedDB', 'tabs', DISK, FOLLOWER],
+      [
+        'Three tabs, in memory',
+        'tabs',
+        '3 tabs, memory, 1 in flight',
+        FOLLOWER,
+        'Redux in a SharedWorker',
+      ],
+      [
+        'Three tabs, in memory, a burst of 2,000',
+        'tabs',
+        '3 tabs, memory, 2,000 in flight',
+        FOLLOWER,
+        'Redux in a SharedWorker',
+      ],
+      ['The leader’s tab is killed', 'failover', 'the leader’s tab is killed', 'another tab'],
+      ['A room on `createServer`, stored in SQLite', 'server', '1 in flight', 'createServer'],
+      [
+        'A room on a relay, in memory',
+        'network',
+        'loopback: perform as a guest',
+        'Conflux',
+        'Hocuspocus',
+      ],
+      ['Three Node.js nodes', 'process', '3 nodes, leader, 1 in flight', OWN, 'conflux 1.1.8'],
+    ].map(([label, contest, what, who, peer]) => [
+      `[${label}](internals/benchmarks.md#${contest})`,
+      amount(find(contest, what, who)),
+      peer ? `${peer}: ${amount(find(contest, what, peer))}` : '',
+    ]),
+  )
+
+const redux = comparison(
+  'redux',
+  {
+    'Redux Toolkit alone': 'Redux Toolkit',
+    'redux-state-sync': 'redux-state-sync',
+    'Conflux, `sync` with `merge`': `${OWN}, \`merge\``,
+    'Conflux, `shared`': OWN,
+  },
+  [
+    ['An action that is not shared', 'a local dispatch'],
+    ['Update one of 10,000 shared entities', 'a shared dispatch, 10,000 entities'],
+  ],
+)
+
+const network = comparison('network', BESIDE_HOCUSPOCUS, [
+  ['Open a small room', 'open a small room: time'],
+  ['Open a board of 2 MB', `open 2 MB, as built: ${SLOW}: time`],
+  ['Open that board after many drags', `open 2 MB, after drags: ${SLOW}: time`],
+  ['Save a change of 400 KB', `400 KB as a guest, ${SLOW}, Chromium: confirmed`],
+  ['Save 2,000 changes made offline', `offline queue of 2,000, ${SLOW}, Chromium: confirmed`],
+  [
+    'Two users drag on a board of 1 MB: median delay',
+    `two users drag on 1 MB, ${SLOW}, Chromium: median above idle`,
+  ],
+  [
+    'Two users drag on a board of 1 MB: worst delay',
+    `two users drag on 1 MB, ${SLOW}, Chromium: worst above idle`,
+  ],
+  [
+    'Edit among 40 moving cursors, at 0.5/0.75 Mbit/s: worst delay',
+    '40 cursors: 0.5/0.75 Mbit/s, Chromium: worst above idle',
+  ],
+])
+
+const files = comparison('network', { Conflux: 'Conflux' }, [
+  ['Upload a photo of 5 MB', `5 MB file, ${SLOW}, Chromium: time`],
+  ['Worst delay of an edit during that upload', `5 MB file, ${SLOW}, Chromium: worst above idle`],
+  [
+    'Open a room with 100 images, without loading them',
+    `open 100 references, ${SLOW}: with files: time`,
+  ],
+])
+
+/** @param {Find} find */
+const actions = (find) =>
   table(
     ['Shapes', 'Collection', 'Spread reducer', 'Yjs'],
     ['100', '1,000', '10,000', '100,000'].map((count) => {
@@ -116,109 +176,91 @@ export const actions = (find) =>
     }),
   )
 
-/** @type {(find: Find, previous: string) => string} */
-export const largeStates = (find, previous) =>
-  table(
-    ['Scenario', ...SIZES.flatMap((size) => [size, `${size}, last release`])],
+const memory = comparison('apps', { Conflux: 'Conflux', [YJS]: YJS }, [
+  ['A text of 10,000 characters', `${WORKLOADS[2]}: memory`],
+  ['A collection of 10,000 shapes', `${COLLECTIONS[0]}: memory`],
+  ['A collection of 100,000 shapes', `${COLLECTIONS[1]}: memory`],
+])
+
+/** @param {Find} find */
+const large = (find) => {
+  const sizes = ['1 MB', '9 MB']
+  return table(
+    ['Scenario', ...sizes],
     [
-      'a single perform',
-      'performs in a row',
-      'a new tab, at rest',
-      'a new tab, right after performs',
-      'longest task',
-    ].map((what) => [
-      what,
-      ...SIZES.flatMap((size) =>
-        ['Conflux', previous].map((who) => find('large', `${size}: ${what}`, who).p50),
-      ).map((ms) => (ms ? number(ms) : '< 50')),
+      ['Commit one change', 'a single perform'],
+      ['Of that, the reducer', 'a single perform', 'the reducer'],
+      ['Commit each of many changes in a row', 'performs in a row'],
+      ['Open another tab', 'a new tab, at rest'],
+      ['Open another tab right after changes', 'a new tab, right after performs'],
+      ['Longest task while the state is checked and stored', 'longest task'],
+    ].map(([label, what, who = 'Conflux']) => [
+      label,
+      ...sizes.map((size) => {
+        const row = find('large', `${size}: ${what}`, who)
+        // Browsers report no task below 50 ms.
+        return row.p50 ? amount(row) : '< 50 ms'
+      }),
     ]),
   )
+}
+
+const cursors = comparison('network', BESIDE_HOCUSPOCUS, [
+  ['40 users: updates seen of each cursor', '40 cursors: updates seen per cursor'],
+  ['100 users: updates seen of each cursor', '100 cursors, loopback: updates seen per cursor'],
+  ['100 users: server CPU time per move', '100 cursors, loopback: server CPU per move'],
+])
+
+const services = comparison('services', { Conflux: OWN, Hocuspocus: 'Hocuspocus' }, [
+  ['Server memory per active room', 'resident memory per active room'],
+  ['Open a room that nobody is using', 'sleeping room, state shown'],
+  ['Open it and get the first change acknowledged', 'sleeping room, first change acknowledged'],
+])
+
+const editor = comparison(
+  'editor',
+  { Conflux: 'Conflux', 'y-websocket with y-indexeddb': 'y-websocket + y-indexeddb' },
+  [
+    ['CPU time per key, at the start', 'CPU per key, after 500 keys'],
+    ['CPU time per key, at the end', 'CPU per key, last 500 keys'],
+    ['Upload per key', 'upload per key'],
+  ],
+)
+
+/** @param {Find} find */
+const size = (find) =>
+  table(
+    ['Library', 'Minified and gzipped'],
+    [
+      ['Yjs with y-webrtc', 'yjs and y-webrtc'],
+      ['Conflux', OWN],
+      ['Automerge', 'automerge'],
+    ].map(([label, who]) => [label, amount(find('size', 'gzipped', who))]),
+  )
+
+/** The page's tables, by the names of their markers. */
+export const TABLES = {
+  workloads,
+  commits,
+  redux,
+  network,
+  files,
+  actions,
+  memory,
+  large,
+  cursors,
+  services,
+  editor,
+  size,
+}
 
 /** @param {Find} find */
 export const panels = (find) =>
   [COLLECTIONS[0], WORKLOADS[1], IMPORT].map((workload) => ({
     title: `${workload[0].toUpperCase()}${workload.slice(1)}: ms until another tab paints it (lower is better)`,
-    bars: ['Conflux', 'Conflux, Toolkit', YJS].map((label) => ({
+    bars: ['Conflux', TOOLKIT, YJS].map((label) => ({
       label,
       value: find('apps', paintIn(workload, 'other'), label).p50,
       highlight: label.startsWith('Conflux'),
     })),
   }))
-
-/** @type {(label: string, value: number, limit: number, unit?: string, spread?: number) => string[]} */
-const budget = (label, value, limit, unit = '×', spread = undefined) => [
-  label,
-  `≤ ${number(limit)} ${unit}`,
-  `${number(value)} ${unit} ${percent(spread)}`.trim(),
-  value <= limit ? 'met' : '**missed**',
-]
-
-/** @param {Find} find */
-export const budgets = (find) => {
-  /** @type {(contest: string, what: string, who: string, baseline: string) => number} */
-  const ratio = (contest, what, who, baseline) =>
-    find(contest, what, who).p50 / find(contest, what, baseline).p50
-  /** @type {(label: string, what: string, kind: string, limit: number) => string[]} */
-  const ofApp = (label, what, kind, limit) => {
-    const { ratio = NaN, spread } = find('apps', what, `Conflux${kind}`)
-    return budget(label, ratio, limit, '×', spread)
-  }
-  const [large, small] = ['100,000', '100'].map(
-    (count) => find('actions', `CPU per move, ${count} shapes`, `${OWN}, collection`).p50,
-  )
-  const [judge, guest, trip, sync] = [
-    'room, judge',
-    'room, guest',
-    'raw round trip',
-    'fdatasync',
-  ].map((who) => find('relay', '1 in flight', who).p50)
-  return table(
-    ['Scenario', 'Budget', 'Measured', 'Result'],
-    [
-      budget('CPU per action on a collection of 100,000 items, vs. 100', large / small, 1.5),
-      ...COLLECTIONS.map((workload) =>
-        ofApp(`Another tab paints a ${workload}, vs. ${YJS}`, paintIn(workload, 'other'), '', 1.2),
-      ),
-      ...['', ', Toolkit'].flatMap((kind) => [
-        ...['1,000', '10,000'].map((count) =>
-          ofApp(
-            `CPU per action that copies ${count} items${kind}, vs. minimal replication`,
-            `drag, ${count} shapes: CPU per input`,
-            kind,
-            1.3,
-          ),
-        ),
-        ofApp(
-          `Another tab paints an import of 5,000 rows${kind}, vs. ${YJS}`,
-          paintIn(IMPORT, 'other'),
-          kind,
-          1,
-        ),
-      ]),
-      budget(
-        'CPU per key in Tiptap, vs. y-websocket and y-indexeddb',
-        ratio('editor', 'CPU per key, last 500 keys', 'Conflux', 'y-websocket + y-indexeddb'),
-        1.5,
-      ),
-      budget(
-        'Leader, 3 tabs, IndexedDB, vs. a MessagePort round trip + 2 puts',
-        ratio('tabs', DISK, LEADER, PUTS),
-        1.2,
-      ),
-      budget(
-        'Follower, 3 tabs, IndexedDB, vs. a MessagePort round trip + 2 puts',
-        ratio('tabs', DISK, FOLLOWER, PUTS),
-        1.5,
-      ),
-      budget('Room judge, vs. a relay round trip + `fsync`', judge / (trip + sync), 1.2),
-      budget('Room guest, vs. 2 relay round trips + `fsync`', guest / (2 * trip + sync), 1.2),
-      budget(
-        'Longest task, 9 MB (0 if below 50 ms)',
-        find('large', '9 MB: longest task', 'Conflux').p50,
-        50,
-        'ms',
-      ),
-      budget('Browser download, gzipped', find('size', 'gzipped', OWN).p50, 200, 'KB'),
-    ],
-  )
-}

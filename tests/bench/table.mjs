@@ -14,7 +14,7 @@ export const median = (values) => {
 export const inTurn = (list, round) => (round % 2 ? list.toReversed() : list)
 
 /** Half the distance between the smallest and the largest value, as a share of the median. */
-const spread = (values) => {
+export const spread = (values) => {
   const middle = median(values)
   return values.length < 2 || middle === 0 ? undefined : (Math.max(...values) - Math.min(...values)) / 2 / middle
 }

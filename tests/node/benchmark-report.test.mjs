@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
 import { renderReport } from '../bench/report.mjs'
+import { Results, print } from '../bench/table.mjs'
 
 const recorded = async () => JSON.parse(await readFile('docs/benchmarks.json', 'utf8'))
 
-it('the headlines, budgets, chart and full results match the recorded run', async () => {
+it('the summary, budgets, chart and full results match the recorded run', async () => {
   for (const [name, text] of Object.entries(await renderReport(await recorded()))) {
     assert.equal(
       await readFile(`docs/${name}`, 'utf8'),
@@ -23,7 +24,7 @@ it('a budget is met at its limit and missed beyond it', async () => {
   ]) {
     const run = await recorded()
     for (const row of run.contests.flatMap(({ rows }) => rows)) row.p50 = p50
-    const lines = (await renderReport(run))['performance.md'].split('\n')
+    const lines = (await renderReport(run))['internals/benchmarks.md'].split('\n')
     assert.equal(
       lines
         .find((line) => line.includes('≤ 200 KB'))
@@ -34,9 +35,67 @@ it('a budget is met at its limit and missed beyond it', async () => {
   }
 })
 
+it('another commit is printed by the runner, and left out of the docs', async () => {
+  const results = new Results()
+  const old = 'Conflux at abc1234'
+  for (const [round, ms] of [9, 11].entries()) {
+    results.round = round
+    results.add('beside a peer', 'Yjs', 'ms', 2 * ms, 'Yjs')
+    for (const who of ['Conflux', old, `${old}, Toolkit`])
+      results.add('beside a peer', who, 'ms', ms, 'Yjs')
+    results.add('beside the old build', 'Conflux', 'ms', ms, old)
+    results.add('beside the old build', old, 'ms', 4 * ms, old)
+  }
+  const run = await recorded()
+  const about = { ...run.contests[0].about, commit: 'def5678' }
+  const contest = { name: 'new', compares: 'A method.', about, rows: results.rows() }
+  const files = await renderReport({ contests: [...run.contests, contest] })
+
+  assert.match(print([contest]), /Conflux at abc1234/)
+  for (const [name, text] of Object.entries(files)) {
+    assert.doesNotMatch(text, /Conflux at |abc1234/, name)
+    if (name.endsWith('.md')) assert.doesNotMatch(text, /def5678/, name)
+  }
+  const { rows } = JSON.parse(files['benchmarks.json']).contests.at(-1)
+  assert.deepEqual(
+    rows.map(({ what, who, p50, ratio, spread }) => [what, who, p50, ratio, spread]),
+    [
+      ['beside a peer', 'Yjs', 20, 1, 0.1],
+      ['beside a peer', 'Conflux', 10, 0.5, 0],
+      ['beside the old build', 'Conflux', 10, undefined, 0.1],
+    ],
+  )
+})
+
+it('the performance page says who is ahead as the recorded run does', async () => {
+  const rows = (await recorded()).contests.flatMap(({ rows }) => rows)
+  const find = (what, who) => rows.find((row) => row.what === what && row.who === who).p50
+  const [yjs, socket] = ['Yjs with y-indexeddb', 'y-websocket + y-indexeddb']
+  // The scenario, the subject with the lower figure, and the other one.
+  for (const [what, lower, higher] of [
+    ['drag, collection of 100,000: memory', 'Conflux', yjs],
+    ['import, 5,000 rows: paint in the own tab', 'Conflux', yjs],
+    ['open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux', 'Hocuspocus'],
+    ['40 cursors: 0.5/0.75 Mbit/s, Chromium: worst above idle', 'Conflux', 'Hocuspocus'],
+    ['100 cursors, loopback: server CPU per move', 'Conflux', 'Hocuspocus'],
+    ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
+    ['CPU per move, 10,000 shapes', 'Yjs', 'conflux-wasm, collection'],
+    ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux'],
+    ['CPU per key, last 500 keys', socket, 'Conflux'],
+    ['upload per key', socket, 'Conflux'],
+    ['open a small room: time', 'Hocuspocus', 'Conflux'],
+    ['two users drag on 1 MB, 1/5 Mbit/s, Chromium: worst above idle', 'Hocuspocus', 'Conflux'],
+    ['resident memory per active room', 'Hocuspocus', 'conflux-wasm'],
+    ['a shared dispatch, 10,000 entities', 'redux-state-sync', 'conflux-wasm, `merge`'],
+    ['3 tabs, memory, 1 in flight', 'Redux in a SharedWorker', 'conflux-wasm, follower'],
+  ])
+    assert.ok(find(what, lower) < find(what, higher), `update docs/performance.md: ${what}`)
+})
+
 it('a failed or partial run is rejected', async () => {
   const run = await recorded()
-  await assert.rejects(renderReport({ ...run, contests: [] }), /has no row "tabs: /)
+  const contests = run.contests.filter(({ name }) => name !== 'tabs')
+  await assert.rejects(renderReport({ ...run, contests }), /has no row "tabs: /)
   run.contests[0].failed = true
   await assert.rejects(renderReport(run), /need a complete run/)
 })

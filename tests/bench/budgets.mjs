@@ -1,0 +1,201 @@
+// The project's targets, for docs/internals/benchmarks.md. None depends on another build of
+// Conflux, because recorded runs hold only the current one.
+import { COLLECTIONS, DISK, FOLLOWER, IMPORT, LEADER, OWN, SLOW, YJS, paintIn } from './summary.mjs'
+import { number, table } from './table.mjs'
+
+/** @typedef {import('./summary.mjs').Find} Find */
+/**
+ * @typedef {object} Budget
+ * @property {string} label
+ * @property {string} contest
+ * @property {number} value
+ * @property {number} limit
+ * @property {string} unit
+ * @property {boolean} [over] The value is only a lower bound.
+ * @property {boolean} [inconclusive] Any build would have met the limit in this run.
+ */
+
+const PUTS = 'raw MessagePort + 2 raw puts'
+
+/** @type {(label: string, contest: string, value: number, limit: number, unit?: string) => Budget} */
+const budget = (label, contest, value, limit, unit = '×') => ({
+  label,
+  contest,
+  value,
+  limit,
+  unit,
+})
+
+/** @param {Find} find */
+const localBudgets = (find) => {
+  /** @type {(contest: string, what: string, who: string, baseline: string) => number} */
+  const ratio = (contest, what, who, baseline) =>
+    find(contest, what, who).p50 / find(contest, what, baseline).p50
+  /** @type {(label: string, what: string, kind: string, limit: number) => Budget} */
+  const ofApp = (label, what, kind, limit) =>
+    budget(label, 'apps', find('apps', what, `Conflux${kind}`).ratio ?? NaN, limit)
+  const [large, small] = ['100,000', '100'].map(
+    (count) => find('actions', `CPU per move, ${count} shapes`, `${OWN}, collection`).p50,
+  )
+  const [judge, guest, trip, sync] = [
+    'room, judge',
+    'room, guest',
+    'raw round trip',
+    'fdatasync',
+  ].map((who) => find('relay', '1 in flight', who).p50)
+  return [
+    budget(
+      'CPU per action on a collection of 100,000 items, vs. 100',
+      'actions',
+      large / small,
+      1.5,
+    ),
+    ...COLLECTIONS.map((workload) =>
+      ofApp(`Another tab paints a ${workload}, vs. ${YJS}`, paintIn(workload, 'other'), '', 1.2),
+    ),
+    ...['', ', Toolkit'].flatMap((kind) => [
+      ...['1,000', '10,000'].map((count) =>
+        ofApp(
+          `CPU per action that copies ${count} items${kind}, vs. minimal replication`,
+          `drag, ${count} shapes: CPU per input`,
+          kind,
+          1.3,
+        ),
+      ),
+      ofApp(
+        `Another tab paints an import of 5,000 rows${kind}, vs. ${YJS}`,
+        paintIn(IMPORT, 'other'),
+        kind,
+        1,
+      ),
+    ]),
+    budget(
+      'CPU per key in Tiptap, vs. y-websocket and y-indexeddb',
+      'editor',
+      ratio('editor', 'CPU per key, last 500 keys', 'Conflux', 'y-websocket + y-indexeddb'),
+      1.5,
+    ),
+    budget(
+      'Leader, 3 tabs, IndexedDB, vs. a MessagePort round trip + 2 puts',
+      'tabs',
+      ratio('tabs', DISK, LEADER, PUTS),
+      1.2,
+    ),
+    budget(
+      'Follower, 3 tabs, IndexedDB, vs. a MessagePort round trip + 2 puts',
+      'tabs',
+      ratio('tabs', DISK, FOLLOWER, PUTS),
+      1.5,
+    ),
+    budget('Room judge, vs. a relay round trip + `fsync`', 'relay', judge / (trip + sync), 1.2),
+    budget(
+      'Room guest, vs. 2 relay round trips + `fsync`',
+      'relay',
+      guest / (2 * trip + sync),
+      1.2,
+    ),
+    budget(
+      'Longest task, 9 MB',
+      'large',
+      find('large', '9 MB: longest task', 'Conflux').p50,
+      50,
+      'ms',
+    ),
+    budget('Browser download, gzipped', 'size', find('size', 'gzipped', OWN).p50, 200, 'KB'),
+  ]
+}
+
+const UPLOADS = [
+  ['400 KB as a guest', SLOW],
+  ['400 KB alone', SLOW],
+  ['3 MB image as a guest', '5/50 Mbit/s'],
+  ['Burst of 2,000', SLOW],
+  ['Offline queue of 2,000', SLOW],
+].flatMap(([label, network]) => {
+  const name = `${label[0].toLowerCase()}${label.slice(1)}, ${network}, Node.js`
+  return [
+    [`${label}, ${network}: upload vs. its JSON`, `${name}: upload`, 1.2],
+    [`${label}, ${network}: worst delay afterwards`, `${name}: worst above idle`, 0.5],
+  ]
+})
+
+const PHOTO = `5 MB file, ${SLOW}, Chromium`
+const MANY_FILES = '20 files of 25 MB at once, loopback'
+
+/** Label, scenario and limit, in the scenario's unit. */
+const NETWORK_LIMITS = /** @type {[string, string, number][]} */ ([
+  ...UPLOADS,
+  [
+    `Two users drag on 1 MB, ${SLOW}: worst delay`,
+    `two users drag on 1 MB, ${SLOW}, Node.js: worst above idle`,
+    0.5,
+  ],
+  [
+    'Among 40 cursors, 0.5/0.75 Mbit/s: worst delay',
+    '40 cursors: 0.5/0.75 Mbit/s, Node.js: worst above idle',
+    0.5,
+  ],
+  ...['as built', 'after drags'].map((state) => [
+    `Open 2 MB ${state}: download vs. gzipped JSON`,
+    `open 2 MB, ${state}: ${SLOW}: download`,
+    1.5,
+  ]),
+  ['Open a small room', 'open a small room: time', 3],
+  ['Open a new room', 'open a new room: time', 3],
+  // A tenth of what a server needs if it forwards each move to each user.
+  ['100 cursors: messages per move', '100 cursors, loopback: messages per move', 10],
+  [`A 5 MB photo, ${SLOW}: upload vs. its size`, `${PHOTO}: upload`, 1.2],
+  [`A 5 MB photo, ${SLOW}: time vs. the link’s floor`, `${PHOTO}: time vs. the link’s floor`, 1.3],
+  [`A 5 MB photo, ${SLOW}: worst delay meanwhile`, `${PHOTO}: worst above idle`, 1],
+  ['20 uploads of 25 MB: the relay’s memory', `${MANY_FILES}: relay’s peak memory`, 150],
+  [
+    '20 uploads of 25 MB: worst perform in another room',
+    `${MANY_FILES}: worst perform in another room`,
+    100,
+  ],
+])
+
+/** Label, scenario and limit, as a multiple of the figure of Hocuspocus in the same run. */
+const NETWORK_RATIOS = /** @type {[string, string, number][]} */ ([
+  ...['as built', 'after drags'].map((state) => [
+    `Open 2 MB ${state}, ${SLOW}: time`,
+    `open 2 MB, ${state}: ${SLOW}: time`,
+    1 / 2,
+  ]),
+  ['100 cursors: server CPU per move', '100 cursors, loopback: server CPU per move', 1 / 6],
+])
+
+/** @type {(find: Find) => Budget[]} */
+const networkBudgets = (find) => {
+  // On a busy machine the 40 cursors move too rarely to fill the link, and any build passes.
+  const lacksLoad = find('network', '40 cursors: moves per cursor', 'Conflux').p50 < 20
+  const limits = NETWORK_LIMITS.map(([label, what, limit]) => {
+    const { p50, unit, over } = find('network', what, 'Conflux')
+    const inconclusive = lacksLoad && what.startsWith('40 cursors')
+    return { ...budget(label, 'network', p50, limit, unit), over, inconclusive }
+  })
+  const ratios = NETWORK_RATIOS.map(([label, what, limit]) => {
+    const { p50, over } = find('network', what, 'Conflux')
+    const ratio = p50 / find('network', what, 'Hocuspocus').p50
+    return { ...budget(`${label}, vs. Hocuspocus`, 'network', ratio, limit), over }
+  })
+  return [...limits, ...ratios]
+}
+
+/** @param {Budget} budget */
+const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
+  const success = inconclusive ? 'inconclusive' : 'met'
+  return [
+    `[${label}](#${contest})`,
+    `≤ ${number(limit)} ${unit}`,
+    `${over ? 'over ' : ''}${Math.round((100 * value) / limit)} %`,
+    value <= limit && !over ? success : '**missed**',
+  ]
+}
+
+/** @param {Find} find */
+export const budgets = (find) =>
+  table(
+    ['Scenario', 'Budget', 'Used', 'Result'],
+    [...localBudgets(find), ...networkBudgets(find)].map(cells),
+  )
