@@ -244,7 +244,8 @@ fn of_all_that_was_done_a_few_things_are_enough() {
 
 /// Writes the rows of the table of known mistakes for docs/internals/verification.md:
 /// `cargo test --profile sim -p conflux-sim --test lab table -- --ignored --nocapture`, those of rooms
-/// alone with `ONLY=Room`, and one with `ONLY=NAME`.
+/// alone with `ONLY=Room`, and one with `ONLY=NAME`. The last column is the simulator's message:
+/// replace it with the name of the check.
 #[test]
 #[ignore = "a tool: finds the smallest run that shows each known mistake"]
 fn table_of_known_mistakes() {
@@ -272,7 +273,8 @@ fn table_of_known_mistakes() {
         make(None);
         let link = link.with_mistake(mistake);
         let at = format!("http://localhost:8080/lab/#{link}");
-        println!("| `{}` | [{}]({at}) | {} |", known.name, found.seed, found.failure);
+        let world = format!("{simulator:?}").to_lowercase();
+        println!("| [`{}`]({at}) | {} | {world} | {} |", known.name, known.text, found.failure);
     }
 }
 
