@@ -1,4 +1,5 @@
-//! The socket `/ws/judges`, on which a service receives announcements. ARCHITECTURE.md has the protocol.
+//! The socket `/ws/judges`, on which a service receives announcements.
+//! `docs/internals/server.md` has the protocol.
 
 use std::convert::Infallible;
 use std::sync::Arc;

@@ -24,8 +24,8 @@ const conditionsOf = (random) => {
     network: random.pick([500, 10_000, 80_000]),
     storage: random.pick([300, 3_000, 30_000]),
     lock: random.between(100, 3_000),
-    // ARCHITECTURE.md explains why a replaced offline perform needs its tail to be visible by the
-    // time the lock is free.
+    // docs/internals/journals.md explains why a replaced offline perform needs its tail to be
+    // visible by the time the lock is free.
     staleness: offline && latest ? 1_000 : random.pick([200, 20_000, 400_000]),
     quota: isRoom && random.chance(1, 10),
     absences: random.chance(1, 12),

@@ -1,5 +1,5 @@
-// A service's connection to `/ws/judges`, on which the relay announces rooms. ARCHITECTURE.md has
-// the protocol.
+// A service's connection to `/ws/judges`, on which the relay announces rooms.
+// docs/internals/server.md has the protocol.
 import { place } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 
