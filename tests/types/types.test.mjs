@@ -31,6 +31,8 @@ const extractExamples = (page) => {
   const text = readFileSync(page, 'utf8')
   for (const { 1: code, index } of text.matchAll(/```[jt]s\n([^]*?)```/g)) {
     if (!code.includes("from 'conflux-wasm")) continue
+    // tests/relay/backend-docs.test.mjs compiles these inside the template that they extend.
+    if (/^docs\/(production|server|backend)\./.test(page) && code.startsWith('// src/')) continue
     const line = text.slice(0, index).split('\n').length
     // Examples that import each other begin with their file's name. Those with JSDoc types stay
     // JavaScript.
