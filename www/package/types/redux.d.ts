@@ -31,8 +31,9 @@ export type SharedOptions<Shared> = NodeOptions<Shared> &
      */
     logout?: ActionMatcher | readonly ActionMatcher[]
     /**
-     * The reducer of each shared slice, under its key in the root state. Changing the keys needs a
-     * higher `version`.
+     * The slices that are shared by their actions, for counters and other data that depends on
+     * order. For all other data, use `sync`. Give each slice's reducer under its key in the root
+     * state. Changing the keys needs a higher `version`.
      */
     shared?: { [Key in keyof Shared]: (state: any, action: any) => Shared[Key] }
     /** Shares actions besides those whose type starts with a shared key and `/`. */
@@ -50,8 +51,10 @@ export declare function confluxEnhancer<Shared = any, Auto extends boolean = tru
 ): StoreEnhancer<Controls<Shared, SharedOptions<Shared>, Auto>>
 
 /**
- * The options of a node without a store, such as a trusted judge:
- * `conflux(sharedOptions({ shared, validate, channel }))`.
+ * Turns the sharing options of a Redux or Zustand store into options for your server:
+ * `createServer({ ...sharedOptions({ sync, merge: true, validate }), authorize })`. They also work
+ * for `serveRooms`. With `channel`, they are the options of a node without a store, such as a
+ * trusted judge: `conflux(sharedOptions({ sync, merge: true, validate, channel }))`.
  */
 export declare function sharedOptions<Shared = any>(
   options: Omit<SharedOptions<Shared>, 'channel'> & {
@@ -90,12 +93,18 @@ export declare const actionRejected: EnhancerAction<
   { action: SharedAction; error: { code: string; message: string } }
 >
 
-/** A Redux action: a plain object with a `type`. */
+/**
+ * A Redux action: a plain object with a `type`.
+ * @deprecated Use `Action` from `redux`, with `confluxEnhancer`.
+ */
 export interface ReduxAction {
   type: string
 }
 
-/** A Redux reducer. */
+/**
+ * A Redux reducer.
+ * @deprecated Use `Reducer` from `redux`, with `confluxEnhancer`.
+ */
 export type Reducer<State, A extends ReduxAction> = (state: State | undefined, action: A) => State
 
 type Dispatch<A> = { dispatch: (action: A) => A }
@@ -104,6 +113,7 @@ type Dispatch<A> = { dispatch: (action: A) => A }
  * Creates node options from a Redux reducer: `conflux(reduxOptions(reducer, {...}))`. The reducer
  * receives `{ type: '@@conflux/INIT' }` for the initial state. Throws `INVALID_OPTIONS` if
  * `reducer` is not a function.
+ * @deprecated Use `confluxEnhancer` with your own Redux store.
  */
 export declare function reduxOptions<State, A extends ReduxAction>(
   reducer: Reducer<State, A>,
@@ -116,7 +126,10 @@ export declare function reduxOptions<State, A extends ReduxAction>(
   },
 ): Options<State, Dispatch<A>>
 
-/** A Redux-compatible store, for react-redux, middleware and other Redux tools. */
+/**
+ * A Redux-compatible store, for react-redux, middleware and other Redux tools.
+ * @deprecated Use the type of your own Redux store, with `confluxEnhancer`.
+ */
 export interface ConfluxStore<State, A extends ReduxAction> {
   /** The node. */
   readonly node: Node<State, Dispatch<A>>
@@ -146,7 +159,10 @@ export interface ConfluxStore<State, A extends ReduxAction> {
   }
 }
 
-/** The options of a store. */
+/**
+ * The options of `createStore`.
+ * @deprecated Use `SharedOptions`, with `confluxEnhancer`.
+ */
 export interface StoreOptions<A extends ReduxAction> {
   /**
    * Called with each dispatched action that fails, and the error. The default writes the error to
@@ -166,7 +182,10 @@ export interface StoreOptions<A extends ReduxAction> {
   provisional?: boolean
 }
 
-/** Creates a store for a node configured with `reduxOptions`. */
+/**
+ * Creates a store for a node configured with `reduxOptions`.
+ * @deprecated Use `confluxEnhancer` with your own Redux store.
+ */
 export declare function createStore<State, A extends ReduxAction>(
   node: Node<State, Dispatch<A>>,
   options?: StoreOptions<A>,

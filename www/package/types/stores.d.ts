@@ -55,8 +55,8 @@ export type NodeOptions<Shared> = Omit<
 /** Options for both Redux and Zustand. */
 export interface SharingOptions<Shared> {
   /**
-   * The paths whose changes are shared, such as `'notes.items'`. Changing this list needs a higher
-   * `version`.
+   * The paths whose changes are shared, such as `'notes.items'`. Always set `merge` as well: `sync`
+   * without `merge` still works, but is deprecated. Changing this list needs a higher `version`.
    */
   sync?: readonly string[]
   /**
@@ -66,10 +66,12 @@ export interface SharingOptions<Shared> {
    */
   local?: readonly string[] | Readonly<Record<string, unknown>>
   /**
-   * Merges every list item by item, follows items that move between lists, and makes one change of
-   * all dispatches of a synchronous handler. An object also names, for paths such as
-   * `'boards.*.cards'`, the id of the items there, or `false` for a value that stays whole.
-   * Setting or changing it needs a higher `version`.
+   * Set this to `true` whenever you use `sync`. Lists then merge item by item, edits follow items
+   * that move between lists, and all dispatches of a synchronous handler are one change.
+   *
+   * Pass an object instead to add rules for paths such as `'boards.*.cards'`: a string names the id
+   * property of the items there, and `false` keeps the value whole. Setting or changing this option
+   * in an existing app needs a higher `version`.
    */
   merge?: boolean | Readonly<Record<string, string | false>>
   /**
@@ -107,8 +109,9 @@ export interface SharingOptions<Shared> {
    */
   migrate?(state: any, fromVersion: number): Partial<Shared>
   /**
-   * Allows `importState` and loads to set whole slices that are shared by actions. Default `false`,
-   * or `true` with Redux's `load`.
+   * Allows `load` and `importState` to fill Redux's `shared` slices and Zustand's `keys`. `validate`
+   * sees that as the action `@@conflux/import`. In a room, the server needs this option too. Default
+   * `false`, or `true` with Redux's `load`.
    */
   allowImport?: boolean
 }
@@ -130,8 +133,10 @@ export interface Controls<Shared, Changes, Auto extends boolean = true> {
    */
   disconnect(): Promise<void>
   /**
-   * Imports those shared keys of `state` that no action or import has changed yet. Resolves with
-   * their names. Needs `allowImport`. If `state` is a promise, shared actions wait for it.
+   * Moves persisted data into Redux's `shared` slices or Zustand's `keys`. For `sync` paths, use
+   * `load` or hydration instead. Imports the keys of `state` that no action or import has changed
+   * yet, and resolves with their names, so that you know when the old copy can be deleted. Needs
+   * `allowImport`. If `state` is a promise, shared actions wait for it.
    */
   importState(state: object | undefined): Promise<string[]>
 }

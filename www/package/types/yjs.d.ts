@@ -74,8 +74,9 @@ export declare function fromDoc(doc: Doc): StoredDoc
 export type YjsMethods = { edit: (edit: YjsEdit) => YjsChange }
 
 /**
- * Adds the method, the reducer and the version of a provider's own node:
- * `serveRooms(yjsOptions({ url, key, rooms }))`.
+ * Returns the method, the reducer and the version of a provider's own node, together with the given
+ * options. Use it for your server: `createServer({ ...yjsOptions(), authorize })`. It also works for
+ * `serveRooms`.
  */
 export declare function yjsOptions<const Given extends object = {}>(
   options?: Given,

@@ -8,8 +8,9 @@ export type SharedOptions<State, Auto extends boolean = true> = NodeOptions<Stat
     /** The default export of `conflux-wasm`, or of its `inline` or `slim` entry. */
     conflux: typeof conflux
     /**
-     * The keys that are shared by operations, or else as whole values. Changing this list needs a
-     * higher `version`.
+     * The keys that you change with `operation`, for counters and other data that depends on order.
+     * For data that you change with `set`, use `sync` with `merge: true`. A plain `set` on these keys
+     * still sends the whole value, but is deprecated. Changing this list needs a higher `version`.
      */
     keys?: readonly (keyof State & string)[]
     /** Called after a change was rejected and rolled back. */
