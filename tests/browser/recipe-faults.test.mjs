@@ -20,10 +20,12 @@ const REDUCER = `
   const [reducer, fetchNotes] = [combineSlices(notes, cartSlice), 'notes/fetch']`
 const withReducer = (code) => code.replace(/.*reducer\.js'/, REDUCER)
 let rooms = 0
+/** Moves an example for tabs into a room of the test's relay. */
 const inOwnRoom = (code) =>
-  code
-    .replace('wss://relay.example', site.origin.replace('http', 'ws'))
-    .replace(/room: '\w+'/, `room: 'recipe-${++rooms}'`)
+  code.replace(
+    /cluster:[^}]*}/,
+    `channel: { name: 'websocket', url: '/ws', room: 'recipe-${++rooms}' }`,
+  )
 const board = await block('loading', "cluster: 'board'")
 
 const TYPING = [
@@ -82,19 +84,19 @@ const RECIPES = {
     '[...list.children].map(({ textContent }) => textContent)',
   ],
   'form control': [
-    inOwnRoom(await block('instant', "room: 'notes'")) +
+    inOwnRoom(await block('instant', "cluster: 'notes'")) +
       withoutStore(await block('instant', "field.addEventListener('input'")),
     'node',
     "(field.value += ` ${word}`, field.dispatchEvent(new Event('input')))",
     "field.value.split(' ').slice(1)",
   ],
   'text field': [
-    inOwnRoom(await block('collaborative-text', "room: 'notes'")) + bound('title'),
+    inOwnRoom(await block('collaborative-text', "cluster: 'notes'")) + bound('title'),
     'node',
     ...TYPING,
   ],
   'text field with undo': [
-    inOwnRoom(await block('undo', "room: 'card'")) + bound('title'),
+    inOwnRoom(await block('undo', "cluster: 'card'")) + bound('title'),
     'node',
     ...TYPING,
   ],
@@ -107,13 +109,13 @@ const RECIPES = {
     ...TYPING,
   ],
   'Redux, createStore': [
-    `${REDUCER}\nconst notify = () => {}\n${await block('redux', "cluster: 'my-app', channel: { name: 'broadcast' } }))")}`,
+    `${REDUCER}\nconst notify = () => {}\n${await block('upgrading', "cluster: 'my-app', channel: { name: 'broadcast' } }))")}`,
     'node',
     'store.dispatch(cartSlice.actions.added(word))',
     'store.getState().cart',
   ],
   'Redux Toolkit, createStore': [
-    await block('redux', "cluster: 'todos'"),
+    await block('upgrading', "cluster: 'todos'"),
     'node',
     'store.dispatch(add(word)).catch(() => {})',
     'store.getState().map(({ text }) => text)',
@@ -251,7 +253,11 @@ it('live cursors: a cursor is shown once, also after a lost connection or a relo
 })
 
 it('a document inside the state: keeps what was typed offline or before a reload, and continues after a rejection', async (t) => {
-  const code = `${inOwnRoom(await block('editors', "room: 'article'"))}\nconst text = doc.getText()\nglobalThis.provider = provider`
+  const article = (await block('editors', "cluster: 'article'")).replace(
+    /cluster: .*\n.*/,
+    `channel: { name: 'websocket', url: '${site.origin.replace('http', 'ws')}/ws', room: 'article' },`,
+  )
+  const code = `${article}\nconst text = doc.getText()\nglobalThis.provider = provider`
   const { other, own, allShow } = await addThroughFaults(t, [
     code,
     'node',

@@ -13,7 +13,7 @@ import { docSnippets, imported as conflux, packageDir, reduce, snippets, startRe
 
 const all = await docSnippets(['concepts', 'choosing-a-cluster', 'authentication', 'testing', 'frameworks', 'bundlers'])
 // recipes.test.mjs and redux-page.test.mjs run the other examples of these pages.
-const others = await docSnippets(['rooms', 'redux'])
+const others = await docSnippets(['rooms', 'upgrading'])
 const snippet = (name) => [...all, ...others].find((one) => one.name === name).code
 
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-guide-'))
@@ -43,7 +43,7 @@ describe('the guide', () => {
       'Identifying tabs', // tests/browser/recipes.test.mjs
       'Sign tokens', 'Run the judge', 'Connect the page', 'Connect the page, 2', 'Methods and reducers', 'Multiple nodes', 'Rooms',
       'Devtools', // not run, because it needs Vite's `import.meta.env`
-      'React', 'React, 2', 'Loading the module yourself',
+      'React', 'Loading the module yourself',
       'Hot module replacement', 'Hot module replacement, 2', // tests/packaging/packaging.test.mjs
       'Server-side rendering', // tests/engines/sveltekit.test.mjs
     ])
@@ -73,7 +73,7 @@ describe('the guide', () => {
   it('shows how to enter a room, which needs none of its guests to keep its state', async () => {
     const relay = await startRelay({ args: ['--memory'] })
     const url = `ws://${relay.address}/ws`
-    const code = snippet('Joining a room').replace(/^import .*|^export /gm, '').replace("'wss://example.org/ws'", 'url, WebSocket')
+    const code = snippet('Joining a room').replace(/^import .*|^export /gm, '').replace('{ room:', "{ name: 'websocket', url, WebSocket, room:").replace('import.meta.hot', 'undefined')
     const enter = new Function('conflux', 'url', 'WebSocket', `${code}; return node`)
     const join = () => enter(conflux, url, WebSocket)
     for (const word of ['one', 'two', 'three']) {
@@ -173,7 +173,8 @@ describe('the guide', () => {
 
   it('shows a React component that has a node of its own, of which a server renders nothing yet', async () => {
     const esbuild = await import('esbuild')
-    const { code } = await esbuild.transform(snippet('React, 2'), { loader: 'jsx', jsx: 'automatic' })
+    const [board] = await snippets('docs/frameworks.md', 'tsx')
+    const { code } = await esbuild.transform(board.code, { loader: 'tsx', jsx: 'automatic' })
     const out = await run('board.js', `
       import { createElement } from 'react'
       import { renderToString } from 'react-dom/server'
@@ -186,7 +187,7 @@ describe('the guide', () => {
     const out = await run('redux.js', `
       const notify = () => {}
       const reducer = (state = 0, action) => (action.type === 'add' ? state + 1 : state)
-      ${snippet('Replicating a whole reducer').replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
+      ${snippet('Deprecated APIs').replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
       await store.perform({ type: 'add' })
       console.log(store.getState())
       await node.close()`)

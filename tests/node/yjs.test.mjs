@@ -9,10 +9,10 @@ import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import * as Y from 'yjs'
 import { Random } from '../package-sim/random.mjs'
-import { eventually, folderWith, relay, secret } from '../relay/support.mjs'
+import { listening } from '../relay/app-server.mjs'
+import { eventually, relay } from '../relay/support.mjs'
 import { warnings } from './stores.mjs'
 import { imported as conflux, packageDir, snippets } from './support.mjs'
-import { signWith } from './tokens.mjs'
 import { entry, next, open, sync } from './yjs.mjs'
 
 const { ConfluxProvider, fromDoc, toDoc, yjsOptions } = entry
@@ -245,7 +245,10 @@ it('opens a room whose reducer merged all updates into one string', async (t) =>
   assert.equal(toDoc(ann.node.getState()).getText().toString(), `new ${doc.getText()}`)
 })
 
-const inMemory = (code) => code.replace(/'websocket', url: '.*?'/, "'memory'")
+const inMemory = (code) =>
+  code
+    .replace('{ room:', "{ name: 'memory', room:")
+    .replace(/cluster: ('\w+'),\s+channel: .*/, "channel: { name: 'memory', room: $1 },")
 
 /** Imports an example of docs/editors.md. */
 const example = async (t, heading, change, backend = '') => {
@@ -276,31 +279,21 @@ it('docs: a method refuses edits to a locked article, which are sent once it is 
 })
 
 it('docs: a server judges, seeds and mirrors a document', async (t) => {
-  const server = await relay(t, ['--memory', '--auth-key', 'key', '--judges', 'role'], {
-    cwd: folderWith({ key: secret }),
-  })
   const backend = `
-    import WebSocket from 'ws'
-    export const connection = { ...${JSON.stringify({ url: server.url, key: secret, rooms: 'doc-*', debounce: 10 })}, WebSocket }
+    export const authorize = ({ headers }) => ({ sub: headers.cookie, role: 'write' })
     export const search = { index: (room, index, text) => globalThis.mirrored(text) }`
   const mirrored = new Promise(
     (resolve) => (globalThis.mirrored = (text) => text.endsWith('!') && resolve(text)),
   )
-  const { service } = await example(t, 'On a server', (code) => code, backend)
-  await service.ready
+  const { default: options } = await example(t, 'On a server', (code) => code, backend)
+  const { site } = await listening(t, { ...options, debounce: 10 })
   const ann = open(t, {
-    channel: {
-      name: 'websocket',
-      url: server.url,
-      room: 'doc-1',
-      WebSocket,
-      token: signWith(secret, { room: 'doc-1', sub: 'ann', role: 'write' }),
-    },
+    channel: { room: 'doc-1', url: `${site}/conflux`, headers: { cookie: 'ann' }, WebSocket },
   })
   await next(ann, 'synced')
   ann.doc.getText('code').insert(13, '!')
   assert.equal(await mirrored, '// Start here!')
-  await Promise.all([ann.destroy(), service.close()])
+  await ann.destroy()
 })
 
 it('stops if an update that it has previewed is not stored, also when nobody reports the rejection', async (t) => {

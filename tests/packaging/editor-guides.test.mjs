@@ -16,7 +16,10 @@ const folder = process.env.CONFLUX_PACKAGING
 const apps = path.join(folder, 'editor-guides')
 const docs = await snippets('docs/editors.md', 'jsx')
 const { code } = docs.find(({ name }) => name.startsWith('Lexical'))
-await writeFile(path.join(apps, 'docs.js'), code.replace(/'wss:.*?'/, 'globalThis.relay'))
+await writeFile(
+  path.join(apps, 'docs.js'),
+  code.replace('{ room }', "{ name: 'websocket', url: globalThis.relay, room }"),
+)
 const browser = await launch()
 after(() => browser.close())
 

@@ -155,8 +155,9 @@ const shot = (page, name) =>
   process.env.CONFLUX_SHOTS &&
   page.screenshot({ path: path.join(process.env.CONFLUX_SHOTS, `workspace-${name}.png`) })
 
-it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a rejected one, a reload while offline and a restore', async (t) => {
-  const root = path.join(folder, 'editors')
+/** Writes the first three examples as an app, and serves it. `adapt` gets the text of `doc.js`. */
+const serveDocs = async (t, name, adapt = (code) => code) => {
+  const root = path.join(folder, name)
   const [doc, tiptap, codemirror] = (await snippets('docs/editors.md', 'jsx')).map(
     ({ code }) => code,
   )
@@ -165,13 +166,35 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
       '<!doctype html><div id="text"></div><div id="code"></div><script type="module" src="main.js"></script>',
     'main.js':
       "import { provider } from './doc.js'; import { editor } from './tiptap.js'; import { view } from './codemirror.js'; globalThis.app = { provider, editor, view }",
-    'doc.js': doc.replace(/'wss:.*?'/, 'globalThis.relay'),
+    'doc.js': adapt(doc),
     'tiptap.js': tiptap,
     'codemirror.js': codemirror,
   }
   await mkdir(root, { recursive: true })
   for (const [name, text] of Object.entries(files)) await writeFile(path.join(root, name), text)
-  const { newDevice, command } = await serve(t, root)
+  return serve(t, root)
+}
+
+it('docs: as they are written, the examples share Tiptap and CodeMirror between tabs', async (t) => {
+  const { address, newProfile } = await serveDocs(t, 'editors-tabs')
+  const { context, firstPage } = await newProfile(t)
+  const tabs = [
+    await load(await firstPage(), address),
+    await load(await context.newPage(), address),
+  ]
+  await click(tabs[1], TEXT)
+  await type(tabs[1], 'text')
+  await click(tabs[1], '.cm-line')
+  await type(tabs[1], 'code')
+  await expectLines(tabs, TEXT, ['text'])
+  await expectLines(tabs, CODE, ['code'])
+})
+
+it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a rejected one, a reload while offline and a restore', async (t) => {
+  const channel = "{ name: 'websocket', url: globalThis.relay, room: 'document' }"
+  const { newDevice, command } = await serveDocs(t, 'editors', (code) =>
+    code.replace(/cluster: .*\n.*/, `channel: ${channel}, offline: true`),
+  )
   const pages = [await newDevice(), await newDevice()]
   const [ann, ben] = pages
 
@@ -384,7 +407,7 @@ it('workspace', async (t) => {
   })
 
   await t.test('an image that is pasted offline reaches everybody, and the history', async () => {
-    const [, , recipe] = await snippets('docs/files.md')
+    const [, recipe] = await snippets('docs/files.md')
     const example = await readFile('www/examples/workspace/src/picture.js', 'utf8')
     assert.ok(example.endsWith(recipe.code), 'the docs have the code of the example')
     ann.link.isDown = true

@@ -5,6 +5,7 @@ import { runEffects } from 'conflux-wasm/effects'
 import { serverOnly, withArgs } from 'conflux-wasm/methods'
 import { sharedOptions } from 'conflux-wasm/redux'
 import { type ServerOptions, createServer } from 'conflux-wasm/server'
+import { type StoredDoc, fromDoc, toDoc, yjsOptions } from 'conflux-wasm/yjs'
 import type { Request } from 'express'
 import * as v from 'valibot'
 import { z } from 'zod'
@@ -90,6 +91,20 @@ const options = {
 createServer(options)
 
 createServer({ ...sharedOptions({ sync: ['notes'] }), authorize: () => null })
+const storeOptions = {
+  ...sharedOptions<{ cards: string[] }>({ sync: ['cards'], merge: true }),
+  authorize: () => null,
+} satisfies ServerOptions
+createServer(storeOptions)
+
+createServer({ ...yjsOptions(), authorize: () => null })
+const docOptions = {
+  ...yjsOptions(),
+  authorize: () => null,
+  seed: () => fromDoc(toDoc('')),
+  mirror: ({ state }) => toDoc(state).getText('code'),
+} satisfies ServerOptions<StoredDoc>
+createServer(docOptions)
 
 const mailer = conflux({
   channel: { room: 'mails' },
