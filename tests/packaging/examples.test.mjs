@@ -162,8 +162,12 @@ describe('examples', () => {
     const port = await freePort()
     const relay = await startRelay({ args: ['--memory', '--allow-origin', `http://127.0.0.1:${port}`] })
     t.after(() => relay.stop())
-    const { address, stop } = await start('redux', ['--', '--host', '127.0.0.1', '--port', String(port)], { VITE_RELAY: `ws://${relay.address}/ws` })
+    const { address, stop } = await start('redux', ['--', '--host', '127.0.0.1', '--port', String(port)])
     const contexts = await Promise.all([1, 2].map(() => browser.newContext()))
+    // The example uses tabs, so its store is served with a room instead.
+    const room = `channel: { name: 'websocket', url: 'ws://${relay.address}/ws', room: 'to-do' }, offline: true`
+    const body = (await (await fetch(`${address}/src/store.js`)).text()).replace(/cluster: .*\n.*/, room)
+    for (const context of contexts) await context.route('**/src/store.js', (route) => route.fulfill({ body, contentType: 'text/javascript' }))
     const [one, two] = await Promise.all(contexts.map((context) => openPage(context, address)))
     await submit(one, 'online')
     await shows(two, 'online')
