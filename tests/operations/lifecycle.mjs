@@ -1,5 +1,5 @@
 // One run of the operations test with `serveRooms`: rooms are written, replaced and deleted, and
-// effects are scheduled, while relays and services are killed. The services are the recipe of
+// effects are scheduled, while relays and services are killed. The services run the hooks of
 // docs/backend.md, with its PostgreSQL mirror.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -7,6 +7,7 @@ import { once } from 'node:events'
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { transformSync } from 'esbuild'
 import pg from 'pg'
 import { startPostgres } from '../node/postgres.mjs'
 import { packageDir, snippets } from '../node/support.mjs'
@@ -25,15 +26,31 @@ const APP = `
     if (action?.done) return { ...state, outbox: state.outbox.filter(({ id }) => id !== action.done) }
     return !action?.id || state.ids.includes(action.id) ? state : { ids: [...state.ids, action.id], outbox: [...state.outbox, action] }
   }`
-const MORE_OPTIONS = `
-  idleTimeout: 200,
-  debounce: 100,
-  onOpen: ({ node }) => runEffects(node, {
-    outbox: (state) => state.outbox,
-    due: (item) => item.due,
-    run: ({ id, due }) => database.query('INSERT INTO effects VALUES ($1, $2)', [id, Math.floor(node.now() - due)]),
-    done: 'done',
-  }),`
+const serviceFor = (port) => `
+  import { readFileSync } from 'node:fs'
+  import { runEffects } from 'conflux-wasm/effects'
+  import { serveRooms } from 'conflux-wasm/server'
+  import WebSocket from 'ws'
+  import { methods, reduce } from './app.js'
+  import { database, hooks } from './database.js'
+
+  serveRooms({
+    url: 'ws://127.0.0.1:${port}/ws',
+    key: readFileSync('relay.key'),
+    rooms: 'doc-*',
+    WebSocket,
+    methods,
+    reduce,
+    ...hooks,
+    idleTimeout: 200,
+    debounce: 100,
+    onOpen: ({ node }) => runEffects(node, {
+      outbox: (state) => state.outbox,
+      due: (item) => item.due,
+      run: ({ id, due }) => database.query('INSERT INTO effects VALUES ($1, $2)', [id, Math.floor(node.now() - due)]),
+      done: 'done',
+    }),
+  })`
 
 const options = JSON.parse(process.argv[2])
 const random = randomOf(options.seed, 'life cycle')
@@ -80,16 +97,11 @@ const setUp = async () => {
   postgres = deployment.postgres ?? (await startPostgres())
   database = new pg.Pool({ connectionString: postgres.url })
   const [[table], [{ code }]] = await Promise.all(
-    ['sql', 'js'].map((language) => snippets('docs/backend.md', language)),
+    ['sql', 'ts'].map((language) => snippets('docs/backend.md', language)),
   )
   await database.query(`${table.code} CREATE TABLE effects (id text, lateness bigint)`)
-  const server = code
-    .replace('8080', deployment.balancer.port)
-    .replace('  reduce,', `$&${MORE_OPTIONS}`)
-  writeFileSync(
-    path.join(cwd, 'server.mjs'),
-    `import { runEffects } from 'conflux-wasm/effects'\n${server}`,
-  )
+  writeFileSync(path.join(cwd, 'database.js'), transformSync(code, { loader: 'ts' }).code)
+  writeFileSync(path.join(cwd, 'server.mjs'), serviceFor(deployment.balancer.port))
   writeFileSync(path.join(cwd, 'app.js'), APP)
   writeFileSync(path.join(cwd, 'package.json'), '{"type": "module"}')
   symlinkSync(packageDir, path.join(cwd, 'node_modules/conflux-wasm'))

@@ -86,7 +86,17 @@ export const block = async (page, text, languages = 'js|ts') =>
 
 export const toJs = (code) => transformSync(code, { loader: 'ts' }).code
 
-const LIBRARIES = ['@fastify', 'cookie-session', 'express', 'fastify', 'pg', 'vite', 'ws', 'zod']
+const LIBRARIES = [
+  '@fastify',
+  '@types',
+  'cookie-session',
+  'express',
+  'fastify',
+  'pg',
+  'vite',
+  'ws',
+  'zod',
+]
 
 /** A folder with these files, an `app.js`, and the package and the libraries of the docs. */
 export const project = (files) => {

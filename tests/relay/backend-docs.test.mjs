@@ -2,47 +2,90 @@
 // PostgreSQL.
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
 import { it } from 'node:test'
 import { Signer } from '@fastify/cookie'
-import WebSocket from 'ws'
+import { buildSync } from 'esbuild'
 import { needs } from '../needs.mjs'
-import { freePort, imported as conflux, snippets } from '../node/support.mjs'
-import { answers, block, project, requestToken, toJs, visitor } from './app-server.mjs'
-import { call, judgeToken, secured, sign } from './backend.mjs'
+import { freePort } from '../node/support.mjs'
+import { answers, block, project, requestToken, visitor } from './app-server.mjs'
 import { postgres, redis } from './servers.mjs'
-import { eventually, join, secret, start } from './support.mjs'
+import { eventually, join, run, secret, start } from './support.mjs'
+import { filesOf, templateApp } from './template-app.mjs'
 
 const methods = { add: (text) => text }
 const reduce = (state = [], action) => (action ? [...state, action] : state)
-const blocks = async (page, language) =>
-  (await snippets(`docs/${page}.md`, language)).map(({ code }) => code)
 
-const PERMISSIONS = `export const userOf = (request) => request.headers.cookie
-  export const roleOf = (sub, room) => ({ 'ann doc-1': 'write', 'ann doc-2': 'write', 'bob doc-1': 'read' })[sub + ' ' + room]`
+const [production, more, hooks] = await Promise.all(
+  ['production', 'server', 'backend'].map(filesOf),
+)
+const { 'src/start.ts': severalServers, ...extras } = more
 
-/** Runs a server of the docs on a free port, beside the `server.js` of docs/production.md. */
-const startServer = async (t, code, { env, files } = {}) => {
+/** Runs the app of docs/production.md on a free port, with a list of texts and these files. */
+const startServer = async (t, files, variables) => {
   const port = await freePort()
-  const cwd = project({
-    'start.js': toJs(code.replaceAll('3000', port)),
-    'server.js': await block('production', 'authorize'),
-    'permissions.js': PERMISSIONS,
+  const cwd = await templateApp({
+    'src/methods.ts': `export const methods = { add: ${methods.add} }`,
+    'src/reducer.ts': `export const reduce = ${reduce}`,
     ...files,
   })
-  const server = start(t, process.execPath, ['start.js'], { cwd, env: { ...process.env, ...env } })
+  buildSync({
+    absWorkingDir: cwd,
+    entryPoints: ['src/start.ts'],
+    outfile: 'start.js',
+    bundle: true,
+    format: 'esm',
+    packages: 'external',
+  })
+  const env = { ...process.env, PORT: port, SESSION_SECRET: secret, ...variables }
+  const server = start(t, process.execPath, ['start.js'], { cwd, env })
   const site = `http://127.0.0.1:${port}`
   await answers(site)
   return Object.assign(server, { cwd, port, site })
+}
+
+const postLogin = (site, fields, headers) => {
+  const body = new URLSearchParams(fields)
+  return fetch(`${site}/api/login`, { method: 'POST', body, headers, redirect: 'manual' })
+}
+
+/** Resolves with the user's cookies, as a browser sends them. */
+const logIn = async (site, user) => {
+  const { headers } = await postLogin(site, { user, password: `${user}-demo` })
+  return headers
+    .getSetCookie()
+    .map((it) => it.split(';')[0])
+    .join('; ')
+}
+
+/** The files of a page, with a `src/users.ts` that lets every user write in every room. */
+const forEverybody = (files) => ({
+  ...files,
+  'src/users.ts': "export const checkPassword = () => true, roleOf = () => 'write'",
+})
+
+for (const [page, files] of Object.entries({ production, server: more, backend: hooks })) {
+  it(`the files of docs/${page}.md compile in the template, without a cast`, async () => {
+    for (const code of Object.values(files)) assert.doesNotMatch(code, /^[^/]* as [\w{]/m)
+    const config = JSON.parse(readFileSync('www/create/templates/shared/tsconfig.json', 'utf8'))
+    config.compilerOptions.types.push('node')
+    config.compilerOptions.noUncheckedIndexedAccess = true
+    const cwd = await templateApp({ ...files, 'tsconfig.json': JSON.stringify(config) })
+    await run(process.execPath, ['node_modules/typescript/bin/tsc', '--project', cwd]).catch(
+      ({ stdout }) => assert.fail(stdout),
+    )
+  })
 }
 
 it(
   'docs/production.md gives each user exactly their documents',
   { skip: needs('caddy'), timeout: 120_000 },
   async (t) => {
-    const server = await startServer(t, await block('production', 'createServer'), {
-      env: { NODE_ENV: 'production' },
-      files: { 'dist/index.html': 'the app' },
-    })
+    const files = { ...extras, 'dist/index.html': 'the app' }
+    const server = await startServer(t, files, { NODE_ENV: 'production' })
+    let output = ''
+    server.child.stdout.on('data', (text) => (output += text))
     const site = `http://127.0.0.1:${await freePort()}`
     const caddyfile = (await block('production', 'reverse_proxy', 'Caddyfile'))
       .replace('3000', server.port)
@@ -55,18 +98,12 @@ it(
     await answers(site)
     assert.equal(await (await fetch(site)).text(), 'the app')
 
-    const page = (await block('production', 'openDocument')).replace(/^import .*|^export /gm, '')
-    const open = (cookie, room) => {
-      // What a browser adds.
-      const more = { url: `${site}/conflux`, headers: { cookie }, WebSocket }
-      const create = (options) => conflux({ ...options, channel: { ...options.channel, ...more } })
-      const load = new Function('conflux', 'methods', 'reduce', `${page}; return openDocument`)
-      const node = load(create, methods, reduce)(room)
-      t.after(() => node.close())
-      return node
-    }
+    const cookies = {}
+    for (const user of ['ann', 'bob', 'carl']) cookies[user] = await logIn(site, user)
+    // tests/browser/production.test.mjs runs the page's own code.
+    const open = (user, room) => visitor(t, site, cookies[user], { room }, { methods, reduce })
     await Promise.all(['doc-1', 'doc-2'].map((room) => open('ann', room).perform('add', [room])))
-    const reader = open('bob', 'doc-1')
+    const reader = open('carl', 'doc-1')
     await reader.ready
     assert.deepEqual(reader.getState(), ['doc-1'])
     await assert.rejects(reader.perform('add', ['x']), { code: 'FORBIDDEN' })
@@ -76,14 +113,35 @@ it(
     for (const hidden of ['/metrics', '/api/rooms', '/conflux-data/relay.key'])
       assert.equal((await fetch(site + hidden)).status, 404, hidden)
 
-    const remove = async (cookie) =>
-      (await fetch(`${site}/documents/doc-1`, { method: 'DELETE', headers: { cookie } })).status
+    assert.equal((await fetch(`${site}/api/health`)).status, 200)
+    await eventually(() => output.includes('doc-1 has 1 to-dos'))
+
+    const remove = async (user, route = '') => {
+      const request = { method: 'DELETE', headers: { cookie: cookies[user] } }
+      return (await fetch(`${site}/api/documents/doc-1${route}`, request)).status
+    }
+    const bob = open('bob', 'doc-1')
+    await bob.ready
+    assert.deepEqual(
+      [await remove('carl', '/users/bob'), await remove('ann', '/users/bob')],
+      [403, 204],
+    )
+    await eventually(() => bob.errors.some(({ message }) => message.includes('revoked')))
+
+    const commands = await block('server', 'backup', 'sh')
+    const inApp = `cd "${server.cwd}"\n${commands.replace('../backup', 'backup')}`
+    const rooms = await run('sh', [
+      '-ec',
+      inApp.replaceAll('npx conflux-relay', `"${path.resolve(process.env.CONFLUX_RELAY)}"`),
+    ])
+    assert.match(rooms, /doc-1[^]*doc-2/)
+
     // `RELAY` only reports the closed connection.
     const stopped = new Promise((resolve) =>
       reader.on('error', (error) => error.code !== 'RELAY' && resolve(error)),
     )
     assert.deepEqual(
-      [await remove('bob'), await remove('ann'), (await stopped).code],
+      [await remove('carl'), await remove('ann'), (await stopped).code],
       [403, 204, 'ROOM_DELETED'],
     )
     await server.stop('SIGTERM')
@@ -91,16 +149,24 @@ it(
   },
 )
 
+it('docs/production.md refuses a wrong login, and marks its cookie as secure behind HTTPS', async (t) => {
+  const { site } = await startServer(t)
+  for (const fields of [
+    { user: 'ann', password: 'wrong' },
+    { user: 'ann' },
+    { user: 'nobody' },
+    {},
+  ])
+    assert.equal((await postLogin(site, fields)).status, 401)
+  const https = { 'x-forwarded-proto': 'https' }
+  const { headers } = await postLogin(site, { user: 'ann', password: 'ann-demo' }, https)
+  assert.match(headers.get('set-cookie'), /; secure/)
+})
+
 it("docs/server.md validates arguments, and reads Express's session", async (t) => {
-  const notes = toJs(await block('server', 'notes.ts'))
-  const login = ".use(session).get('/', (q, r) => r.json((q.session.user = 'ann')))"
-  const code = (await block('server', 'cookieSession')).replace('.use(session)', login)
-  const { site } = await startServer(t, code, {
-    env: { SESSION_SECRET: secret },
-    files: { 'app.js': `${notes}\nexport const reduce = ${reduce}` },
-  })
-  const cookies = (await fetch(site)).headers.getSetCookie().map((it) => it.split(';')[0])
-  const node = visitor(t, site, cookies.join('; '))
+  const { site } = await startServer(t, { 'src/methods.ts': more['notes.ts'] })
+  const cookie = await logIn(site, 'ann')
+  const node = visitor(t, site, cookie, { room: 'doc-1' })
   const { text, author } = (await node.perform('add', [' milk '])).note
   assert.deepEqual([text, author], ['milk', 'ann'])
   await assert.rejects(node.perform('add', [' ']), {
@@ -108,12 +174,17 @@ it("docs/server.md validates arguments, and reads Express's session", async (t) 
     message: 'Write something',
   })
   await assert.rejects(node.perform('clear'), { code: 'FORBIDDEN' })
-  assert.equal((await requestToken(site, { cookie: cookies[0] })).status, 401)
+  const [unsigned] = cookie.split('; ')
+  assert.equal((await requestToken(site, { cookie: unsigned }, 'room=doc-1')).status, 401)
 })
 
 it("docs/server.md reads Fastify's signed cookie", async (t) => {
   const code = `${await block('server', 'fastify()')}\nprocess.once('SIGTERM', () => app.close())`
-  const server = await startServer(t, code, { env: { SESSION_SECRET: secret } })
+  const server = await startServer(t, {
+    'src/start.ts': code
+      .replace('3000', 'Number(process.env.PORT)')
+      .replace('./app.js', '../app.js'),
+  })
   const cookie = `user=${encodeURIComponent(new Signer(secret).sign('ann'))}`
   assert.equal(await visitor(t, server.site, cookie).perform('add', ['milk']), 'milk')
   for (const cookie of ['user=ann', 'user=ann.forged', ''])
@@ -132,12 +203,12 @@ it(
       REDIS_URL: (await redis(t)).url,
       CONFLUX_KEY: randomBytes(32).toString('hex'),
     }
-    const code = await block('server', 'REDIS_URL')
-    const [one, two] = [await startServer(t, code, { env }), await startServer(t, code, { env })]
-    const room = 'doc-1'
-    await visitor(t, one.site, 'ann', { room }).perform('add', ['one'])
+    const files = { 'src/start.ts': severalServers }
+    const [one, two] = [await startServer(t, files, env), await startServer(t, files, env)]
+    const [room, cookie] = ['doc-1', await logIn(two.site, 'ann')]
+    await visitor(t, one.site, cookie, { room }).perform('add', ['one'])
     // A load balancer may send the socket to another server than the request for its token.
-    const { text: token } = await requestToken(one.site, { cookie: 'ann' }, `room=${room}`)
+    const { text: token } = await requestToken(one.site, { cookie }, `room=${room}`)
     const node = join(
       t,
       { url: `ws://127.0.0.1:${two.port}/conflux/ws` },
@@ -153,29 +224,26 @@ it(
 
 it(
   'docs/backend.md seeds rooms from PostgreSQL, and mirrors them until it is stopped',
-  { skip: needs('postgres', 'openssl'), timeout: 120_000 },
+  { skip: needs('postgres'), timeout: 120_000 },
   async (t) => {
-    const [[table], [code]] = await Promise.all(
-      ['sql', 'js'].map((language) => blocks('backend', language)),
-    )
-    const [database, server] = [
-      await (await postgres(t)).database(),
-      await secured(t, ['--memory']),
-    ]
+    const database = await (await postgres(t)).database()
+    const table = await block('backend', 'CREATE TABLE', 'sql')
     await database.sql(table, `INSERT INTO documents VALUES ('doc-old', '["imported"]')`)
-    const cwd = project({
-      'relay.key': secret,
-      'server.js': code.replace('ws://127.0.0.1:8080/ws', server.url),
+    const files = forEverybody({
+      ...hooks,
+      'src/routes.ts': more['src/routes.ts'],
+      'src/server.ts': hooks['src/server.ts'].replace(
+        /const routes.*/,
+        "{ routes } from './routes'",
+      ),
     })
-    const service = start(t, process.execPath, ['server.js'], {
-      cwd,
-      env: { ...process.env, DATABASE_URL: database.url },
-    })
+    const service = await startServer(t, files, { DATABASE_URL: database.url })
+    const cookie = await logIn(service.site, 'ann')
     const nodes = ['doc-old', 'doc-new'].map((room) =>
-      join(t, server, { room, token: sign({ room }) }, { methods, reduce }),
+      visitor(t, service.site, cookie, { room }, { methods, reduce }),
     )
     for (const node of nodes) await node.perform('add', ["it's \0 \ud83d"])
-    await call(server, 'DELETE /api/rooms/{room}', { room: 'doc-gone', token: judgeToken() })
+    await fetch(`${service.site}/api/documents/doc-gone`, { method: 'DELETE', headers: { cookie } })
     await eventually(() => database.sql("SELECT room FROM documents WHERE room = 'doc-gone'"))
     await service.stop('SIGTERM')
     assert.equal(service.child.exitCode, 0, service.log)

@@ -20,7 +20,10 @@ const SERVER = `import { methods, reduce } from './app.js'
 const startVite = async (t, command, files) => {
   const cwd = realpathSync(
     project({
-      'vite.config.js': await block('production', 'conflux-wasm/vite'),
+      'vite.config.js': (await block('production', 'conflux-wasm/vite')).replace(
+        'src/server.ts',
+        'server.js',
+      ),
       'server.js': SERVER,
       'index.html': 'the page',
       'dist/index.html': 'the built page',

@@ -26,7 +26,8 @@ type WithOptional<Args extends unknown[], Optional extends unknown[] = []> = Arg
 /**
  * Validates a method's arguments, with one schema for each. The method gets the schemas' output,
  * and `perform` takes their input types. Invalid arguments reject with `INVALID_ARGUMENT` and the
- * schemas' messages. Arguments without a schema are dropped. Schemas must be synchronous.
+ * schemas' messages. A message about a value inside an object begins with its path, such as
+ * `tags.0:`. Arguments without a schema are dropped. Schemas must be synchronous.
  */
 export declare function withArgs<
   const S extends readonly Schema[],

@@ -58,7 +58,7 @@ export type TokenOptions = TokenSettings &
  */
 export declare function signToken(options: TokenOptions): string
 
-/** What every hook of `serveRooms` receives. */
+/** What every hook of `createServer` and `serveRooms` receives. */
 export interface HookContext {
   /** The room's name. */
   room: string
@@ -66,7 +66,10 @@ export interface HookContext {
   signal: AbortSignal
 }
 
-/** The options of `serveRooms`, apart from those that it passes to each room's node. */
+/**
+ * The options of `serveRooms`, apart from those that it passes to each room's node. `createServer`
+ * takes the same hooks and timeouts.
+ */
 export interface ServiceOptions<State, M extends Methods> extends Pick<
   TokenSettings,
   'kid' | 'audience' | 'issuer'
@@ -83,27 +86,36 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   /** The WebSocket class, such as that of the package `ws`. Required before Node.js 22. */
   WebSocket?: new (url: string) => unknown
   /**
-   * Returns a new room's first state, or nothing for the reducer's. It may run more than once, but
-   * only one result is committed.
+   * Returns the first state of a room that has no log yet, or nothing for the reducer's initial
+   * state. It may run more than once, but only one result is committed. Until then, no method and no
+   * `mirror` runs, and a page's `ready` waits.
    */
   seed?(context: HookContext): State | null | void | Promise<State | null | void>
   /**
-   * Stores the committed state elsewhere, at least once. A later state of the room has a higher
-   * `index`. `version` is the app version of `state`.
+   * Saves the committed state elsewhere. The newest state is mirrored at least once, even after a
+   * crash. A later state of the room has a higher `index`, even if the room was replaced, reset or
+   * deleted in between. `version` is the app version of `state`.
    */
   mirror?(context: HookContext & { state: State; index: number; version: number }): unknown
   /**
-   * Called when the service has joined a room and has its state, for example to start `runEffects`.
+   * Called each time the server has opened a room and has its state, for example to start
+   * `runEffects`. If it fails, `onError` gets the error and the room stays open.
    */
   onOpen?(context: HookContext & { node: Node<State, M> }): unknown
   /**
-   * Called at least once for each deleted room, also if no service was running at the time. `index`
-   * is above all that `mirror` has got for the room.
+   * Called at least once for each deleted room, even if no server was running at the time, and before
+   * `seed` runs for a new room of that name. `index` is higher than any that `mirror` has received
+   * for the room.
    */
   onDelete?(context: HookContext & { index: number }): unknown
   /**
-   * Receives the errors of hooks, effects, rooms and the connection, which the service then retries,
-   * and the bugs of methods and the reducer. Default: `console.error`.
+   * Receives the errors of hooks, effects, rooms and the connection to the relay. Default:
+   * `console.error`.
+   *
+   * It also receives bugs in methods and the reducer, with the original error as `cause`, and at most
+   * 20 of them in 10 s. These count as bugs: a `TypeError`, `ReferenceError`, `RangeError`,
+   * `SyntaxError` or `URIError`, a failed assertion or system call, a thrown value that is not an
+   * Error, and an error from the reducer that has no `code`. Other errors only reject their perform.
    */
   onError?(error: ConfluxError, room?: string): void
   /** How long the service stays in a room without users, in ms. Default 10,000. */
@@ -121,7 +133,7 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   effectTimeout?: number
   /**
    * After this long a method or the reducer is interrupted, and its perform is rejected, in ms. 0
-   * turns that off. Default 10,000.
+   * turns that off. After it has interrupted the reducer, the server reloads the room. Default 10,000.
    */
   methodTimeout?: number
 }
@@ -155,8 +167,9 @@ type InferredRules<State, M extends Methods, Declared, This> = {
 } & Pick<InferredOptions<State, M, Declared, This>, Rules>
 
 /**
- * Judges rooms on demand. The relay needs `--auth-key` and `--judges role`. Throws
- * `INVALID_OPTIONS` for a bad option.
+ * Runs the methods of rooms on a relay that you run yourself. An app whose backend is Node.js can use
+ * `createServer` instead. The relay needs `--auth-key` and `--judges role`. Throws `INVALID_OPTIONS`
+ * for a bad option.
  */
 export declare function serveRooms<
   State,
@@ -169,9 +182,12 @@ export declare function serveRooms<
 
 /** What `authorize` returns. Other properties are ignored. */
 export interface User {
-  /** The user's id, which methods read as `this.performer.claims.sub`. Nothing: not logged in. */
+  /**
+   * The user's id, which methods read as `this.performer.claims.sub`. Without one, the user counts as
+   * not logged in.
+   */
   sub: string | number | null | undefined
-  /** `read` receives the state, and `write` can also perform. Nothing: no access to this room. */
+  /** `read` receives the state, and `write` can also perform. Without a role, access is denied. */
   role: 'read' | 'write' | false | null | undefined
   /** A display name, which all users of the room see. */
   name?: string | null | undefined
@@ -208,15 +224,15 @@ export interface ServerSettings {
   middleware?: Middleware[]
   /** Other origins whose pages may connect with their user's cookies. Default: none. */
   allowOrigins?: string[]
-  /** The path below which the server has its routes. Default `/conflux`. */
+  /** The URL path under which the server has its routes. Default `/conflux`. */
   path?: string
   /** The folder for the rooms and the key. Default `conflux-data`. */
   data?: string | undefined
-  /** More flags for the relay, such as `['--history', '30']`. */
+  /** More flags for the relay, such as `['--history', '30']` or `['--files', '5000000000']`. */
   relayArgs?: string[]
-  /** Stores the rooms in PostgreSQL instead: its connection string. */
+  /** A PostgreSQL connection string. The rooms are then stored there instead of in `data`. */
   database?: string | undefined
-  /** The Redis that connects several servers with one `database`. Needs `key`. */
+  /** The URL of a Redis server, which connects servers that share a `database`. Needs `key`. */
   bus?: string | undefined
   /** Uses the relay at this URL instead of starting one. Needs its `key`. */
   url?: string | undefined
@@ -246,8 +262,8 @@ export type ServerOptions<State = any, M extends Methods = any> = ServerSettings
 /** A running server. */
 export interface Server {
   /**
-   * Serves the routes below `path` on your HTTP or HTTPS server. Its other requests and WebSockets
-   * stay yours.
+   * Serves Conflux's routes, under `path`, on your HTTP or HTTPS server. Your own handlers still get
+   * all other requests and WebSockets.
    */
   attach(httpServer: { listen(...args: any[]): unknown; address(): unknown }): void
   /** Serves only these routes, on an HTTP server of its own. `host` is 127.0.0.1 by default. */
@@ -262,9 +278,10 @@ export interface Server {
 }
 
 /**
- * Starts a relay, and judges its rooms as `serveRooms` does. `rooms` is `*` by default. Resolves
- * when the server is ready. Rejects with `INVALID_OPTIONS`, with `MISSING_PEER` without the package
- * `conflux-relay`, or with `RELAY` if the relay cannot start.
+ * Starts a relay, and runs the methods of its rooms. `rooms` is `*` by default. Resolves when the
+ * server is ready. Rejects with `INVALID_OPTIONS`, with `MISSING_PEER` if the package
+ * `conflux-relay` is not installed, or with `RELAY` if the relay cannot start. To run a different
+ * relay binary than that package's, put its path in the environment variable `CONFLUX_RELAY`.
  */
 export declare function createServer<
   State,
