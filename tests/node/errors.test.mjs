@@ -100,7 +100,7 @@ const PROVOKED = {
     DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
     BAD_ENTRY: 'tests/core/node.rs: a_reducer_that_fails_on_a_committed_action',
   },
-  'Errors of serveRooms': {
+  'Server errors': {
     HOOK_FAILED: 'tests/relay/services.test.mjs: failing method or hook',
     RELAY: 'tests/relay/app-server.test.mjs: says why its relay cannot start',
     FORBIDDEN: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
@@ -171,13 +171,23 @@ describe('docs/errors.md', () => {
     }
   })
 
+  it('shows a listener for all rejections', async () => {
+    const [node] = cluster(conflux, 1, { methods: { add: () => new Error('the list is full') } })
+    const shown = []
+    const [, example] = /```js\n(node\.on[\s\S]*?)```/.exec(page)
+    new Function('node', 'show', example)(node, (text) => shown.push(text))
+    await assert.rejects(node.perform('add', ['milk']))
+    await node.close()
+    assert.deepEqual(shown, ['Not saved: the list is full'])
+  })
+
   it('shows how to handle a perform that rejects', async () => {
     const add = function (thing) {
       return this.getProvisionalState().includes(thing) ? new Error(`${thing} is there already`) : thing
     }
     const [node] = cluster(conflux, 1, { methods: { add } })
     const shown = []
-    const [, example] = /```js\n([\s\S]*?)```/.exec(page)
+    const [, example] = /```js\n(try [\s\S]*?)```/.exec(page)
     const run = new Function('node', 'show', `return (async () => { ${example} })()`)
     for (let i = 0; i < 2; i++) await run(node, (text) => shown.push(text))
     await node.close()
