@@ -178,10 +178,13 @@ it("the documented example lists and sends one user's queues, and nobody else's"
   const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
     code.includes('sendUnsent'),
   )
+  const onRelay = code
+    .replace('{ room }', "{ name: 'websocket', url, room }")
+    .replaceAll('Unsent(conflux, {', 'Unsent(conflux, { url,')
   assert.deepEqual(
-    await page.evaluate(`(async ({ listUnsent, sendUnsent }, user, alerts, token) => {
+    await page.evaluate(`(async ({ listUnsent, sendUnsent }, user, alerts) => {
     const alert = (text) => alerts.push(text)
-    ${code.replace(/^import .*/gm, '')}
+    ${onRelay.replace(/^import .*/gm, '')}
     return [unsent, remaining, alerts, (await read('one')).toSorted(), await read('doc:2')]
   })(background, 'ann', [])`),
     [

@@ -330,19 +330,20 @@ it('on plain HTTP, `add` waits for the upload', async (t) => {
 })
 
 it('the recipes of the docs paste an image, and show it and its upload in React', async (t) => {
-  const [paste, photo, , uploads] = (await snippets('docs/files.md')).map(({ code }) => code)
+  const blocks = await snippets('docs/files.md', 'jsx?|tsx')
+  const [paste, photo, , uploads] = blocks.map(({ code }) => code)
   const room = "channel: { name: 'websocket', url: location.hash.slice(1), room: 'r' }"
   const cwd = folderWith({
     'files.js': paste.replace(/cluster:[^}]*}/, room),
-    'photo.jsx': photo,
+    'photo.tsx': photo,
     'uploads.jsx': uploads,
     'main.jsx': `import { useProvisional } from 'conflux-wasm/react'
       import { StrictMode } from 'react'
       import { createRoot } from 'react-dom/client'
-      import { Photo } from './photo.jsx'
-      import { node } from './files.js'
+      import { Photo } from './photo.tsx'
+      import { files, node } from './files.js'
       import { Uploads } from './uploads.jsx'
-      const App = () => useProvisional(node).map((image, at) => <Photo key={at} image={image} alt="" />)
+      const App = () => useProvisional(node).map((image, at) => <Photo key={at} files={files} image={image} alt="" />)
       createRoot(document.querySelector('main')).render(<StrictMode><App /><Uploads /></StrictMode>)
       globalThis.node = node`,
   })

@@ -232,8 +232,10 @@ describe('performs that outlive their page', () => {
     const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
       code.startsWith('// offline.js'),
     )
-    const content = `${code.replace("'conflux-wasm'", "'/conflux-wasm/browser.js'").replace('wss://relay.example', `ws://${new URL(site.origin).host}`)}
-      globalThis.node = node`
+    const content = `${code}\nglobalThis.node = node`
+      .replace("'conflux-wasm'", "'/conflux-wasm/browser.js'")
+      .replace("import { user } from './session.js'", "const user = 'me'")
+      .replace('{ room:', "{ name: 'websocket', url: '/ws', room:")
     const open = async (context) => {
       const page = await openPage(context, `${site.origin}/blank.html`)
       await unlocked(page)

@@ -50,6 +50,7 @@ it('the how-to pages have only code that is run by tests', () => {
     'Show what is unsaved',
     'Show rejections',
     'Working offline', // offline.test.mjs
+    'Users and logout', // users.test.mjs
     'Sending unsent work', // background.test.mjs
   ])
 })
@@ -118,6 +119,19 @@ describe('recipes for pages', () => {
 
   it('the loading screen stays until the state is there, so that a reload never shows an empty list', () =>
     keepsTheList({ 'index.html': page.code, 'store.js': store, 'main.js': recipe('Wait for the state') }))
+
+  it('the loading screen gives way to a message if the node is refused', async () => {
+    const plain = { 'index.html': page.code, 'store.js': store, 'main.js': recipe('Wait for the state') }
+    for (const files of [plain, await bundle('React', 'App')]) {
+      const [tab, other] = [await open(files), await open(files)]
+      await add(tab, 'milk')
+      await shows(tab, 'milk')
+      await other.evaluate(async () => (await import('./store.js')).node.destroy())
+      await shows(tab, 'This board cannot be opened.')
+      assert.ok(!(await tab.innerText('body')).includes('milk'))
+      for (const each of [tab, other]) await each.close()
+    }
+  })
 
   /** Bundles a recipe for React that exports a component, and renders the component. */
   const bundle = async (name, component, ...changes) => {
@@ -251,7 +265,7 @@ describe('recipes for pages', () => {
     })
     const tab = await open({
       'index.html': `${warning}<script type="module" src="main.js"></script>`,
-      'store.js': recipe(name, ['wss://example.org', site.origin.replace('http', 'ws')]),
+      'store.js': recipe(name, ["{ room: 'board' }", "{ name: 'websocket', url: '/ws', room: 'board' }"]),
       'main.js': `${recipe('Showing connection status')}\n${ask}`,
     })
     await add(tab, 'milk')

@@ -240,7 +240,8 @@ it("a Yjs document that has shown a deleted room's copy stops, and sends nothing
 
 it('creates a document offline with the code of docs/saving.md', async (t) => {
   const [snippet] = await snippets('docs/saving.md', 'ts')
-  const { code } = transformSync(snippet.code, { loader: 'ts' })
+  const onRelay = snippet.code.replace('{ room }', "{ name: 'websocket', url, room, token }")
+  const { code } = transformSync(onRelay, { loader: 'ts' })
   const context = await newContext(t)
   await logIn(context, 'ann')
   const load = async () => {
@@ -250,6 +251,7 @@ it('creates a document offline with the code of docs/saving.md', async (t) => {
       const reduce = (state = [], word) => (word ? [...state, word] : state)
       const cookie = (name) => new RegExp(name + '=([^;]+)').exec(document.cookie)?.[1]
       const token = async () => (cookie('down') ? Promise.reject(new Error('offline')) : cookie('token'))
+      const user = cookie('user')
       globalThis.field = document.createElement('input')
       ${code.replace(/^import .*/gm, '').replace(/^export function (\w+)/gm, 'globalThis.$1 = function')}
       void 0 }`)

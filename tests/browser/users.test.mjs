@@ -2,6 +2,7 @@
 /* global node, start */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { snippets } from '../node/support.mjs'
 import { sign } from '../node/tokens.mjs'
 import {
   cache,
@@ -60,6 +61,28 @@ for (const offline of [false, true, 'named']) {
     assert.deepEqual(await visit(context, offline, room), ['ann:saved', 'ann:unsent'])
   })
 }
+
+it("docs/saving.md: Bob does not send Ann's work", async (t) => {
+  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
+  const signOut = `(async ({ logout }, fetch) => {
+    ${code.replace(/^import .*|^export /gm, '')}
+    await signOut()
+  })(background, () => {})`
+  for (const offline of [true, 'named', false]) {
+    const [context, room] = [await newContext(t), `signed-out-${offline}`]
+    await closePage(await workOffline(context, offline, room))
+    const page = await open(context, offline)
+    await unlocked(page)
+    // The other two options protect her work even if the app forgets to log out.
+    if (offline === true) await page.evaluate(signOut)
+    await logIn(context, 'bob')
+    await setNetwork(context, true)
+    assert.deepEqual(await visit(context, offline, room), ['ann:saved'])
+    await logIn(context, 'ann')
+    if (offline !== true)
+      assert.deepEqual(await visit(context, offline, room), ['ann:saved', 'ann:unsent'])
+  }
+})
 
 it('offline: true: clearing localStorage after the logout does not hand the work to the next user', async (t) => {
   const context = await newContext(t)

@@ -78,7 +78,10 @@ describe('a text field on a slow line', { concurrency: engine === 'chromium' }, 
       ...files[name],
       'index.html': page,
       'main.js': mount[name],
-      'store.js': (stores[name] ?? store).replace("'conflux-wasm'", "'../slow.js'"),
+      // slow.js makes a fixed cluster, which has no name.
+      'store.js': (stores[name] ?? store)
+        .replace("'conflux-wasm'", "'../slow.js'")
+        .replace(/cluster: '\w+',/, ''),
     }
     for (const [file, text] of Object.entries(all)) await writeFile(path.join(root, file), text)
     const { createServer } = await tool('vite')

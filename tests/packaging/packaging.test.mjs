@@ -160,7 +160,7 @@ describe('hot reload, as docs/bundlers.md shows it', () => {
   const onRelay = async (t, code) => {
     const relay = await startRelay({ args: ['--memory', '--allow-origin', '*'] })
     t.after(() => relay.stop())
-    return code.replace('localhost:8080', relay.address)
+    return code.replace('{ room:', `{ name: 'websocket', url: 'ws://${relay.address}/ws', room:`)
   }
   /** The module after an edit of its method. */
   const edited = (code, n) => code.replace("'ADD', text }", `'ADD', text: text + ${n} }`)

@@ -29,7 +29,7 @@ symlinkSync(path.resolve('node_modules'), path.join(root, 'node_modules'), 'junc
  */
 const extractExamples = (page) => {
   const text = readFileSync(page, 'utf8')
-  for (const { 1: code, index } of text.matchAll(/```[jt]s\n([^]*?)```/g)) {
+  for (const { 1: code, index } of text.matchAll(/```(?:js|tsx?)\n([^]*?)```/g)) {
     if (!code.includes("from 'conflux-wasm")) continue
     // tests/relay/backend-docs.test.mjs compiles these inside the template that they extend.
     if (/^docs\/(production|server|backend)\./.test(page) && code.startsWith('// src/')) continue
@@ -37,7 +37,7 @@ const extractExamples = (page) => {
     // Examples that import each other begin with their file's name. Those with JSDoc types stay
     // JavaScript.
     const [, given] =
-      (code.includes('@type') ? /^\/\/ (.*\.js)\n/ : /^\/\/ (.*\.ts)\n/).exec(code) ?? []
+      (code.includes('@type') ? /^\/\/ (.*\.js)\n/ : /^\/\/ (.*\.tsx?)\n/).exec(code) ?? []
     const name = given ?? `${page.replaceAll('/', '-')}-${line}.ts`
     writeFileSync(path.join(project, 'examples', name), '\n'.repeat(line) + code)
   }

@@ -5,3 +5,8 @@ declare function reducer(
 ): string[]
 declare function notify(message: string): void
 declare function draw(id: string, shape: unknown): void
+
+// As in `vite/client`.
+interface ImportMeta {
+  readonly hot?: { readonly data: any }
+}

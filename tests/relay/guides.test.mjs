@@ -1,0 +1,129 @@
+// The guides' examples for `channel: { room }` that need no browser, with a real `createServer`.
+import assert from 'node:assert/strict'
+import path from 'node:path'
+import { it } from 'node:test'
+import { pathToFileURL } from 'node:url'
+import WebSocket from 'ws'
+import { freePort, imported, until } from '../node/support.mjs'
+import { answers, block, entry, listening, project, toJs, visitor } from './app-server.mjs'
+import { eventually, start } from './support.mjs'
+
+const recipe = async (page, text) => toJs(await block(page, text))
+const load = (cwd, name) => import(pathToFileURL(path.join(cwd, name)).href)
+
+/** Runs a page's code as Ann, with these variables in place of its imports. Returns its `node`. */
+const runPage = async (t, site, [page, text], variables) => {
+  const server = { url: `${site}/conflux`, headers: { cookie: 'ann' }, WebSocket }
+  const conflux = (options) => imported({ ...options, channel: { ...options.channel, ...server } })
+  const code = (await recipe(page, text))
+    .replace(/^import .*|^export /gm, '')
+    .replace('import.meta.hot', 'undefined')
+  const scope = { conflux, ...variables }
+  const node = new Function(...Object.keys(scope), `${code}; return node`)(...Object.values(scope))
+  t.after(() => node.close())
+  return node
+}
+
+it('docs/effects.md counts down, ends the round and announces it, also without users', async (t) => {
+  const port = await freePort()
+  const site = `http://127.0.0.1:${port}`
+  const cwd = project({
+    'round.js': await recipe('effects', '// round.ts'),
+    'start.js': toJs((await block('effects', "done: 'timeUp'")).replace('3000', port)),
+    'announce.js': 'export const announce = async (text) => console.log(`announced ${text}`)',
+    'permissions.js':
+      "export const authorize = ({ headers }) => ({ sub: headers.cookie, role: 'write' })",
+  })
+  const server = start(t, process.execPath, ['start.js'], { cwd })
+  await answers(site)
+  const [round, elements, alerts] = [await load(cwd, 'round.js'), {}, []]
+  let tick
+  const node = await runPage(t, site, ['effects', 'countdown'], {
+    ...round,
+    document: { body: { appendChild: (it) => it }, createElement: (tag) => (elements[tag] = {}) },
+    setInterval: (callback) => (tick = callback),
+    alert: (message) => alerts.push(message),
+  })
+  const countdown = () => (tick(), elements.output.textContent)
+
+  const { timer } = await elements.button.onclick()
+  assert.match(countdown(), /^(30[01]|2\d\d) s$/)
+  await assert.rejects(node.perform('timeUp', [timer.id]), { code: 'FORBIDDEN' })
+  await assert.rejects(node.perform('start', [-1]), { code: 'INVALID_ARGUMENT' })
+  await eventually(() => alerts.length === 2)
+  await node.perform('cancel')
+  assert.equal(countdown(), 'No timer')
+
+  await node.perform('start', [1])
+  await node.close()
+  await server.logged(/announced Time is up/)
+  const bob = visitor(t, site, 'bob', { room: 'round' }, round)
+  await bob.ready
+  await until([bob], () => bob.getState().announcements.length === 0)
+  assert.equal(bob.getState().timer, null)
+  assert.equal(server.log.match(/announced/g).length, 1)
+})
+
+it('docs/files.md accepts the reference of an image, and nothing else', async (t) => {
+  const photos = await load(project({ 'a.js': await recipe('files', '// photos.ts') }), 'a.js')
+  const { site } = await listening(t, { ...photos, relayArgs: ['--files', '5000000000'] })
+  const { openFiles } = await entry('files.js')
+  const node = visitor(t, site, 'ann', {}, photos)
+  const image = await openFiles(node).add(new Blob(['pixels'], { type: 'image/png' }))
+  const { photo } = await node.perform('place', [image])
+  assert.deepEqual(node.getState(), [{ id: photo.id, author: 'ann', image }])
+  for (const wrong of [null, { ...image, id: 'a' }, { ...image, type: 'text/html' }])
+    await assert.rejects(node.perform('place', [wrong]), { code: 'INVALID_ARGUMENT' })
+})
+
+for (const page of ['rooms', 'frameworks']) {
+  it(`docs/${page}.md joins a room, whose state stays when the connection is lost`, async (t) => {
+    const methods = { add: (text) => ({ type: 'ADD', text }) }
+    const reduce = (state = [], action) => (action ? [...state, action.text] : state)
+    const server = await listening(t, { methods, reduce })
+    const node = await runPage(t, server.site, [page, 'import.meta.hot'], { methods, reduce })
+    assert.equal(node.status().hasState, false)
+    await node.perform('add', ['milk'])
+    await server.close()
+    await until([node], () => !node.status().connected)
+    assert.deepEqual([node.status().hasState, node.getState()], [true, ['milk']])
+  })
+}
+
+it('docs/loading.md is right that a user whom `authorize` turns away is not `refused`', async (t) => {
+  const node = visitor(t, (await listening(t)).site)
+  await eventually(() => node.errors.length > 0)
+  const { phase, hasState } = node.status()
+  assert.deepEqual([node.errors[0].code, phase, hasState], ['UNAUTHORIZED', 'forming', false])
+})
+
+it('docs/presence.md sends typed cursors and reactions', async (t) => {
+  const { site } = await listening(t)
+  const code = (await recipe('presence', 'type Reaction')).replace(/^import .*|^export /gm, '')
+  const use = new Function('node', `${code}; return { node, point, cursors, react, onReaction }`)
+  const [ann, bob] = ['ann', 'bob'].map((user) => use(visitor(t, site, user)))
+  await Promise.all([ann.node.ready, bob.node.ready])
+  const reaction = new Promise((resolve) => bob.onReaction(resolve))
+  ann.react({ emoji: '👏' })
+  assert.deepEqual((await reaction).value, { emoji: '👏' })
+  ann.point(1, 2)
+  await eventually(() => bob.cursors().length > 0)
+  assert.deepEqual(bob.cursors(), [{ x: 1, y: 2 }])
+})
+
+it('docs/history.md is right that the server can delete the past, and a user cannot', async (t) => {
+  const { openHistory } = await entry('history.js')
+  const server = await listening(t, {
+    relayArgs: ['--history', '30'],
+    authorize: () => ({ sub: 'ann', role: 'write', claims: { history: true } }),
+  })
+  const node = visitor(t, server.site, 'ann')
+  for (const word of ['secret', 'later']) await node.perform('append', [word])
+  const history = await openHistory(node)
+  t.after(() => history.close())
+  const { index } = (await history.entries()).at(-1)
+  await assert.rejects(history.forget(index), /responded with 405/)
+  const deleted = await server.fetch(`/api/rooms/r/history?before=${index}`, { method: 'DELETE' })
+  assert.equal(deleted.status, 200)
+  assert.ok((await history.entries()).every(({ action }) => action !== 'secret'))
+})
