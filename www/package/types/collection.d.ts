@@ -69,8 +69,8 @@ export declare function entries<Value, K extends Key>(
 /** All values, in the order of their keys. */
 export declare function values<Value>(collection: Collection<Value, Key>): Value[]
 /**
- * The items whose values are not identical, in the order of their keys. If one collection was made
- * from the other, this costs only as much as those changes.
+ * Lists the items that were added, removed or replaced, in the order of their keys. If one
+ * collection was derived from the other, the cost depends on the number of changes.
  */
 export declare function changes<Value, K extends Key>(
   before: Collection<Value, K>,

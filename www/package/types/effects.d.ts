@@ -15,15 +15,16 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
    */
   outbox(state: State): Iterable<Item>
   /**
-   * Runs one effect, and is retried with backoff if it fails. Its errors go to a server's `onError`,
-   * and are otherwise reported as uncaught. An effect can run twice if its node crashes, closes or
-   * loses its role, so use `item.id` as an idempotency key. Pass `signal` to `fetch`: it aborts when
-   * another node takes over.
+   * Runs one effect. If it throws or rejects, it is retried with backoff. On a server the error goes
+   * to `onError`, and elsewhere it is reported as uncaught.
+   *
+   * An effect can run twice if its node crashes, closes or loses its role, so use `item.id` as an
+   * idempotency key. Pass `signal` to `fetch`: it aborts when another node takes over.
    */
   run(item: Item, signal: AbortSignal): unknown
   /**
    * When an item should run, in ms since 1970, for example `this.now + 30_000` from its method.
-   * An ISO string with its offset works too. Default: at once.
+   * An ISO string with a UTC offset works too. Default: at once.
    */
   due?(item: Item): number | string | undefined
   /**
@@ -37,8 +38,8 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
    */
   cancelable?: boolean
   /**
-   * How often `run` may fail before the effect is given up. The count starts again if another node
-   * takes over. Default: no limit.
+   * How many times `run` may fail before the effect is given up. The count starts again if another
+   * node takes over. Default: no limit.
    */
   attempts?: number
   /** With `attempts`: the method that is performed instead of `done` after the last failure. */
@@ -48,7 +49,8 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
 /**
  * Runs side effects, such as emails and API calls, at least once each. **Call it on every node**
  * that may lead or judge: only the current leader or judge runs effects, and its successor
- * continues them. Throws `INVALID_OPTIONS` if an option is missing.
+ * continues them. With `createServer`, call it in `onOpen`. For several kinds of effects, call it
+ * once for each outbox. Throws `INVALID_OPTIONS` if an option is missing.
  * @returns a function that stops running effects on this node
  */
 export declare function runEffects<State, M extends Methods, Item extends { id: string | number }>(

@@ -1,24 +1,24 @@
 import type { Node } from './index.js'
 
-/** Names a file. It is plain JSON, so put it into actions and the state. */
+/** Identifies a file. It is plain JSON, so you can put it into actions and the state. */
 export interface FileReference {
   /** The SHA-256 of the content, in hexadecimal digits. */
   id: string
-  /** The MIME type, as its author has given it. */
+  /** The MIME type that the uploader has given. Nothing checks it against the content. */
   type: string
-  /** In bytes. */
+  /** The size in bytes. */
   size: number
 }
 
 /** A file that the relay does not have yet. */
 export interface Upload extends FileReference {
-  /** How many of its bytes the relay has. */
+  /** The number of bytes that have been uploaded. */
   sent: number
 }
 
 /** The options of `openFiles`. */
 export interface FilesOptions {
-  /** The largest file that `add` takes. Default: 25 MiB, like the relay's `--max-file`. */
+  /** The largest file that `add` accepts. Default: 25 MiB, like the relay's `--max-file`. */
   maxFileBytes?: number
   /**
    * The limit for the downloads of all rooms in this browser. The least recently used ones are
@@ -34,7 +34,8 @@ export interface Files {
    * the background, and counts in `status().pending`. If the relay refuses it, the node emits
    * `rejected` with the name `files.add`.
    *
-   * Without browser storage, as in Node.js, this waits for the upload, and rejects with its refusal.
+   * Without browser storage, as in Node.js, this waits for the upload, and rejects if the relay
+   * refuses the file.
    */
   add(blob: Blob): Promise<FileReference>
   /**
@@ -46,8 +47,8 @@ export interface Files {
    */
   get(file: FileReference, options?: { signal?: AbortSignal }): Promise<Blob>
   /**
-   * Deletes a file for everybody, also for undo and the history. In a room it waits for the
-   * connection. The same content can be added again.
+   * Deletes a file for everybody. Undo and the history cannot bring it back, but the same content
+   * can be added again. In a room, this waits for the connection.
    */
   remove(file: FileReference): Promise<void>
   /**

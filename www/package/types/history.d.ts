@@ -25,23 +25,24 @@ export interface Range {
 
 /**
  * A read-only node that shows a past state. Framework bindings accept it like any node. Its
- * performs reject with `FORBIDDEN`.
+ * performs reject with `FORBIDDEN`, `destroy()` throws `UNSUPPORTED`, and its presence stays empty.
  */
 export interface History<State, M extends Methods = Methods> extends Node<State, M> {
   /**
-   * The moment whose state is shown, or `null` while the history has none. With `isMigrated` it is
-   * a saved state of an older app `version`, whose actions cannot be replayed.
+   * The moment whose state is shown, or `null` while the history has none. `isMigrated` is `true`
+   * if the moment belongs to an older app `version`. Its actions cannot be replayed, so the history
+   * shows the last saved state, migrated.
    */
   readonly moment: (Moment & { isMigrated: boolean }) | null
   /**
-   * Shows the last moment up to an index or a time, or else the first one. Resolves when it is
-   * shown, or when a later call has replaced this one. Rejects with `NOT_FOUND` if the history has
-   * that moment's action, but no state to replay it from.
+   * Shows the state at an entry's index or at a time. If the history starts later, it shows the
+   * first moment. Resolves when the state is shown, or when a later call has replaced this one.
+   * Rejects with `NOT_FOUND` if the history has the action, but no saved state to replay it from.
    */
   goTo(moment: number | Date): Promise<void>
   /** The last `limit` actions before an index, oldest first. `limit` is 100 by default. */
   entries(options?: { before?: number; limit?: number }): Promise<Entry[]>
-  /** What the history has now, or `null` if it has no state yet. */
+  /** The first and last moments and the gaps, or `null` if the history has no state yet. */
   range(): Promise<Range | null>
   /**
    * Deletes everything before an index or a `Date`, and keeps all later moments. In a room, the token
@@ -77,6 +78,7 @@ export interface TimelineOptions {
 
 /**
  * Creates a `<conflux-timeline>` element: a slider, a play button, and the changes grouped by
- * person and time. Browsers only.
+ * person and time. It lists the changes that exist when it is created, and follows `goTo` and the
+ * page's `color-scheme`. Browsers only.
  */
 export declare function timeline(history: History<any, any>, options?: TimelineOptions): HTMLElement

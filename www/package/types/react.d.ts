@@ -3,13 +3,12 @@ import type { Undo, UndoStatus } from './undo.js'
 
 /**
  * Ties a node to a component's lifetime: `useNode(() => conflux({ … }), [room])`. Calls `make` on
- * mount, and closes the
- * node on unmount or when `keys` change. Works in StrictMode. Returns `undefined` before mount and on the server, which
- * the other hooks accept.
+ * mount, and closes the node on unmount or when `keys` change. Works in StrictMode. Returns
+ * `undefined` before mount and on the server. The other hooks accept that in place of a node.
  *
  * The old node first finishes its pending performs in the background, for up to `timeout` ms
- * (default 30,000), and emits `rejected` for those it gives up. It is never returned together with
- * new keys.
+ * (default 30,000), and emits `rejected` for those it gives up. Once the keys have changed, you
+ * never get the old node, so a component cannot show one room's state under another room's name.
  */
 export declare function useNode<N extends { close(): unknown }>(
   make: () => N,

@@ -15,8 +15,8 @@ export interface Current<T> {
  * functions.
  *
  * The old node first finishes its pending performs in the background, for up to `timeout` ms
- * (default 30,000), and emits `rejected` for those it gives up. It is never returned together with
- * new keys.
+ * (default 30,000), and emits `rejected` for those it gives up. Once the keys have changed, you
+ * never get the old node, so a component cannot show one room's state under another room's name.
  */
 export declare function useNode<N extends { close(): unknown }>(
   make: () => N,

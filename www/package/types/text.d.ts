@@ -41,8 +41,8 @@ export type TextChange = {
     insert: string
   }[]
   /**
-   * The history lacked the text that the author saw, so the edit was placed by comparing texts. Ask
-   * the user to check it.
+   * `true` if the edit's position is an estimate, because the text no longer remembers the version
+   * that the author saw. Ask the user to check the result.
    */
   isApproximate: boolean
 }
@@ -51,9 +51,9 @@ export type TextChange = {
 export declare function plainText(text: SharedText): string
 
 /**
- * Call this in a method. Fits an edit to the current text, past the edits that its author had not
- * seen. Throws `INVALID_ARGUMENT` for a malformed edit, and `TEXT_CONFLICT` if an edit from
- * `createEdit` or `invertChange` does not find the text that it removes.
+ * Call this in a method. Adjusts an edit to the current text, which may contain other edits that
+ * its author had not seen. Throws `INVALID_ARGUMENT` for a malformed edit, and `TEXT_CONFLICT` if
+ * an edit from `createEdit` or `invertChange` does not find the text that it removes.
  */
 export declare function transformEdit(text: SharedText, edit: TextEdit): TextChange
 
@@ -67,8 +67,8 @@ export declare function applyChange(text: SharedText, change: TextChange): Share
 export declare function invertChange(before: SharedText, change: TextChange): TextEdit
 
 /**
- * An edit from code instead of a field. It replaces the part in which the two strings differ,
- * wherever that part is by then.
+ * Creates an edit from code instead of a field. The edit replaces the part in which the two strings
+ * differ, even if other edits have moved that part meanwhile.
  */
 export declare function createEdit(from: string, to: string): TextEdit
 

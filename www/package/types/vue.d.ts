@@ -9,8 +9,8 @@ import type { Undo, UndoStatus } from './undo.js'
  * the server, which the other composables accept.
  *
  * The old node first finishes its pending performs in the background, for up to `timeout` ms
- * (default 30,000), and emits `rejected` for those it gives up. It is never returned together with
- * new keys.
+ * (default 30,000), and emits `rejected` for those it gives up. Once the keys have changed, you
+ * never get the old node, so a component cannot show one room's state under another room's name.
  */
 export declare function useNode<N extends { close(): unknown }>(
   make: () => N,
