@@ -74,10 +74,16 @@ export declare function fromDoc(doc: Doc): StoredDoc
 export type YjsMethods = { edit: (edit: YjsEdit) => YjsChange }
 
 /**
- * Returns the method, the reducer and the version of a provider's own node, together with the given
- * options. Use it for your server: `createServer({ ...yjsOptions(), authorize })`. It also works for
- * `serveRooms`.
+ * Returns the method, the reducer and the version of a provider's own node. Use it for your server:
+ * `createServer({ ...yjsOptions(), authorize })`.
  */
+export declare function yjsOptions(): {
+  methods: YjsMethods
+  reduce(stored: StoredDoc | undefined, change: YjsChange | null): StoredDoc
+  version: number
+  migrate(stored: StoredDoc): StoredDoc
+}
+/** The same, added to the given options: `serveRooms(yjsOptions({ url, key, rooms }))`. */
 export declare function yjsOptions<const Given extends object = {}>(
   options?: Given,
 ): Given & {
