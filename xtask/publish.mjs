@@ -3,12 +3,13 @@
 //
 // The rule: a package is published only when everything that it needs can be installed. What is
 // published already is skipped, so a run that has failed can be repeated.
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile, execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { PLATFORMS, packageOf } from './pack-relay.mjs'
+import { PACKAGES_IN_ORDER } from './packages.mjs'
 
 /**
  * npm scans a new version before it shows it. How long to wait for that, and the longest pause, in
@@ -51,11 +52,17 @@ const tagFor = async (name) => {
 const publish = async (name, file) => {
   if (await view(`${name}@${version}`)) return console.log(`${name} is published already`)
   const tag = await tagFor(name)
-  // On GitHub, npm logs in by itself and adds the provenance.
-  await run('npm', ['publish', file, '--access', 'public', '--tag', tag]).catch((error) => {
-    // An earlier run has published it, and it is not visible yet.
-    if (!/EPUBLISHCONFLICT|E409|cannot publish over/i.test(error.stderr)) throw error
+  // On GitHub, npm logs in by itself and adds the provenance. Elsewhere it asks for a second
+  // factor, but only if its input and output are the terminal.
+  const npm = spawn('npm', ['publish', file, '--access', 'public', '--tag', tag], {
+    stdio: ['inherit', 'inherit', 'pipe'],
   })
+  let errors = ''
+  npm.stderr.on('data', (text) => (errors += text)).pipe(process.stderr, { end: false })
+  const [status] = await once(npm, 'close')
+  // An earlier run may have published it, and it is not visible yet.
+  if (status !== 0 && !/EPUBLISHCONFLICT|E409|cannot publish over/i.test(errors))
+    throw new Error(`npm could not publish ${name}: fix the error above, and run this again`)
   console.log(`${name} is published as ${tag}`)
 }
 
@@ -85,14 +92,13 @@ const files = new Map(
     return [`${manifest.name}@${manifest.version}`, file]
   }),
 )
-const stages = [PLATFORMS.map(packageOf), ['conflux-relay', 'conflux-wasm'], ['create-conflux']]
-const missing = stages.flat().filter((name) => !files.has(`${name}@${version}`))
+const missing = PACKAGES_IN_ORDER.flat().filter((name) => !files.has(`${name}@${version}`))
 if (missing.length > 0)
   throw new Error(
     `${folder} lacks version ${version} of ${missing.join(', ')}: does the tag match Cargo.toml?`,
   )
 
-for (const names of stages) {
+for (const names of PACKAGES_IN_ORDER) {
   for (const name of names) await publish(name, files.get(`${name}@${version}`) ?? '')
   for (const name of names) await waitFor(name)
 }

@@ -1,9 +1,11 @@
 // Publishes a release to Verdaccio, and installs it from there with each package manager.
 import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
+import { json } from 'node:stream/consumers'
 import { it } from 'node:test'
 import { PLATFORMS, manifestOf, packageOf } from '../../xtask/pack-relay.mjs'
 import { freePort } from '../node/support.mjs'
@@ -22,8 +24,8 @@ const install = async (...specs) => {
 const verdaccio = path.join(await install('verdaccio@6.1'), 'verdaccio')
 
 /**
- * Verdaccio behind a proxy that can refuse or hide a package. `events` has each upload, and the end
- * of each delay.
+ * Verdaccio behind a proxy that can refuse or hide a package, and ask for a one-time password.
+ * `events` has each upload, and the end of each delay. `trusted` has the trusted publishers.
  */
 const startRegistry = async (t) => {
   const port = await freePort()
@@ -31,9 +33,18 @@ const startRegistry = async (t) => {
   await start(t, verdaccio, ['--config', 'config.yaml', '--listen', `127.0.0.1:${port}`], {
     cwd: folderWith({ 'config.yaml': config }),
   }).logged(/http address/)
-  const registry = { events: [], refused: undefined, hidden: undefined, looks: 0 }
+  const registry = { events: [], trusted: {}, refused: undefined, hidden: undefined, looks: 0 }
   const proxy = http.createServer((request, response) => {
     const name = decodeURIComponent(request.url.slice(1))
+    if (registry.otp && request.method !== 'GET' && request.headers['npm-otp'] !== registry.otp)
+      return response.writeHead(401, { 'www-authenticate': 'OTP' }).end('{}')
+    const [, trusting] = /^-\/package\/(.*)\/trust$/.exec(name) ?? []
+    if (trusting) {
+      return json(request).then((publishers) => {
+        registry.trusted[trusting] = publishers
+        response.writeHead(201).end(JSON.stringify(publishers))
+      })
+    }
     if (request.method === 'PUT' && name === registry.refused)
       return response.writeHead(403).end('{"error": "spam"}')
     if (request.method === 'PUT') registry.events.push(name)
@@ -105,6 +116,59 @@ it('publishes in order, continues after a failure, and waits for a delayed packa
   )
 })
 
+/** Runs a command in a terminal, and types the password whenever npm asks for it. */
+const inTerminal = async (command, otp, options) => {
+  const terminal = spawn(
+    'script',
+    ['--quiet', '--return', '--command', command, '/dev/null'],
+    options,
+  )
+  let [output, prompts] = ['', 0]
+  terminal.stdout.on('data', (text) => {
+    output += text
+    if (output.split('requires a one-time password').length - 1 === prompts) return
+    prompts++
+    terminal.stdin.write(`${otp}\r`)
+  })
+  const [status] = await once(terminal, 'close')
+  assert.equal(status, 0, output)
+}
+const withTerminal = { skip: process.platform !== 'linux' && 'it needs `script` of util-linux' }
+
+/** A checkout that has only the release scripts, and this in the `[package]` of its Cargo.toml. */
+const checkoutWith = (settings) => {
+  const cwd = folderWith({
+    'Cargo.toml': `[package]\nname = "conflux-wasm"\n${settings}`,
+    'src/lib.rs': '',
+    'conflux-relay': '#!/bin/sh\necho scoped\n',
+  })
+  const scripts = ['npm', 'project', 'pack-relay', 'packages', 'publish', 'trust']
+  for (const file of [...scripts.map((name) => `xtask/${name}.mjs`), 'relay/npm', 'LICENSE'])
+    cpSync(file, path.join(cwd, file), { recursive: true })
+  chmodSync(path.join(cwd, 'conflux-relay'), 0o755)
+  return cwd
+}
+
+it('a publication by hand asks for the second factor', withTerminal, async (t) => {
+  const [registry, folder] = [await startRegistry(t), await emptyRelease('1.0.0')]
+  registry.otp = '123456'
+  await assert.rejects(registry.publish(folder, '1.0.0'), /EOTP/)
+  await inTerminal(`node xtask/publish.mjs ${folder} 1.0.0`, registry.otp, { env: registry.env })
+  assert.deepEqual(registry.events, [...PLATFORMS.map(packageOf), ...OTHERS])
+})
+
+it('allows the release workflow to publish each package', withTerminal, async (t) => {
+  const registry = await startRegistry(t)
+  registry.otp = '123456'
+  const PATH = [await install('npm@12', 'node@24'), process.env.PATH].join(path.delimiter)
+  const cwd = checkoutWith('repository = "https://github.com/owner/conflux"\n')
+  await inTerminal('node xtask/trust.mjs', registry.otp, { cwd, env: { ...registry.env, PATH } })
+  assert.deepEqual(Object.keys(registry.trusted), [...PLATFORMS.map(packageOf), ...OTHERS])
+  const claims = { repository: 'owner/conflux', workflow_ref: { file: 'release.yml' } }
+  for (const publishers of Object.values(registry.trusted))
+    assert.deepEqual(publishers, [{ type: 'github', claims, permissions: ['createPackage'] }])
+})
+
 it('tags prereleases and backports', async (t) => {
   const registry = await startRegistry(t)
   for (const version of ['1.10.0', '2.0.0-rc.1', '1.9.1'])
@@ -123,23 +187,9 @@ it('takes the platform packages’ scope and every repository from Cargo.toml', 
     folderWith(),
     `${process.platform}-${process.arch}`,
   ]
-  const manifest =
-    '[package]\nname = "conflux-wasm"\nrepository = "https://example.org/owner/conflux"\n[package.metadata.npm]\nscope = "owner"\n'
-  const cwd = folderWith({
-    'Cargo.toml': manifest,
-    'src/lib.rs': '',
-    'conflux-relay': '#!/bin/sh\necho scoped\n',
-  })
-  for (const file of [
-    'xtask/npm.mjs',
-    'xtask/project.mjs',
-    'xtask/pack-relay.mjs',
-    'xtask/publish.mjs',
-    'relay/npm',
-    'LICENSE',
-  ])
-    cpSync(file, path.join(cwd, file), { recursive: true })
-  chmodSync(path.join(cwd, 'conflux-relay'), 0o755)
+  const cwd = checkoutWith(
+    'repository = "https://example.org/owner/conflux"\n[package.metadata.npm]\nscope = "owner"\n',
+  )
   await run(process.execPath, ['xtask/pack-relay.mjs', 'conflux-relay', '1.0.0', folder], { cwd })
   const others = PLATFORMS.filter((platform) => platform !== here).map((platform) => ({
     ...manifestOf('1.0.0', platform),
