@@ -100,7 +100,10 @@ export interface BroadcastChannelOptions {
   channel?: string
 }
 
-/** Connects browsers and machines through a `conflux-relay`. */
+/**
+ * Connects browsers and machines through a `conflux-relay` that you run yourself. An app with
+ * `createServer` uses {@link ServerChannel} instead.
+ */
 export interface WebsocketChannel {
   name: 'websocket'
   /** The relay's address, such as `ws://localhost:8080/ws`. In a page it can be relative: `/ws`. */
@@ -344,8 +347,9 @@ export interface Options<State, M extends Methods> {
   optimistic?: boolean
   /**
    * Rooms in browsers: stores pending performs and sends them, in order and once, when the user
-   * next opens the room. Pass `true`, or a user name on shared browsers so that only that user
-   * sends them. The `rejected` event reports those that are then rejected. Default `false`.
+   * next opens the room. In an app with logins, pass the current user's id, so that only that user
+   * sends them. Otherwise pass `true`. The `rejected` event reports those that are then rejected.
+   * Default `false`.
    */
   offline?: boolean | string
   /**
@@ -437,8 +441,9 @@ export interface Status {
   /** The number of this node's pending performs, reads and uploads, excluding `ready`. */
   pending: number
   /**
-   * `false` until the shared state, or a stored copy of it, has loaded. `getState()` returns the
-   * initial or an older state meanwhile.
+   * Use this for a loading screen. It is `false` until the shared state, or a room's cached copy, has
+   * loaded. `getState()` returns the initial or an older state meanwhile. It stays `true` when the
+   * connection drops.
    */
   hasState: boolean
   /** In a room: the relay is connected, but no judge is available, so performs stay pending. */
@@ -541,8 +546,9 @@ export interface PresenceChange<Value = any> {
  */
 export interface Presence {
   /**
-   * Publishes this node's value; `null` clears it. The value is removed when the node closes or its
-   * tab dies. After a lost connection it expires within 30 s, or within 20 s in a room.
+   * Replaces this node's whole value; `null` clears it. To publish fields, use `update`, which keeps
+   * those of other components, such as an editor's caret. The value is removed when the node closes
+   * or its tab dies. After a lost connection it expires within 30 s, or within 20 s in a room.
    *
    * Updates are throttled to 60 per second (30 among more than eight nodes), and the latest wins.
    * Throws `NOT_JSON` if the value is not JSON-serializable, and `TOO_LARGE` if its JSON exceeds
@@ -695,10 +701,10 @@ export interface Node<State, M extends Methods = Methods> {
   ): void
   /**
    * Calls `callback` after every action that is committed on this node, and after every snapshot
-   * that replaces its state. For all actions from before the node was `ready`, `callback` is called
-   * once, and before that with a room's cached state. An error that `callback` throws is reported
-   * like an uncaught error, and the other subscribers are still called. Throws `INVALID_ARGUMENT`
-   * if `callback` is not a function.
+   * that replaces its state. While the node starts, `callback` is called when a room's cached copy
+   * has loaded, and then once for all actions up to `ready`. An error that `callback` throws is
+   * reported like an uncaught error, and the other subscribers are still called. Throws
+   * `INVALID_ARGUMENT` if `callback` is not a function.
    * @returns a function that removes the callback; it may be called at any time, also twice
    */
   subscribe(callback: () => void): () => void
@@ -718,13 +724,16 @@ export interface Node<State, M extends Methods = Methods> {
    * `CLOSED`, or with the code with which the node stopped.
    */
   read(): Promise<void>
-  /** The same with a callback, which is called exactly once. */
+  /**
+   * The same with a callback, which is called exactly once.
+   * @deprecated Use the promise: `await node.read()`.
+   */
   read(callback: (error: ConfluxError | null) => void): void
   /**
-   * Resolves when this node first catches up with the cluster, for example after a reload. Until
-   * then, `getState()` may return the initial or a stale state, and subscribers are not called.
-   * `status().hasState` is then `true`, unless a new room has no judge to seed it. Rejects like
-   * `read()`.
+   * Resolves when this node first catches up with the cluster or room. Until then, `getState()`
+   * returns the initial state or a room's cached copy. It needs a connection, so use
+   * `status().hasState` for a loading screen. That is `true` after `ready`, unless a new room has no
+   * judge to seed it. Rejects like `read()`.
    */
   readonly ready: Promise<void>
   /**
@@ -822,6 +831,7 @@ export interface Node<State, M extends Methods = Methods> {
   /**
    * Calls `callback` when a stored perform from an earlier page is rejected or dropped. Without a
    * listener, the rejection is logged to the console.
+   * @deprecated Use the `rejected` event, which reports these and all other rejections.
    */
   on(event: 'refused', callback: (refusal: Refusal) => void): () => void
   /**
@@ -837,7 +847,7 @@ export interface Node<State, M extends Methods = Methods> {
   simulate(faults: { paused?: boolean; isolated?: boolean; latency?: number }): void
   /**
    * In an elastic cluster: shuts the cluster down in all tabs and deletes its data from this
-   * browser, for example on logout. Other tabs, including frozen ones when they resume, emit
+   * browser. Other tabs, including frozen ones when they resume, emit
    * `error` with `DESTROYED` and reset to the initial state. Resolves once the data is deleted and
    * this node is closed. If it rejects with `STORAGE_FAILED`, the next page to open the cluster
    * finishes the deletion.

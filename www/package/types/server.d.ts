@@ -199,7 +199,7 @@ type MaybeUser = User | false | null | undefined
 
 /**
  * Decides who may enter a room. It runs when a page connects, and about every ten minutes after
- * that. Under `vite dev`, `devUser` is the made-up user of a window that was opened with
+ * that. Under `vite dev`, `devUser` is the development user of a window that was opened with
  * `?conflux-user=NAME`. Anywhere else it is `undefined`.
  */
 export type Authorize = {
