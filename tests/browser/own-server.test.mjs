@@ -186,3 +186,29 @@ it('a relative URL works with a relay, with a server, and for unsent work', asyn
   })
   assert.deepEqual(unsent, [[{ room: 'r', pending: 1 }], []])
 })
+
+it('unsent work is found without a URL if the server has the default path', async (t) => {
+  const server = await appServer(t, { authorize: () => ({ sub: 'ann', role: 'write' }) })
+  const app = express()
+    .get('/', (_, response) => response.send('<!doctype html>'))
+    .use(express.static(packageDir))
+  const httpServer = http.createServer(app)
+  server.attach(httpServer)
+  await once(httpServer.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => httpServer.close().closeAllConnections())
+  const page = await openPage(await openContext(t, browser), `${siteOf(httpServer)}/`)
+  const unsent = await page.evaluate(async () => {
+    const { default: conflux } = await import('/browser.js')
+    const { listUnsent, sendUnsent } = await import('/background.js')
+    const reduce = (state = 0) => state
+    const open = (room) => conflux({ channel: { room }, methods: {}, reduce, offline: 'ann' })
+    const node = open('r')
+    await node.ready
+    node.simulate({ isolated: true })
+    node.perform('append', [1]).catch(() => {})
+    await node.close()
+    const user = 'ann'
+    return [await listUnsent(conflux, { user }), await sendUnsent(conflux, { user, open })]
+  })
+  assert.deepEqual(unsent, [[{ room: 'r', pending: 1 }], []])
+})

@@ -13,6 +13,9 @@ import { clearCopies, countUnsent, endJournals, endUploads } from '../storage/jo
 /** @import { Core } from '../types/asks.js' */
 /** @import * as api from '../types/background.js' */
 
+/** The socket of `channel: { room }`. */
+const SERVER_SOCKET = '/conflux/ws'
+
 /** Tells this page's nodes of a new login, and closes its background nodes. */
 const stopAll = async (login = '') => {
   jobs().logouts = (jobs().logouts ?? 0) + 1
@@ -123,7 +126,7 @@ const offlineOf = ({ user, offline }) => {
 
 /** @type {typeof api.listUnsent} */
 export const listUnsent = async (conflux, owner) => {
-  const { url, user } = owner ?? {}
+  const { url = SERVER_SOCKET, user } = owner ?? {}
   if (typeof conflux !== 'function')
     throw badArgument('conflux', 'the default export of conflux-wasm', conflux)
   if (typeof url !== 'string') throw badArgument('url', "the relay's URL", url)
@@ -166,7 +169,7 @@ export const sendUnsent = async (conflux, settings) => {
   if (typeof settings?.open !== 'function')
     throw badArgument('open', "a function that creates a room's node", settings?.open)
   const [unsent, offline] = [await listUnsent(conflux, settings), offlineOf(settings)]
-  const relay = socketUrl(settings.url)
+  const relay = socketUrl(settings.url ?? SERVER_SOCKET)
   for (const { room } of unsent) {
     const resends = [...jobs()].filter(({ isResend, node }) => isResend && node.room === room)
     await Promise.all(resends.map((job) => (job.end(), job.closed)))

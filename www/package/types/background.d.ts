@@ -2,8 +2,11 @@ import type { conflux } from './index.js'
 
 /** Selects one user's offline queues on one relay. */
 export interface Owner {
-  /** The rooms' `channel.url`. For rooms of `createServer`, it is `/conflux/ws`. */
-  url: string
+  /**
+   * The address of the rooms' socket. The default, `/conflux/ws`, is that of `channel: { room }`. For
+   * a server at another path, add `/ws` to `channel.url`. For your own relay, pass `channel.url`.
+   */
+  url?: string
   /**
    * The user name passed as `offline`. With `offline: true` it is the token's `sub`, and by default
    * that of the last login.
@@ -64,9 +67,11 @@ export declare function sendUnsent(
 ): Promise<Unsent[]>
 
 /**
- * Closes all background nodes and stops `sendUnsent`, also in other tabs that have loaded this
- * entry. Nodes that are still mounted will close without waiting. Stored performs are kept for
- * their user's next login, and the cached copies of all rooms are emptied. Resolves when that is
- * done and this page's background nodes have closed.
+ * Call this when the user logs out, before their session ends. It empties the cached copies of all
+ * rooms, and deletes their downloaded files. Stored performs are kept for that user's next login.
+ *
+ * It also closes all background nodes and stops `sendUnsent`, also in other tabs that have loaded
+ * this entry. Nodes that are still mounted will close without waiting. Resolves when the copies are
+ * empty and this page's background nodes have closed.
  */
 export declare function logout(): Promise<void>
