@@ -113,17 +113,29 @@ it('docs/presence.md sends typed cursors and reactions', async (t) => {
 
 it('docs/history.md is right that the server can delete the past, and a user cannot', async (t) => {
   const { openHistory } = await entry('history.js')
+  let onOpen
+  const opened = new Promise((resolve) => (onOpen = resolve))
   const server = await listening(t, {
     relayArgs: ['--history', '30'],
+    onOpen,
     authorize: () => ({ sub: 'ann', role: 'write', claims: { history: true } }),
   })
   const node = visitor(t, server.site, 'ann')
-  for (const word of ['secret', 'later']) await node.perform('append', [word])
+  for (const word of ['secret', 'private', 'later']) await node.perform('append', [word])
   const history = await openHistory(node)
   t.after(() => history.close())
   const { index } = (await history.entries()).at(-1)
-  await assert.rejects(history.forget(index), /responded with 405/)
+  await assert.rejects(history.forget(index), { code: 'FORBIDDEN' })
+
+  const onServer = await openHistory((await opened).node)
+  t.after(() => onServer.close())
+  await onServer.forget((await history.entries()).at(-2).index)
+  const actions = async () => (await history.entries()).map(({ action }) => action)
+  assert.deepEqual(await actions(), ['private', 'later'])
+  await onServer.goTo(index)
+  assert.deepEqual(onServer.getState(), ['secret', 'private', 'later'])
+
   const deleted = await server.fetch(`/api/rooms/r/history?before=${index}`, { method: 'DELETE' })
   assert.equal(deleted.status, 200)
-  assert.ok((await history.entries()).every(({ action }) => action !== 'secret'))
+  assert.deepEqual(await actions(), ['later'])
 })

@@ -72,6 +72,9 @@ export class RoomHistory {
       ? JSON.parse(text).error
       : { code: 'RELAY', message: `${address.origin} responded with ${status}` }
     if (path === '/state' && [404, 405, 413].includes(status)) return undefined
+    // `createServer` does not forward this request for a page.
+    if (status === 405 && method === 'delete')
+      throw fail('FORBIDDEN', 'a page cannot delete history: call forget() on your server')
     throw status === 404
       ? fail(
           'UNSUPPORTED',

@@ -133,6 +133,7 @@ export const readSettings = (conflux, options, caller = SERVE_ROOMS) => {
       issuer,
       sub: 'conflux-service',
       role: 'judge',
+      claims: { history: true },
       ...scope,
     })
   /**
