@@ -2,18 +2,18 @@
 // example with 200 ms of latency. `CONFLUX_SHOTS=FOLDER` saves screenshots.
 // `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
-import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import http from 'node:http'
 import { createRequire } from 'node:module'
 import { connect, createServer } from 'node:net'
 import path from 'node:path'
+import { pipeline } from 'node:stream'
 import { after, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { pasteImage } from '../browser/paste.mjs'
 import { launch } from '../browser/support.mjs'
 import { freePort, snippets, startRelay } from '../node/support.mjs'
-import { FILES } from '../relay/files.mjs'
 import { eventually, folderWith, program, run } from '../relay/support.mjs'
 import {
   acceptDialogs,
@@ -55,7 +55,31 @@ const slowLink = async (t, port) => {
     link.cut()
     server.close()
   })
-  return Object.assign(link, { url: `ws://127.0.0.1:${server.address().port}/ws` })
+  return Object.assign(link, { port: server.address().port })
+}
+
+/**
+ * A site's address for one device. The routes of `createServer` go through the link, and the pages
+ * do not, as if a service worker had them.
+ */
+const throughLink = async (t, port, link) => {
+  const server = http.createServer((request, response) => {
+    const { url: path, method, headers } = request
+    const target = { host: '127.0.0.1', port: path.startsWith('/conflux/') ? link.port : port }
+    const forwarded = http.request({ ...target, path, method, headers }, (answer) =>
+      answer.pipe(response.writeHead(answer.statusCode, answer.headers)),
+    )
+    request.pipe(forwarded).on('error', () => response.destroy())
+  })
+  server.on('upgrade', ({ url, headers }, page) => {
+    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`)
+    const site = connect(link.port, '127.0.0.1').setNoDelay()
+    site.write(`GET ${url} HTTP/1.1\r\n${lines.join('')}\r\n`)
+    pipeline(page, site, page, () => {})
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => server.close().closeAllConnections())
+  return `http://127.0.0.1:${server.address().port}`
 }
 
 /** A Vite plugin that sets a page's `globalThis.relay` to the `relay` in its query. */
@@ -69,56 +93,55 @@ const relayFromQuery = {
   ],
 }
 
-/** Builds an app and serves it, with a relay. Each device has its own link to the relay. */
-const serve = async (t, root, hasServer) => {
-  const port = await freePort()
-  const address = `http://127.0.0.1:${port}`
-  const [key, keyFile] = [randomBytes(32).toString('hex'), path.join(folder, 'editors.key')]
-  await writeFile(keyFile, key)
-  const data = folderWith()
-  const relay = await startRelay({
-    args: [
-      '--data',
-      data,
-      '--history',
-      '1',
-      ...FILES,
-      '--allow-origin',
-      address,
-      ...(hasServer ? ['--auth-key', keyFile] : []),
-    ],
-  })
-  const plugins = hasServer
-    ? [
-        (await import(pathToFileURL(path.join(root, 'server.js')).href)).server({
-          relay: `ws://${relay.address}/ws`,
-          key,
-        }),
-      ]
-    : []
-  t.after(() => relay.stop())
-  const options = {
-    root,
-    plugins: [...plugins, relayFromQuery],
-    configFile: false,
-    logLevel: 'error',
-    define: { 'import.meta.env.VITE_RELAY': 'globalThis.relay' },
-  }
+/** Builds an app with Vite, and serves the build. Returns its port. */
+const preview = async (t, config) => {
+  const [options, port] = [{ logLevel: 'error', ...config }, await freePort()]
   await vite.build(options)
   const server = await vite.preview({
     ...options,
     preview: { host: '127.0.0.1', port, strictPort: true },
   })
   t.after(() => server.close())
+  return port
+}
 
-  const newProfile = (t) => openProfile(t, browser, { viewport: { width: 1100, height: 720 } })
-  const newDevice = async () => {
-    const [{ firstPage }, link] = [await newProfile(t), await slowLink(t, relay.port)]
-    const page = await load(await firstPage(), `${address}/?relay=${link.url}`)
-    return Object.assign(page, { link })
+const newProfile = (t) => openProfile(t, browser, { viewport: { width: 1100, height: 720 } })
+
+/** Opens a page on a device of its own, whose slow link leads to this port. */
+const openDevice = async (t, port, addressOf) => {
+  const [{ firstPage }, link] = [await newProfile(t), await slowLink(t, port)]
+  return Object.assign(await load(await firstPage(), await addressOf(link)), { link })
+}
+
+const commandIn =
+  (data) =>
+  (...args) =>
+    run(program, [...args, '--data', data], { cwd: data })
+
+/** Serves an app beside a relay. */
+const serve = async (t, root) => {
+  const port = await preview(t, { root, plugins: [relayFromQuery], configFile: false })
+  const [address, data] = [`http://127.0.0.1:${port}`, folderWith()]
+  const relay = await startRelay({
+    args: ['--data', data, '--history', '1', '--allow-origin', address],
+  })
+  t.after(() => relay.stop())
+  const newDevice = () =>
+    openDevice(t, relay.port, (link) => `${address}/?relay=ws://127.0.0.1:${link.port}/ws`)
+  return { address, newDevice, command: commandIn(data) }
+}
+
+/** Serves the workspace with its own server, and at `address` without one. */
+const serveWorkspace = async (t) => {
+  const root = path.join(folder, 'examples/workspace')
+  const build = { outDir: 'dist-tabs' }
+  const tabs = await preview(t, { root, mode: 'tabs', build, configFile: false })
+  const port = await preview(t, { root })
+  return {
+    address: `http://127.0.0.1:${tabs}`,
+    newDevice: () => openDevice(t, port, (link) => throughLink(t, port, link)),
+    command: commandIn(path.join(root, 'conflux-data')),
   }
-  const command = (...args) => run(program, [...args, '--data', data], { cwd: data })
-  return { address, newProfile, newDevice, command }
 }
 
 const [TEXT, CODE] = ['.tiptap', '.cm-content']
@@ -176,7 +199,7 @@ const serveDocs = async (t, name, adapt = (code) => code) => {
 }
 
 it('docs: as they are written, the examples share Tiptap and CodeMirror between tabs', async (t) => {
-  const { address, newProfile } = await serveDocs(t, 'editors-tabs')
+  const { address } = await serveDocs(t, 'editors-tabs')
   const { context, firstPage } = await newProfile(t)
   const tabs = [
     await load(await firstPage(), address),
@@ -245,11 +268,7 @@ it('docs: two devices share Tiptap and CodeMirror, also after a large paste, a r
 })
 
 it('workspace', async (t) => {
-  const { address, newProfile, newDevice, command } = await serve(
-    t,
-    path.join(folder, 'examples/workspace'),
-    true,
-  )
+  const { address, newDevice, command } = await serveWorkspace(t)
   const status = (page, text) => waitFor(page, 'output', { text })
   const welcome = (page) =>
     page.waitForFunction("location.hash === '#welcome'", null, { polling: 50 })

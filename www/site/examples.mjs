@@ -36,7 +36,7 @@ export const buildExamples = (site, conflux, options) =>
         ([, file]) => path.join(from, file),
       )
       mkdirSync(outdir, { recursive: true })
-      const define = { 'import.meta.env': '{"BASE_URL":"./"}' }
+      const define = { 'import.meta.env': '{"BASE_URL":"./","MODE":"tabs"}' }
       await esbuild.build({
         ...options,
         entryPoints: files,

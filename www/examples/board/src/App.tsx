@@ -5,7 +5,7 @@ import { Columns, type Filter } from './Columns'
 import { Editor } from './Editor'
 import { migrate } from './migrations'
 import { Labels } from './parts'
-import { announce, logout, mayWrite, me, node, undo, useOthers } from './store'
+import { announce, logOut, mayWrite, me, node, undo, useOthers } from './store'
 
 const People = () => {
   // A user with two tabs is one person.
@@ -124,7 +124,7 @@ export default function App() {
         )}
         <button onClick={exportBoard}>Export</button>
         <People />
-        <button onClick={logout}>Log out</button>
+        <button onClick={logOut}>Log out</button>
       </header>
       <div className="body">
         <Columns filter={filter} open={setCard} />

@@ -1,5 +1,6 @@
 // This page's node. The module is loaded once a user has logged in.
 import conflux, { type Present } from 'conflux-wasm'
+import { logout } from 'conflux-wasm/background'
 import { usePresence } from 'conflux-wasm/react'
 import { createUndo } from 'conflux-wasm/undo'
 import type { Field } from './board'
@@ -26,14 +27,10 @@ node.on('error', (error) => {
 })
 export const undo = createUndo(node, { invert, pause: 1000 })
 
-export const logout = async () => {
-  if (
-    node.status().pending > 0 &&
-    !confirm('Some changes are not saved yet. Log out and lose them?')
-  )
-    return
-  await Promise.allSettled([node.destroy(), fetch('/api/logout', { method: 'POST' })])
-  showLogin()
+/** Unsaved changes stay in the browser, and are sent when this user logs in again. */
+export const logOut = async () => {
+  await logout()
+  await fetch('/api/logout', { method: 'POST' }).finally(showLogin)
 }
 
 /**

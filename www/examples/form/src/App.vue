@@ -16,7 +16,7 @@ const people = usePresence(node)
 
 watchEffect(() => {
   localStorage.name = name.value
-  node.presence.set({ name: name.value, field: here.value })
+  node.presence.update({ name: name.value, field: here.value })
 })
 const othersIn = (field) => people.value.filter(({ isOwn, value }) => !isOwn && value.field === field).map(({ value }) => value.name)
 

@@ -1,25 +1,14 @@
-// Tabs share the workspace. With VITE_RELAY=ws://…/ws, devices do, and server.js issues their
-// tokens.
-const url = import.meta.env.VITE_RELAY
-
-/**
- * @param {string} method
- * @param {string} path
- */
-const request = async (method, path) => {
-  const response = await fetch(path, { method })
-  if (!response.ok) throw new Error(`the server responded with ${response.status}`)
-  return response.text()
-}
-const token = () => request('POST', '/token')
+// Devices share the workspace through server.js. Built with `--mode tabs`, it needs no server, and
+// the tabs of one browser share it.
+const hasServer = import.meta.env.MODE !== 'tabs'
 
 /**
  * The options of the room or cluster with this name.
  * @param {string} name
  */
 export const connection = (name) =>
-  url
-    ? { channel: { name: 'websocket', url, room: `workspace-${name}`, token }, offline: true }
+  hasServer
+    ? { channel: { room: `workspace-${name}` }, offline: true }
     : { cluster: `workspace-${name}`, channel: { name: 'broadcast' } }
 
 /**
@@ -27,5 +16,8 @@ export const connection = (name) =>
  * @param {string} id
  * @param {import('conflux-wasm').Node<unknown>} node
  */
-export const deleteContent = (id, node) =>
-  url ? request('DELETE', `/documents/${id}`) : node.destroy()
+export const deleteContent = async (id, node) => {
+  if (!hasServer) return node.destroy()
+  const response = await fetch(`/documents/${id}`, { method: 'DELETE' })
+  if (!response.ok) throw new Error(`the server responded with ${response.status}`)
+}

@@ -1,28 +1,6 @@
-// The list of documents: their titles by id. Each document's content has its own room, which only
-// its readers load.
+// The list of documents. Each document's content has its own room, which only its readers load.
 import conflux from 'conflux-wasm'
-import { applyChange, transformEdit } from 'conflux-wasm/text'
 import { connection } from './connection.js'
+import { titles } from './titles.js'
 
-export const list = conflux({
-  ...connection('list'),
-  optimistic: true,
-  methods: {
-    add: (id) => ({ type: 'ADD', id }),
-    remove: (id) => ({ type: 'REMOVE', id }),
-    rename(id, edit) {
-      const titles = this.getProvisionalState()
-      return Object.hasOwn(titles, id)
-        ? { type: 'RENAME', id, change: transformEdit(titles[id], edit) }
-        : new Error('This document does not exist.')
-    },
-  },
-  reduce(titles = { welcome: 'Welcome' }, action) {
-    if (action?.type === 'ADD') return { ...titles, [action.id]: titles[action.id] ?? '' }
-    if (action?.type === 'REMOVE')
-      return Object.fromEntries(Object.entries(titles).filter(([id]) => id !== action.id))
-    if (action?.type === 'RENAME')
-      return { ...titles, [action.id]: applyChange(titles[action.id], action.change) }
-    return titles
-  },
-})
+export const list = conflux({ ...connection('list'), ...titles, optimistic: true })

@@ -63,7 +63,7 @@ const renderStatus = () => {
 
 const announce = () => {
   sessionStorage.setItem('user', JSON.stringify(user))
-  list.presence.set({ ...user, documentId: current.id })
+  list.presence.update({ ...user, documentId: current.id })
   current.editor.commands.updateUser({ ...user })
 }
 
