@@ -104,12 +104,18 @@ it("the README's figures agree with the recorded run", async () => {
   const [readme, { contests }] = [await readFile('README.md', 'utf8'), await recorded()]
   const find = (what, who) =>
     contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who).p50
-  assert.deepEqual(readme.match(/[\d.]+ (KB|ms)\b/g), [
-    `${Math.round(find('gzipped', 'conflux-wasm'))} KB`,
-  ])
-  assert.match(readme, /of 100,000 items costs no more than on one of 100\./)
-  assert.ok(
-    find('CPU per move, 100,000 shapes', 'conflux-wasm, collection') <=
-      find('CPU per move, 100 shapes', 'conflux-wasm, collection'),
+  const figures = [
+    ['drag, collection of 100,000: paint in the own tab', 'Conflux', 'ms'],
+    ['drag, collection of 100,000: paint in the other tab', 'Conflux', 'ms'],
+    ['drag, collection of 100,000: memory', 'Conflux', 'MB'],
+    ['drag, collection of 100,000: memory', 'Yjs with y-indexeddb', 'MB'],
+    ['open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux', 's'],
+    ['open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus', 's'],
+    ['gzipped', 'yjs and y-webrtc', 'KB'],
+    ['gzipped', 'conflux-wasm', 'KB'],
+  ]
+  assert.deepEqual(
+    readme.match(/[\d.]+ (KB|MB|ms|s)\b/g),
+    figures.map(([what, who, unit]) => `${Number(find(what, who).toPrecision(3))} ${unit}`),
   )
 })

@@ -41,7 +41,7 @@ const SLOW: &[&str] = &[
     "browser/last-click.",
     "browser/recipe-faults.",
     "browser/recipes.",
-    "browser/readme-room.",
+    "browser/static-room.",
     "browser/tutorial.",
     "browser/tabs.",
     "browser/slow-disk.",

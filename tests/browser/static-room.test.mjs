@@ -1,5 +1,5 @@
-// Follows the README's room example: installs the tarballs, runs its command, and opens its page in
-// two browser profiles. Only the address differs: the relay listens on 127.0.0.1, on a free port.
+// Follows "Static files" in docs/relay.md: installs the tarballs, runs its command, and opens the
+// README's page in two browser profiles. The relay listens on 127.0.0.1 instead, on a free port.
 // CONFLUX_SHOTS names a folder for screenshots.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -15,9 +15,10 @@ import { launchPlain, openPage } from './support.mjs'
 const isWindows = process.platform === 'win32'
 const readme = await readFile('README.md', 'utf8')
 const [, firstPage] = /```html\n([\s\S]*?)```/.exec(readme)
-const [, channel] = /```js\n(channel: .*\n)```/.exec(readme)
-const [command] = /^npx conflux-relay .*/m.exec(readme)
-const page = firstPage.replace(/cluster: .*\n *channel: .*\n/, channel)
+const guide = await readFile('docs/relay.md', 'utf8')
+const [, channel] = /`(channel: .*'my-app' \},)`/.exec(guide)
+const [, command] = /`(npx conflux-relay --host .*?)`/.exec(guide)
+const page = firstPage.replace(/cluster: .*\n *channel: .*\n/, `${channel}\n`)
 
 const INSTALLERS = {
   npm: ['npm', 'install', '--offline', '--no-audit', '--no-fund'],
@@ -30,7 +31,7 @@ const tarballsIn = async (folder) =>
     .map((name) => path.join(folder, name))
 const shows = (tab, count) => tab.waitForSelector(`button:text-is("${count}")`)
 
-/** Runs the README's command while `use` runs, then stops it as Ctrl-C does. */
+/** Runs the guide's command while `use` runs, then stops it as Ctrl-C does. */
 const withRelay = async (cwd, use) => {
   const line = `${command.replace('0.0.0.0', '127.0.0.1')} --port 0`
   const relay = spawn(line, {
@@ -56,7 +57,7 @@ const withRelay = async (cwd, use) => {
   }
 }
 
-describe('the README’s room example', () => {
+describe('a static page on the relay', () => {
   let root, tarballs
   const profiles = []
   before(async () => {
