@@ -106,7 +106,7 @@ fn escaped(name: &str) -> String {
 /// The last moment of a room's history up to a time.
 fn moment<D: Database>(log: &DatabaseLog<D>, room: &str, time: u64) -> anyhow::Result<Moment> {
     ensure!(log.status(room)?.end.index > 0, "there is no room {room:?}");
-    let why = || format!("the room {room:?} has no history that is so old: see --history");
+    let why = || format!("the room {room:?} has no history that far back: see --history");
     log.moment(room, time)?.with_context(why)
 }
 

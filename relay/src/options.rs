@@ -287,7 +287,7 @@ pub(crate) enum RoomCommand {
         /// Delete what happened before this time, such as 2025-01-31T12:00:00Z.
         #[arg(long, value_name = "TIME", value_parser = input::time)]
         before: u64,
-        /// Also if the states of some later moments can then no longer be shown.
+        /// Delete even if some later states can then no longer be shown.
         #[arg(long)]
         force: bool,
     },

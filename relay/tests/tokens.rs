@@ -87,16 +87,16 @@ async fn only_good_tokens_open_a_room() {
         claims[name] = value;
         token(&claims)
     };
-    assert_refused(&relay, "nonsense", 4401, "cannot accept").await;
+    assert_refused(&relay, "nonsense", 4401, "is invalid").await;
     assert_refused(&relay, &with("exp", json!(after(-61.0))), 4419, "expired").await;
-    assert_refused(&relay, &with("exp", Value::Null), 4401, "cannot accept").await;
-    assert_refused(&relay, &with("nbf", json!(after(90.0))), 4401, "cannot accept").await;
+    assert_refused(&relay, &with("exp", Value::Null), 4401, "is invalid").await;
+    assert_refused(&relay, &with("nbf", json!(after(90.0))), 4401, "is invalid").await;
     assert_refused(&relay, &with("room", json!("other")), 4403, "`room`").await;
     assert_refused(&relay, &with("room", Value::Null), 4403, "`room`").await;
     assert_refused(&relay, &with("role", json!("admin")), 4401, "`role`").await;
     assert_refused(&relay, &with("sub", json!("")), 4401, "`sub`").await;
     let forged = signed("HS256", &claims("write"), |message| hs256(b"another secret", message));
-    assert_refused(&relay, &forged, 4401, "cannot accept").await;
+    assert_refused(&relay, &forged, 4401, "is invalid").await;
 }
 
 #[tokio::test]
@@ -134,19 +134,19 @@ async fn a_token_cannot_choose_another_algorithm() {
         let mut good = Guest::connect_token(&public, "r", "a", good).await;
         good.enter(Position::default()).await;
     }
-    assert_refused(&secret, &eddsa, 4401, "cannot accept").await;
+    assert_refused(&secret, &eddsa, 4401, "is invalid").await;
     for algorithm in ["none", "None", "HS256", "HS512", "RS256", "ES256", "EdDSA", "Ed25519"] {
         // Everybody knows the public key, so nobody may use it as a secret.
         for key in [pem.as_bytes(), pem.trim().as_bytes(), pair.verifying_key().as_bytes()] {
             let forged = signed(algorithm, &claims, |message| hs256(key, message));
-            assert_refused(&public, &forged, 4401, "cannot accept").await;
+            assert_refused(&public, &forged, 4401, "is invalid").await;
         }
         let unsigned = signed(algorithm, &claims, |_| Vec::new());
-        assert_refused(&public, &unsigned, 4401, "cannot accept").await;
-        assert_refused(&secret, &unsigned, 4401, "cannot accept").await;
+        assert_refused(&public, &unsigned, 4401, "is invalid").await;
+        assert_refused(&secret, &unsigned, 4401, "is invalid").await;
         if algorithm != "HS256" {
             let other = signed(algorithm, &claims, |message| hs256(SECRET, message));
-            assert_refused(&secret, &other, 4401, "cannot accept").await;
+            assert_refused(&secret, &other, 4401, "is invalid").await;
         }
     }
 }

@@ -220,8 +220,8 @@ impl FixedCluster {
         let (id, cluster, size) = (&self.id, &self.name, self.plan.size());
         if owner.id != *id || owner.cluster != *cluster || owner.set.members().len() != size {
             let message = format!(
-                "storage has node `{}` of the cluster `{}` with {} members, and this is `{id}` of \
-                 `{cluster}` with {size}: give each node a folder of its own",
+                "the stored data belongs to node `{}` of the cluster `{}` with {} members, but \
+                 this is `{id}` of `{cluster}` with {size}: give each node a folder of its own",
                 owner.id,
                 owner.cluster,
                 owner.set.members().len(),
@@ -294,7 +294,7 @@ impl FixedCluster {
             }
             Refusal::Amnesia => {
                 let (code, lost) = match is_known {
-                    true => (why.code(), " has lost its memory and"),
+                    true => (why.code(), " has lost its data and"),
                     false => ("NO_MAJORITY", ""),
                 };
                 let message = format!(
@@ -438,8 +438,8 @@ impl Cluster for FixedCluster {
         if let (Some(raft), Packet::Raft(message)) = (self.own_raft(nodes), packet) {
             if raft.contradicts_committed(self.commit.stored().index, message) {
                 let message = "the leader is missing actions that this node has committed, because \
-                               a member's storage is an old copy: this node has stopped to keep \
-                               them";
+                               a member's storage is an old copy: this node has stopped so that \
+                               they are not lost";
                 self.refuse(Failure::new("CLUSTER_ROLLED_BACK", message));
                 return (None, std::mem::take(&mut self.actions));
             }

@@ -91,7 +91,8 @@ impl RoomCluster {
         let mut actions = vec![Action::Stop(GUEST)];
         if anew {
             let message = format!(
-                "the relay has lost a part of the room `{}`: this node continues from the relay's state",
+                "the relay has lost some data of the room `{}`: this node continues from the \
+                 relay's state",
                 self.name
             );
             let failure = Failure::new("ROOM_ROLLED_BACK", message);

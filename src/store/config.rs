@@ -79,7 +79,7 @@ impl Config {
     pub(crate) fn check_size(&self, what: fmt::Arguments<'_>, size: usize) -> Result<(), Failure> {
         let max = self.action_bytes();
         let limit = match max < self.max_action_bytes {
-            true => "the most that the relay takes (--max-message)",
+            true => "the relay's limit (--max-message)",
             false => "maxActionBytes",
         };
         match size <= max {

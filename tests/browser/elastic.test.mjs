@@ -372,7 +372,7 @@ describe('storage', () => {
     await counter.waitForFunction("tab.errors.includes('FOREIGN_CLUSTER')", null, { polling: 50 })
     await assert.rejects(
       counter.evaluate("tab.node.perform('append', ['x'])"),
-      /is that of another application: its state began as a list, and here it begins as a number/,
+      /belongs to another application: its initial state was a list, and this application's is a number/,
     )
     await list.evaluate("tab.node.perform('append', ['still mine'])")
     assert.deepEqual(await state(list), [...before, 'still mine'])

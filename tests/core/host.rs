@@ -155,8 +155,8 @@ fn a_node_whose_storage_belongs_to_another_node_is_refused() {
     for (id, cluster, members) in [("b", "test", 3), ("a", "other", 3), ("a", "test", 2)] {
         let (mut host, notices) = start(id, cluster, members);
         let message = format!(
-            "storage has node `a` of the cluster `test` with 3 members, and this is `{id}` of \
-             `{cluster}` with {members}: give each node a folder of its own"
+            "the stored data belongs to node `a` of the cluster `test` with 3 members, but this is \
+             `{id}` of `{cluster}` with {members}: give each node a folder of its own"
         );
         let error = Notice::Error(Failure::new("STORAGE_MISMATCH", message));
         assert_eq!(notices, [error, Notice::Status]);

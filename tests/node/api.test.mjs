@@ -83,7 +83,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
 
       it('refuses an asynchronous reducer, and a state that JSON cannot carry', () => {
         assert.throws(() => conflux({ ...good('first'), reduce: async () => [] }), /must be synchronous/)
-        assert.throws(() => conflux({ ...good('first'), reduce: () => ({ seen: new Set() }) }), /the state\.seen is a Set, which JSON cannot carry/)
+        assert.throws(() => conflux({ ...good('first'), reduce: () => ({ seen: new Set() }) }), /the state\.seen is a Set, which is not JSON-serializable/)
       })
 
       it('throws if the reducer returns no first state', () => {
@@ -164,7 +164,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
 
       it('rejects what JSON cannot carry, with the path of the value', async () => {
         const refused = (name, path) => assert.rejects(follower.perform(name), { code: 'NOT_JSON', message: path })
-        await refused('cycle', /`cycle`: action\.list\[0\]\.list is part of itself/)
+        await refused('cycle', /`cycle`: action\.list\[0\]\.list is a circular reference/)
         await refused('map', /`map`: action\.deep\[0\]\.table is a Map/)
         await refused('nan', /`nan`: action\.number is NaN/)
         await assert.rejects(follower.perform('append', [{ when: new Date() }]), /`append`: arguments\[0\]\.when is a Date/)
@@ -375,7 +375,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         assert.equal(heard.leader.at(-1), first.status().id)
         assert.ok(heard.leader.every((id, i) => id !== heard.leader[i - 1]), 'each change once')
         assert.ok(heard.status.length > 0)
-        assert.throws(() => some[0].on('weather', () => {}), /knows the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused/)
+        assert.throws(() => some[0].on('weather', () => {}), /accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused/)
         await closeAll(some)
       })
 

@@ -365,7 +365,7 @@ describe('Redux DevTools', () => {
     const [connection] = connections()
     for (const type of ['RESET', 'ROLLBACK', 'IMPORT_STATE', 'TOGGLE_ACTION', 'REORDER_ACTION']) connection.dispatch({ type, actionId: 0 })
     assert.equal(connection.errors.length, 5)
-    assert.match(connection.errors[0], /RESET is refused: what the cluster has committed stays/)
+    assert.match(connection.errors[0], /RESET is refused: DevTools can inspect committed actions/)
     connection.dispatch({ type: 'JUMP_TO_ACTION', actionId: 0 })
     assert.deepEqual(store.getState().todos, [])
     connection.dispatch({ type: 'COMMIT' })

@@ -570,7 +570,7 @@ describe('redis', () => {
     subscriber.ready()
     await turn()
     assert.deepEqual([channel.connected, reports.length, timers.length], [false, 1, 1])
-    assert.match(reports[0][1], /^the Redis server at redis:\/\/host refuses what this node needs \(NOPERM\)/)
+    assert.match(reports[0][1], /^the Redis server at redis:\/\/host refuses a command that this node needs \(NOPERM\)/)
     for (let i = 0; i < 7; i++) await timers.at(-1)[0]()
     assert.deepEqual(timers.map(([, ms]) => ms / 1000), [1, 2, 4, 8, 16, 32, 60, 60])
     subscriber.refusal = undefined

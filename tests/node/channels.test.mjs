@@ -234,7 +234,7 @@ describe('a Redis server', () => {
     const node = conflux({ id: 'a', clusterSize: 2, channel, methods, reduce })
     const error = await new Promise((resolve) => node.on('error', resolve))
     assert.equal(error.code, 'REDIS')
-    assert.match(error.message, /^the Redis server at redis:\/\/127\.0\.0\.1:\d+ refuses what this node needs \(.*NOPERM/)
+    assert.match(error.message, /^the Redis server at redis:\/\/127\.0\.0\.1:\d+ refuses a command that this node needs \(.*NOPERM/)
     assert.equal(node.status().connected, false)
     await admin.sendCommand(['ACL', 'SETUSER', 'ada', 'allchannels'])
     await until([node], () => node.status().connected, 'the connection')

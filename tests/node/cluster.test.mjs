@@ -142,7 +142,7 @@ describe('forming', () => {
     const again = node('b', 2, hub.channel())
     const error = await new Promise((resolve) => again.on('error', resolve))
     assert.equal(error.code, 'AMNESIA')
-    assert.match(error.message, /which has lost its memory and waits for them/)
+    assert.match(error.message, /which has lost its data and waits for them/)
     await closeAll([...two, again])
   })
 

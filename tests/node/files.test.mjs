@@ -191,7 +191,7 @@ describe('a state that JSON cannot carry', () => {
     const reduce = () => ({ scores: { all: [new Map()] } })
     assert.throws(() => start('a', 1, { reduce }), {
       code: 'NOT_JSON',
-      message: /^the state\.scores\.all\[0\] is a Map, which JSON cannot carry: add `serialize` and `deserialize`/,
+      message: /^the state\.scores\.all\[0\] is a Map, which is not JSON-serializable: add `serialize` and `deserialize`/,
     })
   })
 
@@ -227,7 +227,7 @@ describe('a state that JSON cannot carry', () => {
     await node.perform('append', ['fine'])
     const { lastIndex } = node.status()
     for (const [name, [, what, path = '']] of Object.entries(values)) {
-      const message = `the state.${name}${path} is ${what}, which JSON cannot carry`
+      const message = `the state.${name}${path} is ${what}, which is not JSON-serializable`
       await assert.rejects(node.perform('append', [name]), (error) => error.code === 'NOT_JSON' && error.message.startsWith(message))
     }
     assert.equal(node.status().lastIndex, lastIndex, 'nothing was appended')
@@ -331,7 +331,7 @@ describe('a folder', () => {
     const other = start('b', 1, { storage: { name: 'file', path: path.join(folder, 'a') } })
     const error = await errorOf(other)
     assert.equal(error.code, 'STORAGE_MISMATCH')
-    assert.match(error.message, /has node `a` of the cluster .* and this is `b`/)
+    assert.match(error.message, /belongs to node `a` of the cluster .* but this is `b`/)
     await other.close()
     const again = start('a', 1)
     await again.read()

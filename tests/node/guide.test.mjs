@@ -168,7 +168,7 @@ describe('the guide', () => {
       ${code}
       console.log(renderToString(createElement(Connection)), node.status().reason)
       process.exit()`)
-    assert.equal(out, '<p>Offline: changes will be sent later</p> it has not been connected yet')
+    assert.equal(out, '<p>Offline: changes will be sent later</p> the connection is not open yet')
   })
 
   it('shows a React component that has a node of its own, of which a server renders nothing yet', async () => {

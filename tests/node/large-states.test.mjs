@@ -223,7 +223,7 @@ describe('normalizing a state', () => {
     await restarted.perform('dispatch', ['deeper'])
     await assert.rejects(restarted.perform('dispatch', ['cycle']), {
       code: 'NOT_JSON',
-      message: /^the state\.last\.self is part of itself/,
+      message: /^the state\.last\.self is a circular reference/,
     })
     await assert.rejects(restarted.perform('dispatch', ['nan']), {
       code: 'NOT_JSON',

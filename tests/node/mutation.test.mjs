@@ -105,7 +105,7 @@ for (const code of [
       assert.equal(JSON.stringify(own), JSON.stringify(sloppy(code)(initial())))
       assert.match(
         warned.splice(0).join('\n'),
-        /^conflux: the reducer has changed the old state.*$/,
+        /^conflux: the reducer mutated the previous state.*$/,
       )
     }
   })

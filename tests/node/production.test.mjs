@@ -106,7 +106,7 @@ it('runs a reducer that mutates once for each perform of a long queue', async (t
   const actions = range(1_300).map((i) => (i > 1_100 && i % 10 === 0 ? i : 'nothing'))
   await Promise.all(actions.map((action) => own.perform('run', [action])))
   assert.deepEqual(own.getState().items, actions.filter(Number.isInteger))
-  assert.match(warned.join('\n'), /^conflux: the reducer has changed the old state.*$/)
+  assert.match(warned.join('\n'), /^conflux: the reducer mutated the previous state.*$/)
 })
 
 it('finds and repairs a node whose app has mutated the state', async (t) => {

@@ -103,8 +103,8 @@ describe('options', () => {
     assert.equal(get(() => {}), `Invalid options: ${text}a function`)
     for (const nothing of [undefined, null]) {
       assert.match(refused({ reduce: nothing }), /^INVALID_OPTIONS: Invalid options: `reduce` is required$/)
-      assert.match(refused({ cluster: 'party \ud83c' }), /^INVALID_OPTIONS: Invalid options: `cluster` has half of a character in "party .*was an emoji cut\?$/)
-      assert.match(refused({ members: ['a', '\udf89'] }), /`members` has half of a character/)
+      assert.match(refused({ cluster: 'party \ud83c' }), /^INVALID_OPTIONS: Invalid options: `cluster` has a lone surrogate in "party .*was the string cut inside an emoji\?$/)
+      assert.match(refused({ members: ['a', '\udf89'] }), /`members` has a lone surrogate/)
       assert.match(refused({ methods: nothing }), /`methods` is required$/)
     }
     for (const [value, got] of [[{}, 'an object'], [[], 'a list'], [Symbol('x'), 'a symbol'], [5n, '5']]) {
@@ -151,7 +151,7 @@ describe('options', () => {
     console.warn = (text) => warnings.push(text)
     const append = (state, item) => ({ items: [...(state?.items ?? []), item] })
     const push = (state, item) => (state ? { ...state, length: state.items.push(item) } : { items: [], length: 0 })
-    const wrong = 'conflux: the reducer has changed the old state, with the action 1: it must return a new one, or React and others see no change'
+    const wrong = 'conflux: the reducer mutated the previous state, with the action 1: it must return a new object, or React and other subscribers see no change'
     for (const [reduce, expected] of [[append, []], [push, [wrong]]]) {
       const { hooks } = make({ reduce }).core
       let state = hooks.reduce(undefined, 'null')
@@ -195,7 +195,7 @@ describe('options', () => {
     const nothing = [undefined, null]
     for (const serialize of nothing) for (const deserialize of nothing) make({ serialize, deserialize })
     for (const one of nothing) {
-      assert.match(refused({ serialize: (x) => x, deserialize: one }), /`deserialize` is required, since the other one is given$/)
+      assert.match(refused({ serialize: (x) => x, deserialize: one }), /`deserialize` is required: `serialize` and `deserialize` must be set together$/)
       assert.match(refused({ serialize: one, deserialize: (x) => x }), /`serialize` is required/)
     }
     assert.match(refused({ serialize: 5, deserialize: (x) => x }), /`serialize` must be a function, and is 5$/)
@@ -340,7 +340,7 @@ describe('what JSON cannot carry', () => {
     [undefined, ' is undefined'], [() => {}, ' is a function'], [Symbol('x'), ' is a symbol'], [5n, ' is a bigint'],
     [NaN, ' is NaN'], [Infinity, ' is Infinity'], [-Infinity, ' is -Infinity'],
     [Promise.resolve(), ' is a Promise'], [{ then() {} }, ' is a Promise'], [new Point(), ' is a Point'], [new Map(), ' is a Map'],
-    [odd, ' is a class instance'], [cycle, '.self[0] is part of itself (a cycle)'],
+    [odd, ' is a class instance'], [cycle, '.self[0] is a circular reference'],
     [{ a: [0, { b: NaN }] }, '.a[1].b is NaN'], [[1, , 2], '[1] is undefined'],
   ]
   const shared = { x: 1 }
@@ -353,7 +353,7 @@ describe('what JSON cannot carry', () => {
     const { node, core } = make()
     for (const [value, what] of wrong) {
       if (value === undefined) continue
-      await assert.rejects(node.perform('append', [value]), { code: 'NOT_JSON', message: `\`append\`: arguments[0]${what}, which JSON cannot carry` })
+      await assert.rejects(node.perform('append', [value]), { code: 'NOT_JSON', message: `\`append\`: arguments[0]${what}, which is not JSON-serializable` })
     }
     assert.deepEqual(core.heard(), [])
     for (const value of right) {
@@ -368,7 +368,7 @@ describe('what JSON cannot carry', () => {
     for ([action] of wrong) {
       if (action === undefined || action instanceof Promise || typeof action?.then === 'function') continue
       const [, what] = wrong.find(([value]) => Object.is(value, action))
-      assert.throws(() => hooks.judge('give', '[]'), { code: 'NOT_JSON', message: `\`give\`: action${what}, which JSON cannot carry` })
+      assert.throws(() => hooks.judge('give', '[]'), { code: 'NOT_JSON', message: `\`give\`: action${what}, which is not JSON-serializable` })
     }
     for (action of right) if (action !== null) assert.equal(hooks.judge('give', '[]'), JSON.stringify(action))
   })
@@ -376,7 +376,7 @@ describe('what JSON cannot carry', () => {
   it('is refused as a state, where it would come back as something else, too; each object is looked at once', () => {
     const { hooks } = make()
     for (const [state, what] of [...wrong, [-0, ' is -0'], [{ a: undefined }, '.a is undefined']]) {
-      const message = `the state${what}, which JSON cannot carry: add \`serialize\` and \`deserialize\`, or keep it out of the state`
+      const message = `the state${what}, which is not JSON-serializable: add \`serialize\` and \`deserialize\`, or keep it out of the state`
       assert.throws(() => hooks.check(state), { code: 'NOT_JSON', message })
     }
     let reads = 0
@@ -416,7 +416,7 @@ describe('what JSON cannot carry', () => {
     for (const name of Object.keys(give)) hooks.check(reduced(name))
     core.meetsUndefined = () => true
     for (const name of ['bad', 'minus']) {
-      assert.throws(() => hooks.check(reduced(name)), { code: 'NOT_JSON', message: /which a tab that was opened before an update of Conflux would keep: reload all tabs/ })
+      assert.throws(() => hooks.check(reduced(name)), { code: 'NOT_JSON', message: /which tabs that run an older release of Conflux would keep: reload all tabs/ })
     }
     hooks.check(reduced('good'))
     core.meetsUndefined = () => false
@@ -443,7 +443,7 @@ describe('a state', () => {
     const { hooks } = make(good)
     assert.equal(Buffer.from(hooks.save(new Map([['a', 1]]))).toString(), '[["a",1]]')
     hooks.check(new Map([['a', 1]]))
-    assert.throws(() => hooks.check(new Map([['a', NaN]])), { message: /^what `serialize` returned\[0\]\[1\] is NaN, which JSON cannot carry$/ })
+    assert.throws(() => hooks.check(new Map([['a', NaN]])), { message: /^what `serialize` returned\[0\]\[1\] is NaN, which is not JSON-serializable$/ })
     assert.deepEqual(hooks.load('[["a",1]]', false), new Map([['a', 1]]))
     let calls = 0
     const counting = make({ ...good, serialize: (map) => ++calls && [...map] })
@@ -533,7 +533,7 @@ describe('perform and read', () => {
       [['append', [], 'soon'], 'perform() expects a timeout in ms, and got "soon"'],
       [['append', [], { timeout: {} }], 'perform() expects a timeout in ms, and got an object'],
       [['append', [], { optimistic: 1 }], 'perform() expects `optimistic` to be true or false, and got 1'],
-      [['append', [], { timout: 5 }], 'perform() has the options timeout, optimistic, latest, combine, sendAs and onPredict, and got `timout`'],
+      [['append', [], { timout: 5 }], 'perform() accepts the options timeout, optimistic, latest, combine, sendAs and onPredict, and got `timout`'],
     ]) {
       await assert.rejects(node.perform(...args), { code: 'INVALID_ARGUMENT', message })
       const told = await new Promise((resolve) => {
@@ -618,7 +618,7 @@ describe('listeners', () => {
   it('are asked for by name, with a function', () => {
     const { node } = make()
     assert.throws(() => node.on('weather', () => {}), {
-      code: 'INVALID_ARGUMENT', message: 'on() knows the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused, and got "weather"',
+      code: 'INVALID_ARGUMENT', message: 'on() accepts the events leader, members, status, error, divergence, outdated, commit, presence, broadcast, provisional, pending, rejected and refused, and got "weather"',
     })
     assert.throws(() => node.on('status', 5), { code: 'INVALID_ARGUMENT', message: 'on() expects a function, and got 5' })
     assert.throws(() => node.subscribe(null), { code: 'INVALID_ARGUMENT', message: 'subscribe() expects a function, and got nothing' })
@@ -797,7 +797,7 @@ describe('a page', () => {
     first.core.hooks.notice('closed')
     await turn()
     assert.deepEqual(second.core.heard(), [['turn', false]])
-    assert.deepEqual(told, ['conflux: this page has a node of `todo` already, and the new one takes its place'])
+    assert.deepEqual(told, ['conflux: this page already has a node of `todo`, and the new one replaces it'])
     // A node that is closing already, as a module that is replaced may ask of it, is only waited for.
     second.node.close()
     second.core.heard()
@@ -907,7 +907,7 @@ describe('destroy', () => {
   }
 
   it('is for clusters that store something', () => {
-    assert.throws(() => make().node.destroy(), { code: 'UNSUPPORTED', message: /this node stores nothing there/ })
+    assert.throws(() => make().node.destroy(), { code: 'UNSUPPORTED', message: /browser storage, which this node does not use/ })
   })
 
   it('resolves when everything is deleted and the node has closed, and is no error', async () => {
@@ -1001,7 +1001,7 @@ describe('a crash of the core', () => {
     Core.last.state = trap('unreachable')
     assert.deepEqual(nodes[1].getState(), [])
     await assert.rejects(waits, { code: 'CRASHED' })
-    await assert.rejects(stays, { code: 'CRASHED', message: /^the core has crashed \(unreachable\), and all nodes here with it: reload the page/ })
+    await assert.rejects(stays, { code: 'CRASHED', message: /^the core has crashed \(unreachable\), which stopped all nodes in this page or process: reload the page/ })
     assert.deepEqual(errors.map((list) => list.map(({ code, cause }) => [code, cause.message])), [[['CRASHED', 'unreachable']], [['CRASHED', 'unreachable']]])
     // What the core said while it crashed, or says from its grave, is not passed on.
     Core.last.hooks.notice('error', 'OTHER', 'words')

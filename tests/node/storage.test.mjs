@@ -77,7 +77,7 @@ describe('a storage of the user’s own', () => {
     await assert.rejects(node.perform('append', [1]), { code: 'STORAGE_FAILED' })
     assert.match(
       (await told).message,
-      /your storage cannot be written \(the table is full\): fix that/,
+      /your storage cannot be written \(the table is full\): fix the error/,
     )
     await node.close()
   })

@@ -247,7 +247,7 @@ describe('an application', () => {
     const foreign = open({ app: app({ count: 'a number' }) })
     const [[what, , , why]] = await foreign.ask('read', 1, 'b')
     assert.equal(what, 'foreign')
-    assert.match(why, /its state began as an object with words, and here it begins as an object with count/)
+    assert.match(why, /its initial state was an object with words, and this application's is an object with count/)
     const newer = open({ app: app({ count: 'a number' }, { version: 2 }) })
     assert.equal((await newer.ask('read', 1, 'b'))[0][0], 'registry')
   })
@@ -677,7 +677,7 @@ describe('a connection', () => {
     await world.pass(200)
     assert.equal(other.reports.length, 1)
     assert.equal(other.reports[0][0], 'STORAGE_BLOCKED')
-    assert.match(other.reports[0][1], /has not answered for three seconds: resume or close frozen tabs/)
+    assert.match(other.reports[0][1], /has not responded for three seconds: resume or close frozen tabs/)
     await world.pass(10_000)
     assert.deepEqual([other.reports.length, closing.reports.length], [1, 0])
     assert.deepEqual(one.reports, other.reports, 'also a page that looks for what others have left')
@@ -772,7 +772,7 @@ describe('the end of the cluster', () => {
   it('is not what a question is that nobody knows', async () => {
     const one = open()
     const [[what, , , message]] = await one.ask('whatever', 1, 'a')
-    assert.deepEqual([what, message], ['failed', 'TypeError: storage does not know `whatever`'])
+    assert.deepEqual([what, message], ['failed', 'TypeError: unknown storage request `whatever`'])
   })
 })
 

@@ -236,7 +236,7 @@ describe('a connection', () => {
     assert.ok(sockets[0].isClosed && sockets.length === 2)
     const silence = sockets[1].since - 10_000
     assert.ok(silence >= 10_000 && silence <= 15_000, `${silence}`)
-    assert.equal(own.channel.reason, 'the connection was silent')
+    assert.equal(own.channel.reason, 'the connection timed out')
   })
 
   it('is noticed sooner when something that was said has no answer', async () => {
@@ -433,20 +433,20 @@ describe('the user learns', () => {
       await explained(relay('start it with --allow-origin', false)),
       /^the relay at ws:\/\/relay\/ws cannot be reached \(the connection failed or was lost: no; start it with --allow-origin\); /,
     )
-    assert.match(await explained(relay('', true)), /something answers there with status 200/)
+    assert.match(await explained(relay('', true)), /the server responds with status 200/)
     assert.match(
       await explained(relay('all is well', true)),
       /does its proxy forward WebSocket upgrades\?/,
     )
     assert.match(
       await explained(() => ({ status: 502, text: async () => '<html>' })),
-      /something answers there with status 502/,
+      /the server responds with status 502/,
     )
     assert.match(
       await explained((mode) => (mode === 'cors' ? nobody() : {})),
-      /something answers there, but says nothing to this page/,
+      /a server responds, but this page cannot read the response/,
     )
-    assert.match(await explained(nobody), /nothing answers there/)
+    assert.match(await explained(nobody), /no server responds at that URL/)
   })
 
   it('that a server accepts connections and says nothing', async () => {
@@ -457,7 +457,7 @@ describe('the user learns', () => {
       await pass(1_000)
     }
     assert.deepEqual(reports.length, 1)
-    assert.match(reports[0][1], /something answers there with status 200/)
+    assert.match(reports[0][1], /the server responds with status 200/)
   })
 })
 
@@ -510,7 +510,7 @@ describe('a room whose tokens come from a function', () => {
     assert.equal(reports[0][0], 'UNAUTHORIZED')
     assert.match(
       reports[0][1],
-      /^`channel.token` has no token for this node: it gave "<!doctype html><title>502"; /,
+      /^`channel.token` did not provide a token: it returned "<!doctype html><title>502"; /,
     )
   })
 
@@ -569,7 +569,7 @@ describe('a room whose tokens come from a function', () => {
     await pass(60_000)
     assert.deepEqual(
       [sockets.length, ends],
-      [1, [['UNAUTHORIZED', 'the relay does not let this node into the room: wrong']]],
+      [1, [['UNAUTHORIZED', 'the relay denied access to the room: wrong']]],
     )
   })
 })

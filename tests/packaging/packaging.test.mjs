@@ -215,7 +215,7 @@ describe('hot reload, as docs/bundlers.md shows it', () => {
     const { page, store, main } = await files()
     const notes = await inVite('elastic', { 'index.html': page, 'main.js': main, 'store.js': store }, 'store.js', all)
     assert.equal(notes.length, 5)
-    for (const note of notes) assert.match(note, /has a node of `board` already, and the new one takes its place/)
+    for (const note of notes) assert.match(note, /already has a node of `board`, and the new one replaces it/)
   })
 
   it('in Vite, `hot` closes the previous node of a room', async (t) => {

@@ -34,7 +34,7 @@ it('accepts what is meant, and names the cause of everything else', async (t) =>
     [`/api/rooms/${'r'.repeat(5000)}/perform`, { body }, 400, 'got 5000'],
     ['/api/rooms/%ff', {}, 400, 'UTF-8'],
     ['/api/rooms/r/actions?after=1&after=2', {}, 400, 'after'],
-    [route, {}, 405, 'takes no GET'],
+    [route, {}, 405, 'does not support GET'],
     ['/api/rooms/team/board/perform', { body }, 404, '%2F'],
     ...['/api', '/api/', '/api/room/r'].map((path) => [path, {}, 404, 'no such route']),
     ['/api/revocation', { body }, 404, 'POST /api/revocations'],

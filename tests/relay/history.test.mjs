@@ -253,7 +253,7 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     await room.check(await openHistory(node), (await all(history)).slice(-1))
     await assert.rejects(
       server.command('room', 'export', '--at', time.toISOString(), 'doc-1', 'old.room'),
-      /no history that is so old/,
+      /no history that far back/,
     )
     await assert.rejects(
       server.command('room', 'export', '--at', 'noon', 'doc-1', 'old.room'),

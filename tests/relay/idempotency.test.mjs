@@ -194,7 +194,7 @@ it(
         cwd: server?.cwd,
         env: { LD_PRELOAD, FAKETIME, FAKETIME_DONT_FAKE_MONOTONIC: '1' },
       })
-      if (boot) await server.logged(/forgotten.*"zz"/)
+      if (boot) await server.logged(/deleted by --forget-after.*"zz"/)
       const node = join(t, server)
       assert.deepEqual(await order(server, 'a'), [200, 'a'])
       await node.read()

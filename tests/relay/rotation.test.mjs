@@ -59,7 +59,7 @@ describe('keys', { concurrency: true }, () => {
   it('a broken file keeps its old keys and logs why, once', async (t) => {
     const message = 'upstream connect error or disconnect/reset before headers'
     const cases = [
-      ['', /this has 0/],
+      ['', /bytes, got 0/],
       [rmSync, process.platform === 'win32' ? /os error 2\b/ : /No such file/],
       [setOf('ES256').slice(0, -9), /not valid JSON/],
       [jwks(), /has no key/],
@@ -68,7 +68,7 @@ describe('keys', { concurrency: true }, () => {
       [Buffer.alloc(2 ** 20 + 1, 'k'), /too large for a key file/],
       [jwks(jwk(ES256.publicKey, { kid: 'bad', y: 'AAAA' })), /key 1 .*"bad".* not a point/],
       [jwks(jwk(EdDSA.publicKey, { x: 'A'.repeat(43) })), /weak/],
-      [pem(newPair('rsa', { modulusLength: 1024 }).publicKey), /2048 bits, this has 1024/],
+      [pem(newPair('rsa', { modulusLength: 1024 }).publicKey), /2048 bits, got 1024/],
       [pem(ES256.privateKey), /-pubout/],
       ['<html><body>502 Bad Gateway</body></html>', /a web page/],
       [secret, /would be read as a secret/],

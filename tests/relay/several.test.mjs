@@ -138,7 +138,7 @@ it('relays that share a database', { skip: needs('postgres', 'openssl') }, async
       const error = await new Promise((resolve) =>
         nodes.forEach((node) => node.on('error', resolve)),
       )
-      assert.match(error.message, /another relay has this cluster/)
+      assert.match(error.message, /another relay hosts this cluster/)
       await Promise.all(nodes.map((node) => node.perform('append', [1])))
       await relays[(await relays[0].metric('closed_total{code="4421"}')) ? 1 : 0].stop()
       await nodes[0].perform('append', [2])

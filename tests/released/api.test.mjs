@@ -7,6 +7,7 @@ import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import { it } from 'node:test'
 import { RELEASES } from '../releases.mjs'
+import { REWORDED } from './reworded.mjs'
 
 const { name, skip, source } = RELEASES.at(-1)
 
@@ -74,6 +75,12 @@ const patch = async (name, pattern, replacement) => {
   await writeFile(file, (await readFile(file, 'utf8')).replace(pattern, replacement))
 }
 
+const reword = async (file) => {
+  let code = await readFile(file, 'utf8')
+  for (const [before, after] of REWORDED) code = code.replaceAll(before, () => after)
+  await writeFile(file, code)
+}
+
 it(`passes the API tests of ${name}`, { skip }, async (t) => {
   const files = Object.entries(FILES).flatMap(([folder, names]) =>
     names.map((file) => `tests/${folder}/${file}.test.mjs`),
@@ -91,6 +98,7 @@ it(`passes the API tests of ${name}`, { skip }, async (t) => {
   await patch('node/mutation', "['production', ", '[undefined, ')
   // This one makes the method of IndexedDB fail with which that release writes its records.
   await patch('browser/offline', /\bput\b/g, 'add')
+  for (const file of files) await reword(path.join(source, file))
   // The package must find the same copy of React as the release's tests.
   const copy = path.join(source, 'target/npm/conflux-wasm')
   await rm(copy, { recursive: true, force: true })

@@ -60,7 +60,7 @@ const ask = async (what, prompt) => {
   if (!process.stdin.isTTY)
     throw fail(
       'MISSING_ARGUMENT',
-      `${what} is missing, and there is no terminal to ask in.\n${USAGE}`,
+      `${what} is missing, and there is no terminal to prompt for it.\n${USAGE}`,
     )
   const answer = await prompt()
   if (typeof answer === 'string') return answer

@@ -57,7 +57,7 @@ impl Grant {
         if let Some(wanted) = wanted {
             if !contains(&self.scope, &wanted) {
                 let why = match (&self.scope, wanted) {
-                    (Scope::Room(_), Scope::Room(_)) => "`room` is another room",
+                    (Scope::Room(_), Scope::Room(_)) => "`room` names a different room",
                     (Scope::Room(_), _) => "`room` covers one room only: use `roomPrefix`",
                     (_, Scope::Room(_)) => "`roomPrefix` does not cover this room",
                     _ => "`roomPrefix` does not cover this prefix",

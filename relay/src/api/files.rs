@@ -164,7 +164,7 @@ async fn next_piece(body: &mut BodyDataStream, rest: &mut Bytes) -> Result<Vec<u
         *rest = match timeout(STALLED, body.next()).await {
             Ok(None) => return Ok(piece),
             Ok(Some(Ok(bytes))) => bytes,
-            _ => return Err(Answer::error(408, "TIMEOUT", "the body has stopped arriving: retry")),
+            _ => return Err(Answer::error(408, "TIMEOUT", "the upload has stalled: retry")),
         };
     }
 }

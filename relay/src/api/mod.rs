@@ -74,7 +74,8 @@ pub(crate) fn not_found() -> Answer {
 /// All routes below `/api`.
 pub(crate) fn routes() -> Router<Arc<Relay>> {
     let wrong_method = async |method: Method| {
-        Answer::error(405, "METHOD_NOT_ALLOWED", format!("this route takes no {method}: {ROUTES}"))
+        let message = format!("this route does not support {method}: {ROUTES}");
+        Answer::error(405, "METHOD_NOT_ALLOWED", message)
     };
     let mut router = Router::new().route("/api/rooms/{room}/{*rest}", any(async || not_found()));
     for (path, route) in [

@@ -91,7 +91,7 @@ pub enum ArchiveError {
     #[error("there is no room {0:?}")]
     Missing(String),
     /// The history has no state up to the moment.
-    #[error("the history has no saved state that is so old: choose a later time")]
+    #[error("the history has no saved state that far back: choose a later time")]
     Forgotten,
     /// There is such a room already.
     #[error("the room {0:?} already exists: pass --replace, or choose another --name")]

@@ -47,7 +47,7 @@ pub enum FileError {
     #[error("the room was deleted")]
     RoomDeleted,
     /// The file is not complete, or its upload was discarded meanwhile.
-    #[error("the file is not there yet: retry later")]
+    #[error("the file has not been uploaded yet: retry later")]
     Missing,
     /// The file was removed.
     #[error("the file was removed from the room")]
@@ -56,13 +56,13 @@ pub enum FileError {
     #[error("the id is not the SHA-256 of the content, which was discarded")]
     WrongHash,
     /// The file has the first number of bytes, and may have the second.
-    #[error("the file has {0} bytes, and may have {1}: see --max-file")]
+    #[error("the file is {0} bytes, and the limit is {1}: see --max-file")]
     TooLarge(u64, u64),
     /// The room's files may take so many bytes.
-    #[error("the room's files may take {0} bytes: remove some, or raise --max-room-files")]
+    #[error("the room's files are limited to {0} bytes: remove some, or raise --max-room-files")]
     RoomFull(u64),
     /// All files may take so many bytes.
-    #[error("the relay's files may take {0} bytes: remove some, or raise --files")]
+    #[error("the relay's files are limited to {0} bytes: remove some, or raise --files")]
     RelayFull(u64),
 }
 

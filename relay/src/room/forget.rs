@@ -66,7 +66,7 @@ fn sweep(
             Ok(true) => {
                 tracing::info!(
                     room,
-                    "forgotten: nobody has entered it for {} days",
+                    "deleted by --forget-after: nobody has joined it for {} days",
                     forgetting.after
                 );
             }

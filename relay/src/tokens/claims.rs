@@ -142,7 +142,7 @@ impl Tokens {
     fn current(&self, token: &str) -> Result<(Map<String, Value>, Duration), CloseReason> {
         let refused = |why: String| {
             tracing::info!("a token was refused: {why}");
-            CloseReason::Unauthorized("the relay cannot accept this token, and logs why")
+            CloseReason::Unauthorized("the token is invalid: see the relay's log for the reason")
         };
         let claims = self.claims(token).map_err(refused)?;
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs_f64();
@@ -167,7 +167,7 @@ impl Tokens {
         let token = token.ok_or(CloseReason::Unauthorized(missing))?;
         let (mut claims, life) = self.current(token)?;
         claims.remove("exp");
-        let why = "the token needs a string as its claim `room` or `roomPrefix`";
+        let why = "the token's claim `room` or `roomPrefix` must be a string";
         let scope = Scope::take(&mut claims).ok_or_else(|| CloseReason::Forbidden(why.into()))?;
         let issued = claims.get("iat").and_then(Value::as_f64).map(seconds);
         let mut text = |name| match claims.remove(name) {

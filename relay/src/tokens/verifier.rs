@@ -36,7 +36,7 @@ impl Key {
             );
         }
         let length = bytes.len();
-        ensure!(length >= MIN_SECRET, "a secret needs {MIN_SECRET} bytes, this has {length}");
+        ensure!(length >= MIN_SECRET, "a secret must be at least {MIN_SECRET} bytes, got {length}");
         Ok(Self::new(Algorithm::HS256, DecodingKey::from_secret(bytes)?))
     }
 
@@ -56,7 +56,10 @@ impl Key {
     pub(super) fn rsa(modulus: &[u8], exponent: &[u8]) -> Result<Self> {
         let [n, e] = [modulus, exponent].map(rsa::BoxedUint::from_be_slice_vartime);
         let bits = n.bit_width();
-        ensure!(bits >= MIN_RSA_BITS, "an RSA key needs {MIN_RSA_BITS} bits, this has {bits}");
+        ensure!(
+            bits >= MIN_RSA_BITS,
+            "an RSA key must be at least {MIN_RSA_BITS} bits, got {bits}"
+        );
         rsa::PublicKey::new(n, e).context("it is not an RSA public key")?;
         Ok(Self::new(Algorithm::RS256, DecodingKey::from_rsa_raw_components(modulus, exponent)))
     }

@@ -85,7 +85,7 @@ impl CloseReason {
             Self::TooSlow => (4408, "this connection reads too slowly"),
             Self::Replaced => (4409, "another client has taken this id"),
             Self::Renewed => (1001, "this client has a newer connection"),
-            Self::AccessChanged => (1001, "the token has another user or role: reconnect"),
+            Self::AccessChanged => (1001, "the token's user or role has changed: reconnect"),
             Self::Idle => (4410, "this connection was idle for too long"),
             Self::TooLarge(max) => {
                 return (1009, format!("a message may have {max} bytes at most").into());
@@ -97,10 +97,10 @@ impl CloseReason {
             Self::Full(why) => return (4503, shortened(why).to_string().into()),
             Self::Stopped(why) => return (4500, shortened(why).to_string().into()),
             Self::Other(code, why) => return (*code, shortened(why).to_string().into()),
-            Self::Reopened => (1012, "the room was reopened: connect again"),
+            Self::Reopened => (1012, "the relay reopened the room: reconnect"),
             Self::Deleted => (4404, "the room was deleted"),
             Self::Recreated => (4405, "the room was deleted, and a new one has its name"),
-            Self::Misdirected => (4421, "another relay has this cluster: send all its nodes there"),
+            Self::Misdirected => (4421, "another relay hosts this cluster: route its nodes there"),
             Self::GoingAway => (1001, "the relay is shutting down"),
         };
         (code, why.into())

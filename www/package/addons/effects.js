@@ -58,7 +58,7 @@ const withDefaults = (options) => {
   if (attempts !== Infinity && !(Number.isInteger(attempts) && attempts > 0))
     throw invalid(`\`attempts\` must be a whole number above 0, and is ${describe(attempts)}`)
   if (options.failed !== undefined && options.attempts === undefined)
-    throw invalid('`failed` needs `attempts`: without a limit, an effect is retried for ever')
+    throw invalid('`failed` needs `attempts`: without a limit, an effect is retried forever')
   return { outbox, run, done, due, cancelable, attempts, failed }
 }
 
@@ -143,7 +143,7 @@ class Effects {
     try {
       const items = [...this.#options.outbox(this.#node.getState())]
       if (items.some((item) => item === null || item === undefined))
-        throw invalid('`outbox` must return items with an `id`, and one of them is missing')
+        throw invalid('`outbox` must return items with an `id`, but an item is null or undefined')
       this.#hasOutboxFailed = false
       return items
     } catch (error) {
@@ -186,7 +186,7 @@ class Effects {
   /** @param {Item['id']} id */
   async #start(id) {
     if (!this.#find(id)) {
-      const why = `an item's \`id\` must be the same each time, and ${describe(id)} is not`
+      const why = `an item's \`id\` must be the same on every call, but ${describe(id)} has changed`
       if (!this.#hasUnstableIds) this.#report('`outbox`', invalid(why))
       this.#hasUnstableIds = true
       return

@@ -47,7 +47,7 @@ const enhanceServerForSocketIOChannel = (server, options = {}) => {
     const isGood = isAllowed(headers, options.cors?.origin)
     if (!isGood && !refused.has(headers.origin) && refused.size < 100) {
       refused.add(headers.origin)
-      console.warn(`conflux: a page of ${headers.origin} was refused: to let it in, give enhanceServerForSocketIOChannel the options { cors: { origin: '${headers.origin}' } }`)
+      console.warn(`conflux: a page from ${headers.origin} was refused: to allow it, call enhanceServerForSocketIOChannel with the options { cors: { origin: '${headers.origin}' } }`)
     }
     answer(isGood ? null : 'this origin is not allowed', isGood)
   }

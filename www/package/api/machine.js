@@ -215,7 +215,7 @@ export class Machine {
     this.#watched = 0
     this.#views = undefined
     console.warn(
-      `conflux: the reducer has changed the old state, ${when}: it must return a new one, or React and others see no change`,
+      `conflux: the reducer mutated the previous state, ${when}: it must return a new object, or React and other subscribers see no change`,
     )
   }
 
@@ -286,7 +286,7 @@ export class Machine {
   check(state, meetsUndefined) {
     const isChanged = this.#serializer.isChanged(state)
     if (isChanged && meetsUndefined()) {
-      const why = 'which a tab that was opened before an update of Conflux would keep'
+      const why = 'which tabs that run an older release of Conflux would keep'
       throw fail(
         'NOT_JSON',
         `the state has a property that is \`undefined\`, or -0, ${why}: reload all tabs, or keep it out of the state`,

@@ -108,7 +108,7 @@ class Conflux {
       if (odd)
         throw fail(
           'INVALID_ARGUMENT',
-          `perform() has the options timeout, optimistic, latest, combine, sendAs and onPredict, and got \`${odd}\``,
+          `perform() accepts the options timeout, optimistic, latest, combine, sendAs and onPredict, and got \`${odd}\``,
         )
       if (optimistic !== undefined && typeof optimistic !== 'boolean')
         throw badArgument('perform', '`optimistic` to be true or false', optimistic)
@@ -232,7 +232,7 @@ class Conflux {
     if (json.length > MAX_BROADCAST)
       throw fail(
         'TOO_LARGE',
-        `a broadcast may have ${MAX_BROADCAST} characters of JSON, and has ${json.length}`,
+        `a broadcast must be at most ${MAX_BROADCAST} characters of JSON, got ${json.length}`,
       )
     // As with `perform`, a method's broadcast counts only where it is judged.
     if (this.optimistic || !this.#context.core.broadcast?.(json)) return false
@@ -291,7 +291,7 @@ class Conflux {
    */
   on(event, callback) {
     if (!EVENTS.includes(event)) {
-      const message = `on() knows the events ${EVENTS.slice(0, -1).join(', ')} and ${EVENTS.at(-1)}`
+      const message = `on() accepts the events ${EVENTS.slice(0, -1).join(', ')} and ${EVENTS.at(-1)}`
       throw fail('INVALID_ARGUMENT', `${message}, and got ${describe(event)}`)
     }
     if (typeof callback !== 'function') throw badArgument('on', 'a function', callback)
@@ -357,7 +357,7 @@ class Conflux {
     if (!files?.remove && !tabs)
       throw fail(
         'UNSUPPORTED',
-        'destroy() deletes what a browser has stored, and this node stores nothing there',
+        "destroy() deletes a node's data from browser storage, which this node does not use",
       )
     const removed = journals?.destroy()
     if (!tabs)

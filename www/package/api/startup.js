@@ -232,7 +232,7 @@ const startCore = (context, checked, transport) => {
   if (predecessor) {
     if (!predecessor.closing && !context.background) {
       console.info(
-        `conflux: this page has a node of \`${checked.cluster}\` already, and the new one takes its place`,
+        `conflux: this page already has a node of \`${checked.cluster}\`, and the new one replaces it`,
       )
     }
     afterBackground(context, () =>

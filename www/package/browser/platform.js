@@ -19,7 +19,7 @@ const missing = () => {
     // Some browsers throw already when a page looks for what they do not let it use.
     return 'IndexedDB, which the browser does not let this page use'
   }
-  if (typeof document === 'undefined') return 'a page, and this is not one'
+  if (typeof document === 'undefined') return 'a page in a browser, not a worker or a server'
   if (!navigator.locks) return 'Web Locks, which require a secure context (https: or localhost)'
   // Such a frame has an origin of its own, and refuses storage and locks only when they are used.
   if (globalThis.origin === 'null' && location.protocol !== 'file:') {

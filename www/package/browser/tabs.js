@@ -107,7 +107,7 @@ export class Tabs {
     this.#isBlocked = true
     this.#report(
       'STORAGE_BLOCKED',
-      'storage has not answered for three seconds: resume or close frozen tabs',
+      'storage has not responded for three seconds: resume or close frozen tabs',
     )
   }
 
@@ -272,7 +272,7 @@ export class Tabs {
         })
         return ['deleted', undefined]
       default:
-        throw new TypeError(`storage does not know \`${what}\``)
+        throw new TypeError(`unknown storage request \`${what}\``)
     }
   }
 
@@ -293,7 +293,7 @@ export class Tabs {
     const others = this.#joined(isOver)
     if (relation === 'doubtful') {
       console.warn(
-        `conflux: the cluster \`${this.#cluster}\` was opened by an application without any of this one's methods: is it the same?`,
+        `conflux: the cluster \`${this.#cluster}\` was opened by an application that shares no methods with this one: if they are different applications, give each its own \`cluster\``,
       )
     }
     if (relation === 'changed') {

@@ -19,7 +19,7 @@ const HEARTBEAT = 5_000
  * @param {unknown} why
  */
 const refused = (where, why) =>
-  `${where} refuses what this node needs (${why}): its user must be allowed to publish and subscribe to channels that begin with \`conflux:\`; until then this node receives nothing, and keeps retrying`
+  `${where} refuses a command that this node needs (${why}): its user must be allowed to publish and subscribe to channels that begin with \`conflux:\`; until then this node receives nothing, and keeps retrying`
 
 /**
  * @param {string} where
@@ -173,7 +173,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
        * @param {any} one
        */
       const renew = (one) => {
-        down.begins('the connection was silent')
+        down.begins('the connection timed out')
         if (one === subscriber) isSubscribed = false
         one.destroy()
         one.connect().catch(() => {})

@@ -41,7 +41,7 @@ export class Tokens {
       const token = answer === '' || answer === null ? undefined : answer
       // A page of the login server, say, or a line break at the end.
       if (token !== undefined && (typeof token !== 'string' || !/^[!-~]+$/.test(token)))
-        throw new Error(`it gave ${describe(token)}`)
+        throw new Error(`it returned ${describe(token)}`)
       return token
     } finally {
       this.end()

@@ -81,7 +81,7 @@ const askWhy = async (address) => {
       return answer.ok
         ? `the relay responds, but WebSocket connections fail: does its proxy forward WebSocket upgrades?`
         : why
-    return `something answers there with status ${answer.status}: is it the relay, or a proxy or a login page in front of it?`
+    return `the server responds with status ${answer.status}: is it the relay, or a proxy or a login page in front of it?`
   } catch {
     // Other servers do not let a page read their answer.
     const isThere = await ask('no-cors').then(
@@ -89,8 +89,8 @@ const askWhy = async (address) => {
       () => false,
     )
     return isThere
-      ? 'something answers there, but says nothing to this page: is it the relay? is the path right?'
-      : 'nothing answers there, or the page may not ask (Content-Security-Policy)'
+      ? 'a server responds, but this page cannot read the response: check that the URL and its path point to the relay'
+      : 'no server responds at that URL, or the Content-Security-Policy blocks the request'
   }
 }
 
@@ -139,7 +139,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
    * Why there is no connection.
    * @type {string | undefined}
    */
-  let reason = 'it has not been connected yet'
+  let reason = 'the connection is not open yet'
   /**
    * What has been reported during this outage.
    * @type {Set<string>}
@@ -225,7 +225,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
             }
             withoutToken(
               'UNAUTHORIZED',
-              `\`channel.token\` has no token for this node: ${error?.message ?? error}`,
+              `\`channel.token\` did not provide a token: ${error?.message ?? error}`,
               error ?? new Error('it was rejected without a reason'),
             )
             tell('got_token', false)
@@ -248,7 +248,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
     drop(event) {
       forget()
       socket.close()
-      lose(event === 'reconnect' ? '`reconnect()` was called' : 'the connection was silent')
+      lose(event === 'reconnect' ? '`reconnect()` was called' : 'the connection timed out')
       core.lost?.()
     },
     ask() {
@@ -343,7 +343,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       if (!frames) {
         forget()
         mine.close()
-        return closed(UNREADABLE, 'a message was damaged on its way: check the proxy')
+        return closed(UNREADABLE, 'a message was corrupted in transit: check the proxy')
       }
       for (const frame of frames) {
         // A listener may have closed the node, or replaced the socket.
@@ -424,7 +424,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       return void handleDeletion(code === RECREATED)
     const refusal = REFUSALS[code]
     if (refusal) {
-      const message = `the relay does not let this node into the room: ${why}`
+      const message = `the relay denied access to the room: ${why}`
       // A single expired token is routine: the function is simply asked for the next one.
       const isRoutine = code === EXPIRED && tokens.canChange && !wasRefused
       wasRefused = true
@@ -513,7 +513,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       if (!(socket?.readyState <= 1)) return
       forget()
       socket.close()
-      lose('it reconnects to send saved performs')
+      lose('the node is reconnecting to send saved performs')
       tell('start')
     },
     disconnect() {

@@ -55,7 +55,7 @@ const checkJson = (value, root, seen, dropped) => {
     root + keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`)).join('')
   /** @param {string} what */
   const refuse = (what) => {
-    throw fail('NOT_JSON', `${path()} is ${what}, which JSON cannot carry`)
+    throw fail('NOT_JSON', `${path()} is ${what}, which is not JSON-serializable`)
   }
   /**
    * @param {any} value
@@ -83,7 +83,7 @@ const checkJson = (value, root, seen, dropped) => {
     if (value === null || seen?.has(value)) return
     if (seen && above.length === DEEPEST) throw new RangeError()
     if (isThenable(value)) refuse('a Promise')
-    if (above.includes(value)) refuse('part of itself (a cycle)')
+    if (above.includes(value)) refuse('a circular reference')
     above.push(value)
     if (Array.isArray(value)) {
       for (let i = 0; i < value.length; i++) checkPart(value, i)
@@ -292,7 +292,10 @@ export const serializer = ({ serialize, deserialize }) => {
     return { settle, isChanged, check, pieces: stringify, load }
   }
   for (const [name, value] of Object.entries({ serialize, deserialize })) {
-    if (isMissing(value)) throw invalid(`\`${name}\` is required, since the other one is given`)
+    if (isMissing(value))
+      throw invalid(
+        `\`${name}\` is required: \`serialize\` and \`deserialize\` must be set together`,
+      )
     checkFunction(name, value)
   }
   let compared = false

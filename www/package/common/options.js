@@ -138,7 +138,9 @@ export const plain = (options) => {
     for (const text of Array.isArray(value) ? value : [value]) {
       // Two names that differ only there would be one.
       if (typeof text === 'string' && !isWhole(text))
-        throw invalid(`\`${name}\` has half of a character in ${describe(text)}: was an emoji cut?`)
+        throw invalid(
+          `\`${name}\` has a lone surrogate in ${describe(text)}: was the string cut inside an emoji?`,
+        )
     }
     return value
   }

@@ -31,7 +31,7 @@ const conflux = createConflux(() => load().CoreNode, {
   require,
   channels: { redis },
   memoryRoom: (options, _platform, _report, _isRoom, core) => memoryRoom(options, load().CoreRoom, core),
-  missing: () => 'a browser, and this is not one',
+  missing: () => 'a browser, but this is Node.js',
   isServer: () => true,
   opened,
   files: (options, report) => new Files(options, report),

@@ -37,7 +37,7 @@ export const idOf = async (bytes) =>
  */
 export const checkReference = (method, file) => {
   if (typeof file?.id !== 'string' || !/^[0-9a-f]{64}$/.test(file.id))
-    throw badArgument(method, 'a reference that `add` has returned', file)
+    throw badArgument(method, 'a file reference returned by `add`', file)
 }
 
 /** @param {FileReference} file */

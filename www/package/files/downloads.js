@@ -111,7 +111,7 @@ export class Downloads {
     const headers = offset > 0 ? { range: `bytes=${offset}-` } : undefined
     const bytes = await inTurn(signal, () => this.#relay.request(id, { signal, headers, parts }))
     if ((await idOf(bytes)) !== id)
-      throw fail('RELAY', `the download of the file ${id} has other content: check the proxy`)
+      throw fail('RELAY', `the download of the file ${id} does not match its hash: check the proxy`)
     signal.throwIfAborted()
     await this.keep(id, bytes)
     return bytes

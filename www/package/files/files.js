@@ -57,7 +57,7 @@ const backendFor = (context, options) => {
     }
     return localFiles(open, '')
   }
-  const why = 'a fixed cluster has no place for files: use a room, or tabs without `clusterSize`'
+  const why = 'a fixed cluster cannot store files: use a room, or tabs without `clusterSize`'
   throw fail('UNSUPPORTED', why)
 }
 
@@ -103,7 +103,7 @@ class Files {
       throw badArgument('add', 'a Blob or a File', blob)
     this.#checkMayWrite()
     if (blob.size > this.#maxFileBytes) {
-      const why = `the file has ${blob.size} bytes, and may have ${this.#maxFileBytes}`
+      const why = `the file is ${blob.size} bytes, and the limit is ${this.#maxFileBytes}`
       throw fail('TOO_LARGE', `${why}: see \`maxFileBytes\``)
     }
     const buffer = await blob.arrayBuffer().catch((cause) => {

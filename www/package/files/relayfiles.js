@@ -141,7 +141,7 @@ export class RelayFiles {
       return next
     } catch (/** @type {any} */ error) {
       this.#token = undefined
-      throw outage(`\`channel.token\` has no token for this node: ${error?.message}`, error)
+      throw outage(`\`channel.token\` did not provide a token: ${error?.message}`, error)
     }
   }
 

@@ -138,7 +138,7 @@ export class Gateway {
       return refuse(response, 403, 'this origin is not allowed: add it to `allowOrigins`')
     }
     if (!methods.includes(request.method ?? ''))
-      return refuse(response, 405, `this route takes only ${methods.join(', ')}`)
+      return refuse(response, 405, `this route supports only ${methods.join(', ')}`)
     if (!this.#isOpen) return refuse(response, 503, 'the server is shutting down')
     if (found.route !== '/token') return forwardRequest(this.#target(found), request, response)
     const room = found.query.get('room') ?? ''
@@ -159,7 +159,7 @@ export class Gateway {
   async #sendToken(request, response, room, devUser) {
     const { authorize, middleware, allowsDevUsers, serves, sign } = this.#settings
     if (devUser !== null && !allowsDevUsers)
-      return refuse(response, 403, 'made-up users work only under `vite dev`')
+      return refuse(response, 403, 'development users work only under `vite dev`')
     if (!serves(room)) return refuse(response, 404, 'this room is not in the option `rooms`')
     for (const step of middleware) {
       await new Promise((resolve, reject) => {

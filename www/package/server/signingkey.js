@@ -154,7 +154,7 @@ const algorithmOf = ({ type, symmetricKeySize = 0, asymmetricKeyType, asymmetric
   if (type === 'secret') {
     if (symmetricKeySize >= MIN_SECRET) return 'HS256'
     throw new Error(
-      `a secret needs ${MIN_SECRET} bytes, and this has ${symmetricKeySize}; pass the contents of the key file, not its name`,
+      `a secret must be at least ${MIN_SECRET} bytes, got ${symmetricKeySize}; pass the contents of the key file, not its name`,
     )
   }
   const { modulusLength = 0, namedCurve } = asymmetricKeyDetails ?? {}

@@ -117,5 +117,5 @@ export const compare = (mine, theirs) => {
  * @param {App} theirs
  */
 export const explain = (cluster, mine, theirs) =>
-  `the cluster \`${cluster}\` in this browser is that of another application: its state began as ${begins(theirs)}, and here it begins as ${begins(mine)}. ` +
+  `the cluster \`${cluster}\` in this browser belongs to another application: its initial state was ${begins(theirs)}, and this application's is ${begins(mine)}. ` +
   'Its data is unchanged. Give this application a `cluster` of its own; or, if it is the same one with a new kind of state, raise `version` and add `migrate`'

@@ -62,10 +62,10 @@ export class Records {
         const { place } = this.#storage
         const advice = ['ENOSPC', 'EDQUOT'].includes(error?.code)
           ? 'free up space there'
-          : 'fix that'
+          : 'fix the error'
         const message = own
           ? error.message
-          : `${place ? `storage in ${place}` : 'your storage'} cannot be written (${what}): ${advice} and start the node again`
+          : `${place ? `storage in ${place}` : 'your storage'} cannot be written (${what}): ${advice} and restart the node`
         this.#core.broken(own ? error.code : 'STORAGE_FAILED', message)
       }
     })

@@ -70,7 +70,12 @@ export const createJudge = (model, { validate, allowImport, plain, wholeOf }) =>
     const action = decode(encoded)
     const isImport = action.type === IMPORT
     if (!(isImport ? allowImport : model.accepts(action)))
-      return fail('REJECTED', isImport ? 'set `allowImport`' : `${action.type} is not shared`)
+      return fail(
+        'REJECTED',
+        isImport
+          ? 'loading shared slices or keys needs `allowImport: true`'
+          : `${action.type} is not shared`,
+      )
     const verdict =
       validate &&
       !node.optimistic &&

@@ -31,7 +31,7 @@ export const guardLateSlices = (reduce) => {
         if (reduce(before, action)[key] === before[key]) continue
         throw fail(
           'LATE_SLICE',
-          `the slice \`${key}\` was added after \`ready\` and would lose data: use confluxEnhancer, or set \`allowLateSlices\``,
+          `the slice \`${key}\` was added after \`ready\` and would lose data: use confluxEnhancer, or inject the slice at startup`,
         )
       }
     },

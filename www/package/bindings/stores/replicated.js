@@ -71,7 +71,7 @@ const showInDevTools = (node, { name = 'Conflux' }, show) => {
       case 'IMPORT_STATE':
       case 'TOGGLE_ACTION':
       case 'REORDER_ACTION':
-        devTools.error(`${payload.type} is refused: what the cluster has committed stays; DevTools can only look at it`)
+        devTools.error(`${payload.type} is refused: DevTools can inspect committed actions, but cannot change them`)
     }
   })
 }

@@ -27,7 +27,7 @@ export const withhold = ({ refuse }, user, { header, tail, database }, calls) =>
     removeTail(tail)
     const code = tail?.mayReturn ? 'OUTCOME_UNKNOWN' : 'NOT_SENT'
     for (const { name, version } of calls) {
-      const why = `the page left before it could send \`${name}\`, and its user is unknown`
+      const why = `the page closed before it could send \`${name}\`, and its user is unknown`
       // The arguments may be private.
       refuse({ name, version, args: [], error: fail(code, why) })
     }
