@@ -21,9 +21,7 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
     if !only_relay {
         let tarball = build::tarball(&build::release()?)?;
         fs::copy(&tarball, folder.join(tarball.file_name().unwrap_or_default()))?;
-        let mut create = command("node", ["xtask/pack-create.mjs", env!("CARGO_PKG_VERSION")]);
-        create.arg(&folder);
-        run(create)?;
+        pack_create(&folder)?;
         crates(&folder)?;
         programs::require(&["chromium"])?;
         step("installing them");
@@ -36,7 +34,7 @@ pub(crate) fn release(only_relay: bool) -> Result<()> {
     Ok(())
 }
 
-/// Builds the package, and the relay with this system's own C library, for `npm install`.
+/// Builds the package, `create-conflux`, and the relay with this system's own C library.
 pub(crate) fn for_this_machine(build: Build) -> Result<()> {
     let package = build::tarball(&build::package(build)?)?;
     step("building the relay");
@@ -48,7 +46,10 @@ pub(crate) fn for_this_machine(build: Build) -> Result<()> {
     let mut tarballs =
         pack_relay(&tools::program(profile, "conflux-relay"), &package.with_file_name("relay"))?;
     tarballs.insert(0, package.display().to_string());
-    step("to install both, run this in your project");
+    let create = pack_create(&package.with_file_name("create"))?;
+    step("to start a new project, run this");
+    println!("npx --package \"{create}\" create-conflux my-app");
+    step("to install the package and the relay, run this in your project");
     println!("npm install \"{}\"", tarballs.join("\" \""));
     Ok(())
 }
@@ -58,6 +59,13 @@ fn pack_relay(program: &Path, folder: &Path) -> Result<Vec<String>> {
     let mut pack = command("node", ["xtask/pack-relay.mjs"]);
     pack.arg(program).arg(env!("CARGO_PKG_VERSION")).arg(folder);
     Ok(output(pack)?.lines().map(String::from).collect())
+}
+
+/// Packs `create-conflux` into a folder. Returns the path of the tarball.
+fn pack_create(folder: &Path) -> Result<String> {
+    let mut pack = command("node", ["xtask/pack-create.mjs", env!("CARGO_PKG_VERSION")]);
+    pack.arg(folder);
+    Ok(output(pack)?.trim().to_owned())
 }
 
 fn optimized_relay() -> Command {
