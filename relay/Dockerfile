@@ -14,6 +14,7 @@ FROM debian:bookworm-slim
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*
 RUN useradd --uid 10001 conflux && install --directory --owner conflux --mode 700 /data
 COPY --from=build /conflux/target/release/conflux-relay /usr/local/bin/
+COPY --from=build /conflux/LICENSE /conflux/relay/npm/NOTICES.txt /usr/local/share/doc/conflux-relay/
 USER 10001
 VOLUME /data
 EXPOSE 8080

@@ -77,7 +77,8 @@ const pack = (manifest, into, files) => {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [program, version, into] = process.argv.slice(2)
-  pack(manifestOf(version, `${process.platform}-${process.arch}`), into, [program])
+  const notices = path.join(root, 'relay/npm/NOTICES.txt')
+  pack(manifestOf(version, `${process.platform}-${process.arch}`), into, [program, notices])
   pack(
     launcher(version),
     into,

@@ -109,6 +109,17 @@ describe('the package', () => {
     }))
 })
 
+it('the packages with a binary have the notices of its crates', async () => {
+  const relay = files.find((name) => name.includes(`conflux-relay-${process.platform}`))
+  for (const [file, crates] of [
+    [tarball, ['talc', 'wasm-bindgen']],
+    [path.join(release, relay), ['ed25519-dalek', 'curve25519-dalek', 'subtle', 'matchit', 'ring']],
+  ]) {
+    const { stdout } = await run('tar', ['-xzOf', file, 'package/NOTICES.txt'])
+    for (const name of crates) assert.match(stdout, new RegExp(`^- ${name} \\d`, 'm'))
+  }
+})
+
 describe('the relay', () => {
   it('runs with npx, and ends with it', async () => {
     const registry = await startRegistry(release, version)

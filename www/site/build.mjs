@@ -41,7 +41,7 @@ const options = {
 const home = async () => {
   copy(source('home'), site, ['index.html', 'style.css'])
   copy(source('../demo'), site, ['icon.svg'])
-  copy(conflux, site, RUNTIME)
+  copy(conflux, site, [...RUNTIME, 'NOTICES.txt'])
   copy(source('home'), path.join(site, 'examples'), ['style.css'])
   cpSync(source('home/examples.html'), path.join(site, 'examples/index.html'))
   await esbuild.build({

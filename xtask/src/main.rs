@@ -8,6 +8,7 @@ mod example;
 mod files;
 mod lab;
 mod lint;
+mod notices;
 mod options;
 mod packaging;
 mod process;
@@ -53,6 +54,7 @@ fn run(command: Command) -> Result<()> {
         Command::Format => lint::format(),
         Command::Lint => lint::lint(),
         Command::Reference => website::reference(),
+        Command::Notices => notices::notices(),
         Command::Release { relay } => release::release(relay),
         Command::Sim { options } => sims::sim(&options),
         Command::Model { large } => sims::model(large),

@@ -15,6 +15,7 @@ pub(crate) enum Command {
     Format,
     Lint,
     Reference,
+    Notices,
     Release { relay: bool },
     Sim { options: Vec<String> },
     Model { large: bool },
@@ -99,6 +100,8 @@ fn parser() -> OptionParser<Command> {
     let lint = command("lint", lint, pure(()).map(|()| Command::Lint));
     let reference = "Write the API reference, docs/api, from the types' doc comments";
     let reference = command("reference", reference, pure(()).map(|()| Command::Reference));
+    let notices = "Write the license notices of the crates in the WebAssembly module and the relay";
+    let notices = command("notices", notices, pure(()).map(|()| Command::Notices));
     let release = command("release", "Make all that is published, in target/release-files", {
         let relay = long("relay").help("Only the relay for this platform").switch();
         construct!(Command::Release { relay })
@@ -136,7 +139,7 @@ fn parser() -> OptionParser<Command> {
     let ci = command("ci", ci, pure(()).map(|()| Command::Ci));
     construct!([
         demo, build, test, compat, format, lint, ci, example, lab, site, packaging, release,
-        reference, sim, model, mutants, coverage, bench
+        reference, notices, sim, model, mutants, coverage, bench
     ])
     .to_options()
     .descr("Builds, tests, measures and serves Conflux")
