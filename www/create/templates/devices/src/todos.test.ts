@@ -4,8 +4,11 @@ import { methods } from './methods'
 import { reduce } from './reducer'
 
 const join = (sub: string) => {
-  const channel = { name: 'memory', room: 'test', claims: { sub } } as const
-  const node = conflux({ channel, methods, reduce })
+  const node = conflux({
+    channel: { name: 'memory', room: 'test', claims: { sub } },
+    methods,
+    reduce,
+  })
   onTestFinished(() => node.close())
   return node
 }

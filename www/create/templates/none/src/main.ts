@@ -1,16 +1,12 @@
 import type { Todo } from './methods'
 import { node } from './store'
 
-const app = document.getElementById('app')!
-app.innerHTML = `
-  <form>
-    <input aria-label="New to-do" placeholder="What needs doing?" required />
-    <button>Add</button>
-  </form>
-  <ul></ul>`
-const form = app.querySelector('form')!
-const input = app.querySelector('input')!
-const list = app.querySelector('ul')!
+const form = document.createElement('form')
+const input = form.appendChild(document.createElement('input'))
+Object.assign(input, { ariaLabel: 'New to-do', placeholder: 'What needs doing?', required: true })
+form.appendChild(document.createElement('button')).append('Add')
+const list = document.createElement('ul')
+document.getElementById('app')?.append(form, list)
 
 form.onsubmit = (event) => {
   event.preventDefault()
@@ -20,13 +16,15 @@ form.onsubmit = (event) => {
 
 function createItem(todo: Todo) {
   const item = document.createElement('li')
-  item.innerHTML = '<label><input type="checkbox" /></label><button>×</button>'
+  const label = item.appendChild(document.createElement('label'))
+  const checkbox = label.appendChild(document.createElement('input'))
   // `append` inserts text, so a to-do cannot inject HTML.
-  item.querySelector('label')!.append(todo.text)
-  const checkbox = item.querySelector('input')!
+  label.append(todo.text)
+  checkbox.type = 'checkbox'
   checkbox.checked = todo.done
   checkbox.onchange = () => node.perform('setDone', [todo.id, !todo.done])
-  const button = item.querySelector('button')!
+  const button = item.appendChild(document.createElement('button'))
+  button.append('×')
   button.ariaLabel = `Remove ${todo.text}`
   button.onclick = () => node.perform('remove', [todo.id])
   return item

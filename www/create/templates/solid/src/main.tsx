@@ -1,4 +1,7 @@
 import { render } from 'solid-js/web'
 import { App } from './App'
 
-render(() => <App />, document.getElementById('app')!)
+const app = document.getElementById('app')
+if (!app) throw new Error('index.html has no element with the id "app"')
+
+render(() => <App />, app)
