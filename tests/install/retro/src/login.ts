@@ -1,0 +1,43 @@
+import { randomUUID } from 'node:crypto'
+import type { Authorize } from 'conflux-wasm/server'
+import cookieSession from 'cookie-session'
+import express, { type Request } from 'express'
+
+const demoPasswords = new Map([
+  ['ann', 'ann-demo'],
+  ['bob', 'bob-demo'],
+])
+
+// Without SESSION_SECRET, restarting the production server logs everybody out.
+const secret = process.env.SESSION_SECRET ?? (import.meta.env.DEV ? 'development' : randomUUID())
+const userOf = (request: Request): string | undefined => request.session?.user
+
+export const session = cookieSession({ secret, sameSite: 'lax' })
+
+export const authorize: Authorize = (request: Request) => {
+  const user = userOf(request)
+  return user ? { sub: user, name: user, role: 'write' } : null
+}
+
+export const login = express()
+login.use('/api', session, express.urlencoded())
+
+login.post('/api/login', (request, response) => {
+  const { user, password } = request.body ?? {}
+  if (!password || demoPasswords.get(user) !== password)
+    return response.redirect(303, '/login.html#wrong')
+  request.session = { user }
+  response.redirect(303, '/')
+})
+
+login.post('/api/logout', (request, response) => {
+  request.session = null
+  response.sendStatus(204)
+})
+
+login.get('/api/me', (request, response) => {
+  const user = userOf(request)
+  response.set('cache-control', 'no-store')
+  if (user) response.json({ user })
+  else response.sendStatus(401)
+})
