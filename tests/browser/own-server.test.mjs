@@ -5,6 +5,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
 import { after, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import { buildSync } from 'esbuild'
 import express from 'express'
 import { freePort, packageDir } from '../node/support.mjs'
@@ -17,6 +18,19 @@ const browser = await launch()
 after(() => browser.close())
 
 const recipe = async (text) => toJs(await block('effects', text))
+
+/** Bundles a project's `page.js` into `dist`. */
+const buildPage = (cwd) => {
+  buildSync({
+    absWorkingDir: cwd,
+    entryPoints: ['page.js'],
+    outdir: 'dist',
+    bundle: true,
+    format: 'esm',
+  })
+  for (const name of ['conflux_bg.wasm', 'timer.js', 'ports.js'])
+    copyFileSync(path.join(packageDir, name), path.join(cwd, 'dist', name))
+}
 
 /** Writes a word every 20 ms, and after the third waits until the file `go` has its question. */
 const MODEL = `
@@ -47,15 +61,7 @@ it('the chat of docs/effects.md streams, stops, gives up, and survives a killed 
     'dist/index.html': '<!doctype html><body><script type="module" src="page.js"></script>',
     go: '',
   })
-  buildSync({
-    absWorkingDir: cwd,
-    entryPoints: ['page.js'],
-    outdir: 'dist',
-    bundle: true,
-    format: 'esm',
-  })
-  for (const name of ['conflux_bg.wasm', 'timer.js', 'ports.js'])
-    copyFileSync(path.join(packageDir, name), path.join(cwd, 'dist', name))
+  buildPage(cwd)
   const startServer = async () => {
     const server = start(t, process.execPath, ['start.js'], { cwd })
     await server.logged(/ready/)
@@ -103,6 +109,35 @@ it('the chat of docs/effects.md streams, stops, gives up, and survives a killed 
   assert.deepEqual(server.log.match(/started .*/g), ['started <b>summary'])
   assert.equal(await bob.evaluate("document.querySelectorAll('p').length"), 3)
   assert.equal(readFileSync(path.join(cwd, 'conflux-data/.gitignore'), 'utf8'), '*\n')
+})
+
+it('the page of docs/files.md drops an image that the server refuses', async (t) => {
+  const cwd = project({
+    'photos.js': toJs(await block('files', '// photos.ts')),
+    'page.js': `${toJs(await block('files', "'drop'"))}
+      import { openFiles } from 'conflux-wasm/files'
+      Object.assign(globalThis, { node, files: openFiles(node), alert: (text) => (globalThis.alerted = text) })`,
+    'dist/index.html': '<!doctype html><body><script type="module" src="page.js"></script>',
+  })
+  buildPage(cwd)
+  const { methods, reduce } = await import(pathToFileURL(path.join(cwd, 'photos.js')).href)
+  // This server stores no files.
+  const authorize = () => ({ sub: 'ann', role: 'write' })
+  const server = await appServer(t, { methods, reduce, authorize })
+  const httpServer = http.createServer(express().use(express.static(path.join(cwd, 'dist'))))
+  server.attach(httpServer)
+  await once(httpServer.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => httpServer.close().closeAllConnections())
+  const page = await openPage(await openContext(t, browser), `${siteOf(httpServer)}/`)
+  await page.waitForFunction('globalThis.node?.status().hasState')
+  const placed = await page.evaluate(async () => {
+    const { node, files } = globalThis
+    const image = await files.add(new Blob(['pixels'], { type: 'image/png' }))
+    return (await node.perform('place', [image])).type
+  })
+  assert.equal(placed, 'PLACE')
+  await page.waitForFunction('globalThis.alerted && node.getState().length === 0')
+  assert.match(await page.evaluate('alerted'), /^a file was not uploaded/)
 })
 
 /** Performs in a new node with this channel. Resolves with the action, or with why there is none. */

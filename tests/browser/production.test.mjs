@@ -35,6 +35,7 @@ const logIn = async (t, site, user) => {
   const context = await browser.newContext()
   t.after(() => context.close())
   const page = await context.newPage()
+  page.on('pageerror', (error) => assert.fail(error))
   await page.goto(site, { waitUntil: 'commit' })
   await page.fill('[name=user]', user)
   await page.fill('[name=password]', `${user}-demo`)

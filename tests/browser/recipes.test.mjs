@@ -37,6 +37,7 @@ it('the how-to pages have only code that is run by tests', () => {
     'Node ids',
     'Node ids, 2',
     'Deployments',
+    'Who is online',
     'Live cursors',
     'Live cursors, 2',
     'Selecting from presence',
@@ -173,6 +174,14 @@ describe('recipes for pages', () => {
     await sees(react, '10px20px,30px40px')
     await other.close()
     await sees(react, '10px20px')
+  })
+
+  it('a user with two tabs is online once', async () => {
+    const files = await bundle('Who is online', 'Online')
+    const [tab] = [await open(files), await open(files)]
+    await tab.evaluate(async () => (globalThis.node = (await import('./store.js')).node))
+    await tab.waitForFunction('node.presence.all().length === 2')
+    assert.equal(await tab.textContent('p'), 'Online: Guest')
   })
 
   it('a selector keeps a badge from rendering while a pointer moves', async () => {

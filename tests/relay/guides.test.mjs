@@ -65,7 +65,9 @@ it('docs/effects.md counts down, ends the round and announces it, also without u
 })
 
 it('docs/files.md accepts the reference of an image, and nothing else', async (t) => {
-  const photos = await load(project({ 'a.js': await recipe('files', '// photos.ts') }), 'a.js')
+  const cwd = project({ 'a.js': await recipe('files', '// photos.ts') })
+  const { methods, reduce } = await load(cwd, 'a.js')
+  const photos = { methods, reduce }
   const { site } = await listening(t, { ...photos, relayArgs: ['--files', '5000000000'] })
   const { openFiles } = await entry('files.js')
   const node = visitor(t, site, 'ann', {}, photos)
