@@ -59,7 +59,7 @@ const note = (text) => {
   hush = setTimeout(() => ($('note').hidden = true), 6_000)
 }
 const fail = (error) => note(error.message)
-const say = (change) => node.presence.set(Object.assign(me, change))
+const say = (change) => node.presence.update(Object.assign(me, change))
 offerHistory({ node, undo, me, fail, show: showBoard({ node, undo, files, me, say, fail }) })
 offerReactions(node, me)
 node.on('rejected', ({ name, error }) => name === 'files.add' && fail(error))

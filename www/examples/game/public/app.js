@@ -71,9 +71,12 @@ const showTable = (state) => {
   $('#again').hidden = !isOver(state)
 }
 
-const show = () => (id ? showTable : showLobby)(node.getState())
-await node.ready
+const show = () => {
+  if (!node.status().hasState) return
+  const render = id ? showTable : showLobby
+  render(node.getState())
+  $(id ? '#table' : '#lobby').hidden = false
+}
 node.subscribe(show)
-show()
+node.on('status', show)
 if (id) setInterval(showClock, 250)
-$(id ? '#table' : '#lobby').hidden = false
