@@ -18,7 +18,9 @@ const settings = ['--repository', repository, '--file', 'release.yml', '--allow-
 
 for (const [i, name] of names.entries()) {
   if (i > 0) await sleep(PAUSE)
-  const { status } = spawnSync('npm', ['trust', 'github', name, ...settings], { stdio: 'inherit' })
+  const args = ['trust', 'github', name, ...settings]
+  const { status, error } = spawnSync('npm', args, { stdio: 'inherit' })
+  if (error) throw error
   if (status !== 0) {
     const rest = names.slice(i).join(' ')
     throw new Error(`Fix the error above, and continue with: node xtask/trust.mjs ${rest}`)
