@@ -50,9 +50,11 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 12] = [
+const SEEDS: [(&str, &str); 14] = [
     ("tests/core/", "1000"),
-    ("sim/tests/sim/", "2000"),
+    ("sim/tests/clusters.", "2000"),
+    ("sim/tests/rooms.", "2000"),
+    ("sim/tests/tabs.", "2000"),
     ("package-sim/seeds.", "300"),
     ("sync-random.", "50"),
     ("merge-random.", "50"),

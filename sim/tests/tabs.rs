@@ -1,9 +1,11 @@
 //! Runs the simulator of tabs on some seeds. `cargo xtask sim --tabs` runs more.
 
+mod seeds;
+
 use conflux_sim::plan::{Plan, Simulator};
 use conflux_sim::tabs::run;
 
-use crate::{pass, seeds};
+use crate::seeds::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.

@@ -1,10 +1,12 @@
-//! Runs the simulator on some seeds, which are always the same.
+//! Runs the simulator of clusters on some seeds. `cargo xtask sim` runs more.
+
+mod seeds;
 
 use conflux_sim::conditions::{Fault, Faults};
 use conflux_sim::plan::{Plan, Simulator};
 use conflux_sim::world::run;
 
-use crate::{pass, seeds};
+use crate::seeds::{pass, seeds};
 
 /// Seeds that once failed, and the bug that each showed. A change of the simulator also changes
 /// what happens in a seed, so each bug of the core also has a test of its own.

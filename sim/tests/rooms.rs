@@ -1,10 +1,12 @@
 //! Runs the simulator of rooms on some seeds. `cargo xtask sim --rooms` runs more.
 
+mod seeds;
+
 use conflux_sim::parallel::quiet_panics;
 use conflux_sim::plan::{Plan, Simulator};
 use conflux_sim::rooms::{run, run_without_flow_control};
 
-use crate::{pass, seeds};
+use crate::seeds::{pass, seeds};
 
 /// Seeds that once showed a bug, and the bug. A change of the simulator also changes what happens
 /// in a seed, so each bug of a guest or of the relay has a test of its own in `tests/core/room_guest.rs`
