@@ -273,6 +273,18 @@ export const SCENARIOS = {
     },
   },
 
+  'a reset': {
+    async run(room) {
+      // Bob has never seen the room empty.
+      const [ann, bob] = await begin(room)
+      await room.server.command('room', 'delete', room.name)
+      await Promise.all([ann.isTold(), bob.isTold()])
+      await room.has([], ann, bob)
+      await bob.save('+c')
+      await room.has(['c'], ann, bob)
+    },
+  },
+
   'deleting and creating again': {
     async run(room) {
       const [[ann, bob], cy] = [await begin(room), await room.open('cy')]

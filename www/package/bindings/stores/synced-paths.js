@@ -106,9 +106,9 @@ export class SyncedPaths {
     const { name, path, scope } = part
     let wanted = getIn(state ?? this.#page.defaults(), path)
     if (state) {
+      // Also if the path is written: after a reset of the room, `shown` would be the room's old data.
+      if (!this.first.own.has(name)) this.first.own.set(name, shown)
       wanted = this.first.choose(name, state, wanted)
-      if (!this.first.isWritten(name) && !this.first.own.has(name))
-        this.first.own.set(name, (wanted = shown))
     }
     return reconcile(shown, wanted, scope, {
       twins: (this.#twins[name] ??= new WeakMap()),
