@@ -152,6 +152,8 @@ describe('examples', () => {
     await Promise.all([one.close(), two.close()])
     const three = await openPage(context, address)
     await shows(three, '1 open')
+    // The shared state arrives first, so no action follows the route's injection.
+    await three.evaluate(async () => void (await (await import('/src/store.js')).store.node.read()))
     await three.click('a:text("Notes")')
     await shows(three, 'lazy note')
     await context.close()

@@ -4,6 +4,7 @@
 // pass: in the reducer. They are sent before any subscriber runs.
 import { fail } from '../../common/errors.js'
 import { withDerived } from './derive.js'
+import { watchInjections } from './injections.js'
 import { createLink } from './link.js'
 import { INIT, isInternal, matcher, split } from './redux-model.js'
 import { isEqual } from './scope.js'
@@ -184,8 +185,11 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   /** @type {(reducer: Reducer) => Reducer} */
   const observe = (reducer) => (state, action) => {
     const update = updates.get(action)
+    /** @param {Slices} from */
+    const reduce = (from) =>
+      update ? reduceUpdate(reducer, from, action, update) : reducer(from, action)
     let before = state
-    let after = update ? reduceUpdate(reducer, state, action, update) : reducer(state, action)
+    let after = reduce(state)
     const injected = state
       ? synced().filter(({ path }) => !(path[0] in state) && path[0] in after)
       : []
@@ -194,7 +198,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
       before = reducer(state, INIT)
       before = writeParts(injected, before, link.connection.current(readParts(injected, before)))
       before = withDerived(derive, link, before, before)
-      after = reducer(before, action)
+      after = reduce(before)
     }
     if (derive && state && (update || (!isInternal(action) && loads(action))))
       after = withDerived(derive, link, after, state)
@@ -269,6 +273,14 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   store.subscribe(flush)
   link.connection.hasRead('preload', preloaded && read(store.getState()))
   link.start()
+  const checkInjections = watchInjections({
+    missing: () =>
+      synced()
+        .map(({ path }) => path[0])
+        .filter((key) => !(key in store.getState())),
+    probe: () => rootReducer(partial.get(store.getState()) ?? store.getState(), INIT),
+    announce: () => announce({ type: '@@conflux/injected' }),
+  })
   return {
     ...store,
     ...link.controls,
@@ -284,6 +296,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     /** @this {any} */
     getState() {
       if (this?.dispatch && (!outer || outer.subscribe)) outer = this
+      checkInjections()
       return store.getState()
     },
   }
