@@ -161,7 +161,7 @@ export const openContext = async (t, browser) => {
 export const openPage = async (context, address) => {
   const page = await context.newPage()
   // Firefox logs these when a WebSocket or a file's request fails or a navigation closes it, and its driver reports them as exceptions.
-  const notices = /^Firefox can’t establish a connection to the server at ws|was interrupted while the page was loading\.$|^Cross-Origin Request Blocked: .*\/files\//
+  const notices = /^Firefox can’t establish a connection to the server at ws|was interrupted while the page was loading\.$|^The Same Origin Policy disallows .*\/files\/.*CORS request did not succeed/
   const isNotice = ({ message }) => engine === 'firefox' && notices.test(message)
   page.on('pageerror', (error) => assert.ok(isNotice(error), `the page threw: ${error.stack || error}`))
   await page.goto(address)
