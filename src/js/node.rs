@@ -149,6 +149,16 @@ impl CoreNode {
         crate::storage::file::is_whole(file)
     }
 
+    /// Merges the entries of several writes into one value: see [`crate::storage::merge`].
+    ///
+    /// # Errors
+    /// When a value did not come from the core: a bug of the shell.
+    #[wasm_bindgen(js_name = mergeEntries)]
+    pub fn merge_entries(&self, values: Vec<js_sys::Uint8Array>) -> Result<Vec<u8>, JsError> {
+        let values: Vec<_> = values.into_iter().map(|value| value.to_vec()).collect();
+        Ok(crate::storage::merge(values.iter().map(Vec::as_slice))?)
+    }
+
     /// The storage of the node is open. `file` is what it had, if anything.
     pub fn restored(&self, file: Option<Vec<u8>>) {
         self.0.enqueue(Input::Restored(file));

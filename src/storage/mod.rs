@@ -149,13 +149,7 @@ pub fn restore<'a>(
     let snapshot = snapshot.map(|bytes| unpack(bytes).ok_or(Corrupt::Bytes("snapshot")));
     let snapshot = snapshot.transpose()?;
     let mut last = snapshot.as_ref().map_or(Position::default(), |snapshot| snapshot.last);
-    let mut entries: Vec<Entry> = Vec::new();
-    for value in values {
-        let more: Vec<Entry> = postcard::from_bytes(value).map_err(|_| Corrupt::Bytes("log"))?;
-        let Some(first) = more.first() else { continue };
-        entries.retain(|entry| entry.at.index < first.at.index);
-        entries.extend(more);
-    }
+    let mut entries = replay(values)?;
     entries.retain(|entry| entry.at.index > last.index);
     for Entry { at, .. } in &entries {
         let follows = at.index == last.index + 1 && at.index <= MAX_INDEX;
@@ -166,6 +160,26 @@ pub fn restore<'a>(
         last = *at;
     }
     Ok(Saved { hard, snapshot, entries })
+}
+
+/// One value of the log that has the same effect as these, written in order.
+///
+/// # Errors
+/// When a value is not the `entries` of a [`Batch`].
+pub fn merge<'a>(values: impl IntoIterator<Item = &'a [u8]>) -> Result<Vec<u8>, Corrupt> {
+    Ok(encode(&replay(values)?))
+}
+
+/// The entries that remain after these values of the log were written in order.
+fn replay<'a>(values: impl IntoIterator<Item = &'a [u8]>) -> Result<Vec<Entry>, Corrupt> {
+    let mut entries: Vec<Entry> = Vec::new();
+    for value in values {
+        let more: Vec<Entry> = postcard::from_bytes(value).map_err(|_| Corrupt::Bytes("log"))?;
+        let Some(first) = more.first() else { continue };
+        entries.retain(|entry| entry.at.index < first.at.index);
+        entries.extend(more);
+    }
+    Ok(entries)
 }
 
 #[cfg(test)]
@@ -208,6 +222,29 @@ mod tests {
         let saved = restore(Some(&hard(2)), None, values).expect("what was written");
         let at: Vec<_> = saved.entries.iter().map(|e| (e.at.index, e.at.term)).collect();
         assert_eq!(at, [(1, 1), (2, 1), (3, 2), (4, 2), (5, 2)]);
+    }
+
+    #[test]
+    fn merging_consecutive_values_does_not_change_the_restored_log() {
+        let values = [
+            log(&[(1, 1), (2, 1)]),
+            log(&[(3, 1), (4, 1), (5, 1)]),
+            log(&[(4, 2)]), // Truncates a part of one value.
+            log(&[(5, 2), (6, 2)]),
+            log(&[(2, 3), (3, 3)]), // Truncates several values.
+            log(&[(4, 3)]),
+        ];
+        let values = values.each_ref().map(Vec::as_slice);
+        let read = |values: &[&[u8]]| {
+            restore(Some(&hard(3)), None, values.iter().copied()).expect("a valid log").entries
+        };
+        for end in 1..=values.len() {
+            for start in 0..end {
+                let merged = merge(values[start..end].iter().copied()).expect("valid values");
+                let stored = [&values[..start], &[merged.as_slice()]].concat();
+                assert_eq!(read(&stored), read(&values[..end]), "{start}..{end}");
+            }
+        }
     }
 
     #[test]

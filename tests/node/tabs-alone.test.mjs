@@ -49,7 +49,10 @@ const open = (options = {}) => {
   const { browser } = page.global.tabs
   const told = []
   const reports = []
-  const core = { answer: (what, generation, node, value) => told.push([what, generation, node, value]) }
+  const core = {
+    answer: (what, generation, node, value) => told.push([what, generation, node, value]),
+    mergeEntries: (values) => values.flat(),
+  }
   const tabs = page.enter(() => browser.tabs({ cluster: 'c', ...options }, core, (...report) => reports.push(report)))
   const plain = (value) => (value === undefined ? undefined : JSON.parse(JSON.stringify(value)))
   /** What the core was told since the last time. */
@@ -322,7 +325,7 @@ describe('a node in storage', () => {
     // Several batches of one transaction count as if they came one after the other.
     for (const entries of ['e2', 'e3', 'new-3', 'e4']) one.write(1, 'a', 1, 1, undefined, undefined, [entries])
     await settle()
-    assert.deepEqual(values('a'), [['e1'], ['e2'], ['e3'], ['new-3'], ['e4']])
+    assert.deepEqual(values('a'), [['e1'], ['e2'], ['e3', 'new-3', 'e4']])
     // The page that has made the node knows its log, too.
     await one.ask('create', 1, 'b', [7, 'hard', ['e1']])
     one.write(1, 'b', 1, 1, undefined, undefined, ['e2'])
@@ -451,6 +454,37 @@ describe('writes', () => {
     await settle()
     assert.deepEqual(one.heard(), [['persisted', 1, 'a', 1], ['persisted', 1, 'a', 3]])
     assert.equal(world.commits.filter(([, mode]) => mode === 'readwrite').length, 2)
+  })
+
+  it('that wait are merged, so that a backlog does not make the next transaction longer', async () => {
+    const one = await founded()
+    const entries = Array.from({ length: 50 }, (_, i) => `e${i + 3}`)
+    let seq = 0
+    one.write(1, 'a', 1, ++seq, undefined, undefined, ['e2'])
+    for (const entry of entries) {
+      one.write(1, 'a', 1, ++seq, `hard-${entry}`, undefined, [entry])
+      // A confirmation of leadership writes nothing.
+      one.write(1, 'a', 1, ++seq)
+    }
+    await settle()
+    assert.deepEqual(one.heard(), [['persisted', 1, 'a', 1], ['persisted', 1, 'a', seq]])
+    assert.deepEqual(values('a'), [['e1'], ['e2'], entries])
+    assert.equal(stored('conflux:c:a', 'meta').get('hard'), 'hard-e52')
+  })
+
+  it('that wait keep only the last snapshot, and the entries from there on', async () => {
+    for (const [last, kept] of [['snap-2', 'snap-2'], [[], undefined]]) {
+      site()
+      const one = await founded()
+      one.write(1, 'a', 1, 1, undefined, 'snap-0')
+      one.write(1, 'a', 1, 2, 'hard-2', 'snap-1', ['e2'])
+      one.write(1, 'a', 1, 3, undefined, undefined, ['e3'])
+      one.write(1, 'a', 1, 4, undefined, last, ['e4'])
+      one.write(1, 'a', 1, 5, undefined, undefined, ['e5'])
+      await settle()
+      const meta = stored('conflux:c:a', 'meta')
+      assert.deepEqual([meta.get('hard'), meta.get('snapshot'), values('a')], ['hard-2', kept, [['e4', 'e5']]])
+    }
   })
 
   it('of a node whose write has failed are not made any more', async () => {

@@ -7,7 +7,7 @@ import { fail } from '../common/errors.js'
 import { OVER, databaseNames, deleteDatabase, describe, historyName } from '../storage/database.js'
 import { clearFiles } from '../storage/filestore.js'
 import { Locks } from './locks.js'
-import { NodeStore, isNode } from '../storage/nodes.js'
+import { NodeStore, isNode, mergeBatches } from '../storage/nodes.js'
 import { explain } from '../storage/owner.js'
 import { keepData } from './page.js'
 import { Registry } from '../storage/registry.js'
@@ -426,7 +426,7 @@ export class Tabs {
       const batches = store.queue.splice(0)
       const { generation, epoch, seq } = /** @type {typeof batches[0]} */ (batches.at(-1))
       try {
-        const outcome = await store.write(epoch, batches)
+        const outcome = await store.write(epoch, mergeBatches(batches, this.#core))
         if (outcome === 'written') {
           this.#answer('persisted', generation, node, seq)
         } else {

@@ -3,17 +3,8 @@
 // The `epoch` grows each time that a tab takes the node over: writes of an earlier owner fail.
 import { Database, done, within } from './database.js'
 
-/** @import { StoredNode } from '../types/asks.js' */
-/**
- * @typedef {{
- *   generation: number,
- *   epoch: number,
- *   seq: number,
- *   hard?: Uint8Array,
- *   snapshot?: Uint8Array,
- *   entries?: Uint8Array,
- * }} Batch
- */
+/** @import { Core, StoredNode } from '../types/asks.js' */
+/** @typedef {{ hard?: Uint8Array, snapshot?: Uint8Array, entries?: Uint8Array }} Batch */
 
 /**
  * The key by which owners with an earlier release are fenced off: those add and delete it with each
@@ -61,10 +52,31 @@ export const isNode = async (name) => {
   return ['log', 'meta'].every((store) => stores.includes(store)) && stores.length === 2
 }
 
+/**
+ * One batch that has the same effect as these, written in order. A busy page in WebKit gets the
+ * results of a transaction's requests slowly, one at a time. With a request for each batch, a slow
+ * write would therefore cause an even slower one.
+ * @param {Batch[]} batches
+ * @param {Core} core
+ * @returns {Batch}
+ */
+export const mergeBatches = (batches, core) => {
+  let hard, snapshot
+  /** @type {Uint8Array[]} */
+  let values = []
+  for (const batch of batches) {
+    hard = batch.hard ?? hard
+    if (batch.snapshot) [snapshot, values] = [batch.snapshot, []]
+    if (batch.entries) values.push(batch.entries)
+  }
+  const entries = values.length > 1 ? core.mergeEntries(values) : values[0]
+  return { hard, snapshot, entries }
+}
+
 export class NodeStore {
   /**
    * The batches that wait for the transaction that runs.
-   * @type {Batch[]}
+   * @type {(Batch & { generation: number, epoch: number, seq: number })[]}
    */
   queue = []
   busy = false
@@ -165,7 +177,7 @@ export class NodeStore {
   }
 
   /**
-   * Writes batches in one transaction, all of whose requests are made at once. The transaction then
+   * Writes a batch in one transaction, all of whose requests are made at once. The transaction then
    * completes even if the page is frozen in the middle of it, and does not block the tab that takes
    * the node over.
    *
@@ -177,12 +189,12 @@ export class NodeStore {
    * A write that storage does not answer is not repeated: it may still land. To load the node anew
    * fences it off.
    * @param {number} epoch
-   * @param {Batch[]} batches
+   * @param {Batch} batch
    * @returns {Promise<'written' | 'taken' | 'missing'>}
    */
-  write(epoch, batches) {
+  write(epoch, batch) {
     return this.database
-      .retry((isRetry) => this.#writeOnce(epoch, batches, isRetry))
+      .retry((isRetry) => this.#writeOnce(epoch, batch, isRetry))
       .catch((error) => {
         if (error?.name === 'ConstraintError') return 'taken'
         throw error
@@ -191,11 +203,11 @@ export class NodeStore {
 
   /**
    * @param {number} epoch
-   * @param {Batch[]} batches
+   * @param {Batch} batch
    * @param {boolean} isRetry On a new connection the database may be another one, so the record is
    *   checked again.
    */
-  async #writeOnce(epoch, batches, isRetry) {
+  async #writeOnce(epoch, { hard, snapshot, entries }, isRetry) {
     if (isRetry || !this.#seen) {
       const record = await this.record()
       if (record?.epoch !== epoch) return record ? 'taken' : 'missing'
@@ -206,22 +218,20 @@ export class NodeStore {
     const write = ([meta, log]) => {
       // The connection has changed since the record was seen, so this may be another database.
       if (!this.#seen) throw new DOMException('', 'AbortError')
-      if (batches[0].snapshot || !batches[0].entries) {
+      if (snapshot || !entries) {
         log.add(0, next)
         log.delete(next)
       }
-      for (const { hard, snapshot, entries } of batches) {
-        if (hard) meta.put(mark(hard), 'hard')
-        if (snapshot) {
-          // Without bytes there is none any more.
-          if (snapshot.length > 0) meta.put(snapshot, 'snapshot')
-          else meta.delete('snapshot')
-          this.#clear(log)
-        }
-        // The last key stays also behind a snapshot without entries, so that the next owner finds
-        // the next one.
-        if (entries || snapshot) log.add(entries ?? 0, next++)
+      if (hard) meta.put(mark(hard), 'hard')
+      if (snapshot) {
+        // Without bytes there is none any more.
+        if (snapshot.length > 0) meta.put(snapshot, 'snapshot')
+        else meta.delete('snapshot')
+        this.#clear(log)
       }
+      // The last key stays also behind a snapshot without entries, so that the next owner finds
+      // the next one.
+      if (entries || snapshot) log.add(entries ?? 0, next++)
     }
     await this.database.run('readwrite', write, { tries: 1 })
     this.#next = next

@@ -78,6 +78,8 @@ export interface Core {
   recorded(seq: number): void
   /** Whether nothing of these bytes is damaged but for an unfinished end. */
   isWhole(file: Uint8Array): boolean
+  /** One value of a node's log that has the same effect as these, written in order. */
+  mergeEntries(values: Uint8Array[]): Uint8Array
   broken(code: string, message: string): void
   /** The journals' methods are described in `src/js/journals.rs`. */
   useJournals(keeps: boolean): void
