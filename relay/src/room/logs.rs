@@ -219,7 +219,11 @@ impl Logs {
                     Opened::in_database(log.map_err(name)?, extras, id, bus, health)
                 }
             });
-            opened.await.map_err(|error| error.to_string())?.map(Arc::new)
+            match opened.await {
+                // The relay is exiting, and is about to print why. An answer would hide that reason.
+                Err(error) if error.is_cancelled() => std::future::pending().await,
+                opened => opened.map_err(|error| error.to_string())?.map(Arc::new),
+            }
         };
         self.opened.get_or_try_init(open).await.cloned()
     }
@@ -310,5 +314,25 @@ impl Logs {
             Error::Unavailable { what, .. } => format!("the storage is unavailable: {what}"),
             why => format!("restart the relay: {why}"),
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures_util::FutureExt as _;
+
+    use super::*;
+
+    #[test]
+    fn a_relay_that_is_exiting_does_not_report_that_as_a_storage_error() {
+        let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+        let handle = runtime.handle().clone();
+        drop(runtime);
+        let _entered = handle.enter();
+
+        let extras = Extras { history: None, has_files: false };
+        let health = Arc::new(Health::new(Arc::default(), false));
+        let logs = Logs::new(Storage::Memory, extras, 1, None, health);
+        assert_eq!(logs.open_existing().now_or_never(), None);
     }
 }
