@@ -123,6 +123,21 @@ describe('the demo', () => {
     await context.close()
   })
 
+  it('does not lose a click when the panel grows while the mouse button is down', async () => {
+    const context = await browser.newContext()
+    const page = await open(context, '?room=steady')
+    await draw(page, [100, 100], [300, 200])
+    await page.waitForSelector('#panel .log summary')
+    await page.hover('#forget')
+    await page.mouse.down()
+    await open(context, '?room=steady')
+    await page.waitForSelector('#panel .who li:nth-child(2)')
+    await Promise.all([page.waitForEvent('load'), page.mouse.up()])
+    await page.waitForFunction("window.node?.status().phase === 'member'")
+    assert.equal(await page.evaluate('node.getState().strokes.keys.length'), 0)
+    await context.close()
+  })
+
   for (const [name, query, options] of [['tabs', '?room=past', {}], ['a room', '#room=pastpastpastpastpast', { ...PHONE, colorScheme: 'dark' }]]) {
     it(`replays how the board was drawn, and goes back to any point, by keyboard (${name})`, async () => {
       const context = await browser.newContext(options)
