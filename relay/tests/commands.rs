@@ -67,6 +67,26 @@ async fn a_room_can_be_listed_exported_deleted_and_brought_back() {
 }
 
 #[tokio::test]
+async fn a_change_from_before_the_relay_started_disconnects_nobody() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let data = folder.path().join("data");
+    let relay = start(&data);
+    Guest::judge(&relay, "recreated", "a").await.append(&["one"]).await;
+    drop(relay);
+    room(&data, &["delete", "recreated", "--permanent"]).expect("deleted");
+    room(&data, &["create", "recreated"]).expect("created");
+
+    let relay = start(&data);
+    let mut guest = Guest::judge(&relay, "recreated", "b").await;
+    // Changes are handled in order, so once this guest is closed, the earlier ones are done.
+    let mut other = Guest::judge(&relay, "other", "c").await;
+    other.append(&["two"]).await;
+    room(&data, &["delete", "other", "--permanent"]).expect("deleted");
+    other.closed().await;
+    guest.append(&["three"]).await;
+}
+
+#[tokio::test]
 async fn an_archive_that_is_damaged_or_cut_off_changes_nothing() {
     let folder = tempfile::tempdir().expect("a folder");
     let data = folder.path().join("data");

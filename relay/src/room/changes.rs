@@ -39,7 +39,8 @@ impl Changes {
     /// Handles the changes since the last call.
     pub(crate) async fn apply(&self) -> Result<(), String> {
         let mut last = self.last.lock().await;
-        let known = last.clone();
+        let opened = self.registry.logs.open().await?;
+        let known = last.clone().or_else(|| opened.last_change.clone());
         let read = self.registry.with_log(move |log| {
             let mut changes = log.changes(known.as_ref().map_or(0, |(_, number)| *number))?;
             match known {

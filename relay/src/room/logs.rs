@@ -68,6 +68,8 @@ pub(crate) struct Opened {
     pub(crate) history: Option<Arc<dyn History>>,
     /// With `--files`.
     pub(crate) files: Option<Arc<dyn Files>>,
+    /// The last [change](super::changes) before the logs were opened. No open room predates it.
+    pub(super) last_change: Option<(String, u64)>,
     _lock: Option<File>,
     sharing: Option<Sharing>,
 }
@@ -75,7 +77,9 @@ pub(crate) struct Opened {
 impl Opened {
     fn new(log: Arc<dyn Log>) -> Self {
         let appender = Appender::new(log.clone());
-        Self { appender, log, history: None, files: None, _lock: None, sharing: None }
+        // If this fails, old changes are handled again, which only makes some guests reconnect.
+        let last_change = log.changes(0).unwrap_or_default().pop();
+        Self { appender, log, history: None, files: None, last_change, _lock: None, sharing: None }
     }
 
     fn with_extras<D: Database + 'static>(
