@@ -14,7 +14,7 @@ const listSlice = (name) =>
   })
 const [todos, notes] = [listSlice('todos'), listSlice('notes')]
 
-/** Ann has written a note. Bob has received it, but his reducer lacks that slice. */
+/** Ann has written a note and a to-do. Bob has received both, but his reducer lacks the notes. */
 const begin = async (t, merge, middleware = []) => {
   const reducers = [combineSlices(todos, notes), combineSlices(todos)]
   const [ann, bob] = members(2).map((member, i) => {
@@ -28,6 +28,8 @@ const begin = async (t, merge, middleware = []) => {
     return store
   })
   ann.dispatch(notes.actions.added('note'))
+  // A path's first change takes two commits, which may reach Bob separately. Later ones take one.
+  ann.dispatch(todos.actions.added('first'))
   await settle(ann, bob)
   assert.deepEqual(Object.keys(bob.getState()), ['todos'])
   await setImmediate()
@@ -55,7 +57,7 @@ for (const merge of [true, false]) {
     const changed = new Promise((resolve) => bob.subscribe(() => resolve(bob.getState())))
     ann.dispatch(todos.actions.added('todo'))
     const state = await changed
-    assert.deepEqual([state.todos.items, state.notes.items], [['todo'], ['note']])
+    assert.deepEqual([state.todos.items, state.notes.items], [['first', 'todo'], ['note']])
   })
 }
 
