@@ -251,8 +251,10 @@ describe('the history of a room', { concurrency: 2, timeout: 300_000 }, () => {
     assert.deepEqual(await ids(history), upTo(1600, 1501))
     await room.add(node, 700)
     await room.check(await openHistory(node), (await all(history)).slice(-1))
+    // The state at `time` itself is kept if the node happened to take a snapshot of it.
+    const forgotten = new Date(kept.at(-1).time - 1)
     await assert.rejects(
-      server.command('room', 'export', '--at', time.toISOString(), 'doc-1', 'old.room'),
+      server.command('room', 'export', '--at', forgotten.toISOString(), 'doc-1', 'old.room'),
       /no history that far back/,
     )
     await assert.rejects(
