@@ -1,6 +1,6 @@
 // Runs the commands and the settings of docs/relay*.md as they are written, and the files to which the pages refer.
 import assert from 'node:assert/strict'
-import { execFile, spawn } from 'node:child_process'
+import { execFile, execSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, readFile, readdir, rm, symlink, writeFile } from 'node:fs/promises'
@@ -163,14 +163,16 @@ describe('docs/relay*.md', () => {
     await relay.stop()
   })
 
-  it('brings a room back while the relay runs: guests are told, and go on with the restored state', { skip: needsUnix }, async () => {
+  it('brings a room back while the relay runs: guests are told, and go on with the restored state', { skip: needsUnix }, async (t) => {
     const relay = await startRelay({ args: ['--data', path.join(folder, 'conflux-data')] })
+    t.after(() => relay.stop())
     await mkdir(path.join(folder, 'bin'))
     await symlink(program, path.join(folder, 'bin/conflux-relay'))
     const [backup, list, save, remove, restore] = block('Backups').trim().split('\n')
     const env = { ...process.env, PATH: `${path.join(folder, 'bin')}:${process.env.PATH}` }
     const sh = async (command) => (await run('sh', ['-c', command], { cwd: folder, env })).stdout
     const node = join(`ws://${relay.address}/ws`)
+    t.after(() => node.close())
     await node.perform('append', ['old'])
     await sh(backup.replace('../', ''))
     assert.match(await sh(list), /^\d+\t0\t\d+\tboard\n$/)
@@ -179,14 +181,13 @@ describe('docs/relay*.md', () => {
     await node.perform('append', ['new'])
     await assert.rejects(sh(restore), /already/)
     await sh(remove)
-    await sh(restore)
+    // This blocks, so the node sends its next perform before it can notice that the relay has closed the room.
+    execSync(restore, { cwd: folder, env })
     const told = errorOf(node, 'ROOM_ROLLED_BACK')
     await assert.rejects(node.perform('append', ['waiting']), { code: 'OUTCOME_UNKNOWN' })
     await told
     await node.perform('append', ['after'])
     assert.deepEqual(node.getState(), ['old', 'after'])
-    await node.close()
-    await relay.stop()
   })
 
   it('has commands for programs without Conflux', { skip: needs('curl') }, async () => {
