@@ -90,6 +90,33 @@ describe('the Vite plugin', { skip: needsUnix, timeout: 180_000 }, () => {
     await eventually(() => relaysOf(vite.data).length === 0)
   })
 
+  it('loads a file that an editor first truncates and then writes', async (t) => {
+    // The watcher misses the write, as it does right after another change. Vite waits up to 100 ms
+    // for an empty file, in the same process, so the editor's timer always fires first.
+    const config = `import { readFileSync, writeFileSync } from 'node:fs'
+      import { conflux } from 'conflux-wasm/vite'
+      const code = readFileSync('app.js', 'utf8').replace('=> text', '=> text.toUpperCase()')
+      const editor = {
+        name: 'editor',
+        configureServer({ watcher }) {
+          watcher.once('change', (file) => {
+            watcher.unwatch(file)
+            setTimeout(() => writeFileSync(file, code), 80)
+          })
+        },
+      }
+      export default { plugins: [editor, conflux({ server: 'server.js' })] }`
+    const vite = await startVite(t, 'dev', { 'vite.config.js': config })
+    const node = visitor(t, vite.site, 'ann')
+    assert.equal(await node.perform('add', ['a']), 'a')
+    await vite.edit('app.js', /.*/s, '')
+    await eventually(async () => {
+      const added = await node.perform('add', ['a'], 30_000).catch(() => assert.fail(vite.log))
+      return added === 'A'
+    })
+    assert.doesNotMatch(vite.log, /conflux: /)
+  })
+
   it('has made-up users and the routes of the app, and serves neither data nor key', async (t) => {
     const vite = await startVite(t, 'dev')
     await vite.logged(/Users: .*\?conflux-user=ann .*\?conflux-user=bob/)

@@ -116,10 +116,13 @@ export const conflux = (options) => {
       const config = { root, resolve: { alias: resolve.alias } }
       serve(vite, async () => (await runnerImport(file, config)).module, false)
     },
-    hotUpdate({ modules }) {
+    hotUpdate({ modules, read }) {
       if (this.environment.name !== 'ssr' || !running) return
       // A module that has never loaded has no known imports.
-      if (!running.isRunning || dependsOn(file, modules)) running.restart()
+      if (running.isRunning && !dependsOn(file, modules)) return
+      // An editor may have only truncated the file so far, and the watcher drops a write that
+      // follows within 50 ms. Vite's `read` waits for that write. It rejects for a deleted file.
+      running.restart(Promise.allSettled([read()]))
     },
   }
 }

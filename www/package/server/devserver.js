@@ -42,9 +42,13 @@ export class DevServer {
     return this.#server !== undefined
   }
 
-  /** Resolves with the new server's options, or with nothing after it has reported an error. */
-  restart() {
-    const started = this.#turn.then(() => this.#replace()).catch(this.#host.report)
+  /**
+   * Resolves with the new server's options, or with nothing after it has reported an error.
+   * @param {Promise<unknown>} [saved] Resolves when the changed file can be loaded.
+   */
+  restart(saved) {
+    const ready = Promise.all([this.#turn, saved])
+    const started = ready.then(() => this.#replace()).catch(this.#host.report)
     this.#turn = started
     return started
   }
