@@ -278,10 +278,12 @@ export const SCENARIOS = {
       // Bob has never seen the room empty.
       const [ann, bob] = await begin(room)
       await room.server.command('room', 'delete', room.name)
+      // The relay notices a reset when the room is next used.
+      const cy = await room.open('cy')
       await Promise.all([ann.isTold(), bob.isTold()])
-      await room.has([], ann, bob)
+      await room.has([], ann, bob, cy)
       await bob.save('+c')
-      await room.has(['c'], ann, bob)
+      await room.has(['c'], ann, bob, cy)
     },
   },
 

@@ -13,6 +13,8 @@ for (const adapter of ['Redux, sync', 'Zustand, sync']) {
     await room.has(['spam'], ann)
 
     await server.command('room', 'delete', room.name)
+    // The relay notices a reset when the room is next used.
+    await room.open('bob', { role: 'read' })
     await ann.shows(['loaded'])
     assert.deepEqual(await room.words(), [])
     await ann.save('+new')
