@@ -401,6 +401,24 @@ describe('a node in storage', () => {
     assert.deepEqual(databases(), ['conflux:c'])
   })
 
+  // Firefox also keeps the connection of a tab that was closed while it opened the database, for several seconds.
+  it('that has no record is deleted without waiting for the connection of a frozen page', async () => {
+    const one = await founded()
+    const other = open()
+    await other.ask('create', 1, 'b', [7, 'hard', ['e1']])
+    await other.ask('register', 1, 'b', 7)
+    other.page.freeze('all')
+    stored('conflux:c:b', 'meta').clear()
+    assert.deepEqual(await one.ask('load', 1, 'b'), [['loaded', 1, 'b', undefined]])
+    const answers = await one.ask('delete', 1, 'b')
+    await world.pass(4_000)
+    assert.deepEqual([one.reports, answers], [[], [['deleted', 1, 'b', undefined]]])
+    assert.deepEqual([...stored('conflux:c', 'registry').get('cluster').nodes], ['a'])
+    other.page.thaw()
+    await settle()
+    assert.deepEqual(databases(), ['conflux:c', 'conflux:c:a'])
+  })
+
   it('that is deleted is gone from storage and from the registry, and its owner notices', async () => {
     const one = await founded()
     const other = open()

@@ -97,6 +97,8 @@ export class NodeStore {
    * be deleted.
    */
   #seen = false
+  /** The last `load` found no record. */
+  #isMissing = false
 
   /**
    * @param {string} name
@@ -131,7 +133,8 @@ export class NodeStore {
   load() {
     return this.database.run('readwrite', readAll, {
       update: ([record, keys, values, hard, snapshot], [meta, log]) => {
-        if (record === undefined) return undefined
+        this.#isMissing = record === undefined
+        if (this.#isMissing) return undefined
         const loaded = { ...record, epoch: record.epoch + 1 }
         this.#epoch = loaded.epoch
         meta.put(loaded, 'record')
@@ -148,7 +151,10 @@ export class NodeStore {
    * notices. With `ifOwn`, only if no other page has taken the node over since this one has: this
    * one may have stood still. Returns whether it has.
    */
-  erase(ifOwn = false) {
+  async erase(ifOwn = false) {
+    // Such a database is already being deleted. Opening it again would wait for that deletion, which
+    // the connection of a frozen or closed tab can delay.
+    if (this.#isMissing) return true
     return this.database.run('readwrite', readAll, {
       update: ([record, keys, values], [meta, log]) => {
         if (!record) return true
