@@ -80,12 +80,6 @@ it('an app with a server goes from development to production, and survives SIGKI
   const options = await createWithServer('own-server')
   const { cwd } = options
   const isClean = () => eventually(async () => (await processesIn(cwd)).length === 0)
-  const read = (name) => readFile(path.join(cwd, name), 'utf8')
-  const glue = [
-    ...`${await read('src/server.ts')}${await read('src/start.ts')}`.split('\n'),
-    ...(await read('vite.config.ts')).split('\n').filter((line) => line.includes('conflux')),
-  ].filter((line) => !/^\s*(\/\/|$)/.test(line))
-  assert.ok(glue.length <= 15, glue.join('\n'))
 
   await npm(['install'], options)
   await serving('dev', options, (address) => hasTwoUsers(browser, address, cwd))

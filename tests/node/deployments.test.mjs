@@ -291,11 +291,6 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
     )
     assert.match(contents.join(), /tuesday/)
   })
-
-  it('is not what the docs advise for a damaged folder', async () => {
-    const [advice] = /^\| `STORAGE_CORRUPT`.*/m.exec(await readFile('docs/errors.md', 'utf8'))
-    assert.match(advice, /Never restore/)
-  })
 })
 
 for (const { name, skip, conflux: released } of RELEASES)

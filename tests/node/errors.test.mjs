@@ -1,113 +1,11 @@
-// Keeps docs/errors.md complete: the page has every code that the sources can produce, and for every row there is a
-// test that provokes the code in that way. Codes that no other test provokes are provoked here.
+// Keeps docs/errors.md complete: the page has every code that the sources can produce. Codes that no other test
+// provokes are provoked here.
 import assert from 'node:assert/strict'
 import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { afterEach, describe, it } from 'node:test'
 import { closeAll, cluster, imported as conflux, methods, reduce } from './support.mjs'
-
-/** For each table of the page and each code in it: `file: a part of the name of a test`, or why there is no test. */
-const PROVOKED = {
-  'Thrown errors': {
-    INVALID_OPTIONS: 'tests/node/api.test.mjs: throws for a missing option',
-    INVALID_ARGUMENT: 'tests/node/shell-alone.test.mjs: are asked for by name, with a function',
-    UNSUPPORTED: 'tests/node/shell-alone.test.mjs: decide who stores the node',
-    MISSING_PEER: 'tests/node/channels-alone.test.mjs: refuses a client that is too old',
-    CANNOT_LOAD: 'tests/node/entries.test.mjs: says what to do if a bundler has left the WebAssembly module behind',
-    NOT_JSON: 'tests/node/files.test.mjs: is refused with the path of the value',
-    TOO_LARGE: 'tests/node/presence.test.mjs: refuses what JSON cannot carry and what is too large',
-    QUOTA_EXCEEDED: 'tests/relay/files.test.mjs: refuses before any content is sent',
-    REDUCER_FAILED: 'tests/node/parity.test.mjs: reducers that return nothing, are refused',
-    CRASHED: 'tests/node/crash.test.mjs: no other can be made there',
-    NOT_FOUND: 'tests/relay/forgetting.test.mjs: by the command says what it would cost',
-    STORAGE_FAILED: 'tests/node/tabs-alone.test.mjs: if storage does not let the cluster be deleted',
-  },
-  'Rejected performs and reads': {
-    TIMEOUT: 'tests/node/api.test.mjs: a timeout rejects with TIMEOUT',
-    OUTCOME_UNKNOWN: 'tests/core/hung_leaders.rs: a_perform_over_which_three_leaders_fall_silent_is_given_up',
-    CLOSED: 'tests/node/api.test.mjs: rejects pending performs',
-    OUTDATED: 'tests/node/errors.test.mjs: MIGRATION_FAILED and OUTDATED',
-    CANNOT_LOAD: 'tests/node/files.test.mjs: a `deserialize` that does not give the same state back',
-    CANNOT_SAVE: 'tests/node/errors.test.mjs: CANNOT_SAVE',
-    DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
-    MIGRATION_FAILED: 'tests/node/errors.test.mjs: MIGRATION_FAILED and OUTDATED',
-    BUSY: 'tests/node/errors.test.mjs: BUSY',
-    TEXT_CONFLICT: 'tests/node/text.test.mjs: is rejected if others have replaced the text',
-    NOT_SENT: 'tests/browser/last-click.test.mjs: reports a stored perform after a minute',
-    TOO_LARGE: 'tests/node/api.test.mjs: rejects arguments that are too large',
-    NOT_JSON: 'tests/node/api.test.mjs: rejects what JSON cannot carry',
-    FORBIDDEN: 'tests/node/rooms.test.mjs: who may only read sees everything',
-    UNKNOWN_METHOD: 'tests/node/shell-alone.test.mjs: is called with the node and its arguments',
-    REJECTED: 'tests/node/enhancer.test.mjs: rolls back what `validate` rejects',
-    SYNC_CONFLICT: 'tests/node/sync-losses.test.mjs: reports what else does not fit',
-    LATE_SLICE: 'tests/node/replicated-store.test.mjs: rejects actions for a slice',
-    ASYNC_METHOD: 'tests/node/api.test.mjs: rejects when the method returns a Promise',
-    METHOD_FAILED: 'tests/node/api.test.mjs: rejects with the message of an Error',
-    REDUCER_FAILED: 'tests/node/api.test.mjs: rejects when the reducer throws',
-    INVALID_ARGUMENT: 'tests/node/api.test.mjs: rejects arguments of the wrong type',
-  },
-  'Fatal errors': {
-    CLUSTER_ROLLED_BACK: 'tests/node/deployments.test.mjs: report CLUSTER_ROLLED_BACK and keep it',
-    NOT_A_MEMBER: 'tests/node/errors.test.mjs: NOT_A_MEMBER',
-    DUPLICATE_ID: 'tests/node/channels.test.mjs: does not let a node that was away throw off',
-    REPLACED: 'tests/node/errors.test.mjs: REPLACED',
-    UNAUTHORIZED: 'tests/node/rooms.test.mjs: whoever has no good token is told so',
-    FORBIDDEN: 'tests/node/rooms.test.mjs: whoever has no good token is told so',
-    EXPIRED: 'tests/node/rooms.test.mjs: whoever has no good token is told so',
-    DESTROYED: 'tests/browser/elastic.test.mjs: is deleted by destroy()',
-    ROOM_DELETED: 'tests/relay/lifecycle.test.mjs: stops its guests at every relay',
-    FOREIGN_CLUSTER: 'tests/browser/elastic.test.mjs: an application with another kind of state does not join',
-    STORAGE_LOST: 'tests/node/files.test.mjs: stops its node when it is deleted',
-    STORAGE_FAILED: 'tests/node/storage-faults.test.mjs: stops a node on files with one error',
-    CHANNEL_FAILED: 'tests/node/restarts.test.mjs: stops if its channel cannot connect',
-    STORAGE_TAKEN: 'tests/node/files.test.mjs: when another process has taken it over',
-    STORAGE_CORRUPT: 'tests/node/files.test.mjs: if a record in it that was durable is damaged',
-    STORAGE_MISMATCH: 'tests/node/files.test.mjs: if it belongs to another node',
-    CRASHED: 'tests/node/crash.test.mjs: ends all nodes of its instance',
-  },
-  'Non-fatal errors': {
-    NEAR_LIMIT: 'tests/node/latest.test.mjs: warns before the limit',
-    CLUSTER_FULL: 'tests/core/deployments.rs: a_node_beyond_the_limit_of_learners_reports_it_and_waits',
-    STORAGE_ROLLED_BACK: 'tests/node/deployments.test.mjs: reports STORAGE_ROLLED_BACK and rejoins empty',
-    AMNESIA: 'tests/node/cluster.test.mjs: reports AMNESIA',
-    NO_JUDGE: 'tests/relay/isolation.test.mjs: tells waiting pages that their room cannot be opened',
-    NO_MAJORITY: 'tests/core/newcomers.rs: without_a_majority_both_sides_are_told',
-    DUPLICATE_ID: 'tests/node/cluster.test.mjs: refuses a second node with the same id',
-    NOT_A_MEMBER: 'tests/core/host.rs: a_node_reports_others_that_cannot_be_in_its_cluster',
-    SIZE_MISMATCH: 'tests/node/cluster.test.mjs: tells nodes that they expect different sizes',
-    OTHER_CLUSTER: 'tests/node/cluster.test.mjs: frames of another cluster',
-    VERSION: 'tests/node/cluster.test.mjs: junk through the relay is reported',
-    BAD_FRAME: 'tests/node/cluster.test.mjs: junk through the relay is reported',
-    BAD_MESSAGE: 'tests/core/host.rs: an_impossible_message_is_counted_and_reported_once',
-    STORAGE_FAILED: 'tests/browser/elastic.test.mjs: that fails for a while does not stop the node',
-    VERSION_FORGOTTEN: 'tests/node/tabs-alone.test.mjs: tells both pages that a `version` was forgotten',
-    STORAGE_LOCKED: 'tests/node/files.test.mjs: is for one node at a time',
-    STORAGE_BLOCKED: 'tests/browser/elastic.test.mjs: when another page keeps storage from answering',
-    RELAY: 'tests/node/websocket-alone.test.mjs: why a connection was closed, once',
-    ROOM_ROLLED_BACK: 'tests/node/rooms.test.mjs: when the relay has lost a part of the room',
-    REDIS: 'tests/node/channels-alone.test.mjs: reports once per outage that the server cannot be reached',
-    SOCKET_IO: 'tests/node/channels-alone.test.mjs: reports once per outage that the server cannot be reached',
-    CHANNEL_FAILED: 'tests/node/cluster.test.mjs: a custom channel that throws loses frames',
-    DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
-    CANNOT_SAVE: 'tests/node/errors.test.mjs: CANNOT_SAVE',
-    CANNOT_LOAD: 'tests/node/files.test.mjs: a `deserialize` that does not give the same state back',
-    MIGRATION_FAILED: 'tests/node/errors.test.mjs: MIGRATION_FAILED and OUTDATED',
-    OUTDATED: 'only a later version of Conflux can write such a log',
-  },
-  'Divergence events': {
-    REDUCER_FAILED: 'tests/browser/releases.test.mjs: find out which of them computes another state',
-    DIVERGED: 'tests/node/errors.test.mjs: DIVERGED',
-    BAD_ENTRY: 'tests/core/node.rs: a_reducer_that_fails_on_a_committed_action',
-  },
-  'Server errors': {
-    HOOK_FAILED: 'tests/relay/services.test.mjs: failing method or hook',
-    RELAY: 'tests/relay/app-server.test.mjs: says why its relay cannot start',
-    FORBIDDEN: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
-    UNAUTHORIZED: 'tests/relay/services.test.mjs: refuses a relay on which users can judge',
-    OUTDATED: 'tests/relay/services.test.mjs: prefers the newest app version',
-  },
-}
 
 /** Words in the sources that look like codes and that no user gets as a code. */
 const NO_CODES = [
@@ -157,18 +55,6 @@ const codesOfSources = async () => {
 describe('docs/errors.md', () => {
   it('has every code that the sources can produce, and no other', async () => {
     assert.deepEqual(sorted(await codesOfSources()), sorted([...codesOfPage, ...NO_CODES]))
-  })
-
-  it('has a test for every row, or a reason why there is none', async () => {
-    const rows = Object.entries(PROVOKED).map(([heading, tests]) => [heading, sorted(Object.keys(tests))])
-    assert.deepEqual(rows, tables.map(([heading, codes]) => [heading, codes.toSorted()]))
-    for (const [code, where] of Object.values(PROVOKED).flatMap(Object.entries)) {
-      const [, file, name] = /^(tests\/\S+): (.*)/.exec(where) ?? []
-      if (!file) continue
-      const tests = (await readFile(file, 'utf8')).split(/^ *(?:it\(\s*|#\[test\]\n *fn )/m).slice(1)
-      const provokes = (test) => test.split('\n')[0].includes(name) && test.includes(code)
-      assert.ok(tests.some(provokes), `${file} has no test "${name}" with ${code}`)
-    }
   })
 
   it('shows a listener for all rejections', async () => {

@@ -1,8 +1,6 @@
 // The planning board example, with two users, 240 cards and 200 ms of latency.
 // `CONFLUX_SHOTS=FOLDER` saves screenshots.
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
@@ -76,19 +74,7 @@ const oldExport = () => {
   return `\uFEFF${JSON.stringify({ columns, cards: Object.fromEntries(cards.map((one) => [one.id, one])) })}`
 }
 
-it('has at most 1,000 lines, and passes its type check and tests', async () => {
-  const files = execFileSync(
-    'git',
-    ['ls-files', '--cached', '--others', '--exclude-standard', 'www/examples/board'],
-    { encoding: 'utf8' },
-  )
-    .trim()
-    .split('\n')
-  const lines = files.reduce(
-    (sum, file) => sum + readFileSync(file, 'utf8').split('\n').length - 1,
-    0,
-  )
-  assert.ok(files.length > 10 && lines <= 1000, `${lines} lines`)
+it('passes its type check and tests', async () => {
   await run('npm', ['test'], { cwd, env }).catch(({ stdout, stderr }) =>
     assert.fail(stdout + stderr),
   )

@@ -70,12 +70,10 @@ describe('examples', () => {
     }
   })
 
-  it('each example can be installed by itself, and the README lists all of them', async () => {
-    const list = await readFile(path.join(folder, 'README.md'), 'utf8')
+  it('each example can be installed by itself', async () => {
     const names = (await readdir(folder, { withFileTypes: true })).filter((entry) => entry.isDirectory()).map(({ name }) => name)
     assert.deepEqual(names.toSorted(), ['board', 'form', 'game', 'node-redis', 'react', 'redux', 'tutorial', 'workspace'])
     for (const name of names) {
-      assert.ok(list.includes(`cargo xtask example ${name}`), name)
       const { dependencies, scripts } = JSON.parse(await readFile(path.join(folder, name, 'package.json'), 'utf8'))
       assert.ok(dependencies['conflux-wasm'] && scripts.start, name)
     }

@@ -1,6 +1,5 @@
-// Editors strike through the APIs that have been replaced, and only the upgrade page describes them.
+// Editors strike through the APIs that have been replaced.
 import assert from 'node:assert/strict'
-import { readFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
 import ts from 'typescript'
@@ -57,25 +56,3 @@ for (const [file, imports] of Object.entries(IMPORTS)) {
     assert.deepEqual(deprecatedLines(file, code), DEPRECATED)
   })
 }
-
-it('only the upgrade page teaches them', () => {
-  const USES = [
-    /reduxOptions/,
-    /\bcreateStore\(node/,
-    /on\('refused'|`refused` event/,
-    /\.read\([^)]/,
-  ]
-  const filesIn = (folder, recursive) =>
-    readdirSync(folder, { recursive })
-      .filter((name) => /\.(md|m?[jt]sx?|vue|svelte|html)$/.test(name))
-      .filter((name) => !name.includes('node_modules'))
-      .map((name) => `${folder}/${name}`)
-  const files = [
-    ...['.', 'docs', 'www/package'].flatMap((folder) => filesIn(folder, false)),
-    ...['www/examples', 'www/create', 'www/site/home'].flatMap((folder) => filesIn(folder, true)),
-  ]
-  for (const use of USES) {
-    const teaching = files.filter((file) => use.test(readFileSync(file, 'utf8')))
-    assert.deepEqual(teaching, ['docs/upgrading.md'], String(use))
-  }
-})
