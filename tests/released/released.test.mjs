@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
-import { it } from 'node:test'
+import { after, it } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { needs } from '../needs.mjs'
@@ -15,7 +15,7 @@ const here = path.dirname(fileURLToPath(import.meta.url))
 const releases = (await readdir(here, { withFileTypes: true })).filter((entry) =>
   entry.isDirectory(),
 )
-assert.ok(releases.length >= 5)
+assert.ok(releases.length >= 6)
 
 /** Runs a script of this folder on the data of a release, and returns its output. */
 const check = async (script, release, more) => {
@@ -34,6 +34,9 @@ const check = async (script, release, more) => {
   return stdout
 }
 
+let postgres
+after(() => postgres?.stop())
+
 for (const { name } of releases) {
   it(`opens what ${name} has stored`, { skip: needs('chromium') }, async (t) => {
     const output = await check('check.mjs', name)
@@ -45,9 +48,9 @@ for (const { name } of releases) {
   it(
     `opens the PostgreSQL tables and the offline queue of ${name}`,
     { skip: needs('chromium', 'postgres') },
-    async (t) => {
-      const postgres = await startPostgres()
-      t.after(postgres.stop)
+    async () => {
+      postgres ??= await startPostgres()
+      await postgres.sql('DROP SCHEMA public CASCADE; CREATE SCHEMA public')
       assert.match(
         await check('later-formats.mjs', name, { database: postgres.url }),
         /^ok +postgres\.sql.*\nok +offline-queue\.json/m,
@@ -67,5 +70,10 @@ for (const { name } of releases) {
   if (!existsSync(path.join(here, name, 'document-data'))) continue
   it(`opens the sync patches, Yjs document, collection, history and deleted room of ${name}`, async () => {
     assert.match(await check('document-formats.mjs', name), /^ok +a deleted room/m)
+  })
+
+  if (!existsSync(path.join(here, name, 'server-data'))) continue
+  it(`opens the merged changes, files and archive of ${name}`, async () => {
+    assert.match(await check('server-formats.mjs', name), /^ok +imported: one more change/m)
   })
 }
