@@ -203,6 +203,17 @@ describe('a core that crashes', () => {
     assert.throws(() => conflux(alone(room())), { code: 'CRASHED', message: /reload the page, or restart the process/ })
   })
 
+  it('keeps no provisional state that is older than a state that was read', async () => {
+    const channel = probe()
+    const node = instance()(alone(channel))
+    const errors = errorsOf(node)
+    await node.ready
+    // Before the subscribers are called.
+    node.on('commit', () => node.getState().length === 1 && channel.receive(new Huge(8)))
+    await ends(node.perform('append', ['before']))
+    await checkEnd(node, errors, { state: ['before'] })
+  })
+
   it('lets the nodes elsewhere take over', async () => {
     const channel = room()
     const nodes = ['a', 'b', 'c'].map((id) => instance()({ id, clusterSize: 3, channel, methods, reduce }))

@@ -173,7 +173,11 @@ class Conflux {
   }
 
   getState() {
-    return this.#context.machine.view((this.#context.state = this.#context.core.state()))
+    const context = this.#context
+    const state = context.core.state()
+    // Both stay readable if the core crashes, and the provisional one must not be the older one.
+    if (state !== context.state) context.provisional = context.state = state
+    return context.machine.view(state)
   }
 
   getProvisionalState() {
