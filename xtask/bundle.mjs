@@ -14,6 +14,7 @@ const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
+  './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',

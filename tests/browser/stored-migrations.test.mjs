@@ -14,12 +14,17 @@ const open = async (context, room, version, offline) => {
   await unlocked(page)
   await page.evaluate(
     async ([room, version, offline]) => {
-      const [{ default: conflux }, { createUndo }] = await Promise.all([
+      const [{ default: conflux }, { createUndo }, { withArgs }] = await Promise.all([
         import('/conflux-wasm/browser.js'),
         import('/conflux-wasm/undo.js'),
+        import('/conflux-wasm/methods.js'),
       ])
       const add = (text) => ({ text })
-      const migratePerform = (name, [text], from) => {
+      const anything = { '~standard': { validate: (value) => ({ value }) } }
+      const show = withArgs([anything, anything], (a, b) => add(`${a} ${b}`))
+      const migratePerform = (name, args, from) => {
+        if (name === 'show') return [name, args]
+        const [text] = args
         if (text === 'bad') throw new Error('cannot convert')
         return name === 'ping' ? null : ['create', [{ text: `${text} from ${from}` }]]
       }
@@ -42,6 +47,7 @@ const open = async (context, room, version, offline) => {
           offline,
           reduce,
           ...app,
+          methods: { ...app.methods, show },
         })
         node.on('refused', ({ args, error }) => refused.push([error.code, ...args]))
         node.on('error', () => {})
@@ -87,6 +93,17 @@ for (const [where, offline] of [
     ])
   })
 }
+
+it('a stored `undefined` argument reaches its schema, with and without a migration', async (t) => {
+  for (const version of [1, 2]) {
+    const [context, room] = [await newContext(t), `undefined-${version}`]
+    await leave(await open(context, room, 1, true), "node.perform('show', [undefined, null])")
+    const page = await open(context, room, version, true)
+    await page.evaluate('void start()')
+    await page.waitForFunction('node.getState().length > 0')
+    assert.deepEqual(await page.evaluate('node.getState()'), ['undefined null'])
+  }
+})
 
 it('a queue is migrated once, even if an old page opens in between', async (t) => {
   const context = await newContext(t)

@@ -1,5 +1,5 @@
-// In production, a store and its node share their work: the node reuses the store's result of its
-// own action, and the store takes the node's result of a remote one.
+// In production, a store and its node share their work. The store takes the node's result of a
+// remote action. With `productionGuards: false`, the node reuses the store's result of its own.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { setImmediate as nextTask } from 'node:timers/promises'
@@ -21,12 +21,17 @@ const list = createSlice({
 const { added, found, typed } = list.actions
 
 /** A store whose `calls` counts how often its page has reduced a shared action. */
-const open = (t, member, { slice = list.reducer, wrap = (reducer) => reducer } = {}) => {
+const open = (t, member, options = {}) => {
+  const { slice = list.reducer, wrap = (reducer) => reducer, isGuarded } = options
   const counted = (state, action) => {
     if (action.type.startsWith('list/')) store.calls++
     return slice(state, action)
   }
-  const enhancer = redux.confluxEnhancer(conflux, { shared: { list: counted }, ...member })
+  const enhancer = redux.confluxEnhancer(conflux, {
+    shared: { list: counted },
+    ...(!isGuarded && { productionGuards: false }),
+    ...member,
+  })
   const store = configureStore({
     reducer: wrap(combineReducers({ list: counted })),
     middleware: () => [],
@@ -53,12 +58,36 @@ const callsOf = async (stores, own, ...actions) => {
   return stores.map(({ calls }) => calls)
 }
 
+/** A root reducer that differs from the shared one from the third item on. */
+const keepLastTwo = (reducer) => (state, action) => {
+  const next = reducer(state, action)
+  return added.match(action) ? { list: freeze(next.list.slice(-2), true) } : next
+}
+
 /** Compares as JSON, as nodes do. */
 const assertAgree = (stores, expected) => {
   for (const store of stores) assert.deepEqual(store.getState().list, expected)
   assert.equal(new Set(stores.map(({ node }) => JSON.stringify(node.getState()))).size, 1)
   assert.deepEqual(stores[0].node.getState().list, expected)
 }
+
+it("by default, undoes a root reducer's later change, also in the leader's page", async (t) => {
+  const warned = warnings(t)
+  const stores = await start(t, { wrap: keepLastTwo, isGuarded: true })
+  for (const item of [1, 2, 3]) await callsOf(stores, stores[0], added(item))
+  assertAgree(stores, [1, 2, 3])
+  assert.match(warned.join('\n'), /list\/added had a different result in the store/)
+})
+
+it('by default, shares no writable part of a frozen result with the node', async (t) => {
+  const slice = (state = [], action) =>
+    added.match(action) ? Object.freeze([...state, action.payload]) : state
+  const [own] = await start(t, { slice, isGuarded: true })
+  const item = { text: 'sent' }
+  await callsOf([own], own, added(item))
+  item.text = 'changed later'
+  assert.deepEqual(own.node.getState().list, [{ text: 'sent' }])
+})
 
 it('reduces an action once in each page, after the first of its type', async (t) => {
   const stores = await start(t)
@@ -110,11 +139,7 @@ it('does not reuse the result of an action that has frozen parts', async (t) => 
 
 it('repairs a page whose root reducer differs only for a later action', async (t) => {
   useNodeEnv(t, 'production')
-  const wrap = (reducer) => (state, action) => {
-    const next = reducer(state, action)
-    return added.match(action) ? { list: freeze(next.list.slice(-2)) } : next
-  }
-  const stores = members(3).map((member) => open(t, member, { wrap }))
+  const stores = members(3).map((member) => open(t, member, { wrap: keepLastTwo }))
   const errors = []
   for (const { node } of stores) node.on('error', ({ code }) => errors.push(code))
   await settle(...stores)
@@ -128,11 +153,7 @@ it('repairs a page whose root reducer differs only for a later action', async (t
 
 it('does not reuse the results of a root reducer that differs from the shared one', async (t) => {
   const warned = warnings(t)
-  const wrap = (reducer) => (state, action) => {
-    const next = reducer(state, action)
-    return added.match(action) ? { list: freeze(next.list.slice(-2), true) } : next
-  }
-  const stores = await start(t, { wrap })
+  const stores = await start(t, { wrap: keepLastTwo })
   await callsOf(stores, stores[0], typed({ value: 1 }), typed({ value: 2 }))
   for (const item of [1, 2]) await callsOf(stores, stores[1], added(item))
   assertAgree(stores, ['number', 'number', 1, 2])
@@ -194,18 +215,21 @@ it('holds a limited number of states while its actions are pending', async (t) =
   }
 })
 
-it('shows a remote action without visiting the other items', async (t) => {
+it('by default, shows a remote action without visiting the other items', async (t) => {
   useNodeEnv(t, 'production')
   const { reducer: slice } = createSlice({
     name: 'list',
     initialState: {},
     reducers: { added: (state, { payload }) => void Object.assign(state, payload) },
   })
-  const stores = members(2).map((member) => open(t, { ...member, allowImport: true }, { slice }))
+  const stores = members(2).map((member) =>
+    open(t, { ...member, allowImport: true }, { slice, isGuarded: true }),
+  )
   // As from a snapshot, the nodes get these without a reducer that would freeze them.
   const items = Array.from({ length: 2_000 }, (_, i) => [`s${i}`, { x: i }])
   await stores[0].importState({ list: Object.fromEntries(items) })
   await settle(...stores)
+  await callsOf(stores, stores[1], added({ s9: { x: 0 } }))
   const before = stores[1].getState().list
   // Comparing a store with its node asks this about each key.
   const { mock } = t.mock.method(Object, 'hasOwn')

@@ -103,19 +103,22 @@ const step = (random) => {
   ][random(8)]
 }
 
-/** Every other seed is a production build, whose nodes reuse the results of their stores. */
+/** Two of three seeds are production builds, whose nodes reuse the results of their stores. */
 function* seeds(t) {
   useNodeEnv(t, undefined)
-  for (let seed = 1; seed <= 2 * SEEDS; seed++) {
-    process.env.NODE_ENV = seed % 2 ? 'production' : 'test'
-    yield seed
+  for (let seed = 1; seed <= 3 * SEEDS; seed++) {
+    process.env.NODE_ENV = seed % 3 ? 'production' : 'test'
+    yield { seed, productionGuards: seed % 3 !== 1 }
   }
 }
 
 it('has the state of plain Redux after every step', async (t) => {
-  for (const seed of seeds(t)) {
+  for (const { seed, productionGuards } of seeds(t)) {
     const random = generator(seed)
-    const [plain, stores] = [make(), members(1 + 2 * random(2)).map((member) => make(member))]
+    const [plain, stores] = [
+      make(),
+      members(1 + 2 * random(2)).map((member) => make({ ...member, productionGuards })),
+    ]
     const close = () => closeAll(stores.map(({ node }) => node))
     t.after(close)
     const store = stores[random(stores.length)]
@@ -135,9 +138,9 @@ it('has the state of plain Redux after every step', async (t) => {
 
 it('converges in three stores on what plain Redux computes from the committed order', async (t) => {
   const sharedPart = ({ jobs, count }) => JSON.parse(JSON.stringify({ jobs, count }))
-  for (const seed of seeds(t)) {
+  for (const { seed, productionGuards } of seeds(t)) {
     const [random, sent, order] = [generator(seed), [], []]
-    const stores = members(3).map((member) => make(member, sent))
+    const stores = members(3).map((member) => make({ ...member, productionGuards }, sent))
     const close = () => closeAll(stores.map(({ node }) => node))
     t.after(close)
     await settle(...stores)

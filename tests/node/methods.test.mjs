@@ -82,6 +82,52 @@ it('withArgs keeps `null` for a schema that takes it, and refuses what it cannot
     assert.throws(() => withArgs(...args), { code: 'INVALID_ARGUMENT' })
 })
 
+describe('an `undefined` argument', () => {
+  const show = (...values) => values.map(String)
+  const optional = z.coerce.number().optional()
+  const methods = {
+    plan: withArgs([z.coerce.date().optional(), z.coerce.number().default(10), optional], show),
+    pair: withArgs([optional, optional], show),
+    strict: withArgs([z.string().nullable(), z.string().optional()], show),
+    plain: show,
+    delegate() {
+      return methods.pair.call(this, null, 1)
+    },
+  }
+
+  it('reaches the schema, in the optimistic run and on the judge', async (t) => {
+    const room = randomUUID()
+    await join(t, methods, { room, role: 'judge' }).ready
+    const page = join(t, methods, { room }, { optimistic: true })
+    await page.ready
+    const performing = page.perform('plan', [undefined, undefined, null])
+    assert.deepEqual(page.getProvisionalState(), [['undefined', '10', '0']])
+    assert.deepEqual(await performing, ['undefined', '10', '0'])
+  })
+
+  it('is `null` for other methods, and for a schema that takes only that', async (t) => {
+    const node = join(t, methods)
+    assert.deepEqual(await node.perform('plain', [undefined, 1, undefined]), ['null', '1', 'null'])
+    assert.deepEqual(await node.perform('strict', [undefined, null]), ['null', 'undefined'])
+  })
+
+  it("does not replace a `null` from the app's own call of a method", async (t) => {
+    assert.deepEqual(await join(t, methods).perform('delegate', [undefined, 2]), ['0', '1'])
+    assert.deepEqual(methods.pair.call(undefined, null, undefined), ['0', 'undefined'])
+  })
+
+  it('survives `combine` and `sendAs`', async (t) => {
+    const node = join(t, methods)
+    const combine = t.mock.fn((earlier, later) => [earlier[0], later[1]])
+    node.perform('pair', [undefined, undefined], { latest: 'key', combine })
+    const combined = await node.perform('pair', [1, null], { latest: 'key', combine })
+    assert.deepEqual(combined, ['undefined', '0'])
+    assert.deepEqual(combine.mock.calls[0].arguments[0], [null, null])
+    const sendAs = Promise.resolve(['pair', [undefined, 2]])
+    assert.deepEqual(await node.perform('pair', [1, 1], { sendAs }), ['undefined', '2'])
+  })
+})
+
 it('serverOnly admits the `judge` role, and no writer even while it judges', async (t) => {
   const [methods, room] = [{ clear: serverOnly(() => 'cleared') }, randomUUID()]
   const writer = join(t, methods, { room, claims: { sub: 'conflux-service' } })

@@ -1,5 +1,5 @@
-// Outside production builds, an app that mutates what it gets from a node never changes the node's
-// state. production.test.mjs has the rest.
+// An app that mutates what it gets from a node never changes the node's state. production.test.mjs
+// has `productionGuards: false`.
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
@@ -117,10 +117,10 @@ it('does not copy a state with `deserialize`', async (t) => {
   assert.equal(Object.isFrozen(node.getState()), false)
 })
 
-it('protects any number of values in development, and up to 10,000 without `NODE_ENV`', async (t) => {
+it('protects any number of values in development, and up to 10,000 in other builds', async (t) => {
   const { env } = process
   t.after(() => (process.env = env))
-  for (const NODE_ENV of [undefined, 'development']) {
+  for (const NODE_ENV of ['production', undefined, 'development']) {
     process.env = { ...env, NODE_ENV }
     const node = open(t)
     await add(node, Array(9_998).fill(0), 'long text '.repeat(50_000))

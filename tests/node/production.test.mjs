@@ -1,11 +1,14 @@
-// A production build does no work for the unchanged parts of a state, and still gets the same
-// results. mutation.test.mjs has the guard of other builds.
+// A production build gets the results of a development build. It does no work for the unchanged
+// parts of a state if they are frozen, or with `productionGuards: false`.
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { describe, it } from 'node:test'
+// The browser's build, which Node.js would not choose.
+import { createStore, reconcile } from 'solid-js/store/dist/store.js'
 import { disk, warnings } from './stores.mjs'
 import { closeAll, cluster, imported as conflux, leaderOf, until, useNodeEnv } from './support.mjs'
 
 const methods = { run: (action) => action }
+const UNGUARDED = { productionGuards: false }
 const range = (count) => Array.from({ length: count }, (_, i) => i)
 
 const start = async (t, size, options) => {
@@ -21,7 +24,7 @@ const start = async (t, size, options) => {
 }
 
 /** How many unchanged shapes are read while one is moved and each node's app reads its state. */
-const visitsPerMove = async (t, count) => {
+const visitsPerMove = async (t, count, options, finish = (shape) => shape) => {
   const tally = { visits: 0, isCounting: false }
   const shape = () => ({
     get x() {
@@ -37,11 +40,13 @@ const visitsPerMove = async (t, count) => {
     return result
   }
   const reduce = (shapes = {}, action) => {
-    if (action === 'fill') return Object.fromEntries(range(count).map((i) => [`s${i}`, shape()]))
+    if (action === 'fill')
+      return Object.fromEntries(range(count).map((i) => [`s${i}`, finish(shape())]))
     return action ? { ...shapes, s7: action } : shapes
   }
-  const { nodes, own, run } = await start(t, 3, { optimistic: true, reduce })
+  const { nodes, own, run } = await start(t, 3, { optimistic: true, reduce, ...options })
   await run('fill')
+  for (const node of nodes) node.getState()
   await run({ x: 1 })
   for (const node of nodes) node.subscribe(counted(() => node.getState()))
   own.on('provisional', () => {})
@@ -51,11 +56,45 @@ const visitsPerMove = async (t, count) => {
   return tally.visits
 }
 
-it('visits no unchanged value in production, and all of them in development', async (t) => {
+it("keeps a rejected action out of the state that Solid's `reconcile` mirrors", async (t) => {
   useNodeEnv(t, 'production')
-  for (const count of [1_000, 3_000]) assert.equal(await visitsPerMove(t, count), 0)
-  process.env.NODE_ENV = 'development'
+  const { nodes, own, run } = await start(t, 3, {
+    optimistic: true,
+    methods: {
+      run(id) {
+        return id === 'refused' && !this.optimistic ? new Error('no') : { id }
+      },
+    },
+    reduce: (state = { items: [] }, item) => (item ? { items: [...state.items, item] } : state),
+  })
+  await own.ready
+  const [, setStore] = createStore(own.getProvisionalState())
+  const mirror = () => setStore(reconcile(own.getProvisionalState()))
+  own.subscribe(mirror)
+  own.on('provisional', mirror)
+  await assert.rejects(run('refused'), { message: 'no' })
+  await run('accepted')
+  for (const node of nodes) assert.deepEqual(node.getState(), { items: [{ id: 'accepted' }] })
+})
+
+it('visits no unchanged value that the reducer has frozen', async (t) => {
+  useNodeEnv(t, 'production')
+  assert.equal(await visitsPerMove(t, 1_000, {}, Object.freeze), 0)
   assert.ok((await visitsPerMove(t, 1_000)) >= 3 * 999)
+})
+
+it('visits no unchanged value without guards, and all of them in development', async (t) => {
+  useNodeEnv(t, 'production')
+  for (const count of [1_000, 3_000]) assert.equal(await visitsPerMove(t, count, UNGUARDED), 0)
+  process.env.NODE_ENV = 'development'
+  assert.ok((await visitsPerMove(t, 1_000, UNGUARDED)) >= 3 * 999)
+})
+
+it('refuses a `productionGuards` that is no boolean', () => {
+  assert.throws(() => closeAll(cluster(conflux, 1, { productionGuards: 'false' })), {
+    code: 'INVALID_OPTIONS',
+    message: /`productionGuards` must be true or false, and is "false"/,
+  })
 })
 
 it('normalizes and refuses the changed items of a map, wherever they are', async (t) => {
@@ -81,38 +120,41 @@ const mutating = (state = { items: [] }, item) => {
   return { ...state }
 }
 
-it('keeps the results of a reducer that mutates, on all nodes and after a restart', async (t) => {
-  useNodeEnv(t, 'production')
-  for (const [size, storage] of [[3], [1, disk()]]) {
-    const channel = { name: 'memory', channel: `mutating-${size}` }
-    const options = { reduce: mutating, optimistic: true, channel, storage }
-    const { nodes, own, run } = await start(t, size, options)
-    own.on('provisional', () => {})
-    for (const action of [...Array(30).fill('nothing'), 1, 2, 3]) await run(action)
-    for (const node of nodes) assert.deepEqual(node.getState().items, [1, 2, 3])
-    if (!storage) continue
-    await closeAll(nodes)
-    const restarted = await start(t, 1, options)
-    await restarted.own.ready
-    assert.deepEqual(restarted.own.getState().items, [1, 2, 3])
-  }
-})
+for (const productionGuards of [true, false])
+  describe(`productionGuards: ${productionGuards}`, () => {
+    it('keeps the results of a reducer that mutates, on all nodes and after a restart', async (t) => {
+      useNodeEnv(t, 'production')
+      for (const [size, storage] of [[3], [1, disk()]]) {
+        const channel = { name: 'memory', channel: `mutating-${size}` }
+        const options = { reduce: mutating, optimistic: true, channel, storage, productionGuards }
+        const { nodes, own, run } = await start(t, size, options)
+        own.on('provisional', () => {})
+        for (const action of [...Array(30).fill('nothing'), 1, 2, 3]) await run(action)
+        for (const node of nodes) assert.deepEqual(node.getState().items, [1, 2, 3])
+        if (!storage) continue
+        await closeAll(nodes)
+        const restarted = await start(t, 1, options)
+        await restarted.own.ready
+        assert.deepEqual(restarted.own.getState().items, [1, 2, 3])
+      }
+    })
 
-it('runs a reducer that mutates once for each perform of a long queue', async (t) => {
-  useNodeEnv(t, 'production')
-  const warned = warnings(t)
-  const { own } = await start(t, 1, { reduce: mutating, optimistic: true })
-  own.on('provisional', () => {})
-  const actions = range(1_300).map((i) => (i > 1_100 && i % 10 === 0 ? i : 'nothing'))
-  await Promise.all(actions.map((action) => own.perform('run', [action])))
-  assert.deepEqual(own.getState().items, actions.filter(Number.isInteger))
-  assert.match(warned.join('\n'), /^conflux: the reducer mutated the previous state.*$/)
-})
+    it('runs a reducer that mutates once for each perform of a long queue', async (t) => {
+      useNodeEnv(t, 'production')
+      const warned = warnings(t)
+      const { own } = await start(t, 1, { reduce: mutating, optimistic: true, productionGuards })
+      own.on('provisional', () => {})
+      const actions = range(1_300).map((i) => (i > 1_100 && i % 10 === 0 ? i : 'nothing'))
+      await Promise.all(actions.map((action) => own.perform('run', [action])))
+      assert.deepEqual(own.getState().items, actions.filter(Number.isInteger))
+      assert.match(warned.join('\n'), /^conflux: the reducer mutated the previous state.*$/)
+    })
+  })
 
-it('finds and repairs a node whose app has mutated the state', async (t) => {
+it('finds and repairs a node without guards whose app has mutated the state', async (t) => {
   useNodeEnv(t, 'production')
   const reduce = (items = [], item) => (typeof item === 'string' ? [...items, item] : items)
-  const { nodes, own, run } = await start(t, 3, { reduce })
+  const { nodes, own, run } = await start(t, 3, { reduce, ...UNGUARDED })
   const diverged = []
   for (const node of nodes) {
     node.on('divergence', ({ code }) => diverged.push([node === own, code]))

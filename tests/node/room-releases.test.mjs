@@ -4,11 +4,15 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
+import { z } from 'zod'
 import { limitedLink } from '../network.mjs'
 import { RELEASES, release } from '../releases.mjs'
-import { imported as current, until } from './support.mjs'
+import { imported as current, packageDir, until } from './support.mjs'
 import { binaryWithTokens, relayWithTokens, sign } from './tokens.mjs'
+
+const { withArgs } = await import(pathToFileURL(`${packageDir}/methods.js`).href)
 
 /** The URL of each relay that is built, by release. */
 const oldUrls = {}
@@ -22,6 +26,8 @@ const roomOf = (t) => rooms.get(t) ?? rooms.set(t, `room-${rooms.size}`).get(t)
 
 const methods = {
   add: (word) => word,
+  show: (...args) => args.map(String),
+  parse: withArgs([z.string().optional(), z.string().nullish()], (...args) => args.map(String)),
   plan() {
     return this.performer.claims.plan
   },
@@ -130,6 +136,19 @@ for (const { name, skip, conflux: released } of RELEASES)
     await reader.ready
     assert.deepEqual(reader.getState(), judge.getState())
   })
+
+for (const { name, skip, conflux: released } of RELEASES)
+  for (const old of ['judge', 'page'])
+    it(
+      `\`undefined\` arguments arrive as \`null\` with a ${old} of ${name}`,
+      { skip },
+      async (t) => {
+        await join(t, old === 'judge' ? released : current, newUrl, 'judge').ready
+        const page = join(t, old === 'page' ? released : current, newUrl, 'write')
+        assert.deepEqual(await page.perform('show', [1, undefined]), ['1', 'null'])
+        assert.deepEqual(await page.perform('parse', [undefined, undefined]), ['undefined', 'null'])
+      },
+    )
 
 describe('with the relay of 1d45822', { timeout: 120_000, skip: release('1d45822').skip }, () => {
   const oldUrl = oldUrls['1d45822']

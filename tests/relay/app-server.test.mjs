@@ -5,8 +5,9 @@ import path from 'node:path'
 import { describe, it } from 'node:test'
 import * as Y from 'yjs'
 import WebSocket from 'ws'
+import { z } from 'zod'
 import { needsUnix } from '../needs.mjs'
-import { freePort, imported as conflux, reduce } from '../node/support.mjs'
+import { freePort, imported as conflux, reduce, useNodeEnv } from '../node/support.mjs'
 import {
   appServer,
   entry,
@@ -19,7 +20,7 @@ import {
 import { secured } from './backend.mjs'
 import { eventually, folderWith, secret } from './support.mjs'
 
-const { serverOnly } = await entry('methods.js')
+const { serverOnly, withArgs } = await entry('methods.js')
 
 describe('createServer', { timeout: 180_000 }, () => {
   it('judges the rooms of pages that name only their room, and keeps its key and rooms', async (t) => {
@@ -38,6 +39,24 @@ describe('createServer', { timeout: 180_000 }, () => {
     await bob.ready
     assert.deepEqual([bob.getState(), readFileSync(path.join(data, 'relay.key'))], [[action], key])
     assert.deepEqual([...first.errors, ...second.errors], [])
+  })
+
+  it("gives a page's `undefined` argument to the schema", async (t) => {
+    const plan = withArgs([z.coerce.date().optional()], (due) => `due: ${due}`)
+    const { site } = await listening(t, { methods: { plan } })
+    assert.equal(await visitor(t, site, 'ann').perform('plan', [undefined]), 'due: undefined')
+  })
+
+  it('gives methods a frozen state in production, unless `productionGuards` is off', async (t) => {
+    useNodeEnv(t, 'production')
+    function inspect() {
+      return { isFrozen: Object.isFrozen(this.getState()) }
+    }
+    for (const productionGuards of [undefined, false]) {
+      const { site } = await listening(t, { methods: { inspect }, productionGuards })
+      const { isFrozen } = await visitor(t, site, 'ann').perform('inspect')
+      assert.equal(isFrozen, productionGuards !== false)
+    }
   })
 
   it('gives a token only to whom `authorize` admits, and never the `judge` role', async (t) => {

@@ -28,7 +28,7 @@ const describeIssue = ({ message, path = [] }) => {
  * @param {unknown} value
  * @returns {Result}
  */
-const validate = (schema, value) => {
+const run = (schema, value) => {
   const result = /** @type {Result | Promise<Result>} */ (schema['~standard'].validate(value))
   if (result instanceof Promise) {
     result.catch(() => {})
@@ -36,10 +36,33 @@ const validate = (schema, value) => {
     const bug = new TypeError('a schema returned a Promise: it must be synchronous, and not throw')
     throw Object.assign(bug, { code: 'ASYNC_METHOD' })
   }
-  if (!result.issues || value !== null) return result
-  // An argument that is `undefined` arrives as `null`.
-  const omitted = validate(schema, undefined)
-  return omitted.issues ? result : omitted
+  return result
+}
+
+/**
+ * A `null` stands for `undefined` if the caller says so. HTTP requests and pages of earlier releases
+ * cannot say it, so a schema that refuses one of the two gets the other.
+ * @type {(schema: Schema, value: unknown, wasUndefined: boolean) => Result}
+ */
+const validate = (schema, value, wasUndefined) => {
+  if (value !== null) return run(schema, value)
+  const [first, second] = wasUndefined ? [undefined, null] : [null, undefined]
+  const result = run(schema, first)
+  if (!result.issues) return result
+  const other = run(schema, second)
+  return other.issues ? result : other
+}
+
+/**
+ * The arguments as the perform's caller passed them (common/args.js), unless another method calls
+ * this one with arguments of its own.
+ * @type {(node: any, args: unknown[]) => unknown[]}
+ */
+const asPassed = (node, args) => {
+  /** @type {unknown[] | undefined} */
+  const passed = node?.[Symbol.for('conflux.args')]
+  if (passed?.length !== args.length) return args
+  return passed.every((arg, i) => (arg ?? null) === args[i]) ? passed : args
 }
 
 /** @type {(schemas: readonly Schema[], method: Callback) => Callback} */
@@ -52,7 +75,8 @@ export const withArgs = (schemas, method) => {
    * @param {unknown[]} args
    */
   return function (...args) {
-    const results = schemas.map((schema, i) => validate(schema, args[i]))
+    const passed = asPassed(this, args)
+    const results = schemas.map((schema, i) => validate(schema, args[i], passed[i] === undefined))
     if (!results.some(({ issues }) => issues)) {
       const values = results.map(({ value }) => value)
       return method.apply(this, values)

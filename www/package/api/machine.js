@@ -1,6 +1,7 @@
 // The user's methods and reducer, as the core calls them. To the core actions are JSON, and states
 // are any values.
-import { isProduction } from '../common/development.js'
+import { decodeArgs, withNulls } from '../common/args.js'
+import { isProduction, skipsGuards } from '../common/development.js'
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
@@ -48,6 +49,7 @@ export class Machine {
    */
   #views
   #isProduction = isProduction()
+  #skipsGuards
   /**
    * The names of `undefined` properties that have had their warning.
    * @type {Set<unknown>}
@@ -90,6 +92,11 @@ export class Machine {
   thrown
   /** Whether the reducer was seen to mutate a state. */
   mutates = false
+  /**
+   * The running method's arguments as its caller passed them, with `undefined`.
+   * @type {unknown[] | undefined}
+   */
+  args
 
   /** @param {AppOptions} options */
   constructor(options) {
@@ -104,6 +111,7 @@ export class Machine {
     this.hooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
     this.#methods = methods
     this.#reduce = reduce
+    this.#skipsGuards = skipsGuards(options)
     this.#serializer = serializer(options)
     this.saver = createSaver(this.#serializer.pieces)
     if (!options.deserialize)
@@ -140,13 +148,16 @@ export class Machine {
       throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
     let action
     try {
-      const list = JSON.parse(args)
+      this.args = decodeArgs(args)
+      const list = withNulls(this.args)
       this.hooks.call?.(node, name, list)
       action = method.apply(node, list)
       if (action instanceof Error) throw action
     } catch (error) {
       this.thrown = error
       throw error
+    } finally {
+      this.args = undefined
     }
     if (isMissing(action)) return undefined
     refusePromise(
@@ -186,12 +197,12 @@ export class Machine {
   }
 
   /**
-   * What the app gets for the node's state. A production build saves the cost of the copy.
+   * What the app gets for the node's state.
    * @param {unknown} state
    * @returns {any}
    */
   view(state) {
-    return this.#isProduction ? state : this.copy(state)
+    return this.#skipsGuards ? state : this.copy(state)
   }
 
   /**
@@ -248,7 +259,7 @@ export class Machine {
 
   /**
    * Like `reduce`, and finds a reducer that mutates in a production build too, where reading the
-   * state does not.
+   * state may not.
    * @type {Machine['reduce']}
    */
   reduceWatched(state, action, isExact) {

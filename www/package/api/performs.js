@@ -1,5 +1,6 @@
 // Hands performs to the core, and implements the JavaScript side of their options
 // (src/client/latest.rs and dependent.rs).
+import { decodeArgs, encodeArgs, keepUndefined, withNulls } from '../common/args.js'
 import { call, fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
@@ -31,20 +32,13 @@ export const submit = (
   const series = latest === undefined ? undefined : tickets.series(name, latest)
   const earlier = combine && context.core.replaceable?.(series?.key)
   if (series && earlier) {
-    let combined
-    try {
-      combined = combine(JSON.parse(earlier), args)
-    } catch (cause) {
-      throw Object.assign(fail('INVALID_ARGUMENT', `\`combine\` threw ${cause}`), { cause })
-    }
-    if (combined === null) series.key = ticket
-    else if (Array.isArray(combined)) args = combined
-    else throw badArgument('perform', '`combine` to return a list or null', combined)
+    const combined = combineArgs(combine, decodeArgs(earlier), args)
+    if (combined) args = combined
+    else series.key = ticket
   }
-  // JSON cannot carry `undefined` in a list.
-  const list = args.map((arg) => arg ?? null)
+  const list = withNulls(args)
   machine.hooks.call?.(context.node, name, list)
-  const json = machine.toJson(list, `\`${name}\`: arguments`)
+  const json = encodeArgs(args, (list) => machine.toJson(list, `\`${name}\`: arguments`))
   // Earlier performs run now, so that only this one runs in `predict`.
   if (onPredict) context.core.provisional()
   const replaced =
@@ -67,6 +61,25 @@ export const submit = (
   warnNearLimit(context, name, series)
   if (optimistic ?? context.options.optimistic) resetField(context)
   emitProvisional(context)
+}
+
+/**
+ * Calls the app's `combine`. Returns `null` if both performs are to be sent.
+ * @type {(combine: Callback, earlier: unknown[], later: unknown[]) => unknown[] | null}
+ */
+const combineArgs = (combine, earlier, later) => {
+  let combined
+  try {
+    combined = combine(withNulls(earlier), later)
+  } catch (cause) {
+    throw Object.assign(fail('INVALID_ARGUMENT', `\`combine\` threw ${cause}`), { cause })
+  }
+  if (combined === null) return null
+  if (!Array.isArray(combined))
+    throw badArgument('perform', '`combine` to return a list or null', combined)
+  // A `null` that the later call has passed is a real one.
+  const given = earlier.map((arg, i) => (later[i] === null ? null : arg))
+  return keepUndefined(combined, given)
 }
 
 /**
@@ -96,10 +109,7 @@ const sendLater = async (context, ticket, sendAs) => {
     if (final)
       [name, json] = [
         `${final[0]}`,
-        context.machine.toJson(
-          [...(final[1] ?? [])].map((arg) => arg ?? null),
-          '`sendAs`',
-        ),
+        encodeArgs([...(final[1] ?? [])], (list) => context.machine.toJson(list, '`sendAs`')),
       ]
   } catch (/** @type {any} */ thrown) {
     error = thrown

@@ -196,6 +196,11 @@ class Conflux {
     return this.#context
   }
 
+  /** For `withArgs`. */
+  get [Symbol.for('conflux.args')]() {
+    return this.#context.machine.args
+  }
+
   get performer() {
     const performer = this.#context.core.performer?.()
     if (!performer) return null

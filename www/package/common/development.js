@@ -12,3 +12,9 @@ const nodeEnv = () => {
 export const isDevelopment = () => nodeEnv() === 'development'
 
 export const isProduction = () => nodeEnv() === 'production'
+
+/**
+ * Whether the app has asked to run without the guards that keep it from changing its node's state.
+ * @param {{ productionGuards?: boolean }} options
+ */
+export const skipsGuards = ({ productionGuards }) => productionGuards === false && isProduction()

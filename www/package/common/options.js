@@ -87,6 +87,7 @@ const OPTIONS = {
   storage: ['name', 'path'],
   durability: [],
   persistentStorage: [],
+  productionGuards: [],
   maxVoters: [],
   optimistic: [],
   offline: [],
@@ -153,11 +154,10 @@ export const plain = (options) => {
       ? Object.fromEntries(keys.map((key) => [key, check(value[key], `${name}.${key}`)]))
       : value
   }
-  // The core never reads this one.
-  if (typeof (options.persistentStorage ?? true) !== 'boolean') {
-    throw invalid(
-      `\`persistentStorage\` must be true or false, and is ${describe(options.persistentStorage)}`,
-    )
+  // The core never reads these.
+  for (const name of /** @type {const} */ (['persistentStorage', 'productionGuards'])) {
+    if (typeof (options[name] ?? true) !== 'boolean')
+      throw invalid(`\`${name}\` must be true or false, and is ${describe(options[name])}`)
   }
   for (const name of Object.keys(options)) {
     if (!(name in OPTIONS) && !FUNCTIONS.includes(name)) {

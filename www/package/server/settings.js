@@ -25,6 +25,7 @@ const NODE_OPTIONS = /** @type {const} */ ([
   'serialize',
   'deserialize',
   'maxActionBytes',
+  'productionGuards',
 ])
 const HOOKS = ['seed', 'mirror', 'onOpen', 'onDelete', 'onError']
 /** Defaults, in ms. */

@@ -346,6 +346,13 @@ export interface Options<State, M extends Methods> {
    */
   optimistic?: boolean
   /**
+   * With `false`, a production build saves CPU time by trusting your app: it returns the node's own
+   * state instead of a frozen copy, and reuses a Redux store's results for `shared` slices. Code
+   * that mutates the state, or a root reducer that changes such a slice, then corrupts shared data.
+   * Default `true`.
+   */
+  productionGuards?: boolean
+  /**
    * Rooms in browsers: stores pending performs and sends them, in order and once, when the user
    * next opens the room. In an app with logins, pass the current user's id, so that only that user
    * sends them. Otherwise pass `true`. The `rejected` event reports those that are then rejected.

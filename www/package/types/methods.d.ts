@@ -27,7 +27,8 @@ type WithOptional<Args extends unknown[], Optional extends unknown[] = []> = Arg
  * Validates a method's arguments, with one schema for each. The method gets the schemas' output,
  * and `perform` takes their input types. Invalid arguments reject with `INVALID_ARGUMENT` and the
  * schemas' messages. A message about a value inside an object begins with its path, such as
- * `tags.0:`. Arguments without a schema are dropped. Schemas must be synchronous.
+ * `tags.0:`. Arguments without a schema are dropped. Schemas must be synchronous. They get
+ * `undefined` if the caller has passed that, where a plain method gets `null`.
  */
 export declare function withArgs<
   const S extends readonly Schema[],

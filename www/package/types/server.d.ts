@@ -161,6 +161,7 @@ type Rules =
   | 'serialize'
   | 'deserialize'
   | 'maxActionBytes'
+  | 'productionGuards'
 
 type InferredRules<State, M extends Methods, Declared, This> = {
   methods: InferredMethods<M, Serving<Inferred<any, This>>, Serving<any>>

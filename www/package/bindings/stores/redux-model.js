@@ -84,7 +84,7 @@ export const split = ({
   const rules = rulesOf(merge)
   const parts = partsOf(keys, sync, local, rules)
   const isNamed = matcher('load` and `logout', [load ?? [], logout ?? []].flat())
-  const reducer = new SharedReducer(shared)
+  const reducer = new SharedReducer(shared, options)
   const initial = reducer.reduce({}, INIT)
   const frozen = new FrozenSlices(initial)
   /** @type {Model['reduce']} */

@@ -1,5 +1,6 @@
-// The node's reducer for the slices of Redux's `shared`. In production it reuses the result that
-// the store has computed for its own action, instead of reducing that action a second time.
+// The node's reducer for the slices of Redux's `shared`. In production, it takes the store's result
+// of an action if its own is equal. Both then hold one object, so the store can show remote actions
+// without comparing (frozen-slices.js).
 //
 // A result should be what every other node computes, so it is reused only if:
 // - The action and the slice before it equal the node's. A remote action may have come first, and
@@ -7,9 +8,10 @@
 // - The action has no frozen part. That could be an object of the state, which other nodes get as a
 //   copy, or hide a writable one from Immer.
 // - The slice is frozen, so neither a reducer nor the app can mutate what store and node now share.
-// - The first action of this type had the same result in both, because the app's root reducer may
-//   differ from the shared ones. A later difference is left to the nodes' consistency checks.
-import { isProduction } from '../../common/development.js'
+//
+// The app's root reducer may differ from the shared ones, so the node still reduces every action.
+// With `productionGuards: false`, it does that only for the first action of each type.
+import { isProduction, skipsGuards } from '../../common/development.js'
 import { isContainer, isSameKind, map } from './values.js'
 
 /** @import { Action, Slices } from './slices.js' */
@@ -19,18 +21,29 @@ import { isContainer, isSameKind, map } from './values.js'
 const MAX_RESULTS = 1024
 
 /**
- * Deep equality, including the order of keys, which nodes compare too.
- * @type {(a: any, b: any) => boolean}
+ * Compares two lists or objects, including the order of keys, which nodes compare too.
+ * @type {(a: any, b: any, matches: (a: unknown, b: unknown) => boolean) => boolean}
  */
-const isSame = (a, b) => {
-  if (Object.is(a, b)) return true
+const partsMatch = (a, b, matches) => {
   if (!isSameKind(a, b)) return false
+  if (Array.isArray(a))
+    return a.length === b.length && a.findIndex((item, i) => !matches(item, b[i])) === -1
   const [keys, others] = [Object.keys(a), Object.keys(b)]
   return (
     keys.length === others.length &&
-    keys.every((key, i) => key === others[i] && isSame(a[key], b[key]))
+    keys.every((key, i) => key === others[i] && matches(a[key], b[key]))
   )
 }
+
+/** @type {(a: unknown, b: unknown) => boolean} */
+const isSame = (a, b) => Object.is(a, b) || partsMatch(a, b, isSame)
+
+/**
+ * Whether `copy` equals `original`, and each part that only `copy` has is frozen.
+ * @type {(copy: unknown, original: unknown) => boolean}
+ */
+const isFrozenCopy = (copy, original) =>
+  Object.is(copy, original) || (Object.isFrozen(copy) && partsMatch(copy, original, isFrozenCopy))
 
 /** @param {Action} action */
 const hasFrozenPart = (action) => {
@@ -53,6 +66,7 @@ const fits = ({ before, after }, key, slice) =>
 export class SharedReducer {
   #reducers
   #isProduction = isProduction()
+  #skipsGuards
   /**
    * The actions whose results may be reused.
    * @type {WeakSet<Action>}
@@ -69,8 +83,12 @@ export class SharedReducer {
    */
   #agreements
 
-  /** @param {Record<string, (slice: any, action: Action) => unknown>} reducers */
-  constructor(reducers) {
+  /**
+   * @param {Record<string, (slice: any, action: Action) => unknown>} reducers
+   * @param {{ productionGuards?: boolean }} options
+   */
+  constructor(reducers, options) {
+    this.#skipsGuards = skipsGuards(options)
     this.#reducers = reducers
     this.#agreements = map(reducers, () => new Map())
   }
@@ -118,10 +136,10 @@ export class SharedReducer {
     if (!result || !fits(result, key, slice)) return reducer(slice, action)
     const stored = result.after[key]
     const agrees = this.#agreements[key].get(action.type)
-    if (agrees) return stored
+    if (agrees && this.#skipsGuards) return stored
     const next = reducer(slice, action)
     // The same object tells the node that the slice was not written.
-    const isEqual = next !== slice && isSame(next, stored)
+    const isEqual = next !== slice && isFrozenCopy(stored, next)
     this.#agreements[key].set(action.type, agrees ?? isEqual)
     return isEqual ? stored : next
   }

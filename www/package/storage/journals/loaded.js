@@ -1,4 +1,5 @@
 // A stored journal that the core has: the tickets of its performs, and the writing of its records.
+import { encodeArgs, withNulls } from '../../common/args.js'
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
 import { migratePerform } from './migration.js'
@@ -17,6 +18,12 @@ const withoutProof = (error) =>
   error.code === 'NOT_SENT'
     ? fail('OUTCOME_UNKNOWN', 'it has expired, but its suspended page may have sent it')
     : Object.defineProperty(error, 'applied', { value: 'unknown' })
+
+/**
+ * A call as events report it.
+ * @param {Call} call
+ */
+const reported = (call) => ({ ...call, args: withNulls(call.args) })
 
 export class LoadedJournal {
   #host
@@ -54,7 +61,7 @@ export class LoadedJournal {
       return { login, ...header, user: header.user ?? user, isLeft: true, isFenced: true }
     }
     this.#log = database ? storage.queues?.open(secret, stamped, last) : undefined
-    this.tickets = calls.map((call) => this.#addTicket(call, holder))
+    this.tickets = calls.map((call) => this.#addTicket(reported(call), holder))
     const age = Math.abs(Date.now() - (tail?.time ?? 0))
     // Whoever has deleted the log may have sent more of it than the tail says.
     const isInDoubt = Boolean(tail?.hasLog) && bytes[0].length === 0
@@ -98,7 +105,7 @@ export class LoadedJournal {
     let error = null
     try {
       const migrated = migratePerform(options, call)
-      if (migrated) return core().amend(ticket, migrated[0], JSON.stringify(migrated[1]))
+      if (migrated) return core().amend(ticket, migrated[0], encodeArgs(migrated[1]))
     } catch (/** @type {any} */ thrown) {
       error = thrown
     }
@@ -116,7 +123,7 @@ export class LoadedJournal {
     const [log] = this.stored.bytes
     const calls = tail ? callsOf(core(), { ...this.stored, bytes: [log, toBytes(tail.text)] }) : []
     for (const ticket of this.tickets) if (tickets.waits(ticket)) tickets.settle(ticket, error)
-    for (const call of calls.slice(this.tickets.length)) refuse({ ...call, error })
+    for (const call of calls.slice(this.tickets.length)) refuse({ ...reported(call), error })
     core().release?.(this.id)
   }
 

@@ -1,4 +1,5 @@
 // Converts the performs that an older version of the app has stored.
+import { decodeArgs, encodeArgs, keepUndefined, withNulls } from '../../common/args.js'
 import { fail } from '../../common/errors.js'
 
 /** @import { AppOptions } from '../../common/options.js' */
@@ -14,11 +15,11 @@ import { fail } from '../../common/errors.js'
 export const migratePerform = ({ version = 1, migratePerform }, { name, args, version: from }) => {
   if (!migratePerform || from >= version) return [name, args]
   try {
-    const call = migratePerform(name, structuredClone(args), from)
+    const call = migratePerform(name, structuredClone(withNulls(args)), from)
     if (call === null) return null
     if (typeof call?.[0] !== 'string' || !Array.isArray(call[1]))
       throw new Error(`it must return [name, args] or null, and returned ${call}`)
-    return [call[0], JSON.parse(JSON.stringify(call[1]))]
+    return [call[0], decodeArgs(encodeArgs(keepUndefined(call[1], args)))]
   } catch (/** @type {any} */ cause) {
     throw Object.assign(
       fail(

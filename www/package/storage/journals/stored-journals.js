@@ -1,5 +1,6 @@
 // Reads and deletes the stored journals of a room or cluster. Each has a log (queue.js), a tail
 // (tails.js) or both.
+import { decodeArgs } from '../../common/args.js'
 import { removeBackup, withBackup } from './legacy.js'
 import { Queues } from './queue.js'
 import { readTails, removeTail, toBytes } from './tails.js'
@@ -33,7 +34,7 @@ export const callsOf = (core, { bytes }) => {
   const parts = core.left(...bytes)
   return Array.from({ length: parts.length / 3 }, (_, i) => ({
     name: parts[3 * i],
-    args: JSON.parse(parts[3 * i + 1]),
+    args: decodeArgs(parts[3 * i + 1]),
     version: parts[3 * i + 2],
   }))
 }

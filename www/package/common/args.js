@@ -1,0 +1,42 @@
+// How a perform's `undefined` arguments travel. JSON has `null` in their place, which is what
+// methods get. Only the schemas of `withArgs` get `undefined`, because some turn `null` into a
+// value, such as the year 1970.
+//
+// If an argument is `undefined`, the JSON is followed by one character for each argument: a tab for
+// `undefined`, and otherwise a space. Earlier releases ignore that whitespace, so their judges see
+// the same arguments as before.
+
+const [UNDEFINED, DEFINED] = ['\t', ' ']
+
+/** @param {readonly unknown[]} args */
+export const withNulls = (args) => args.map((arg) => arg ?? null)
+
+/**
+ * @param {readonly unknown[]} args
+ * @param {(list: unknown[]) => string} [toJson]
+ */
+export const encodeArgs = (args, toJson = JSON.stringify) => {
+  const json = toJson(withNulls(args))
+  if (!args.includes(undefined)) return json
+  return json + Array.from(args, (arg) => (arg === undefined ? UNDEFINED : DEFINED)).join('')
+}
+
+/**
+ * @param {string} text
+ * @returns {unknown[]}
+ */
+export const decodeArgs = (text) => {
+  /** @type {unknown[]} */
+  const list = JSON.parse(text)
+  const marks = text.slice(text.trimEnd().length)
+  return list.map((arg, i) => (arg === null && marks[i] === UNDEFINED ? undefined : arg))
+}
+
+/**
+ * Restores `undefined` in the result of a callback that got `withNulls(given)`, wherever it has
+ * left the `null` in place.
+ * @param {readonly unknown[]} result
+ * @param {readonly unknown[]} given
+ */
+export const keepUndefined = (result, given) =>
+  result.map((arg, i) => (arg === null && i in given && given[i] === undefined ? undefined : arg))
