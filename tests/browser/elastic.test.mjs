@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, beforeEach, afterEach, describe, it } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { readDatabases } from './databases.mjs'
+import { progress, shuffled } from './load.mjs'
 import {
   ROUNDS,
   acknowledged,
@@ -60,9 +61,6 @@ const joined = async (pages) => {
   }
 }
 
-const progress = (page, more) =>
-  page.waitForFunction(([n]) => tab.acknowledged.length >= n, [more], { timeout: 30_000, polling: 50 })
-
 /** Waits until the tabs have sent no frame for a second. Returns a function that counts the frames sent so far. */
 const silence = async (pages) => {
   const sent = async () => {
@@ -79,20 +77,6 @@ const silence = async (pages) => {
 
 /** How many nodes of the cluster have a log in the browser's storage. */
 const copies = async (page) => (await readDatabases(page, `conflux:${name}:`, 'log')).length
-
-/** Random numbers from 0 to 1, the same ones in every run. */
-const random = (() => {
-  let seed = 7
-  return () => {
-    seed = (Math.imul(seed, 1103515245) + 12345) >>> 0
-    return seed / 2 ** 32
-  }
-})()
-
-const shuffled = (list) => {
-  const rest = [...list]
-  return list.map(() => rest.splice(Math.floor(random() * rest.length), 1)[0])
-}
 
 describe('a cluster of tabs', () => {
   ownContext()
@@ -225,42 +209,6 @@ describe('a cluster of tabs', () => {
     assert.ok(words > 0 && words <= 12, `${words} messages in 12 seconds`)
     await Promise.all(pages.map((page) => page.evaluate('tab.burst(1)')))
     assert.equal(await pages[0].evaluate('tab.status().term'), term, 'nobody missed the leader')
-  })
-
-  it(`goes on when four of five tabs die at once under load, ${ROUNDS} times`, async () => {
-    for (let round = 1; round <= ROUNDS; round++) {
-      name = `four-of-five-${round}`
-      const pages = await openMany(5)
-      await Promise.all(pages.map((page) => page.evaluate('tab.run()')))
-      await Promise.all(pages.map((page) => progress(page, 5 + Math.floor(random() * 40))))
-      const [last, ...victims] = shuffled(pages)
-      const known = (await Promise.all(victims.map(acknowledged))).flat()
-      const before = (await acknowledged(last)).length
-      await Promise.all(victims.map((page) => (random() < 0.5 ? crash(page) : page.close())))
-      await progress(last, before + 50)
-      await last.evaluate('tab.stop()')
-      await check([last], [...known, ...(await acknowledged(last))])
-      assert.deepEqual(await last.evaluate('tab.failed'), [])
-      assert.deepEqual(await last.evaluate('tab.errors'), [])
-      await last.close()
-    }
-  })
-
-  it(`has everything that was acknowledged after all tabs have died, ${ROUNDS} times`, async () => {
-    name = 'extinct'
-    const known = []
-    for (let round = 1; round <= ROUNDS; round++) {
-      const pages = await openMany(1 + Math.floor(random() * 4))
-      // The state grows from round to round, and each new tab must reduce it. The tabs that are already open must not
-      // perform thousands of actions meanwhile, or each round would take longer than the one before.
-      await Promise.all(pages.map((page) => page.evaluate('tab.run(20)')))
-      await Promise.all(pages.map((page) => progress(page, 5 + Math.floor(random() * 40))))
-      known.push(...(await Promise.all(pages.map(acknowledged))).flat())
-      await Promise.all(pages.map((page) => (random() < 0.5 ? crash(page) : page.close())))
-      const page = await open()
-      await check([page], known)
-      await page.close()
-    }
   })
 })
 
