@@ -17,11 +17,10 @@ export const release = (name) => {
     packageDir,
     conflux,
     relay: path.join(folder, 'conflux-relay'),
-    source: path.join(folder, 'source'),
   }
 }
 
 /**
  * The releases that must work beside the current build. The same list is in xtask/src/releases.rs.
  */
-export const RELEASES = ['1d45822', '65ffa68', 'd5a1734'].map(release)
+export const RELEASES = ['1d45822', '65ffa68', 'd5a1734', '4dcc88e'].map(release)

@@ -45,6 +45,8 @@ pub(crate) struct Bench {
 pub(crate) struct Test {
     pub(crate) full: bool,
     pub(crate) strict: bool,
+    /// The earlier release whose own tests run instead of this checkout's.
+    pub(crate) of: Option<String>,
     /// Parts of the paths of test files, or with `full` the names of stages.
     pub(crate) names: Vec<String>,
 }
@@ -157,13 +159,16 @@ fn test() -> impl Parser<Command> {
     let strict = long("strict").help("Fail if a program is missing, instead of skipping its tests");
     let strict = strict.switch();
     let names = positional("NAME").help("Only the test files with this in their path").many();
-    construct!(Test { full, strict, names }).map(Command::Test)
+    let of = long("of").help("Run an earlier release's own tests against this build");
+    let of = of.argument("COMMIT").optional();
+    construct!(Test { full, strict, of, names }).map(Command::Test)
 }
 
 /// An older spelling of `test --full STAGE`.
 fn stage_alias(name: &'static str, stages: &'static [&str]) -> impl Parser<Command> {
     let names = pure(stages.iter().map(ToString::to_string).collect());
-    let test = names.map(|names| Command::Test(Test { full: true, strict: false, names }));
+    let test =
+        names.map(|names| Command::Test(Test { full: true, strict: false, of: None, names }));
     command(name, "Run stages of the full tests", test).hide()
 }
 

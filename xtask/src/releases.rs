@@ -5,18 +5,37 @@
 
 use std::env::consts::EXE_SUFFIX;
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use anyhow::{Context as _, Result};
 
 use crate::files;
-use crate::tools::{self, cargo, command, native, output, run, step};
+use crate::tools::{self, cargo, command, output, run, step};
 
 /// The previous release, which a whole benchmark run compares with.
-pub(crate) const LAST: &str = "d5a1734";
+pub(crate) const LAST: &str = "4dcc88e";
 
 /// The other releases that tests need (`tests/releases.mjs`).
-pub(crate) const OLDER: [&str; 2] = ["1d45822", "65ffa68"];
+pub(crate) const OLDER: [&str; 3] = ["1d45822", "65ffa68", "d5a1734"];
+
+/// The files of a release that has been built.
+pub(crate) fn checkout(commit: &str) -> PathBuf {
+    tools::target().join("releases").join(commit).join("source")
+}
+
+/// Cargo's target folder for all releases, which have most of their dependencies in common.
+fn shared_target() -> PathBuf {
+    tools::target().join("releases-build")
+}
+
+/// Makes a command run in a release's checkout.
+pub(crate) fn inside(checkout: &Path, mut command: Command) -> Command {
+    command.current_dir(checkout).env("CARGO_TARGET_DIR", shared_target());
+    command.env("CARGO_PROFILE_DEV_DEBUG", "0").env("CARGO_INCREMENTAL", "0");
+    command.env_remove("RUSTC_WORKSPACE_WRAPPER");
+    command
+}
 
 /// Builds a revision unless it is cached. Returns its folder, whose name is the short commit id.
 pub(crate) fn build(revision: &str) -> Result<PathBuf> {
@@ -38,16 +57,13 @@ pub(crate) fn build(revision: &str) -> Result<PathBuf> {
     clone.arg(tools::root()).arg(&source);
     run(clone)?;
     let checkout = command("git", ["checkout", "--quiet", "--detach", commit]);
-    let relay = native(&["build", "--bin", "conflux-relay"]);
-    for mut command in [checkout, cargo(["xtask", "build"]), relay] {
-        command.current_dir(&source).env("CARGO_PROFILE_DEV_DEBUG", "0");
-        command.env_remove("CARGO_TARGET_DIR").env_remove("RUSTC_WORKSPACE_WRAPPER");
-        run(command)?;
+    let relay = cargo(["build", "-p", "conflux-relay"]);
+    for command in [checkout, cargo(["xtask", "build"]), relay] {
+        run(inside(&source, command))?;
     }
     let relay = format!("conflux-relay{EXE_SUFFIX}");
-    fs::rename(source.join("target/npm/conflux-wasm"), partial.join("conflux-wasm"))?;
-    fs::rename(source.join("target/debug").join(&relay), partial.join(&relay))?;
-    files::remove(&source.join("target"))?;
+    fs::rename(shared_target().join("npm/conflux-wasm"), partial.join("conflux-wasm"))?;
+    fs::copy(shared_target().join("debug").join(&relay), partial.join(&relay))?;
     fs::rename(partial, &folder)?;
     Ok(folder)
 }

@@ -56,6 +56,13 @@ pub(crate) fn native(options: &[&str]) -> Command {
     cargo(options.iter().chain(&["--workspace", "--exclude", "conflux-lab"]))
 }
 
+/// Options for a build whose simulators will not run. Optimizing them takes longer than any other
+/// crate.
+pub(crate) const UNOPTIMIZED_SIMULATORS: [&str; 2] = [
+    "--config=profile.dev.package.conflux-sim.opt-level=0",
+    "--config=profile.dev.package.libmimalloc-sys.opt-level=0",
+];
+
 /// Makes the command that builds one program of the workspace.
 pub(crate) fn build_program(name: &str) -> Command {
     // There are no examples. Asking for them gives dependencies the features that they have in

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
 
+use crate::releases;
 use crate::tools::{self, cargo, output};
 
 /// The folders in which every test opens a browser.
@@ -12,10 +13,12 @@ const IN_BROWSER: [&str; 5] =
     ["tests/browser/", "tests/demo/", "tests/engines/", "tests/packaging/", "tests/site/"];
 
 /// A JavaScript test file, or the root file of a Rust test program.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Test {
     /// Relative to the repository, with forward slashes.
     pub(super) path: String,
+    /// The earlier release whose file this is.
+    pub(super) release: Option<&'static str>,
     source: String,
     /// The browser engine, if the test runs on a virtual display instead of in headless Chromium.
     pub(super) engine: Option<&'static str>,
@@ -24,9 +27,15 @@ pub(super) struct Test {
 }
 
 impl Test {
-    fn read(file: &Path) -> Result<Self> {
-        let path = file.strip_prefix(tools::root())?.to_string_lossy().replace('\\', "/");
-        Ok(Self { path, source: fs::read_to_string(file)?, engine: None, variables: Vec::new() })
+    pub(super) fn read(path: &str, release: Option<&'static str>) -> Result<Self> {
+        let mut test = Self { path: path.into(), release, ..Self::default() };
+        test.source = fs::read_to_string(test.root().join(path))?;
+        Ok(test)
+    }
+
+    /// The checkout that has this file.
+    pub(super) fn root(&self) -> PathBuf {
+        self.release.map_or_else(tools::root, releases::checkout)
     }
 
     pub(super) fn is_native(&self) -> bool {
@@ -83,7 +92,11 @@ pub(super) fn all() -> Result<Vec<Test>> {
         }
     }
     files.sort();
-    files.iter().map(|file| Test::read(file)).collect()
+    let read = |file: &PathBuf| {
+        let path = file.strip_prefix(tools::root())?.to_string_lossy().replace('\\', "/");
+        Test::read(&path, None)
+    };
+    files.iter().map(read).collect()
 }
 
 /// The JavaScript test files in a folder.

@@ -1,25 +1,29 @@
 //! `cargo xtask test`: selects tests, builds what they need, runs them and prints a summary.
 //!
 //! - `catalog`: all test files, and what each one needs
-//! - `stages`: which of them are in the gate, and in each stage of the full run
+//! - `gate`: those that every change must pass
+//! - `stages`: those in each stage of the full run
+//! - `released`: the test files of an earlier release
 //! - `setup`: installs and builds, before any test of a stage starts
 //! - `pool`: runs several files at once
 //! - `report`: counts results and times
 
 mod catalog;
+mod gate;
 mod pool;
+mod released;
 mod report;
 mod setup;
 mod stages;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 
 use self::report::{Outcome, Report};
 use self::setup::Setup;
 use self::stages::Stage;
 use crate::build::Build;
 use crate::tools::{self, cargo, command, run};
-use crate::{options, programs};
+use crate::{options, programs, releases};
 
 pub(crate) use self::catalog::scripts_in;
 pub(crate) use self::setup::variables;
@@ -27,12 +31,8 @@ pub(crate) use self::setup::variables;
 /// Runs the gate's tests, the files that match some names, or stages of the full run.
 pub(crate) fn test(options: &options::Test) -> Result<()> {
     tools::check_node()?;
-    let (all, names) = (catalog::all()?, options.names.as_slice());
-    let stages = match (options.full, names) {
-        (true, _) => stages::full(&all, names)?,
-        (false, []) => vec![stages::gate(&all)],
-        (false, _) => vec![stages::matching(&all, names)?],
-    };
+    let names = options.names.as_slice();
+    let stages = select(options)?;
     let is_verbose = !options.full && !names.is_empty();
     let mut report = Report::default();
     let missing = report.time("install", |_| install(&stages, options.strict))?;
@@ -53,6 +53,27 @@ pub(crate) fn test(options: &options::Test) -> Result<()> {
     let lacking = report.missing_programs();
     ensure!(!options.strict || lacking.is_empty(), "not installed: {}", lacking.join(", "));
     Ok(())
+}
+
+fn select(options: &options::Test) -> Result<Vec<Stage>> {
+    let names = options.names.as_slice();
+    if let Some(commit) = &options.of {
+        let mut known = releases::OLDER.into_iter().chain([releases::LAST]);
+        let commit = known.find(|it| it == commit).with_context(|| {
+            format!("`{commit}` is not a release: the previous one is {}", releases::LAST)
+        })?;
+        return Ok(vec![stages::suite(commit, &released::tests(commit)?, names)?]);
+    }
+    let all = catalog::all()?;
+    let mut stages = match (options.full, names) {
+        (true, _) => stages::full(&all, names)?,
+        (false, []) => vec![stages::gate(&all)?],
+        (false, _) => vec![stages::matching(&all, names)?],
+    };
+    if stages.iter().any(|stage| stage.name == "previous-release") {
+        stages.push(stages::suite(releases::LAST, &released::tests(releases::LAST)?, &[])?);
+    }
+    Ok(stages)
 }
 
 fn uses(stages: &[Stage], program: &str) -> bool {

@@ -9,6 +9,7 @@ use std::process::Command;
 use anyhow::Result;
 
 use super::catalog::Test;
+use super::released;
 use super::stages::{BUNDLERS, Stage};
 use crate::build::{self, Build};
 use crate::tools::{self, command, native, output, run, step};
@@ -55,13 +56,13 @@ impl Setup {
         let (natives, scripts): (Vec<_>, Vec<_>) = runnable.partition(|test| test.is_native());
         let has = |parts: &[&str]| scripts.iter().any(|test| test.matches(parts));
         if !natives.is_empty() {
-            self.executables = native_tests()?;
+            self.executables = native_tests(compile_command(stage)?)?;
         }
         if stage.name == "seeds" {
             // Doctests compile as they run, so they stay out of the pool.
             run(native(&["test", "--quiet", "--doc"]))?;
         }
-        if scripts.is_empty() {
+        if scripts.is_empty() && stage.suite.is_none() {
             return Ok(());
         }
         let package = build::folder();
@@ -70,6 +71,9 @@ impl Setup {
             run(tools::build_program("conflux-relay"))?;
             build::package(self.build)?;
             self.has_package = true;
+        }
+        if let Some(commit) = stage.suite {
+            released::install_package(commit)?;
         }
         if stage.name == "optimized" {
             let mut size = command("node", ["xtask/size.mjs"]);
@@ -101,6 +105,7 @@ impl Setup {
         let mut command = if test.is_native() { self.native(test) } else { script(test) };
         command.envs(test.variables.clone());
         command.envs(self.variables.clone()).env("CONFLUX_RELEASES", &self.releases);
+        command.envs(test.release.into_iter().flat_map(released::variables));
         // The report reads the output.
         command.env_remove("FORCE_COLOR");
         if let Some(engine) = test.engine {
@@ -110,7 +115,7 @@ impl Setup {
     }
 
     fn native(&self, test: &Test) -> Command {
-        let Executable { program, folder } = &self.executables[&tools::root().join(&test.path)];
+        let Executable { program, folder } = &self.executables[&test.root().join(&test.path)];
         let mut command = Command::new(program);
         command.current_dir(folder).arg("--quiet");
         if test.uses("postgres") && self.missing.contains(&"postgres") {
@@ -126,14 +131,26 @@ fn script(test: &Test) -> Command {
     } else {
         Command::new("node")
     };
-    node.args(["--test", "--test-reporter=spec", &test.path]);
+    node.current_dir(test.root()).args(["--test", "--test-reporter=spec", &test.path]);
     node
 }
 
+/// The `cargo test` that compiles a stage's Rust tests.
+fn compile_command(stage: &Stage) -> Result<Command> {
+    if let Some(commit) = stage.suite {
+        return released::compile(commit);
+    }
+    let mut compile = native(&["test"]);
+    if !stage.tests.iter().any(|test| test.path.starts_with("sim/")) {
+        compile.args(tools::UNOPTIMIZED_SIMULATORS);
+    }
+    Ok(compile)
+}
+
 /// Builds the Rust tests. They run without Cargo, so that nothing compiles beside a browser.
-fn native_tests() -> Result<BTreeMap<PathBuf, Executable>> {
+fn native_tests(mut build: Command) -> Result<BTreeMap<PathBuf, Executable>> {
     step("building the native tests");
-    let build = native(&["test", "--no-run", "--message-format=json-render-diagnostics"]);
+    build.args(["--no-run", "--message-format=json-render-diagnostics"]);
     let mut executables = BTreeMap::new();
     for line in output(build)?.lines() {
         let message = jzon::parse(line)?;

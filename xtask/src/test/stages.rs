@@ -1,17 +1,17 @@
-//! Which tests are in the gate, and in each stage of the full run. A new file is in the gate
-//! unless a list here says otherwise.
+//! Which tests are in each stage. A new file is in the full run: in `optimized` if it is JavaScript
+//! and no list here has it, and in `seeds` if it is Rust.
 
 use std::env;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 
 use super::catalog::Test;
+use super::gate;
 use crate::options::STAGES;
 use crate::releases;
 
-// These run only in the full run.
+// These have stages of their own.
 const RELEASES: &[&str] = &[
-    "released/api.",
     "browser/mixed-releases.",
     "node/room-releases.",
     "node/sync-releases.",
@@ -22,7 +22,7 @@ pub(super) const BUNDLERS: &[&str] =
 const SITE: &[&str] = &["tests/site/", "tests/demo/", "browser/lab."];
 const OPERATORS: &[&str] = &[
     "tests/operations/",
-    "relay/tests/several.",
+    "relay/tests/",
     "relay/several.",
     "relay/postgres.",
     "relay/nginx.",
@@ -35,19 +35,8 @@ const SEARCHES: &[&str] = &[
     "/package-sim.test.",
     "package-sim/saving.",
 ];
-/// Slow files about features that other files in the gate cover.
-const SLOW: &[&str] = &[
-    "browser/conformance.",
-    "browser/last-click.",
-    "browser/recipe-faults.",
-    "browser/recipes.",
-    "browser/static-room.",
-    "browser/tutorial.",
-    "browser/tabs.",
-    "browser/slow-disk.",
-];
 const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
-const OUTSIDE_GATE: [&[&str]; 7] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, SLOW, WINDOWED];
+const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
 const SEEDS: [(&str, &str); 14] = [
@@ -66,9 +55,15 @@ const SEEDS: [(&str, &str); 14] = [
     ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
 ];
-const IN_CHROMIUM: &[&str] = &["browser/elastic.", "browser/tabs."];
-const IN_ALL_ENGINES: &[&str] =
-    &["browser/elastic.", "browser/fields.", "browser/user.", "browser/cdn.", "site/playground."];
+const IN_CHROMIUM: &[&str] = &["browser/crashes.", "browser/elastic.", "browser/tabs."];
+const IN_ALL_ENGINES: &[&str] = &[
+    "browser/crashes.",
+    "browser/elastic.",
+    "browser/fields.",
+    "browser/user.",
+    "browser/cdn.",
+    "site/playground.",
+];
 /// These also run in Firefox and WebKit, but only once, because each opens hundreds of pages.
 const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/last-click.",
@@ -106,6 +101,8 @@ pub(super) struct Stage {
     pub(super) tests: Vec<Test>,
     /// The earlier releases to build.
     pub(super) releases: &'static [&'static str],
+    /// The earlier release whose own tests these are.
+    pub(super) suite: Option<&'static str>,
 }
 
 impl Stage {
@@ -130,13 +127,14 @@ impl Stage {
     }
 }
 
-fn is_in_gate(test: &Test) -> bool {
-    !test.matches(&OUTSIDE_GATE.concat())
-}
-
 /// What every change must pass.
-pub(super) fn gate(all: &[Test]) -> Stage {
-    Stage::new("gate", all, is_in_gate)
+pub(super) fn gate(all: &[Test]) -> Result<Stage> {
+    let find = |path: &&str| {
+        let test = all.iter().find(|test| test.path == *path);
+        test.cloned().with_context(|| format!("the gate lists {path}, which does not exist"))
+    };
+    let tests = gate::FILES.iter().map(find).collect::<Result<_>>()?;
+    Ok(Stage { name: "gate", tests, ..Stage::default() })
 }
 
 /// The files whose path contains one of these names.
@@ -163,6 +161,13 @@ pub(super) fn matching(all: &[Test], names: &[String]) -> Result<Stage> {
     })
 }
 
+/// An earlier release's own tests: those whose path contains one of these names, or all of them.
+pub(super) fn suite(commit: &'static str, all: &[Test], names: &[String]) -> Result<Stage> {
+    let stage =
+        if names.is_empty() { Stage::new(commit, all, |_| true) } else { matching(all, names)? };
+    Ok(Stage { suite: Some(commit), ..stage })
+}
+
 /// The stages of the full run with these names, or all of them.
 pub(super) fn full(all: &[Test], names: &[String]) -> Result<Vec<Stage>> {
     if names.is_empty() {
@@ -183,9 +188,9 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
         stage.in_engine(name)
     };
     Ok(match name {
-        "optimized" => Stage::new(name, all, |test| {
-            test.matches(SLOW) || (is_in_gate(test) && !test.is_native())
-        }),
+        "optimized" => {
+            Stage::new(name, all, |test| !test.is_native() && !test.matches(&OWN_STAGES.concat()))
+        }
         "previous-release" => beside(&[releases::LAST]),
         "older-releases" => beside(&releases::OLDER),
         "bundlers" => files(&[BUNDLERS]),
@@ -220,12 +225,22 @@ mod tests {
     }
 
     #[test]
+    fn a_new_file_is_in_the_full_run_and_not_in_the_gate() {
+        let mut all = catalog::all().expect("the tests");
+        let mut new = Test::default();
+        new.path = "tests/node/new.test.mjs".into();
+        all.push(new);
+        let has_it = |stage: &Stage| stage.tests.iter().any(|test| test.matches(&["node/new."]));
+        assert!(!has_it(&gate(&all).expect("the gate")));
+        assert!(full(&all, &[]).expect("the stages").iter().any(has_it));
+    }
+
+    #[test]
     fn every_listed_file_exists() {
         let all = catalog::all().expect("the tests");
         let repeated =
             [&SEEDS.map(|(part, _)| part), IN_CHROMIUM, IN_ALL_ENGINES, IN_FIREFOX, LONGEST];
-        for part in [OUTSIDE_GATE.concat(), repeated.concat(), ONCE_IN_ALL_ENGINES.into()].concat()
-        {
+        for part in [OWN_STAGES.concat(), repeated.concat(), ONCE_IN_ALL_ENGINES.into()].concat() {
             assert!(all.iter().any(|test| test.matches(&[part])), "no file matches {part}");
         }
     }

@@ -1,0 +1,56 @@
+//! The test files that every change must pass. All others are in the full run.
+//!
+//! Everybody waits for these, so a feature gets one quick file here, with real tabs or a real relay
+//! where it uses them. Its edge cases, random searches and waits for real timeouts go into other
+//! files. CONTRIBUTING.md has the time budget.
+
+/// In the order in which they start: long ones first, so that none runs alone at the end.
+pub(super) const FILES: &[&str] = &[
+    // What earlier releases have stored.
+    "tests/released/released.test.mjs",
+    // Plain nodes, Redux, Zustand, text and Yjs on a relay, through every event of a room's life.
+    "tests/relay/conformance.test.mjs",
+    // In real tabs. `user` has the frameworks, text fields, saving and app updates.
+    "tests/browser/user.test.mjs",
+    "tests/browser/files.test.mjs",
+    "tests/browser/history.test.mjs",
+    "tests/browser/own-server.test.mjs",
+    "tests/browser/crashes.test.mjs",
+    "tests/browser/background.test.mjs",
+    "tests/browser/stored-migrations.test.mjs",
+    "tests/browser/cdn.test.mjs",
+    "tests/browser/sync.test.mjs",
+    "tests/browser/presence.test.mjs",
+    // The core.
+    "tests/core/lib.rs",
+    "src/lib.rs",
+    // The relay, its command line and HTTP API, and `createServer`.
+    "tests/relay/app-server.test.mjs",
+    "tests/relay/api.test.mjs",
+    "tests/relay/access.test.mjs",
+    "relay/tests/restless.rs",
+    "relay/tests/commands.rs",
+    "relay/src/lib.rs",
+    "relay/src/main.rs",
+    // The API, fixed clusters and the add-ons, in Node.js.
+    "tests/types/types.test.mjs",
+    "tests/node/production.test.mjs",
+    "tests/node/errors.test.mjs",
+    "tests/node/api.test.mjs",
+    "tests/node/parity.test.mjs",
+    "tests/node/collection.test.mjs",
+    "tests/node/bindings.test.mjs",
+    "tests/node/frameworks.test.mjs",
+    "tests/node/devtools.test.mjs",
+    "tests/node/storage.test.mjs",
+    "tests/node/shared-server.test.mjs",
+    "tests/node/broadcast.test.mjs",
+    "tests/node/effects.test.mjs",
+    "tests/node/undo.test.mjs",
+    "tests/node/methods.test.mjs",
+    "tests/node/merge-format.test.mjs",
+    // The package's layout, the docs' links and this list.
+    "tests/node/bundles.test.mjs",
+    "tests/node/links.test.mjs",
+    "xtask/src/main.rs",
+];
