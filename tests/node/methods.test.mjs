@@ -90,8 +90,11 @@ describe('an `undefined` argument', () => {
     pair: withArgs([optional, optional], show),
     strict: withArgs([z.string().nullable(), z.string().optional()], show),
     plain: show,
-    delegate() {
-      return methods.pair.call(this, null, 1)
+    doubled(first, second) {
+      return methods.pair.call(this, first, 2 * second)
+    },
+    cleared() {
+      return methods.pair.call(this, null, null)
     },
   }
 
@@ -111,8 +114,10 @@ describe('an `undefined` argument', () => {
     assert.deepEqual(await node.perform('strict', [undefined, null]), ['null', 'undefined'])
   })
 
-  it("does not replace a `null` from the app's own call of a method", async (t) => {
-    assert.deepEqual(await join(t, methods).perform('delegate', [undefined, 2]), ['0', '1'])
+  it('passes through a wrapper, unless that has a `null` of its own', async (t) => {
+    const node = join(t, methods)
+    assert.deepEqual(await node.perform('doubled', [undefined, 2]), ['undefined', '4'])
+    assert.deepEqual(await node.perform('cleared', [undefined, 2]), ['0', '0'])
     assert.deepEqual(methods.pair.call(undefined, null, undefined), ['0', 'undefined'])
   })
 

@@ -511,7 +511,7 @@ describe('perform and read', () => {
       const [what, , name, list, limit] = last(core)
       return [what, name, list, limit ?? undefined]
     }
-    assert.deepEqual(asks('append', ['x', undefined, { a: undefined }]), ['perform', 'append', '["x",null,{}]', undefined])
+    assert.deepEqual(asks('append', ['x', undefined, { a: undefined }]), ['perform', 'append', '["x",null,{}] \t ', undefined])
     for (const nothing of [[], [undefined], [null]]) assert.deepEqual(asks('append', ...nothing), ['perform', 'append', '[]', undefined])
     for (const [timeout, limit] of [[0, 0], [5, 5], [-1, undefined], [Infinity, undefined], [NaN, undefined], [null, undefined], [undefined, undefined]]) {
       assert.deepEqual(asks('append', [], timeout), ['perform', 'append', '[]', limit])

@@ -1,6 +1,6 @@
 // Wrappers for methods, which check the caller or the arguments first.
 import { fail } from '../common/errors.js'
-import { badArgument } from '../common/options.js'
+import { badArgument, isMissing } from '../common/options.js'
 
 /** @import { Callback, Judge } from '../api/context.js' */
 /** @import { Schema } from '../types/methods.js' */
@@ -54,15 +54,15 @@ const validate = (schema, value, wasUndefined) => {
 }
 
 /**
- * The arguments as the perform's caller passed them (common/args.js), unless another method calls
- * this one with arguments of its own.
+ * The arguments as the perform's caller passed them (common/args.js), unless another method has
+ * called this one with `null` in other places.
  * @type {(node: any, args: unknown[]) => unknown[]}
  */
 const asPassed = (node, args) => {
   /** @type {unknown[] | undefined} */
   const passed = node?.[Symbol.for('conflux.args')]
   if (passed?.length !== args.length) return args
-  return passed.every((arg, i) => (arg ?? null) === args[i]) ? passed : args
+  return passed.every((arg, i) => isMissing(arg) === isMissing(args[i])) ? passed : args
 }
 
 /** @type {(schemas: readonly Schema[], method: Callback) => Callback} */
