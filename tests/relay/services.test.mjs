@@ -366,12 +366,14 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
       [numbers(1, 20), numbers(1, 20)],
     )
     const next = user(t, server)
+    let committed
+    next.on('commit', ({ index, action }) => action === 21 && (committed = index))
     await next.perform('append', [21])
     await service.close()
-    assert.deepEqual(
-      [calls.length, calls[2].state, calls[2].index],
-      [3, numbers(1, 21), next.status().lastApplied],
-    )
+    assert.deepEqual([calls.length, calls[2].state], [3, numbers(1, 21)])
+    // Entries without an action, such as a check of the state, may follow at any time.
+    assert.ok(calls[2].index >= committed, `${calls[2].index} is before ${committed}`)
+    await eventually(() => next.status().lastApplied >= calls[2].index)
     await serve(t, server, { debounce: 1e6, maxDebounce: 20, mirror: (call) => calls.push(call) })
     while (calls.length < 6) await next.perform('pid')
   })
