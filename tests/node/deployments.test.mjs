@@ -337,15 +337,17 @@ for (const { name, skip, conflux: released } of RELEASES)
       const electionTimeout = { min: 5_000, max: 5_000 }
       const node = site.start('blue3', { reduce: odd, electionTimeout })
       for (const letter of 'abcd') await node.perform('append', [letter.repeat(200_000)])
+      const size = ['1d45822', '65ffa68', 'd5a1734'].includes(name) ? 256 << 10 : 64 << 10
       let chunks = 0
-      site.loses = (to, frame) => to === 'blue3' && frame.length > 100_000 && ++chunks === 2
+      site.loses = (to, frame) => to === 'blue3' && frame.length > size / 2 && ++chunks === 2
       const diverged = new Promise((resolve) => node.on('divergence', resolve))
       await old.perform('append', ['even'])
       await diverged
       await node.read()
       assert.equal(node.getState().at(-1), 'even')
-      // One is sent twice, of three; of four if the state still holds the last outcome.
-      assert.ok(chunks === 4 || chunks === 5, `${chunks} chunks`)
+      // One is sent twice, and no other. The state is larger if it still holds the last outcome.
+      const expected = [800_000, 1_000_000].map((bytes) => Math.round(bytes / size) + 1)
+      assert.ok(expected.includes(chunks), `${chunks} chunks`)
     })
 
     it('found a cluster with current nodes, and follow one as a learner', async (test) => {

@@ -4,9 +4,13 @@
 //
 // An exception has one or more of these, where `node/api` is short for tests/node/api.test.mjs:
 // - `exclude`: files that do not run
-// - `skip`: single tests, as [file, end of the title]
+// - `take`: helpers that come from a later release, as [commit, path]
 // - `patch`: replacements, as [file, before, after]
 
+/**
+ * The other Rust tests link the release's own core, and tests/package-sim depends on internals. For
+ * bundlers, the site and installation, the full run and the release run the current tests.
+ */
 export const SUITES = [
   'tests/node/*.test.mjs',
   'tests/relay/*.test.mjs',
@@ -28,6 +32,31 @@ export const REASONS = [
 ]
 
 const IN_BOTH = [
+  {
+    reason: 'internals',
+    why: 'It assumes that no entry without an action, such as a check, follows the last action.',
+    patch: [
+      [
+        'relay/services',
+        "await next.perform('append', [21])\n    await service.close()",
+        `let committed
+        next.on('commit', ({ index, action }) => action === 21 && (committed = index))
+        await next.perform('append', [21])
+        await service.close()
+        await eventually(() => next.status().lastApplied >= calls[2].index)`,
+      ],
+      [
+        'relay/services',
+        '21), next.status().lastApplied',
+        '21), Math.max(committed, calls[2].index)',
+      ],
+    ],
+  },
+  {
+    reason: 'wording',
+    why: "It compares the version in the release's docs with the package's.",
+    patch: [['docs/quick-start.md', 'conflux-wasm@0.2.0', 'conflux-wasm@0.3.0']],
+  },
   {
     reason: 'internals',
     why: 'They test single modules, which the package does not export.',
@@ -116,6 +145,11 @@ export const EXCEPTIONS = {
       reason: 'wording',
       why: 'Messages were reworded. Their codes are the same.',
       patch: [
+        [
+          'browser/elastic',
+          'is that of another application: its state began as a list, and here it begins as',
+          "belongs to another application: its initial state was a list, and this application's is",
+        ],
         ['node/api', 'which JSON cannot carry', 'which is not JSON-serializable'],
         ['node/api', 'is part of itself', 'is a circular reference'],
         ['node/api', 'knows the events', 'accepts the events'],
@@ -124,19 +158,44 @@ export const EXCEPTIONS = {
           'what the cluster has committed stays',
           'DevTools can inspect committed actions',
         ],
+        ['node/channels', 'refuses what this node', 'refuses a command that this node'],
+        ['node/cluster', 'lost its memory and waits', 'lost its data and waits'],
+        ['node/files', 'has node `a` of the cluster .* and', 'to node `a` of the cluster .* but'],
         ['node/files', 'which JSON cannot carry', 'which is not JSON-serializable'],
         ['node/guide', 'it has not been connected yet', 'the connection is not open yet'],
         ['node/large-states', 'is part of itself', 'is a circular reference'],
+        ['node/lines', 'the most that the relay takes', "the relay's limit"],
         ['node/mutation', 'has changed the old state', 'mutated the previous state'],
+        ['node/storage', ': fix that', ': fix the error'],
+        ['relay/api', 'takes no GET', 'does not support GET'],
+        ['relay/history', 'that is so old', 'that far back'],
+        ['relay/idempotency', '/forgotten.*', '/deleted by --forget-after.*'],
+        ['relay/rotation', 'this has', 'got'],
+        ['relay/several', 'relay has this cluster', 'relay hosts this cluster'],
+        ['relay/tests/tokens.rs', 'cannot accept', 'is invalid'],
       ],
     },
     {
       reason: 'a list has grown',
-      why: 'A node has more methods and events.',
+      why: 'There are more methods, events, exports, files, routes and dependencies of a new project.',
       patch: [
         ['node/api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'"],
         ['node/api', "'close', 'constructor'", "'broadcast', 'close', 'constructor'"],
         ['node/api', 'presence, provisional', 'presence, broadcast, provisional'],
+        [
+          'node/create',
+          "'svelte', 'conflux-relay'",
+          "'svelte', 'conflux-relay', 'express', 'ws', 'zod'",
+        ],
+        ['node/package', "['serveRooms',", "['createServer', 'serveRooms',"],
+        ['node/package', 'assert.deepEqual(files.toSorted(), [', 'assert.deepEqual([], ['],
+        ['node/package', '\n      ].toSorted())', '].filter((name) => !files.includes(name)))'],
+        ['relay/access', '[...routes,', "[...routes.filter((it) => !it.includes('/files/')),"],
+        [
+          'relay/openapi',
+          'routes.filter(',
+          "routes.concat('/api/rooms/{room}/files/{id}').filter(",
+        ],
       ],
     },
     {
@@ -154,8 +213,62 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entries for stores now include the merge engine.',
-      patch: [['node/redux-page', 'bytes < 10_000', 'bytes < 27_000']],
+      why: 'The entries for stores now include the merge engine, and the one for history has grown.',
+      patch: [
+        ['node/redux-page', 'bytes < 10_000', 'bytes < 27_000'],
+        ['node/bundles', '? 10_000', '? 11_000'],
+      ],
+    },
+    {
+      reason: 'internals',
+      why: 'Its xtask ran the type tests. The next release has the same steps as a test file.',
+      take: [['4dcc88e', 'tests/types/types.test.mjs']],
+    },
+    {
+      reason: 'internals',
+      why: "The tests' own client reads only the first message of a frame. Its pages read all.",
+      take: [['4dcc88e', 'relay/tests/common/guest.rs']],
+    },
+    {
+      reason: 'corrected result',
+      why: "A stuck tab's stored perform came after later ones. They now keep their order.",
+      patch: [['browser/reload', "State()'), ['b', 'c'])", "State()'), ['a', 'b', 'c'])"]],
+    },
+    {
+      reason: 'corrected result',
+      why: "A remote edit pushed the user's text out of view. The field now scrolls with it.",
+      patch: [
+        [
+          'browser/fields',
+          '{ ...before, value:',
+          '{ ...before, scrollLeft: after.scrollLeft, value:',
+        ],
+      ],
+    },
+    {
+      reason: 'corrected result',
+      why: 'An edit inside a value that somebody has replaced was lost silently, and is now reported.',
+      patch: [
+        [
+          'node/sync-random',
+          'const rejected = []',
+          `const rejected = []
+          const note = ({ label, dropped }) =>
+            dropped?.every(({ path }) => path.includes('contested')) || rejected.push(label)`,
+        ],
+        ['node/sync-random', '{ label }) => rejected.push(label)', 'action) => note(action)'],
+        [
+          'node/sync-random',
+          'rejected.push(action.payload.action.label)',
+          'note(action.payload.action)',
+        ],
+        ['node/sync-random', '(warned, [])', '(warned.filter((it) => !/contested/.test(it)), [])'],
+      ],
+    },
+    {
+      reason: 'conflict',
+      why: '`room forget` refuses to make later states unavailable, as 4dcc88e promises.',
+      patch: [['relay/history', "'forget', 'doc-1',", "'forget', 'doc-1', '--force',"]],
     },
   ],
 }

@@ -20,8 +20,8 @@ const replace = (file, before, after) => {
 }
 
 git('checkout', '--quiet', '--force', commit)
-// This release's xtask ran its type tests. The next one has the same steps as a test file.
-if (commit === 'd5a1734') git('checkout', '--quiet', '4dcc88e', '--', 'tests/types/types.test.mjs')
+for (const [from, file] of EXCEPTIONS[commit].flatMap(({ take = [] }) => take))
+  git('checkout', '--quiet', from, '--', file)
 
 // Other tests find the package and the relay through the environment. These would run the
 // release's own programs.
@@ -32,12 +32,10 @@ const create = fileURLToPath(new URL('../../www/create/index.js', import.meta.ur
 replace('tests/node/create.test.mjs', "'www/create/index.js'", JSON.stringify(create))
 
 const files = new Set(lines(git('--glob-pathspecs', 'ls-files', ...SUITES)))
-for (const { reason, why, exclude = [], skip = [], patch = [] } of EXCEPTIONS[commit]) {
+for (const { reason, why, exclude = [], patch = [] } of EXCEPTIONS[commit]) {
   assert.ok(REASONS.includes(reason) && why, `an exception needs a known reason, and a \`why\``)
   const pathOf = (name) => (path.extname(name) ? name : `tests/${name}.test.mjs`)
   for (const name of exclude) assert.ok(files.delete(pathOf(name)), `${commit} has no ${name}`)
-  for (const [name, title] of skip)
-    replace(pathOf(name), `${title}', `, `${title}', { skip: '${reason}' }, `)
   for (const [name, before, after] of patch) replace(pathOf(name), before, after)
 }
 console.log([...files].join('\n'))

@@ -13,11 +13,14 @@ use anyhow::{Context as _, Result};
 use crate::files;
 use crate::tools::{self, cargo, command, output, run, step};
 
-/// The previous release, which a whole benchmark run compares with.
-pub(crate) const LAST: &str = "4dcc88e";
+/// The releases that tests need (`tests/releases.mjs`), oldest first.
+pub(crate) const ALL: &[&str] = &["1d45822", "65ffa68", "d5a1734", "4dcc88e"];
 
-/// The other releases that tests need (`tests/releases.mjs`).
-pub(crate) const OLDER: [&str; 3] = ["1d45822", "65ffa68", "d5a1734"];
+/// The previous release, which a whole benchmark run compares with.
+pub(crate) const LAST: &str = ALL[ALL.len() - 1];
+
+/// The releases before it.
+pub(crate) const OLDER: &[&str] = ALL.split_at(ALL.len() - 1).0;
 
 /// The files of a release that has been built.
 pub(crate) fn checkout(commit: &str) -> PathBuf {

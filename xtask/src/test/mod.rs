@@ -58,8 +58,7 @@ pub(crate) fn test(options: &options::Test) -> Result<()> {
 fn select(options: &options::Test) -> Result<Vec<Stage>> {
     let names = options.names.as_slice();
     if let Some(commit) = &options.of {
-        let mut known = releases::OLDER.into_iter().chain([releases::LAST]);
-        let commit = known.find(|it| it == commit).with_context(|| {
+        let commit = releases::ALL.iter().find(|it| *it == commit).with_context(|| {
             format!("`{commit}` is not a release: the previous one is {}", releases::LAST)
         })?;
         return Ok(vec![stages::suite(commit, &released::tests(commit)?, names)?]);

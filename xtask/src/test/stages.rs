@@ -152,7 +152,7 @@ pub(super) fn matching(all: &[Test], names: &[String]) -> Result<Stage> {
     let names_a_release_test =
         |name| all.iter().filter(|test| test.matches(&[name])).all(|test| test.matches(RELEASES));
     if names.into_iter().any(names_a_release_test) {
-        stage.releases = &[releases::LAST];
+        stage.releases = releases::ALL;
     }
     Ok(match env::var("CONFLUX_ENGINE").as_deref() {
         Ok("firefox") => stage.in_engine("firefox"),
@@ -192,7 +192,7 @@ fn named(all: &[Test], name: &str) -> Result<Stage> {
             Stage::new(name, all, |test| !test.is_native() && !test.matches(&OWN_STAGES.concat()))
         }
         "previous-release" => beside(&[releases::LAST]),
-        "older-releases" => beside(&releases::OLDER),
+        "older-releases" => beside(releases::OLDER),
         "bundlers" => files(&[BUNDLERS]),
         "site" => files(&[SITE]),
         "operators" => files(&[OPERATORS]),
@@ -247,9 +247,9 @@ mod tests {
 
     #[test]
     fn tests_name_the_releases_that_are_built() {
-        let (older, last) = (releases::OLDER.join("', '"), releases::LAST);
+        let all = releases::ALL.join("', '");
         let list = include_str!("../../../tests/releases.mjs");
-        assert!(list.contains(&format!("['{older}', '{last}']")));
+        assert!(list.contains(&format!("['{all}']")));
     }
 
     #[test]
