@@ -27,9 +27,8 @@ pub(crate) fn lint() -> Result<()> {
     tools::check_node()?;
     step("formatters and linters, while Clippy compiles");
     run(cargo(["fmt", "--all", "--check"]))?;
-    let mut compile = native(&["build", "--tests", "--bins", "--bench", "*"]);
-    compile.args(tools::UNOPTIMIZED_SIMULATORS);
-    let clippy = Process::start(with_clippy(compile))?;
+    let clippy =
+        Process::start(with_clippy(native(&["build", "--tests", "--bins", "--bench", "*"])))?;
     tools::ensure_node()?;
     website::ensure_tools()?;
     run(command("node", ["xtask/format.mjs", "--check"]))?;

@@ -52,16 +52,19 @@ pub(crate) fn cargo<I: AsRef<OsStr>>(args: impl IntoIterator<Item = I>) -> Comma
 /// Makes such a command for all that runs natively; the lab is a page. Always for the same packages: which
 /// features their dependencies have depends on which packages are built, and with others they would be
 /// built again.
-pub(crate) fn native(options: &[&str]) -> Command {
+pub(crate) fn native_optimized(options: &[&str]) -> Command {
     cargo(options.iter().chain(&["--workspace", "--exclude", "conflux-lab"]))
 }
 
-/// Options for a build whose simulators will not run. Optimizing them takes longer than any other
-/// crate.
-pub(crate) const UNOPTIMIZED_SIMULATORS: [&str; 2] = [
-    "--config=profile.dev.package.conflux-sim.opt-level=0",
-    "--config=profile.dev.package.libmimalloc-sys.opt-level=0",
-];
+/// The same without optimizing the core and the simulators. That takes about a minute, which pays
+/// off only if the simulators run.
+pub(crate) fn native(options: &[&str]) -> Command {
+    let mut cargo = native_optimized(options);
+    for package in ["conflux-wasm", "conflux-sim", "libmimalloc-sys"] {
+        cargo.arg(format!("--config=profile.dev.package.{package}.opt-level=0"));
+    }
+    cargo
+}
 
 /// Makes the command that builds one program of the workspace.
 pub(crate) fn build_program(name: &str) -> Command {

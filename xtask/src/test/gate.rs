@@ -10,23 +10,21 @@ pub(super) const FILES: &[&str] = &[
     "tests/released/released.test.mjs",
     // Plain nodes, Redux, Zustand, text and Yjs on a relay, through every event of a room's life.
     "tests/relay/conformance.test.mjs",
-    // In real tabs. `user` has the frameworks, text fields, saving and app updates.
+    // In real tabs. `user` has the frameworks, text fields, saving and app updates, and
+    // `own-server` has `createServer`, effects and files.
     "tests/browser/user.test.mjs",
-    "tests/browser/files.test.mjs",
     "tests/browser/history.test.mjs",
     "tests/browser/own-server.test.mjs",
     "tests/browser/crashes.test.mjs",
     "tests/browser/background.test.mjs",
-    "tests/browser/stored-migrations.test.mjs",
     "tests/browser/cdn.test.mjs",
     "tests/browser/sync.test.mjs",
     "tests/browser/presence.test.mjs",
-    // The core.
+    // The core, and these lists.
     "tests/core/lib.rs",
     "src/lib.rs",
-    // The relay, its command line and HTTP API, and `createServer`.
-    "tests/relay/app-server.test.mjs",
-    "tests/relay/api.test.mjs",
+    "xtask/src/main.rs",
+    // The relay, its command line, and each HTTP route with each kind of token.
     "tests/relay/access.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
@@ -39,8 +37,6 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/api.test.mjs",
     "tests/node/parity.test.mjs",
     "tests/node/collection.test.mjs",
-    "tests/node/bindings.test.mjs",
-    "tests/node/frameworks.test.mjs",
     "tests/node/devtools.test.mjs",
     "tests/node/storage.test.mjs",
     "tests/node/shared-server.test.mjs",
@@ -49,8 +45,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/undo.test.mjs",
     "tests/node/methods.test.mjs",
     "tests/node/merge-format.test.mjs",
-    // The package's layout, the docs' links and this list.
+    // The package's layout, and the docs' links.
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",
-    "xtask/src/main.rs",
 ];

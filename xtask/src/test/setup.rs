@@ -12,7 +12,7 @@ use super::catalog::Test;
 use super::released;
 use super::stages::{BUNDLERS, Stage};
 use crate::build::{self, Build};
-use crate::tools::{self, command, native, output, run, step};
+use crate::tools::{self, command, native, native_optimized, output, run, step};
 use crate::{lab, packaging, programs, releases, site, website};
 
 /// What has been built so far. Later stages reuse it.
@@ -140,11 +140,8 @@ fn compile_command(stage: &Stage) -> Result<Command> {
     if let Some(commit) = stage.suite {
         return released::compile(commit);
     }
-    let mut compile = native(&["test"]);
-    if !stage.tests.iter().any(|test| test.path.starts_with("sim/")) {
-        compile.args(tools::UNOPTIMIZED_SIMULATORS);
-    }
-    Ok(compile)
+    let simulates = stage.tests.iter().any(|test| test.path.starts_with("sim/"));
+    Ok(if simulates { native_optimized(&["test"]) } else { native(&["test"]) })
 }
 
 /// Builds the Rust tests. They run without Cargo, so that nothing compiles beside a browser.

@@ -134,7 +134,7 @@ pub(super) fn gate(all: &[Test]) -> Result<Stage> {
         test.cloned().with_context(|| format!("the gate lists {path}, which does not exist"))
     };
     let tests = gate::FILES.iter().map(find).collect::<Result<_>>()?;
-    Ok(Stage { name: "gate", tests, ..Stage::default() })
+    Ok(Stage { name: "gate", tests, ..Stage::default() }.with("tests/core/", "CONFLUX_SEEDS", "5"))
 }
 
 /// The files whose path contains one of these names.
