@@ -19,7 +19,7 @@ const shapesOf = (count) =>
   Array.from({ length: count }, (_, i) => [`shape-${i}`, { x: i, y: i, color: 'teal' }])
 let clusters = 0
 
-const withReducer = (fill, move) => async (count) => {
+const withReducer = (fill, move, more) => async (count) => {
   const reduce = (shapes = null, action) =>
     !action ? shapes : action.count ? fill(shapesOf(action.count)) : move(shapes, action)
   const options = {
@@ -28,6 +28,7 @@ const withReducer = (fill, move) => async (count) => {
     optimistic: true,
     methods: { run: (action) => action },
     reduce,
+    ...more,
   }
   const nodes = ['a', 'b', 'c'].map((id) => conflux({ ...options, id }))
   for (const node of nodes) node.subscribe(() => node.getProvisionalState())
@@ -40,15 +41,17 @@ const withReducer = (fill, move) => async (count) => {
   }
 }
 
+const spread = (shapes, { id, x }) => ({ ...shapes, [id]: { ...shapes[id], x } })
+
 const SUBJECTS = {
   'conflux-wasm, collection': withReducer(
     (shapes) => setMany(empty, shapes),
     (shapes, { id, x }) => update(shapes, id, (shape) => ({ ...shape, x })),
   ),
-  'conflux-wasm, spread': withReducer(Object.fromEntries, (shapes, { id, x }) => ({
-    ...shapes,
-    [id]: { ...shapes[id], x },
-  })),
+  'conflux-wasm, spread': withReducer(Object.fromEntries, spread),
+  'conflux-wasm, spread, no guards': withReducer(Object.fromEntries, spread, {
+    productionGuards: false,
+  }),
   Yjs(count) {
     const [doc, ...others] = [1, 2, 3].map(() => new Y.Doc())
     doc.on('update', (bytes) => others.forEach((other) => Y.applyUpdate(other, bytes)))
@@ -73,7 +76,7 @@ export default async ({ results, rounds, quick }) => {
     for (const count of quick ? [100, 10_000] : [100, 1_000, 10_000, 100_000]) {
       for (const [name, start] of Object.entries(SUBJECTS)) {
         // Such a reducer blocks the one thread for longer than an election timeout.
-        if (count > 10_000 && name.endsWith('spread')) continue
+        if (count > 10_000 && name.includes('spread')) continue
         const subject = await start(count)
         await measure(subject, count, 60)
         results.add(

@@ -163,7 +163,7 @@ const files = comparison('network', { Conflux: 'Conflux' }, [
 /** @param {Find} find */
 const actions = (find) =>
   table(
-    ['Shapes', 'Collection', 'Spread reducer', 'Yjs'],
+    ['Shapes', 'Collection', 'Spread reducer', 'The same with `productionGuards: false`', 'Yjs'],
     ['100', '1,000', '10,000', '100,000'].map((count) => {
       const cpu = (/** @type {string} */ who) =>
         number(find('actions', `CPU per move, ${count} shapes`, who).p50)
@@ -171,6 +171,7 @@ const actions = (find) =>
         count,
         cpu(`${OWN}, collection`),
         count === '100,000' ? '' : cpu(`${OWN}, spread`),
+        count === '100,000' ? '' : cpu(`${OWN}, spread, no guards`),
         cpu('Yjs'),
       ]
     }),
