@@ -187,10 +187,11 @@ export const EXCEPTIONS = {
           "'svelte', 'conflux-relay'",
           "'svelte', 'conflux-relay', 'express', 'ws', 'zod'",
         ],
+        ['node/package', "'./yjs',", "'./yjs', './files', './methods', './vite',"],
         ['node/package', "['serveRooms',", "['createServer', 'serveRooms',"],
         ['node/package', 'assert.deepEqual(files.toSorted(), [', 'assert.deepEqual([], ['],
         ['node/package', '\n      ].toSorted())', '].filter((name) => !files.includes(name)))'],
-        ['relay/access', '[...routes,', "[...routes.filter((it) => !it.includes('/files/')),"],
+        ['relay/access', '[...routes,', '[...routes.filter((it) => !/files|PUT.*state/.test(it)),'],
         [
           'relay/openapi',
           'routes.filter(',
@@ -247,7 +248,7 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'corrected result',
-      why: 'An edit inside a value that somebody has replaced was lost silently, and is now reported.',
+      why: 'Edits that no longer fit and replaced loads were lost silently, and are now reported.',
       patch: [
         [
           'node/sync-random',
@@ -262,7 +263,11 @@ export const EXCEPTIONS = {
           'rejected.push(action.payload.action.label)',
           'note(action.payload.action)',
         ],
-        ['node/sync-random', '(warned, [])', '(warned.filter((it) => !/contested/.test(it)), [])'],
+        [
+          'node/sync-random',
+          '(warned, [])',
+          '(warned.filter((it) => !/contested|onUnshared/.test(it)), [])',
+        ],
       ],
     },
     {
