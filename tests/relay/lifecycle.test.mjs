@@ -227,6 +227,10 @@ describe('a mirror', { concurrency: 2, timeout: 180_000 }, () => {
     })
     await leave(t, server, 'append', [1])
     await idle(service)
+    // The end of the user's session may be stored after the service's report, which costs one more
+    // call. This visit has no session.
+    await state(server)
+    await idle(service)
     // The relay may wake a room again until its report is stored. Reports are stored in order, so
     // only the second room can be woken.
     await leave(t, server, 'append', [1], 'doc-2')

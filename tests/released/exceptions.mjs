@@ -34,6 +34,17 @@ export const REASONS = [
 const IN_BOTH = [
   {
     reason: 'internals',
+    why: "It assumes that the end of a session is stored before the service's report.",
+    patch: [
+      [
+        'relay/lifecycle',
+        '// The relay may wake a room again',
+        'await state(server); await idle(service) //',
+      ],
+    ],
+  },
+  {
+    reason: 'internals',
     why: 'It assumes that no entry without an action, such as a check, follows the last action.',
     patch: [
       [
