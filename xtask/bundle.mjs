@@ -30,6 +30,7 @@ const SHARED = {
 const STANDALONE = [
   'background.js',
   'bindings.js',
+  'devtools.js',
   'edge.js',
   'redux.js',
   'zustand.js',

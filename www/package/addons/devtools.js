@@ -1,6 +1,7 @@
 // A debugging panel: the members, pending performs, committed actions with their changes, and
-// simulated network faults. It is a custom element without dependencies, and uses only the public
-// API.
+// simulated network faults. It is a custom element. In development it can also start over.
+import { isDevelopment } from '../common/development.js'
+import { canStartOver, followStartOver, startOver } from './startover.js'
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
 /** @typedef {ConfluxNode<any, any>} AnyNode */
@@ -130,6 +131,18 @@ const define = () => {
     #who = make('ul', { className: 'who' })
     #waits = make('p')
     #log = make('ul', { className: 'log' })
+    #problem = make('p', { role: 'alert' })
+    #data = make(
+      'section',
+      { hidden: true },
+      make('h3', { textContent: 'Data' }),
+      make('button', {
+        type: 'button',
+        textContent: 'Start over',
+        onclick: () => this.#startOver(),
+      }),
+      this.#problem,
+    )
 
     constructor() {
       super()
@@ -168,6 +181,7 @@ const define = () => {
           make('h3', { textContent: 'Simulate' }),
           make('div', { className: 'row' }, ...faults),
         ),
+        this.#data,
         make('section', {}, make('h3', { textContent: 'Actions' }), this.#log),
       )
     }
@@ -256,7 +270,14 @@ const define = () => {
         node.on('presence', draw),
         node.on('pending', draw),
       ]
+      this.#data.hidden = !isDevelopment() || !canStartOver(node)
+      if (!this.#data.hidden) this.#stops.push(followStartOver(node))
       draw()
+    }
+
+    #startOver() {
+      if (!this.#node || !confirm('Delete the shared state for everyone, and reload?')) return
+      startOver(this.#node).catch(({ message }) => (this.#problem.textContent = message))
     }
 
     /** Draws once for all that happens before the next frame. */

@@ -51,7 +51,7 @@ export const routeOf = ({ url = '' }, path) => {
  * Browsers say where a request comes from. Other clients have no cookies but their own.
  * @param {IncomingMessage} request
  */
-const isSameOrigin = ({ headers }) => {
+export const isSameOrigin = ({ headers }) => {
   const { origin, host = headers[':authority'], 'sec-fetch-site': site } = headers
   // This one also works behind a proxy that changes `Host`, but only HTTPS pages send it.
   if (site) return site === 'same-origin'

@@ -17,7 +17,7 @@ export interface DevtoolsOptions {
  * Creates a debugging panel: `document.body.append(devtools(node))`. It shows the members, pending
  * performs, and each action with the state before and after it, and can simulate a slow or lost
  * connection. Directly in the body it is an overlay; in any other element it is a normal block.
- * Browsers only.
+ * In a development build, its button "Start over" deletes the shared state. Browsers only.
  */
 export declare function devtools<State, M extends Methods>(
   node: Node<State, M>,

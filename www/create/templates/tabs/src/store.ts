@@ -1,4 +1,5 @@
 import conflux from 'conflux-wasm'
+import { devtools } from 'conflux-wasm/devtools'
 import { methods } from './methods'
 import { reduce } from './reducer'
 
@@ -14,3 +15,7 @@ export const node = conflux({
 })
 
 node.on('rejected', ({ error }) => alert(error.message))
+node.on('outdated', () => confirm('The app has changed. Reload?') && location.reload())
+
+// Alt+Shift+D opens the devtools, which can also start over with the initial state.
+if (import.meta.env.DEV) document.body.append(devtools(node, { open: false }))

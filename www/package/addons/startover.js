@@ -1,0 +1,44 @@
+// Deletes a cluster of tabs or a room during development, and reloads the pages that show it.
+import { contextOf } from '../common/finishing.js'
+
+/** @import { AnyNode, Context } from '../api/context.js' */
+
+/** @param {AnyNode} node */
+const channelOf = (node) =>
+  new BroadcastChannel(`conflux-start-over:${node.room ?? contextOf(node)?.options.cluster}`)
+
+/** @param {AnyNode} node */
+export const canStartOver = (node) => Boolean(node.room ?? contextOf(node)?.tabs)
+
+/**
+ * Reloads this page when another one starts over. Returns a function that stops listening.
+ * @param {AnyNode} node
+ */
+export const followStartOver = (node) => {
+  const channel = channelOf(node)
+  channel.onmessage = () => location.reload()
+  return () => channel.close()
+}
+
+/**
+ * Calls the route in server/devserver.js.
+ * @param {Context} context
+ */
+const resetRoom = async ({ options: { channel } }) => {
+  const url = new URL('start-over', String(channel.url).replace(/^ws/, 'http'))
+  url.searchParams.set('name', String(channel.room))
+  const response = await fetch(url, { method: 'POST' }).catch(() => undefined)
+  if (response?.status !== 204)
+    throw new Error('This needs the Vite plugin. Without it, run: conflux-relay room delete NAME')
+}
+
+/** @param {AnyNode} node */
+export const startOver = async (node) => {
+  const context = /** @type {Context} */ (contextOf(node))
+  if (!context.tabs) await resetRoom(context)
+  // A node that has refused a changed initial state does not own the cluster.
+  else if (node.status().phase === 'refused') await context.tabs.deleteAny()
+  else await node.destroy()
+  channelOf(node).postMessage(0)
+  location.reload()
+}
