@@ -2,6 +2,7 @@
 import { call, fail, withApplied } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { badArgument } from '../common/options.js'
+import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
 import { Replay } from './replay.js'
 import { RoomHistory } from './roomhistory.js'
@@ -69,6 +70,7 @@ class History {
   #context
   #source
   #replay
+  #exactness
   /**
    * What is shown. Without a moment it is the node's state when the history was opened.
    * @type {Place | { state: unknown }}
@@ -79,7 +81,7 @@ class History {
    * @type {{ of: unknown, state: unknown } | undefined}
    */
   #plain
-  /** @type {{ index: number, time: number, isMigrated: boolean } | null} */
+  /** @type {api.History<any, any>['moment']} */
   moment = null
   /** @type {Set<{ callback: (state?: unknown) => void }>} */
   #listeners = new Set()
@@ -108,6 +110,7 @@ class History {
     this.#source = source
     this.room = context.node.room
     this.#replay = new Replay(context, source)
+    this.#exactness = new Exactness(context, source, this.#replay)
     this.#place = { state: context.core.state() }
     this.#status = { ...context.node.status(), pending: 0, access: 'read' }
   }
@@ -132,7 +135,7 @@ class History {
     if (jump !== this.#jump) return
     if (index < (place?.index ?? Infinity))
       await this.#checkIsBeforeHistory(place ? index : Infinity)
-    if (jump === this.#jump) this.#show(place)
+    await this.#show(place, () => jump === this.#jump)
   }
 
   /**
@@ -146,10 +149,12 @@ class History {
   }
 
   /** @param {Place | undefined} place */
-  #show(place) {
-    if (!place || place.index === this.moment?.index) return
+  async #show(place, isWanted = () => true) {
+    if (!place) return
+    const isInexact = await this.#exactness.isInexact(place)
+    if (!isWanted() || place.index === this.moment?.index) return
     this.#place = place
-    this.moment = { index: place.index, time: place.time, isMigrated: place.isMigrated }
+    this.moment = { index: place.index, time: place.time, isMigrated: place.isMigrated, isInexact }
     for (const listener of [...this.#listeners])
       if (this.#listeners.has(listener)) call(listener.callback)
   }
@@ -197,7 +202,8 @@ class History {
     const place = await this.#replay.to(first)
     await this.#source.forget(last + 1, place && place.index >= first ? place : undefined)
     this.#replay = new Replay(this.#context, this.#source)
-    this.#show(await this.#replay.to(this.moment?.index ?? Infinity))
+    this.#exactness = new Exactness(this.#context, this.#source, this.#replay)
+    await this.#show(await this.#replay.to(this.moment?.index ?? Infinity))
   }
 
   /**

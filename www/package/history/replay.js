@@ -1,7 +1,8 @@
 // Computes past states from what a room's relay or the browser has kept.
 //
-// The rule: a result is exactly the state that the nodes had at its index. A replay stops before an
-// action whose predecessor is missing, or that another app version has made.
+// The rule: a result is exactly the state that the nodes had at its index, unless the reducer has
+// changed (exactness.js). A replay stops before an action whose predecessor is missing, or that another
+// app version has made.
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 
@@ -84,6 +85,10 @@ export class Replay {
     this.#source = source
   }
 
+  get outline() {
+    return this.#outline
+  }
+
   async refresh() {
     return (this.#outline = await this.#source.outline())
   }
@@ -124,6 +129,18 @@ export class Replay {
       }
     }
     return (this.#latest = place)
+  }
+
+  /**
+   * The moment of a saved state, computed from the saved state before it.
+   * @param {number} index
+   * @returns {Promise<Place | undefined>}
+   */
+  async into(index) {
+    const place = await this.to(index - 1)
+    if (!place) return undefined
+    const [row] = await this.#page(place.index, index)
+    return row?.index === index ? { ...place, state: this.#reduce(place.state, row) } : place
   }
 
   /**

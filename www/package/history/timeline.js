@@ -184,7 +184,8 @@ export const timeline = (history, options = {}) => {
     if (!moment) return
     now.textContent = slider.ariaValueText =
       format(moment.time, 'medium') +
-      (moment.isMigrated ? ', saved by an older version of the app' : '')
+      (moment.isMigrated ? ', saved by an older version of the app' : '') +
+      (moment.isInexact ? ', may differ from what users saw' : '')
     const current = rows.findLast(
       ({ group }) => group.first.index <= moment.index && moment.index <= group.last.index,
     )

@@ -31,9 +31,10 @@ export interface History<State, M extends Methods = Methods> extends Node<State,
   /**
    * The moment whose state is shown, or `null` while the history has none. `isMigrated` is `true`
    * if the moment belongs to an older app `version`. Its actions cannot be replayed, so the history
-   * shows the last saved state, migrated.
+   * shows the last saved state, migrated. `isInexact` is `true` if replaying the actions around the
+   * moment does not reach the next saved state, usually because the reducer has changed.
    */
-  readonly moment: (Moment & { isMigrated: boolean }) | null
+  readonly moment: (Moment & { isMigrated: boolean; isInexact: boolean }) | null
   /**
    * Shows the state at an entry's index or at a time. If the history starts later, it shows the
    * first moment. Resolves when the state is shown, or when a later call has replaced this one.

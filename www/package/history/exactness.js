@@ -1,0 +1,78 @@
+// Finds the moments whose states may not be what users saw, because the reducer has changed.
+//
+// A saved state is exact. The moments after it count as exact if their replay reaches the next saved
+// state or, after the last one, the node's own.
+
+/** @import { Context } from '../api/context.js' */
+/** @import { Place, Replay, Source } from './replay.js' */
+
+/**
+ * Compares two values of JSON, apart from the order of their keys.
+ * @type {(a: any, b: any) => boolean}
+ */
+const isSame = (a, b) => {
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return a === b
+  const keys = Object.keys(a)
+  const isAlike = Array.isArray(a) === Array.isArray(b) && keys.length === Object.keys(b).length
+  return isAlike && keys.every((key) => Object.hasOwn(b, key) && isSame(a[key], b[key]))
+}
+
+export class Exactness {
+  #context
+  #source
+  #replay
+  /**
+   * Whether the replay from a saved state misses its goal, by that state's index.
+   * @type {Map<number, Promise<boolean | undefined>>}
+   */
+  #misses = new Map()
+
+  /**
+   * @param {Context} context
+   * @param {Source} source
+   * @param {Replay} replay
+   */
+  constructor(context, source, replay) {
+    this.#context = context
+    this.#source = source
+    this.#replay = replay
+  }
+
+  /** @param {Place} place */
+  async isInexact({ index }) {
+    const { states } = this.#replay.outline
+    const at = states.findLastIndex((saved) => saved.index <= index)
+    const [from, next] = [states[at]?.index ?? index, states.at(at + 1)]
+    if (from === index || (next && next.version !== states[at].version)) return false
+    const misses =
+      this.#misses.get(from) ?? (next ? this.#missesSaved(next.index) : this.#missesLive())
+    this.#misses.set(from, misses)
+    // The moment stays viewable, and the next one tries again.
+    const result = await misses.catch(() => undefined)
+    if (result === undefined) this.#misses.delete(from)
+    return result ?? false
+  }
+
+  /** @param {number} index */
+  async #missesSaved(index) {
+    const [place, json] = await Promise.all([this.#replay.into(index), this.#source.state(index)])
+    return place && json !== undefined ? this.#differs(place, json) : undefined
+  }
+
+  async #missesLive() {
+    const { node, machine } = this.#context
+    const live = this.#context.core.state()
+    const place = await this.#replay.to(Infinity)
+    if (!place || !this.#differs(place, machine.save(live))) return false
+    // The history may only be ahead of the node.
+    if (node.status().phase !== 'member' || node.status().paused) return undefined
+    await this.#context.catchUp()
+    return this.#context.core.state() === live || undefined
+  }
+
+  /** @type {(place: Place, json: string) => boolean} */
+  #differs({ state }, json) {
+    const replayed = this.#context.machine.save(state)
+    return replayed !== json && !isSame(JSON.parse(replayed), JSON.parse(json))
+  }
+}
