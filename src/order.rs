@@ -50,6 +50,14 @@ pub trait Order {
     fn is_catching_up(&self) -> bool {
         false
     }
+    /// Whether a guest continues a log that it already had, and so has not seen the relay's snapshot.
+    fn has_resumed(&self) -> bool {
+        false
+    }
+    /// The guest from which this one has taken over as a room's judge.
+    fn predecessor(&self) -> Option<NodeId> {
+        None
+    }
     /// Whether the leader is asked for linearizable reads. In a room the relay is.
     fn leader_answers_reads(&self) -> bool {
         true

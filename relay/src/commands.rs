@@ -57,11 +57,12 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
                 println!("{}\t{}\t{}\t{name}", room.end.index, room.snapshot, room.bytes);
             }
         }
-        RoomCommand::Export { room, file, at } => {
+        RoomCommand::Export { room, file, at, copy } => {
             ensure!(!file.exists(), "cannot create {}: it already exists", file.display());
-            match at {
-                None => log.export_to(room, file)?,
-                Some(time) => log.export_at(room, moment(log, room, *time)?, file)?,
+            match (at, copy) {
+                (None, None) => log.export_to(room, file)?,
+                (None, Some(copy)) => log.export_copy(room, *copy, file)?,
+                (Some(time), _) => log.export_at(room, moment(log, room, *time)?, file)?,
             }
         }
         RoomCommand::Forget { room, before, force } => forget(log, room, *before, *force)?,
@@ -120,6 +121,13 @@ fn forget<D: Database>(
         time <= now_ms() + CLOCK_SKEW,
         "--before is in the future, so nothing was deleted: to delete everything, pass the current time"
     );
+    // Copies exist without a history too.
+    if log.moment(room, now_ms())?.is_none()
+        && let copies @ 1.. = log.delete_copies(room)?
+    {
+        println!("deleted {copies} copies");
+        return Ok(());
+    }
     let before = moment(log, room, time.saturating_sub(1))?.index + 1;
     let cost = log.cost_of_forgetting(room, before)?;
     ensure!(

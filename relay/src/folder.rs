@@ -1,9 +1,8 @@
 //! The data folder: its files, and the lock that keeps a second relay out.
 
 use std::fs::{self, File, OpenOptions, TryLockError};
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Write as _};
 use std::path::Path;
-use std::thread;
 use std::time::{Duration, Instant};
 
 use conflux_relay::log::{SqliteLog, inherit_owner};
@@ -14,8 +13,6 @@ pub(crate) const FILE: &str = "rooms.sqlite";
 pub(crate) const OLD_FILE: &str = "rooms.redb";
 /// The relay that uses the folder holds a lock on this file.
 pub(crate) const LOCK: &str = "relay.lock";
-/// How long a relay waits for its predecessor, whose shutdown takes at most five seconds.
-const LOCK_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Whether the folder has a database.
 pub(crate) fn has_logs(folder: &Path) -> Result<bool, String> {
@@ -69,16 +66,20 @@ fn open_lock_file(folder: &Path, path: &Path) -> io::Result<File> {
 }
 
 /// Waits until no other relay uses this folder: each would keep the rooms for its own guests.
-pub(crate) fn lock(folder: &Path) -> Result<File, String> {
+pub(crate) async fn lock(folder: &Path, timeout: Duration) -> Result<File, String> {
     let path = folder.join(LOCK);
     let file = open_lock_file(folder, &path)
         .map_err(|why| format!("cannot write {}: {why}", path.display()))?;
-    let started = Instant::now();
+    let (started, mut is_waiting) = (Instant::now(), false);
     loop {
         match file.try_lock() {
             Ok(()) => return Ok(file),
-            Err(TryLockError::WouldBlock) if started.elapsed() < LOCK_TIMEOUT => {
-                thread::sleep(Duration::from_millis(100));
+            Err(TryLockError::WouldBlock) if started.elapsed() < timeout => {
+                if !std::mem::replace(&mut is_waiting, true) {
+                    // `createServer` reads this line. Its pipe may be closed.
+                    let _ = writeln!(io::stdout(), "Conflux: waiting for the data folder");
+                }
+                tokio::time::sleep(Duration::from_millis(100)).await;
             }
             Err(TryLockError::WouldBlock) => {
                 return Err(format!("another relay uses {}: stop it first", folder.display()));

@@ -209,7 +209,9 @@ impl Relay {
                 connections: options.database_connections,
                 exports: options.archive.clone().unwrap_or_else(|| options.data.clone()),
             },
-            None => Storage::Folder(options.data.clone()),
+            None => {
+                Storage::Folder(options.data.clone(), Duration::from_millis(options.wait_for_data))
+            }
         };
         let id = getrandom::u64()?;
         let bus = options.bus.as_ref().map(|address| Bus::new(id, address)).transpose();

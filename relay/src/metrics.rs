@@ -31,6 +31,7 @@ pub(crate) struct Metrics {
     pub(crate) sent: (Counter, Counter),
     pub(crate) entries: Counter,
     pub(crate) failures: Counter,
+    pub(crate) judge_failures: Counter,
     appends: Histogram,
     closed: Family<Label<u32>, Counter>,
     refused: Family<Label<u32>, Counter>,
@@ -48,6 +49,7 @@ impl Default for Metrics {
             sent: Default::default(),
             entries: Counter::default(),
             failures: Counter::default(),
+            judge_failures: Counter::default(),
             appends: Histogram::new(BOUNDS),
             closed: Family::default(),
             refused: Family::default(),
@@ -78,6 +80,11 @@ impl Metrics {
             ("sent_bytes", "Bytes to nodes and guests", &self.sent.1),
             ("entries", "Entries that became durable", &self.entries),
             ("room_failures", "Rooms stopped by a storage error", &self.failures),
+            (
+                "judge_failures",
+                "Times that a server could not open a room for its users",
+                &self.judge_failures,
+            ),
         ] {
             all.register(name, help, counter.clone());
         }

@@ -165,6 +165,10 @@ pub(crate) struct Options {
     /// relay behind, even if it is killed.
     #[arg(long, help_heading = "Operation")]
     pub(crate) exit_with_stdin: bool,
+    /// How long to wait while another relay uses the data folder, in ms. A relay's shutdown takes at most
+    /// five seconds.
+    #[arg(long, value_name = "MS", default_value_t = 6_000, hide = true)]
+    pub(crate) wait_for_data: u64,
 
     #[command(flatten)]
     pub(crate) limits: Limits,
@@ -279,8 +283,11 @@ pub(crate) enum RoomCommand {
         /// Export the room as it was at this time, such as 2025-01-31T12:00:00Z. Needs its history.
         #[arg(long, value_name = "TIME", value_parser = input::time)]
         at: Option<u64>,
+        /// Export the copy that a REPLAYED error has named.
+        #[arg(long, value_name = "NUMBER", conflicts_with = "at")]
+        copy: Option<u64>,
     },
-    /// Delete the older part of a room's history.
+    /// Delete the older part of a room's history, and its copies from before a replay.
     Forget {
         /// The room's name.
         room: String,

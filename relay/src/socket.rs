@@ -7,6 +7,8 @@
 //! a client asks whether the relay is still there, which answers with the first notice. In a room that notice
 //! also has the relay's clock as `now`, the guest's role as `access`, and `"snapshot": true` when the
 //! room's history needs a state from its judge.
+//! If it has `"mayJudge": true`, the guest can send `{"copy": true}`. The relay then copies the room,
+//! and its next notice has `"copy": {"number": N}` or `"copy": {"failure": TEXT}`.
 //! With `{"renew": true}` the relay asks for a new `{"token": JWT}`.
 //! A guest that has offered flow control finds `"flow": true` in the first notice. Both sides then use
 //! segments ([`conflux::flow`]) instead of pieces.
@@ -64,6 +66,11 @@ pub(crate) trait Visit: Sync {
     /// Resolves when the client should renew its token.
     fn renewal_due(&self) -> impl Future<Output = ()> + Send {
         std::future::pending()
+    }
+
+    /// The client asks for a copy of its room. The next greeting has the answer.
+    fn keep_copy(&self) -> impl Future<Output = ()> + Send {
+        async {}
     }
 
     /// The client has sent a new token.
@@ -165,6 +172,9 @@ struct Notice {
     /// In how many pieces the next message comes.
     pieces: Option<usize>,
     token: Option<String>,
+    /// See [`Visit::keep_copy`].
+    #[serde(default)]
+    copy: bool,
 }
 
 /// What reading from a socket and writing to it have in common.
@@ -207,6 +217,9 @@ impl Line<'_> {
                     let why = "text frames are not supported: send binary frames";
                     let notice = self.notices.then(|| serde_json::from_str::<Notice>(&text).ok());
                     let notice = notice.flatten().ok_or(Some(CloseReason::BadFrame(why)))?;
+                    if notice.copy {
+                        visit.keep_copy().await;
+                    }
                     match (notice.pieces, notice.token) {
                         (Some(count), _) => lock(&self.framing).expect_pieces(count),
                         (_, Some(token)) => visit.renew(&token).await?,

@@ -135,10 +135,14 @@ fn common(
     let most = (1.0, f64::from(1 << 28));
     let max_action_bytes = number(options, "maxActionBytes", f64::from(1 << 20), most)?;
     let version = number(options, "version", 1.0, (1.0, f64::from(u32::MAX)))?;
+    let is_service = flag(options, "isService", false)?;
     let store = store::Config {
         max_action_bytes: max_action_bytes as usize,
         retry: election_timeout.0,
         version: version as u32,
+        waits_for_copy: matches!(kind, Kind::Room { .. }),
+        has_display: !is_service,
+        can_reload: !is_service && !matches!(kind, Kind::Fixed { .. }),
         ..store::Config::default()
     };
     Ok(Settings {

@@ -73,6 +73,11 @@ pub enum Input<S> {
     Limit(usize),
     /// The relay of a room needs a snapshot for the room's history.
     SnapshotWanted,
+    /// Answers [`store::Notice::Replayed`].
+    ApproveReplay {
+        /// The relay has copied the old snapshot and log.
+        has_copy: bool,
+    },
     /// The user has asked for something: [`super::core::Host::perform`], [`super::core::Host::read`].
     Asked,
     /// User code returned.
@@ -99,6 +104,8 @@ pub enum Input<S> {
     Restored(Option<Vec<u8>>),
     /// The storage of a fixed cluster's node has failed. The node stops.
     Failed(Failure),
+    /// Storage cannot be written, and has this state. The user sees it until the own node has one.
+    ShowSaved(S),
     /// An answer of the storage or the locks of an elastic cluster.
     Elastic {
         /// The host's generation at the time of the question.
@@ -208,6 +215,8 @@ pub enum Notice {
     Named(String, Blob),
     /// The node with this id has broadcast this JSON.
     Broadcast(String, Blob),
+    /// The app's code has changed, or may have.
+    Store(store::Notice),
     /// An error.
     Error(Failure),
     /// The host is closed and does nothing any more.

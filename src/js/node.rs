@@ -8,7 +8,7 @@ use super::CoreConnection;
 use crate::client::Perform;
 use crate::host::options::{self, Value};
 use crate::host::types::{Input, Phase, Role};
-use crate::host::web::{Channel, Hooks, Performing, WebHost, error};
+use crate::host::web::{Channel, Hooks, Performing, WebHost, error, read_last_saved};
 use crate::store::Failure;
 
 /// The handle of a node, for the shell. Every method may be called while user code runs.
@@ -112,9 +112,16 @@ impl CoreNode {
         self.0.changed();
     }
 
-    /// Hands leadership over and closes. The notice `closed` says when that is done.
-    pub fn close(&self) {
-        self.0.close();
+    /// Answers [`Hooks::replayed`].
+    #[wasm_bindgen(js_name = approveReplay)]
+    pub fn approve_replay(&self, has_copy: bool) {
+        self.0.enqueue(Input::ApproveReplay { has_copy });
+    }
+
+    /// Stores the state, hands leadership over and closes. The notice `closed` says when that is done.
+    /// `patience`: how long to wait for each answer, in ms.
+    pub fn close(&self, patience: Option<u32>) {
+        self.0.close(patience.map(u64::from));
     }
 
     /// Sets whether the node is paused, as if its tab were frozen, and whether it is isolated from
@@ -157,6 +164,20 @@ impl CoreNode {
     pub fn merge_entries(&self, values: Vec<js_sys::Uint8Array>) -> Result<Vec<u8>, JsError> {
         let values: Vec<_> = values.into_iter().map(|value| value.to_vec()).collect();
         Ok(crate::storage::merge(values.iter().map(Vec::as_slice))?)
+    }
+
+    /// What these stored nodes of tabs have: the app's version, a state, and the actions after it.
+    #[wasm_bindgen(js_name = lastSaved)]
+    pub fn last_saved(&self, nodes: Vec<JsValue>) -> Vec<JsValue> {
+        let Some(last) = read_last_saved(&nodes) else { return Vec::new() };
+        let texts = [&last.state].into_iter().chain(&last.actions).map(|it| it.text().into());
+        [last.version.into()].into_iter().chain(texts).collect()
+    }
+
+    /// See [`Input::ShowSaved`].
+    #[wasm_bindgen(js_name = showSaved)]
+    pub fn show_saved(&self, state: JsValue) {
+        self.0.enqueue(Input::ShowSaved(state));
     }
 
     /// The storage of the node is open. `file` is what it had, if anything.

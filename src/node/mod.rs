@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 pub use self::types::{Durability, Event, Input, Output, Packet};
 use crate::client::Client;
 use crate::order::Order;
-use crate::raft::{self, Keeps, NodeId, Outgoing, PersistSeq, Raft, Saved, Time};
+use crate::raft::{self, Index, Keeps, NodeId, Outgoing, PersistSeq, Raft, Saved, Time};
 use crate::room::{Fitness, FromRelay, Guest, GuestId};
 use crate::store::{self, Failure, Return, Store};
 
@@ -50,6 +50,10 @@ pub struct Node<S> {
     store: Store<S>,
     /// Writes up to this one are durable.
     durable: PersistSeq,
+    /// The last write of Raft.
+    written: PersistSeq,
+    /// The last one that has a snapshot, and the commit index at that time.
+    snapshot_write: (PersistSeq, Index),
     /// Messages that wait for a write.
     held: VecDeque<Outgoing>,
     /// User code is running: only [`Input::Returned`] may come in.
@@ -78,6 +82,8 @@ impl<S: Clone + PartialEq> Node<S> {
             visible: true,
             store: Store::new(config, initial),
             durable: 0,
+            written: 0,
+            snapshot_write: (0, 0),
             held: VecDeque::new(),
             calling: false,
             closing: false,
@@ -175,7 +181,14 @@ impl<S: Clone + PartialEq> Node<S> {
                     guest.want_snapshot();
                 }
             }
-            Input::Visible(visible) => self.visible = visible,
+            Input::ApproveReplay { has_copy } => self.store.approve_replay(has_copy),
+            Input::Visible(visible) => {
+                self.visible = visible;
+                if !visible {
+                    self.rest(false);
+                }
+            }
+            Input::Rest => self.rest(true),
             Input::Tick => {}
             Input::Receive { from, packet } => {
                 self.receive(now, from, packet, client.as_deref_mut(), &mut out);
@@ -206,7 +219,30 @@ impl<S: Clone + PartialEq> Node<S> {
             self.look_after(now, hurry, client, &mut out);
         }
         out.events.extend(self.store.take_faults().into_iter().map(Event::Fault));
+        out.events.extend(self.store.take_notices().into_iter().map(Event::Store));
         out
+    }
+
+    fn rest(&mut self, is_closing: bool) {
+        let is_small = self.store.is_small();
+        if self.guest().is_none_or(|guest| guest.is_leader() || guest.has_copy() && is_small) {
+            self.store.rest_now(is_closing);
+        }
+    }
+
+    /// While the state is being stored after [`Input::Rest`]: a number that changes with each step.
+    pub fn rest_progress(&self) -> Option<u64> {
+        let below = self.below.as_ref()?;
+        let (write, commit) = self.snapshot_write;
+        let storing = match below {
+            // The others need the result of the check too, and may not elect another leader.
+            Below::Raft(raft) => (self.durable < write || raft.owes_commit(commit)).then_some(1),
+            Below::Guest(guest) => guest.uploaded_chunks(),
+        };
+        // A follower commits what it was told once it has written that.
+        let may_commit = below.order().leader().is_some() || self.durable < self.written;
+        let storing = storing.or(self.store.is_resting(below.order(), may_commit).then_some(0))?;
+        Some(self.store.applied() + self.durable + storing)
     }
 
     /// Does what is due, and what can wait for a millisecond while user code is called.
@@ -237,6 +273,10 @@ impl<S: Clone + PartialEq> Node<S> {
         if needs_leader && self.raft().is_some_and(Raft::is_quiesced) {
             self.feed(now, raft::Input::Wake, out);
         }
+        if !self.calling && self.order().is_some_and(|order| self.store.wants_reload(order)) {
+            self.store.note_reload();
+            self.feed_guest(out, Guest::reload);
+        }
         self.ask_relay(now, hurry, client, out);
     }
 
@@ -246,6 +286,9 @@ impl<S: Clone + PartialEq> Node<S> {
             Durability::Volatile => Keeps::Nothing,
             Durability::Durable => config.keeps,
         };
+        if keeps == Keeps::Nothing {
+            self.store.never_rest();
+        }
         let raft = Raft::new(raft::Config { keeps, ..config }, saved, now, self.seed);
         if let Some(snapshot) = raft.log().snapshot() {
             self.store.handle_snapshot(snapshot.clone());
@@ -297,6 +340,9 @@ impl<S: Clone + PartialEq> Node<S> {
             let (sound, version) = (self.store.is_fit(), self.store.version());
             let fitness = Fitness { sound, version, visible: self.visible };
             guest.set_fitness(can_judge.then_some(fitness));
+        }
+        if self.store.is_at_rest(&**guest) {
+            guest.send_owed_snapshot();
         }
         out.requests = guest.take_requests();
         out.persist.extend(guest.take_write(now, hurry));
@@ -406,6 +452,12 @@ impl<S: Clone + PartialEq> Node<S> {
             self.store.proposed(below.order(), result);
         }
         self.held.extend(output.messages);
+        if let Some(persist) = &output.persist {
+            self.written = persist.seq;
+            if persist.snapshot.is_some() {
+                self.snapshot_write = (persist.seq, below.order().commit_index());
+            }
+        }
         out.persist.extend(output.persist);
         self.release(out);
     }
@@ -428,8 +480,8 @@ impl<S: Clone + PartialEq> Node<S> {
             Some(Below::Guest(guest)) => guest.deadline(),
             None => None,
         };
-        let has_leader = self.order().is_some_and(|order| order.leader().is_some());
-        [below, self.store.deadline(has_leader)].into_iter().flatten().min()
+        let store = self.order().and_then(|order| self.store.deadline(order));
+        [below, store].into_iter().flatten().min()
     }
 }
 

@@ -52,6 +52,11 @@ pub enum Input<S> {
     Limit(usize),
     /// A guest's relay needs a snapshot for the room's history.
     SnapshotWanted,
+    /// Answers [`store::Notice::Replayed`].
+    ApproveReplay {
+        /// The relay has copied the old snapshot and log.
+        has_copy: bool,
+    },
     /// Whether the page of a guest is visible.
     Visible(bool),
     /// Time has passed, or the client has something new.
@@ -81,6 +86,8 @@ pub enum Input<S> {
     /// If this node leads: hand leadership to this member, or, if it is `None`, to the live voter
     /// with the longest log.
     Transfer(Option<NodeId>),
+    /// [`Input::Close`] follows: store the state first ([`super::Node::rest_progress`]).
+    Rest,
     /// The node is about to stop, and its client has ended: hand leadership over.
     Close,
 }
@@ -137,4 +144,6 @@ pub enum Event {
     },
     /// The user's code or state has a fault.
     Fault(Fault),
+    /// The user's code has changed, or may have.
+    Store(store::Notice),
 }

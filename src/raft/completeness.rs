@@ -3,7 +3,8 @@
 
 use super::Raft;
 use super::entry::Entry;
-use super::message::{Body, Message};
+use super::message::{Body, Chunked, Message};
+use super::trail;
 use super::types::{Index, MAX_TERM, Position};
 
 impl Raft {
@@ -21,14 +22,24 @@ impl Raft {
                 && log.term(at.index).map_or(at.term > log.base().term, |term| term != at.term)
         };
         // A member that has forgotten a term lets it happen twice, so equal positions prove nothing.
+        let has_other_hash = |(index, hash)| {
+            index <= commit && trail::hash_at(log, index).is_some_and(|own| own != hash)
+        };
         let is_replaced = |entry: &Entry| {
             let own = log.get(entry.at.index).filter(|own| own.at == entry.at);
-            differs(entry.at) || own.is_some_and(|own| own.payload != entry.payload)
+            differs(entry.at)
+                || own.is_some_and(|own| own.payload != entry.payload)
+                || entry.at.index <= log.base().index
+                    && has_other_hash((entry.at.index, trail::hash(entry)))
         };
         match &message.body {
             Body::Append { prev, entries, .. } => {
                 differs(*prev)
                     || entries.iter().take_while(|it| it.at.index <= commit).any(is_replaced)
+            }
+            Body::Chunk { of: Chunked::Snapshot { last }, data, .. } => {
+                let hashes = trail::read(data.as_slice()).iter().rev().copied();
+                differs(*last) || (1..=last.index).rev().zip(hashes).any(has_other_hash)
             }
             Body::Chunk { of, .. } => differs(of.end()),
             _ => false,

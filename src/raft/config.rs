@@ -52,6 +52,8 @@ pub struct Config {
     pub share_delay: Time,
     /// What the node writes.
     pub keeps: Keeps,
+    /// Snapshots end with hashes of their last entries, for [`super::Raft::contradicts_committed`].
+    pub has_trails: bool,
     /// How many bytes of entries, or of a chunk, go into one message. A larger entry is sent in
     /// chunks.
     pub max_message_bytes: usize,
@@ -81,6 +83,7 @@ impl Config {
             commit_delay: 0,
             share_delay: 0,
             keeps: Keeps::Everything,
+            has_trails: false,
             max_message_bytes: 256 << 10,
             max_inflight: 64,
             min_window: 32 << 10,

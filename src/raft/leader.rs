@@ -114,6 +114,12 @@ impl Raft {
         leader.peers.iter().any(|(id, peer)| peer.matched < index && self.is_live(*id))
     }
 
+    /// Whether this node leads, and has yet to tell a live member that `index` is committed.
+    pub fn owes_commit(&self, index: Index) -> bool {
+        let Role::Leader(leader) = &self.role else { return false };
+        leader.peers.iter().any(|(id, peer)| peer.lacks_commit(index) && self.is_live(*id))
+    }
+
     /// Whether the configuration can do without the member `id`: the other voters remain as a majority, or
     /// `id` is no voter.
     pub fn can_spare(&self, id: NodeId) -> bool {

@@ -101,7 +101,7 @@
 //! - `snapshot`: compaction, and the chunks of snapshots and large entries
 //! - `write`: what a node writes, and when it counts
 //! - `quiesce`: agreeing on silence
-//! - `completeness`: noticing a leader that lacks committed entries
+//! - `completeness`: noticing a leader that lacks committed entries; `trail`: also in a snapshot
 //! - `display`: messages and entries as text
 //! - `fingerprint`: a node's state as a hash, for a model checker
 
@@ -124,6 +124,7 @@ mod quorum;
 mod replicate;
 mod role;
 mod snapshot;
+mod trail;
 mod types;
 mod window;
 mod write;

@@ -104,6 +104,11 @@ impl Progress {
         self.commit_due.filter(|_| matches!(self.state, ProgressState::Replicate { .. }))
     }
 
+    /// Whether the peer follows the log, and has not been sent this commit index.
+    pub(super) fn lacks_commit(&self, index: Index) -> bool {
+        matches!(self.state, ProgressState::Replicate { .. }) && self.commit_sent < index
+    }
+
     /// Whether the peer has every entry up to `last` and has answered `round`, and nothing is in
     /// flight.
     pub(super) fn has_everything(&self, last: Index, round: u64) -> bool {

@@ -8,6 +8,7 @@ use super::message::{AppendResult, Body, Chunked, Wants};
 use super::output::{Committed, Invalid};
 use super::progress::ProgressState;
 use super::role::Role;
+use super::trail;
 use super::types::{Blob, MAX_INDEX, NodeId, Position};
 use crate::mistakes::{Mistake, made};
 
@@ -19,7 +20,7 @@ impl Raft {
             return;
         }
         debug_assert!(self.log.contains(last), "a snapshot of this node's own state");
-        self.log.compact(last, data);
+        self.log.compact(last, self.with_trail(last, data));
         self.unsaved.snapshot = true;
         if let Role::Leader(leader) = &mut self.role {
             leader.offered.take_if(|offered| offered.last.index <= last.index);
@@ -29,11 +30,17 @@ impl Raft {
     /// Keeps a snapshot for peers that need one.
     pub(super) fn offer(&mut self, last: Position, data: Blob) {
         let is_good = (self.log.base().index + 1..=self.commit).contains(&last.index);
-        if let Role::Leader(leader) = &mut self.role
-            && is_good
-        {
-            leader.offered = Some(self.log.snapshot_at(last, data));
+        if !is_good || !self.is_leader() {
+            return;
         }
+        let snapshot = self.log.snapshot_at(last, self.with_trail(last, data));
+        if let Role::Leader(leader) = &mut self.role {
+            leader.offered = Some(snapshot);
+        }
+    }
+
+    fn with_trail(&self, last: Position, data: Blob) -> Blob {
+        if self.config.has_trails { trail::append(&self.log, last.index, &data) } else { data }
     }
 
     /// The snapshot that was offered last, if none with as much replaces the log's beginning.

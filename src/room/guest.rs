@@ -93,8 +93,14 @@ pub struct Guest {
     incoming: Option<Incoming>,
     /// The number of the next chunk of the own snapshot, while that is on its way to the relay.
     sending: Option<(Snapshot, u32)>,
+    /// The relay needs the log's snapshot from this guest, and has not stored it yet.
+    owes_snapshot: bool,
     /// See [`Guest::want_snapshot`].
     is_snapshot_wanted: bool,
+    /// See [`Order::has_resumed`].
+    has_resumed: bool,
+    /// See [`Order::predecessor`].
+    predecessor: Option<GuestId>,
     /// `None` if the guest writes nothing.
     copy: Option<Copy>,
     /// How many bytes of a snapshot, or of entries, go into one message.
@@ -128,7 +134,10 @@ impl Guest {
             confirming: SortedMap::new(),
             incoming: None,
             sending: None,
+            owes_snapshot: false,
             is_snapshot_wanted: false,
+            has_resumed: last.index > 0,
+            predecessor: None,
             copy: None,
             chunk: CHUNK,
             requests: Vec::new(),
@@ -151,6 +160,23 @@ impl Guest {
     /// From now on the guest writes its log to storage, which has nothing of it or something old.
     pub fn store(&mut self) {
         self.copy = Some(Copy::default());
+    }
+
+    /// Whether the guest writes its log to storage, and can ask the judge for a check.
+    pub fn has_copy(&self) -> bool {
+        self.copy.is_some() && self.may_write
+    }
+
+    /// While a snapshot is on its way to the relay: how many chunks were sent.
+    pub fn uploaded_chunks(&self) -> Option<u64> {
+        self.sending.as_ref().map(|(_, number)| u64::from(*number))
+    }
+
+    /// Enters again as if it had nothing, so that the relay sends its snapshot.
+    pub fn reload(&mut self) -> Output {
+        self.restart(false);
+        self.enter(Position::default());
+        self.finish()
     }
 
     /// What to write now, if it is time, or if the page may be gone soon (`hurry`). Nothing waits for
@@ -252,9 +278,13 @@ impl Guest {
             self.cut();
         }
         if connected {
-            let from = self.log.last().into();
-            self.requests.push(ToRelay::Enter { from });
+            self.enter(self.log.last());
         }
+    }
+
+    fn enter(&mut self, from: Position) {
+        self.has_resumed = from.index > 0;
+        self.requests.push(ToRelay::Enter { from: from.into() });
     }
 
     /// Ends a call: tells who leads if that is different now, and returns all effects.
@@ -321,7 +351,15 @@ impl Guest {
             return;
         }
         self.log.compact(last, data);
+        self.owes_snapshot = self.judges || self.is_current && self.judge.is_none();
         if self.judges && self.sending.is_none() {
+            self.send_snapshot();
+        }
+    }
+
+    /// The room is at rest. Sends its snapshot if that was skipped, or its upload was interrupted.
+    pub fn send_owed_snapshot(&mut self) {
+        if self.owes_snapshot && self.judges && self.sending.is_none() {
             self.send_snapshot();
         }
     }
@@ -337,7 +375,7 @@ impl Guest {
         let count = data.len().div_ceil(size).max(1) as u32;
         if *number == count {
             let has_newer = last.index < self.log.base().index;
-            self.sending = None;
+            (self.sending, self.owes_snapshot) = (None, has_newer);
             if has_newer && std::mem::take(&mut self.is_snapshot_wanted) {
                 self.send_snapshot();
             }
@@ -415,6 +453,7 @@ impl Guest {
                 self.cut();
                 self.epoch = end.epoch;
                 self.push(end.index, Payload::Noop);
+                self.predecessor = self.judge.filter(|it| self.is_current && *it != judge);
                 self.set_judge(Some(judge), self.connection == Some(connection));
             }
             Content::Entries(entries) => {
@@ -479,11 +518,17 @@ impl Guest {
         }
         let data = self.incoming.take().map(|incoming| incoming.data).unwrap_or_default();
         if at.index <= self.commit {
+            // After `reload`, it replaces the entries that this build has replayed.
+            if !self.has_resumed && at.index > self.log.base().index && self.log.contains(at) {
+                self.log.compact(at, data.into());
+                self.out.committed.extend(self.log.snapshot().cloned().map(Committed::Snapshot));
+            }
             return;
         }
         let snapshot = Snapshot { last: at, members: Members::default(), data: data.into() };
         self.log = Log::new(Members::default(), Some(snapshot.clone()), Vec::new());
         (self.commit, self.epoch, self.uncommitted) = (at.index, at.term, 0);
+        (self.has_resumed, self.owes_snapshot) = (false, false);
         self.out.committed.push(Committed::Snapshot(snapshot));
     }
 }
@@ -552,6 +597,14 @@ impl Order for Guest {
 
     fn is_catching_up(&self) -> bool {
         self.is_connected() && !self.is_current
+    }
+
+    fn has_resumed(&self) -> bool {
+        self.has_resumed
+    }
+
+    fn predecessor(&self) -> Option<NodeId> {
+        self.predecessor.filter(|_| self.judges)
     }
 
     fn leader_answers_reads(&self) -> bool {

@@ -87,6 +87,36 @@ pub(super) struct OwnState {
     pub(super) log_bytes: usize,
 }
 
+/// What a node needs to store its state after a pause ([`super::rest`]).
+#[derive(Debug, Default)]
+pub(super) struct Rest {
+    /// When the last action was applied.
+    pub(super) changed_at: Time,
+    /// A confirmed state that waits for the end of the pause.
+    pub(super) confirmed: Option<OwnState>,
+    /// The action at this index does not wait for a pause.
+    pub(super) urgent: Index,
+    /// The node closes once that action is stored.
+    pub(super) is_closing: bool,
+}
+
+impl Rest {
+    /// An action was applied.
+    pub(super) fn changed(&mut self, now: Time) {
+        self.changed_at = now;
+        self.confirmed = None;
+    }
+}
+
+/// A second run of the actions before a check ([`super::rerun`]).
+#[derive(Debug)]
+pub(super) struct Rerun<S> {
+    /// The result of the first run.
+    pub(super) first: OwnState,
+    pub(super) actions: std::vec::IntoIter<Blob>,
+    pub(super) state: Option<S>,
+}
+
 /// What a node knows of checks.
 #[derive(Debug)]
 pub(super) struct Checks {
@@ -118,6 +148,18 @@ pub(super) struct Checks {
     pub(super) for_snapshot: Option<Index>,
     /// The index at which the state was mended last.
     pub(super) mended: Option<Index>,
+    /// That index and state, as a snapshot, until the log has a newer one.
+    pub(super) adopted: Option<(Index, Blob)>,
+    /// The first action that was applied after this node had caught up.
+    pub(super) first_live: Option<Index>,
+    /// Replayed actions up to this index need no report.
+    pub(super) verified: Index,
+    /// [`Order::has_resumed`] when entries were last applied.
+    pub(super) has_resumed: bool,
+    /// A wrong state whose cause is to be found ([`super::rerun`]).
+    pub(super) wrong: Option<OwnState>,
+    /// The cause was found: the others run another build.
+    pub(super) is_other_build: bool,
 }
 
 impl Checks {
@@ -138,6 +180,12 @@ impl Checks {
             is_snapshot_wanted: false,
             for_snapshot: None,
             mended: None,
+            adopted: None,
+            first_live: None,
+            verified: 0,
+            has_resumed: false,
+            wrong: None,
+            is_other_build: false,
         }
     }
 

@@ -22,6 +22,15 @@ pub struct Config {
     /// How long a change waits at most until the nodes compare their states, in ms: a tab that runs other
     /// code than the rest shows something wrong until then.
     pub check_after: Time,
+    /// How long actions must pause until a small state is stored, in ms. `None`: only a long log is
+    /// compacted, as in older releases.
+    pub rest_after: Option<Time>,
+    /// A leader waits for [`super::Store::approve_replay`], because its room can be copied.
+    pub waits_for_copy: bool,
+    /// The node may be a page that stays open while the app changes ([`super::Notice::OtherBuild`]).
+    pub can_reload: bool,
+    /// Somebody sees the state, so a guest migrates it for display until the judge has.
+    pub has_display: bool,
     /// The log is compacted when it has grown by this many bytes, or by the size of the last
     /// snapshot if that is more.
     pub compact_bytes: usize,
@@ -47,6 +56,10 @@ impl Default for Config {
             max_pending_bytes: 16 << 20,
             retry: 300,
             check_after: 5_000,
+            rest_after: Some(750),
+            waits_for_copy: false,
+            can_reload: false,
+            has_display: true,
             compact_bytes: 256 << 10,
             max_tail_bytes: 256 << 20,
             version: 1,

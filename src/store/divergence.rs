@@ -7,10 +7,14 @@ use super::release::Relation;
 use super::replica::Replica;
 use super::sessions::{Command, Sessions};
 use super::snapshot::encode_checked;
-use super::{Fault, OngoingCall, Step, Store};
+use super::{Fault, Notice, OngoingCall, Step, Store};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
 use crate::raft::{Blob, Index, Member, NodeId, Position, Time};
+
+/// A snapshot has the actions that are not acknowledged twice: in the state, and as outcomes. It waits
+/// for their acknowledgement unless it replaces so many times more log.
+const OUTCOME_RATIO: usize = 16;
 
 impl<S: Clone + PartialEq> Store<S> {
     /// Whether this node may judge performs and give its state to others.
@@ -19,7 +23,7 @@ impl<S: Clone + PartialEq> Store<S> {
         is_sound || made(Mistake::DivergedLeads)
     }
 
-    fn is_suspect(&self) -> bool {
+    pub(super) fn is_suspect(&self) -> bool {
         matches!(self.checks.health, Health::Suspect(_))
     }
 
@@ -74,7 +78,9 @@ impl<S: Clone + PartialEq> Store<S> {
         let excess = self.checks.unchecked_bytes.checked_sub(self.snapshot_threshold());
         let excess = excess.filter(|_| !self.checks.for_snapshot.is_some_and(is_awaited));
         self.next_index(order) - 1 - self.replica.tip_meta.check >= MAX_UNCHECKED
-            || excess.is_some_and(|it| it >= self.replica.tip_meta.sessions.unacknowledged_bytes())
+            || excess.is_some_and(|it| {
+                it / OUTCOME_RATIO >= self.replica.tip_meta.sessions.unacknowledged_bytes()
+            })
     }
 
     /// The reducer has run for so many ms, which a node that starts would have to repeat.
@@ -116,7 +122,8 @@ impl<S: Clone + PartialEq> Store<S> {
     pub(super) fn stage_checks(&mut self, order: &dyn Order) {
         let open = self.replica.tip_meta.open_check;
         let is_overdue = self.is_overdue(order);
-        let is_wanted = self.poll().is_some_and(|poll| poll.is_wanted);
+        let is_wanted =
+            self.poll().is_some_and(|poll| poll.is_wanted) || self.wants_rest_check(order);
         if let Some(check) = open.filter(|_| self.replica.meta.open_check == open)
             && let Some(hash) = self.poll().and_then(|it| it.right_hash(check, order, is_overdue))
         {
@@ -136,8 +143,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// The check at `at` is applied: the state is to be saved.
     pub(super) fn check_state(&mut self, at: Position, version: u32) {
-        // A snapshot would hold these actions twice, in the state and as outcomes. They count
-        // towards the next check instead, which is due when they are acknowledged.
+        // These count towards the next check, which is due when they are acknowledged.
         let unacknowledged = self.replica.meta.sessions.unacknowledged_bytes();
         (self.checks.unchecked_bytes, self.checks.change_due) = (unacknowledged, None);
         let is_mine = self.replica.meta.release == Some(self.config.version);
@@ -148,7 +154,7 @@ impl<S: Clone + PartialEq> Store<S> {
             None => last.verified,
         });
         let freed = self.checks.log_bytes.saturating_sub(unacknowledged);
-        let log_bytes = if freed >= unacknowledged { freed } else { 0 };
+        let log_bytes = if freed / OUTCOME_RATIO >= unacknowledged { freed } else { 0 };
         if version != self.config.version || !is_mine || self.is_stopped() {
             return self.keep_own(at, None, Blob::from(""), log_bytes);
         }
@@ -162,7 +168,7 @@ impl<S: Clone + PartialEq> Store<S> {
         let unsaved = self.unsaved.as_mut()?;
         let pause = Some(self.checks.saving_takes).filter(|takes| *takes > LONG_SAVE).unwrap_or(0);
         let due = *unsaved.due.get_or_insert_with(|| self.now + pause * turn(order));
-        if self.now < due {
+        if self.now < due && !order.is_leader() {
             return None;
         }
         self.ongoing = OngoingCall::Checking;
@@ -194,7 +200,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 self.keep_own(at, None, Blob::from(""), log_bytes);
                 // No check can show that this state is right, so it must not ask for more of them.
                 if self.is_suspect() {
-                    self.diverged(at.index);
+                    self.diverged(at.index, false);
                 }
             }
         }
@@ -211,6 +217,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     pub(super) fn compact(&mut self, last: Position, data: Blob) -> Step<S> {
         self.checks.snapshot_bytes = data.len();
+        self.checks.adopted.take_if(|(at, _)| *at <= last.index);
         Step::Compact { last, data }
     }
 
@@ -239,35 +246,61 @@ impl<S: Clone + PartialEq> Store<S> {
         match own.hash {
             None => {}
             Some(same) if same == hash => {
+                let may_rest = !self.is_suspect() || !self.is_replayed(check) || self.has_copy();
                 if matches!(self.checks.health, Health::Suspect(at) if at < check) {
                     self.checks.health = Health::Sound;
                 }
+                self.checks.verified = self.checks.verified.max(check);
                 if self.is_worth_snapshot(&own) {
                     // A snapshot from the leader may have begun the count anew since the check.
                     self.checks.log_bytes = self.checks.log_bytes.saturating_sub(own.log_bytes);
                     self.checks.for_snapshot.take_if(|wanted| *wanted <= check);
                     self.checks.confirmed = Some((own.at, own.data));
                 } else {
-                    self.checks.offered = Some((own.at, own.data));
+                    self.checks.offered = Some((own.at, own.data.clone()));
+                    if may_rest {
+                        self.keep_for_rest(own);
+                    }
                 }
             }
-            Some(_) => self.diverged(check),
+            Some(_) => {
+                let is_unexplained = !self.is_replayed(check) && !self.checks.is_other_build;
+                if self.config.can_reload && is_unexplained && !self.is_diverged() {
+                    self.checks.wrong = Some(own);
+                } else {
+                    self.diverged(check, false);
+                }
+            }
         }
     }
 
-    /// This node's state is another one than that of the others.
-    fn diverged(&mut self, check: Index) {
+    /// This node's state is another one than that of the others. `is_repeatable`: see
+    /// [`super::rerun`].
+    pub(super) fn diverged(&mut self, check: Index, is_repeatable: bool) {
         if self.checks.health == Health::Diverged {
             return; // A good state is on its way.
         }
         if self.checks.health == Health::Sound {
-            let message = "the state here differs from the other nodes', and no reducer failed: \
-                           check that the reducer is the same everywhere and deterministic, and \
-                           that nothing else mutates the state";
+            let message = if self.is_replayed(check) {
+                "replaying the stored actions gave another state than they had: if the reducer has \
+                 changed, check the data, and increase `version` for such changes; otherwise check \
+                 that it is deterministic"
+            } else if is_repeatable {
+                "the state here differs from the other nodes', which seem to run another reducer: \
+                 reload the older pages; if that does not help, check that it is deterministic"
+            } else {
+                "the state here differs from the other nodes', and no reducer failed: check that \
+                 the reducer is the same everywhere and deterministic, and that nothing else \
+                 mutates the state"
+            };
             self.report_divergence(check, None, Failure::new("DIVERGED", message));
         }
+        if is_repeatable {
+            self.checks.is_other_build = true;
+            self.notices.push(Notice::OtherBuild);
+        }
         let again = self.checks.mended.is_some_and(|at| check < at.saturating_add(MAX_UNCHECKED));
-        if again {
+        if again && !self.checks.is_other_build {
             return self.stop(Failure::new(
                 "DIVERGED",
                 "the state here differs again, soon after it was resynchronized: this node's \
@@ -293,7 +326,11 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     fn report_divergence(&mut self, index: Index, action: Option<Blob>, failure: Failure) {
-        self.faults.push(Fault::Diverged { index, action, failure });
+        // A cached copy that does not replay is replaced by the relay's snapshot or the judge's state.
+        let is_stale_copy = self.checks.has_resumed && self.is_replayed(index);
+        if !is_stale_copy && !self.checks.is_other_build {
+            self.faults.push(Fault::Diverged { index, action, failure });
+        }
     }
 
     /// This node's state is wrong or unknown for good. It still keeps its log and votes.
@@ -306,7 +343,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// The states of earlier checks do not count any more.
     pub(super) fn forget_checked(&mut self) {
-        self.unsaved = None;
+        (self.unsaved, self.rest.confirmed) = (None, None);
         self.checks.forget_states();
     }
 
@@ -333,6 +370,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 _ => Body::Hash { check, hash: None },
             },
             None if self.is_suspect() => Body::Ask { applied: self.replica.applied },
+            None if self.needs_urgent_check(order) && !order.is_leader() => Body::Check,
             None => return,
         };
         // A node with newer code may compute the right state, and then it is the one to come.
@@ -344,17 +382,18 @@ impl<S: Clone + PartialEq> Store<S> {
             return;
         }
         self.checks.send_at = now + self.config.retry;
-        if is_voter || matches!(body, Body::Ask { .. }) {
+        if is_voter || matches!(body, Body::Ask { .. } | Body::Check) {
             self.outbox.push((leader, Message { term: order.term(), body }));
         }
     }
 
     /// When [`Self::take_check_messages`] has something to send again, or a check is due.
-    pub(super) fn check_deadline(&self) -> Option<Time> {
+    pub(super) fn check_deadline(&self, order: &dyn Order) -> Option<Time> {
         let answers = self.replica.meta.open_check.is_some() && !self.can_migrate();
+        let asks = self.is_suspect() || self.needs_urgent_check(order) && !order.is_leader();
         let sends = match &self.unsaved {
             Some(unsaved) => unsaved.due,
-            None => (answers || self.is_suspect()).then_some(self.checks.send_at),
+            None => (answers || asks).then_some(self.checks.send_at),
         };
         // One that has passed waits for something else.
         let change = self.checks.change_due.filter(|due| self.leader.is_some() && *due > self.now);

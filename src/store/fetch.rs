@@ -68,6 +68,8 @@ pub(super) struct Fetch {
     pub(super) giver: Option<NodeId>,
     /// The members that have said that they have no good state either.
     pub(super) refused: SortedSet<NodeId>,
+    /// A guest has tried the relay's snapshot instead.
+    pub(super) has_reloaded: bool,
 }
 
 impl Fetch {
@@ -82,6 +84,7 @@ impl Fetch {
             asked: 0,
             giver: None,
             refused: SortedSet::default(),
+            has_reloaded: false,
         }
     }
 

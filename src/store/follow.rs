@@ -115,6 +115,10 @@ impl<S: Clone + PartialEq> Store<S> {
             }
             Command::Action { session, action, .. } => {
                 self.checks.changed(self.now, self.config.check_after);
+                self.rest.changed(self.now);
+                if current {
+                    self.checks.first_live.get_or_insert(at.index);
+                }
                 let session = self.replica.meta.sessions.get(session);
                 Some((session.map(Session::by).cloned().unwrap_or_default(), action))
             }

@@ -26,6 +26,9 @@ pub(super) struct Leader<S> {
     pub(super) join_by: Option<Time>,
     /// The member to which leadership is to be handed.
     pub(super) successor: Option<NodeId>,
+    pub(super) approval: Approval,
+    /// A migrated state that waits for that approval.
+    pub(super) migrated: Option<Blob>,
 }
 
 impl<S> Leader<S> {
@@ -41,6 +44,8 @@ impl<S> Leader<S> {
             poll: Poll::default(),
             join_by: None,
             successor: None,
+            approval: Approval::Unasked,
+            migrated: None,
         }
     }
 }
@@ -102,4 +107,18 @@ impl<S> Staging<S> {
         self.bytes = 0;
         std::mem::take(&mut self.commands)
     }
+}
+
+/// Whether a leader may commit the result of a doubtful replay.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Approval {
+    /// It has reported nothing.
+    Unasked,
+    /// It waits for [`super::Store::approve_replay`].
+    Pending,
+    /// It may.
+    Given {
+        /// The old snapshot and log were copied.
+        has_copy: bool,
+    },
 }

@@ -77,6 +77,11 @@ pub trait Machine {
         self.reduce(state, action)
     }
 
+    /// Whether an action is a *change*: it describes its own result, and needs none of the app's code.
+    fn is_change(&mut self, _action: &[u8]) -> bool {
+        false
+    }
+
     /// Checks whether a state that the reducer has made can be saved and loaded without a change.
     /// Returns whether it is *exact*: [`Machine::reduce`] found nothing to normalize.
     ///
@@ -190,6 +195,8 @@ pub enum Call<S> {
     },
     /// [`Machine::reduce_exact`], with the state before and the action.
     ReduceExact(S, Blob),
+    /// [`Machine::is_change`], for each of these actions.
+    CountChanges(Vec<Blob>),
     /// [`Machine::save`].
     Save(S),
     /// [`Machine::save_first`].
@@ -220,6 +227,8 @@ pub enum Return<S> {
     Judged(Result<Option<Blob>, Failure>),
     /// Bytes: from `Save`, `SaveFirst` and `Migrate`.
     Saved(Result<Vec<u8>, Failure>),
+    /// A number: from `CountChanges`.
+    Count(usize),
     /// Nothing: from `Committed`.
     Done,
 }
@@ -246,6 +255,9 @@ impl<S> Call<S> {
             }
             Self::ReduceExact(state, action) => {
                 Return::State(machine.reduce_exact(&state, action.as_slice()))
+            }
+            Self::CountChanges(actions) => {
+                Return::Count(actions.iter().filter(|it| machine.is_change(it.as_slice())).count())
             }
             Self::Save(state) => Return::Saved(machine.save(&state)),
             Self::SaveFirst(state) => Return::Saved(machine.save_first(&state)),

@@ -57,7 +57,10 @@ impl<S: Clone + PartialEq> Store<S> {
         // Until one of them answers, a leader asks all others.
         let mut asked: Vec<_> = match fetch.asks() {
             Some(giver) => vec![giver],
-            None if leader == order.id() => others().collect(),
+            None if leader == order.id() => {
+                let old_judge = order.predecessor().filter(|_| fetch.purpose == Purpose::Upgrade);
+                others().chain(old_judge).collect()
+            }
             None => vec![leader],
         };
         if asked.is_empty() && fetch.purpose != Purpose::Mend {
@@ -166,10 +169,15 @@ impl<S: Clone + PartialEq> Store<S> {
         }
         match decode_snapshot(&fetch.data) {
             Some(snapshot) => {
+                // The log does not have this state.
                 let meta = snapshot.meta(self.config.max_sessions, at.index);
+                let meta = Meta { last_action: at.index, ..meta };
                 if snapshot.version != self.config.version {
                     self.skip_state(at.index, meta);
                     return None;
+                }
+                if self.config.can_reload {
+                    self.checks.adopted = Some((at.index, fetch.data.into()));
                 }
                 self.ongoing = OngoingCall::Mending(at, meta);
                 Some(Step::Call(Call::Load(snapshot.state)))
@@ -183,7 +191,7 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// The state from the other node was loaded.
     pub(super) fn fetched(&mut self, at: Position, state: S, meta: Meta) {
-        self.checks.mended = Some(at.index);
+        (self.checks.mended, self.checks.verified) = (Some(at.index), at.index);
         self.load_state(at, meta, state);
     }
 
@@ -197,7 +205,10 @@ impl<S: Clone + PartialEq> Store<S> {
         if self.giving.asked.is_empty() {
             return None;
         }
-        if !self.is_fit() || self.replica.meta.release != Some(self.config.version) {
+        let has_own = self.is_fit() && self.replica.meta.release == Some(self.config.version);
+        // A state at rest needs no code, so any node can give it to one that stopped without it.
+        let stored = order.log().snapshot().filter(|it| it.last.index >= self.replica.meta.changed);
+        if !has_own && stored.is_none() {
             for asked in std::mem::take(&mut self.giving.asked) {
                 self.answer(order, &asked, Position::default(), &Blob::from(""));
             }
@@ -214,23 +225,24 @@ impl<S: Clone + PartialEq> Store<S> {
             return None;
         }
         let term = order.log().term(applied)?;
-        self.ongoing = OngoingCall::Giving(Position::new(applied, term));
+        let at = Position::new(applied, term);
+        if !has_own {
+            let contents = stored.and_then(|it| decode_snapshot(it.data.as_slice()));
+            self.given(order, at, contents.as_ref().map(|it| it.state.as_slice()));
+            return None;
+        }
+        self.ongoing = OngoingCall::Giving(at);
         Some(Call::Save(self.replica.committed.clone()))
     }
 
     /// The state to give was saved.
-    pub(super) fn given(
-        &mut self,
-        order: &dyn Order,
-        at: Position,
-        saved: Result<Vec<u8>, Failure>,
-    ) {
-        let Ok(bytes) = saved else {
+    pub(super) fn given(&mut self, order: &dyn Order, at: Position, saved: Option<&[u8]>) {
+        let (Some(bytes), Some(version)) = (saved, self.release()) else {
             self.giving = Giving::default();
             return;
         };
         let sessions = &self.replica.meta.sessions;
-        let (data, _) = encode_checked(self.config.version, sessions, &bytes);
+        let (data, _) = encode_checked(version, sessions, bytes);
         self.giving.state = Some((at, data));
         self.answer_asked(order);
     }

@@ -118,7 +118,7 @@ pub enum Body {
         /// The hash; `None` from a node that has no such state.
         hash: Option<Hash>,
     },
-    /// As `Ask`, from earlier builds.
+    /// From a member that wants to store its state: check the states now.
     Check,
     /// From a member whose state is wrong to one whose state may be right: send a chunk of yours.
     Fetch {

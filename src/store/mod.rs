@@ -56,6 +56,9 @@
 //! - `exact`: tells followers that they need not normalize a state
 //! - `check`, `divergence`: find out whether the nodes' states differ, and make snapshots of states
 //!   that do not
+//! - `rest`: stores the state when actions pause
+//! - `recovery`, `notice`: reports a replay that may have changed the state
+//! - `rerun`: finds out why a page's state differs
 //! - `fetch`, `mend`: replace a wrong state by another node's
 //! - `release`, `upgrade`: nodes whose code is newer or older than the state
 //! - `replay`, `display`: migrates without a node of the old version, for everyone or only for display
@@ -79,19 +82,23 @@ mod leader;
 mod machine;
 mod mend;
 mod message;
+mod notice;
 mod openings;
 mod propose;
 mod reader;
 mod receive;
+mod recovery;
 mod release;
 mod replay;
 mod replica;
+mod rerun;
+mod rest;
 mod sessions;
 mod snapshot;
 mod standing;
 mod upgrade;
 
-use self::check::{Checks, LONGEST_SAVE, Unsaved};
+use self::check::{Checks, LONGEST_SAVE, Rerun, Rest, Unsaved};
 pub use self::config::Config;
 use self::fetch::{Fetch, Giving, Purpose};
 use self::judge::Job;
@@ -99,7 +106,8 @@ pub(crate) use self::judge::LONGEST_ABSENCE;
 use self::leader::{Leader, Staged};
 pub use self::machine::{Call, Committed, Failure, Machine, Performer, Return, User};
 pub use self::message::{Body, Hash, Message, Request};
-pub use self::reader::Reader;
+pub use self::notice::{Doubt, Notice};
+pub use self::reader::{LastState, Reader};
 use self::release::Releases;
 use self::replica::{Meta, Replica, TailEntry};
 pub use self::sessions::{
@@ -197,7 +205,7 @@ pub enum Fault {
 
 /// The user code that runs now, with what is needed when it returns.
 #[derive(Debug)]
-enum OngoingCall {
+enum OngoingCall<S> {
     /// No user code runs.
     Idle,
     /// The reducer, on the action of this entry of the log.
@@ -219,6 +227,11 @@ enum OngoingCall {
     Mending(Position, Meta),
     /// A step of the computation of an older version's state.
     Replaying,
+    /// The question which of those actions need the app's code; with the state before them, and its
+    /// version.
+    Counting(Blob, u32),
+    /// A step of the second run after a divergence.
+    Rerunning(Rerun<S>),
     /// The deserialization of a state of this older version.
     LoadingOld(u32),
     /// The user's `migrate`, on a state of this older version.
@@ -236,10 +249,11 @@ pub struct Store<S> {
     releases: Releases<S>,
     leader: Option<Leader<S>>,
     replica: Replica<S>,
-    ongoing: OngoingCall,
+    ongoing: OngoingCall<S>,
     /// A snapshot that is not loaded yet.
     incoming_snapshot: Option<Snapshot>,
     checks: Checks,
+    rest: Rest,
     /// The state of the last check, until it is saved.
     unsaved: Option<Unsaved<S>>,
     /// A good state on its way to this node.
@@ -252,6 +266,7 @@ pub struct Store<S> {
     replaced: Option<Index>,
     outbox: Vec<(NodeId, Message)>,
     faults: Vec<Fault>,
+    notices: Vec<Notice>,
     /// The last entry that subscribers have not been told of, because the state here is not as new
     /// as the cluster's yet. They learn of all such entries as one change.
     untold: Option<Position>,
@@ -271,6 +286,7 @@ impl<S: Clone + PartialEq> Store<S> {
             ongoing: OngoingCall::Idle,
             incoming_snapshot: None,
             checks: Checks::new(),
+            rest: Rest::default(),
             unsaved: None,
             fetch: None,
             giving: Giving::default(),
@@ -278,6 +294,7 @@ impl<S: Clone + PartialEq> Store<S> {
             replaced: None,
             outbox: Vec::new(),
             faults: Vec::new(),
+            notices: Vec::new(),
             untold: None,
             now: 0,
         }
@@ -371,13 +388,15 @@ impl<S: Clone + PartialEq> Store<S> {
         self.replica.tip_meta.release
     }
 
-    /// When to call [`Store::handle_tick`] and [`Store::take_messages`] at the latest, while the
-    /// node has a leader or not.
-    pub fn deadline(&self, has_leader: bool) -> Option<Time> {
-        let others = [self.check_deadline(), self.release_deadline()].into_iter().flatten();
+    /// When to call [`Store::handle_tick`] and [`Store::take_messages`] at the latest.
+    pub fn deadline(&self, order: &dyn Order) -> Option<Time> {
+        let has_leader = order.leader().is_some();
+        // One that has passed waits for something else.
+        let rest = self.rest_due(order).filter(|due| *due > self.now);
+        let others = [self.check_deadline(order), self.release_deadline()].into_iter().flatten();
         // In a room perhaps nobody judges because all have diverged.
         let fetch = self.fetch_deadline().filter(|_| has_leader || self.is_diverged());
-        others.filter(|_| has_leader).chain(fetch).min()
+        others.filter(|_| has_leader).chain(fetch).chain(rest).min()
     }
 
     /// Messages to other members, and to this node itself when it leads.
@@ -469,6 +488,10 @@ impl<S: Clone + PartialEq> Store<S> {
     /// ones. Otherwise its reducer would delay the acknowledgement, and so the commit.
     pub fn follow(&mut self, order: &dyn Order, is_writing: bool) -> Option<Step<S>> {
         debug_assert!(matches!(self.ongoing, OngoingCall::Idle), "user code has not returned");
+        self.checks.has_resumed = order.has_resumed();
+        if let Some(call) = self.begin_rerun(order) {
+            return Some(Step::Call(call));
+        }
         loop {
             if let Some(last) = self.replaced.take() {
                 return Some(Step::Replaced(last));
@@ -515,7 +538,7 @@ impl<S: Clone + PartialEq> Store<S> {
     /// What the node does for others: a snapshot, a state for a node whose own is wrong, and what a
     /// leader does.
     pub fn serve(&mut self, order: &dyn Order) -> Step<S> {
-        if let Some(compact) = self.take_confirmed(order) {
+        if let Some(compact) = self.take_confirmed(order).or_else(|| self.take_rest(order)) {
             return compact;
         }
         if let Some((last, data)) = self.checks.offered.take() {
@@ -568,13 +591,21 @@ impl<S: Clone + PartialEq> Store<S> {
             }
             (OngoingCall::Checking, Return::Saved(result)) => return self.state_saved(result),
             (OngoingCall::Replaying, Return::State(result)) => return self.replayed(result),
+            (OngoingCall::Counting(state, from), Return::Count(changes)) => {
+                return self.load_for_replay(state, from, changes);
+            }
+            (OngoingCall::Rerunning(rerun), returned) => {
+                return self.continue_rerun(rerun, returned);
+            }
             (OngoingCall::LoadingOld(from), Return::State(result)) => {
                 return self.old_state_loaded(result, from);
             }
             (OngoingCall::Migrating(from), Return::Saved(result)) => {
                 return self.migrated(order, from, result);
             }
-            (OngoingCall::Giving(at), Return::Saved(result)) => self.given(order, at, result),
+            (OngoingCall::Giving(at), Return::Saved(result)) => {
+                self.given(order, at, result.ok().as_deref());
+            }
             (OngoingCall::Loading(at, meta), Return::State(Ok(state))) => {
                 self.loaded(at, meta, state);
                 self.untold = Some(at);
@@ -602,7 +633,7 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 }
 
-impl OngoingCall {
+impl<S> OngoingCall<S> {
     fn name(&self) -> &'static str {
         match self {
             Self::Idle => "nobody",
@@ -611,7 +642,8 @@ impl OngoingCall {
             Self::Staging(..) => "an action",
             Self::Founding | Self::Checking | Self::Giving(_) => "a state to save",
             Self::Loading(..) | Self::Mending(..) | Self::LoadingOld(_) => "a state to load",
-            Self::Replaying | Self::Migrating(_) => "an old state",
+            Self::Replaying | Self::Counting(..) | Self::Migrating(_) => "an old state",
+            Self::Rerunning(_) => "a second run",
             Self::Notifying => "a notice",
         }
     }

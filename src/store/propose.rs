@@ -4,6 +4,7 @@ use super::judge::{Job, Task};
 use super::leader::{Leader, Staged};
 use super::machine::{Call, Failure, Performer, User};
 use super::message::{Body, Message, Request};
+use super::notice::Doubt;
 use super::release::Relation;
 use super::sessions::{Command, Session, SessionRef, Verdict, perform_id};
 use super::{CARETAKER, MAX_STAGING, MAX_STAGING_BEHIND, OngoingCall, Step, Store, encode, exact};
@@ -19,6 +20,11 @@ impl<S: Clone + PartialEq> Store<S> {
         if !self.has_followed(order) || self.is_stopped() {
             return Step::Idle;
         }
+        // A judge has nobody to compare its state with, so its next check would make it the room's.
+        if order.vouches_for_senders() && self.is_suspect() && !self.is_approved(Doubt::Mismatch) {
+            return Step::Idle;
+        }
+        self.report_unverified(order);
         if order.takes_proposals() {
             if let Some(successor) = self.leader.as_mut().and_then(|it| it.successor.take()) {
                 return Step::Transfer(successor);
@@ -38,11 +44,14 @@ impl<S: Clone + PartialEq> Store<S> {
             self.stage_checks(order);
         }
         let (may_judge, max_tail) = (self.may_judge(), self.max_tail());
+        // The next judge may run another build, so nothing must follow the last snapshot.
+        let is_leaving = self.rest.is_closing && order.vouches_for_senders();
         let Some(Leader { judge, staged, .. }) = &mut self.leader else { return Step::Idle };
         if order.takes_proposals() {
             let limit = if self.replica.tail_len() == 0 { MAX_STAGING } else { MAX_STAGING_BEHIND };
             let is_late = staged.age(self.now) >= limit;
             while !is_late
+                && !is_leaving
                 && self.replica.tail_len() + staged.len() < max_tail
                 && let Some(job) = if may_judge { judge.take_job() } else { judge.take_skip() }
             {

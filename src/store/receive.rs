@@ -21,7 +21,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 // In a room anybody could send it, and a judge's state is right by definition.
                 let is_possible = order.is_leader()
                     && at.index <= order.commit_index()
-                    && !order.vouches_for_senders();
+                    && (!order.vouches_for_senders() || order.predecessor() == Some(from));
                 if is_possible || order.leader() == Some(from) && from != order.id() {
                     self.handle_state(order, from, at, (total, offset), &data);
                 }

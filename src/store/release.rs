@@ -46,11 +46,16 @@ pub(super) struct Replay<S> {
     /// `None` until a state is loaded that can be reduced.
     pub(super) state: Option<S>,
     pub(super) way: Way<S>,
+    /// None of the actions needs the app's code, so they have the results that they had.
+    pub(super) is_exact: bool,
 }
 
 /// In which order the state becomes one of this version.
 #[derive(Debug)]
 pub(super) enum Way<S> {
+    /// The actions come first, because some are changes, which fit only their own version's state.
+    /// With that state, once it is loaded.
+    ChangesFirst(Option<S>),
     /// `migrate` runs first.
     MigrateFirst {
         /// The older version's last state, once it is loaded.

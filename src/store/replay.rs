@@ -4,65 +4,61 @@
 //! The new reducer gets the old actions on the state that `migrate` has made, because its states are
 //! the ones that it knows. But earlier releases of Conflux gave it the old state, and ran `migrate` last.
 //! So where the new reducer fails on an old action or does nothing with any of them, that is tried, too:
-//! the application may have been written for it.
+//! the application may have been written for it. A store's changes always come before `migrate`.
 
 use super::machine::{Call, Failure};
+use super::reader::LastState;
 use super::release::{Replay, Way};
-use super::replica::Meta;
-use super::sessions::{Command, Sessions};
-use super::snapshot::decode_snapshot;
 use super::{OngoingCall, Step, Store};
 use crate::order::Order;
-use crate::raft::{Blob, Payload};
+use crate::raft::{Blob, Index};
 
 impl<S: Clone + PartialEq> Store<S> {
     /// Begins with the last state of the older version `from`.
     pub(super) fn begin_replay(&mut self, order: &dyn Order, from: u32) -> Step<S> {
-        let Some((state, actions)) = self.last_state(order) else { return Step::Idle };
+        let Some((state, actions)) = self.last_state(order, Index::MAX) else { return Step::Idle };
         let way = Way::MigrateFirst { old: None, has_effect: false };
-        self.releases.replay = Some(Replay { actions, reduced: 0, state: None, way });
+        let call = Call::CountChanges(actions.clone());
+        self.releases.replay =
+            Some(Replay { actions, reduced: 0, state: None, way, is_exact: false });
+        self.ongoing = OngoingCall::Counting(state, from);
+        Step::Call(call)
+    }
+
+    /// So many of the actions are changes ([`super::Machine::is_change`]).
+    pub(super) fn load_for_replay(&mut self, state: Blob, from: u32, changes: usize) -> Step<S> {
+        let Some(replay) = self.replay() else { return Step::Idle };
+        replay.is_exact = changes == replay.actions.len();
+        if changes > 0 {
+            replay.way = Way::ChangesFirst(None);
+        }
         self.ongoing = OngoingCall::LoadingOld(from);
         Step::Call(Call::LoadOld(state))
     }
 
-    /// The last state in the snapshot or the log, and the actions behind it.
-    fn last_state(&self, order: &dyn Order) -> Option<(Blob, Vec<Blob>)> {
-        let max = self.config.max_sessions;
-        let (mut at, mut meta) = (0, Meta::new(Sessions::with_limit(max)));
-        let (mut state, mut actions) = (None, Vec::new());
-        if let Some(snapshot) = order.log().snapshot() {
-            let contents = decode_snapshot(snapshot.data.as_slice())?;
-            at = snapshot.last.index;
-            meta = contents.meta(max, at);
-            state = Some(contents.state);
-        }
-        while let Some(entry) = order.entry(at + 1) {
-            at += 1;
-            let Payload::Command(data) = &entry.payload else { continue };
-            let Ok(command) = postcard::from_bytes::<Command>(data.as_slice()) else { continue };
-            if !meta.apply(at, &command) {
-                continue;
-            }
-            match command {
-                Command::Action { action, .. } => actions.push(action),
-                Command::Found { state: whole, .. } | Command::Upgrade { state: whole, .. } => {
-                    (state, actions) = (Some(whole), Vec::new());
-                }
-                _ => {}
-            }
-        }
-        Some((state?, actions))
+    /// The last whole state up to the index `until`, and the actions after it.
+    pub(super) fn last_state(&self, order: &dyn Order, until: Index) -> Option<(Blob, Vec<Blob>)> {
+        let log = order.log();
+        let stored = log.snapshot().map(|it| (it.last.index, it.data.clone()));
+        let snapshot = self.checks.adopted.clone().filter(|it| it.0 > log.base().index).or(stored);
+        let entries = log.iter_from(snapshot.as_ref().map_or(0, |it| it.0) + 1);
+        let entries = entries.take_while(|entry| entry.at.index <= until);
+        let last = LastState::read(snapshot, entries, self.config.max_sessions)?;
+        Some((last.state, last.actions))
     }
 
     fn replay(&mut self) -> Option<&mut Replay<S>> {
         self.releases.replay.as_mut()
     }
 
-    /// The older version's last state was loaded, and `migrate` follows.
-    pub(super) fn note_old_state(&mut self, state: &S) {
-        if let Some(Replay { way: Way::MigrateFirst { old, .. }, .. }) = self.replay() {
+    /// The older version's last state was loaded. Returns whether actions come before `migrate`.
+    pub(super) fn replays_first(&mut self, state: &S) -> bool {
+        let Some(replay) = self.replay() else { return false };
+        if let Way::MigrateFirst { old, .. } | Way::ChangesFirst(old) = &mut replay.way {
             *old = Some(state.clone());
         }
+        replay.state = matches!(replay.way, Way::ChangesFirst(_)).then(|| state.clone());
+        replay.state.is_some()
     }
 
     /// The state is one of this version now. Returns what is to be done before it is proposed.
@@ -90,6 +86,11 @@ impl<S: Clone + PartialEq> Store<S> {
                     *has_effect |= before.is_some() && before != replay.state;
                 }
                 replay.way = way;
+            }
+            (Err(_), Way::ChangesFirst(Some(old))) => {
+                replay.way = Way::MigrateFirst { old: Some(old.clone()), has_effect: false };
+                (replay.state, replay.reduced, replay.is_exact) = (None, 0, false);
+                return self.run_migrate(old, self.release().unwrap_or_default());
             }
             (Err(failure), Way::MigrateFirst { old, .. }) => {
                 // If the other order fails too, this is the best state to show.
@@ -126,7 +127,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 replay.reduce_first(old, Ok(state));
                 self.replay_next(from)
             }
-            Way::ReduceFirst(_) => {
+            Way::ReduceFirst(_) | Way::ChangesFirst(_) => {
                 replay.way = Way::Done;
                 self.run_migrate(state, from)
             }

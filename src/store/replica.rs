@@ -20,17 +20,19 @@ pub(super) struct Meta {
     pub(super) open_check: Option<Index>,
     /// The last entry that changed the state.
     pub(super) changed: Index,
+    /// The same, unless the log or its snapshot has that whole state: then 0.
+    pub(super) last_action: Index,
 }
 
 impl Meta {
     /// What is replicated before the first entry.
     pub(super) fn new(sessions: Sessions) -> Self {
-        Self { sessions, release: None, check: 0, open_check: None, changed: 0 }
+        Self { sessions, release: None, check: 0, open_check: None, changed: 0, last_action: 0 }
     }
 
     /// What is replicated in a snapshot that ends at `last`.
     pub(super) fn loaded(sessions: Sessions, release: u32, last: Index) -> Self {
-        Self { sessions, release: Some(release), check: last, open_check: None, changed: last }
+        Self { release: Some(release), check: last, changed: last, ..Self::new(sessions) }
     }
 
     /// Applies the command of the entry at `index`. Returns whether it has an effect.
@@ -40,6 +42,7 @@ impl Meta {
             && has_effect
         {
             self.changed = index;
+            self.last_action = if matches!(command, Command::Action { .. }) { index } else { 0 };
         }
         has_effect
     }

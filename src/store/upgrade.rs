@@ -4,6 +4,7 @@ use super::check::Health;
 use super::fetch::{Fetch, Purpose};
 use super::machine::{Call, Failure};
 use super::message::{Body, Message};
+use super::notice::Doubt;
 use super::release::Relation;
 use super::replica::Meta;
 use super::sessions::Command;
@@ -12,7 +13,7 @@ use super::standing::Standing;
 use super::{CARETAKER, Fault, OngoingCall, Step, Store, UNKNOWN, encode};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
-use crate::raft::{Index, NodeId, Time};
+use crate::raft::{Blob, Index, NodeId, Time};
 
 /// How often the other members are asked for the state before a node computes it itself.
 const ATTEMPTS: usize = 5;
@@ -45,9 +46,17 @@ impl<S: Clone + PartialEq> Store<S> {
                 Some(failure) => Standing::Refuses(failure.clone()),
                 None => Standing::Paused,
             },
+            // It applies nothing, so it would send its performs to a newer version's leader.
+            (Health::Diverged, _) if self.may_become_outdated() => Standing::Paused,
             (Health::Suspect(_) | Health::Diverged, _) => Standing::Held,
             (Health::Sound, _) => Standing::Settles,
         }
+    }
+
+    /// Whether the entries that are not applied have an upgrade, or are too many to tell.
+    fn may_become_outdated(&self) -> bool {
+        self.replica.tip_meta.release != self.replica.meta.release
+            || self.replica.tail_len() >= 2 * self.max_tail()
     }
 
     fn outdated(&self) -> Failure {
@@ -195,12 +204,15 @@ impl<S: Clone + PartialEq> Store<S> {
         else {
             return Step::Idle;
         };
+        if let Some(state) = self.leader.as_mut().and_then(|leader| leader.migrated.take()) {
+            return self.propose_upgrade(state, Some(Doubt::OlderVersion(from)));
+        }
         if self.releases.replay.is_some() {
             return self.replay_next(from);
         }
         let fetch = self.fetch.take().filter(|fetch| fetch.purpose == Purpose::Upgrade);
         let fetch = self.fetch.insert(fetch.unwrap_or_else(|| Fetch::new(Purpose::Upgrade)));
-        let is_alone = order.members().len() == 1;
+        let is_alone = order.members().len() == 1 && order.predecessor().is_none();
         if fetch.complete {
             let contents = decode_snapshot(&fetch.data).filter(|contents| contents.version == from);
             let is_newest = fetch.at.is_some_and(|at| at.index >= self.replica.meta.changed);
@@ -212,8 +224,8 @@ impl<S: Clone + PartialEq> Store<S> {
             self.ongoing = OngoingCall::LoadingOld(from);
             return Step::Call(Call::LoadOld(contents.state));
         }
-        if is_alone || fetch.asked >= ATTEMPTS {
-            // No node of the old version is left.
+        if is_alone || fetch.asked >= ATTEMPTS || !self.has_loose_actions(order) {
+            // No node of the old version is left, or none is needed.
             self.fetch = None;
             return self.begin_replay(order, from);
         }
@@ -223,10 +235,8 @@ impl<S: Clone + PartialEq> Store<S> {
     /// The state of the old version was loaded.
     pub(super) fn old_state_loaded(&mut self, result: Result<S, Failure>, from: u32) -> Step<S> {
         match result {
-            Ok(state) => {
-                self.note_old_state(&state);
-                self.run_migrate(state, from)
-            }
+            Ok(state) if self.replays_first(&state) => self.replay_next(from),
+            Ok(state) => self.run_migrate(state, from),
             Err(failure) => {
                 self.migration_failed("the older state cannot be loaded", &failure);
                 Step::Idle
@@ -253,17 +263,29 @@ impl<S: Clone + PartialEq> Store<S> {
                 Step::Idle
             }
             Ok(state) => {
-                let (version, state) = (self.config.version, state.into());
+                let state = state.into();
+                let is_exact = self.releases.replay.as_ref().is_none_or(|it| it.is_exact);
                 if let Some(step) = self.reduce_migrated(&state) {
                     return step;
                 }
-                Step::Propose(vec![encode(&Command::Upgrade { version, state })])
+                self.propose_upgrade(state, (!is_exact).then_some(Doubt::OlderVersion(from)))
             }
             Err(failure) => {
                 self.migration_failed("`migrate` failed", &failure);
                 Step::Idle
             }
         }
+    }
+
+    fn propose_upgrade(&mut self, state: Blob, doubt: Option<Doubt>) -> Step<S> {
+        if doubt.is_none_or(|doubt| self.is_approved(doubt)) {
+            let version = self.config.version;
+            return Step::Propose(vec![encode(&Command::Upgrade { version, state })]);
+        }
+        if let Some(leader) = &mut self.leader {
+            leader.migrated = Some(state);
+        }
+        Step::Idle
     }
 
     pub(super) fn migration_failed(&mut self, why: &str, failure: &Failure) {

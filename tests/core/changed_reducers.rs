@@ -14,7 +14,7 @@ fn edited() -> ListMachine {
 
 /// Nodes whose log has an action and a check of the state behind it.
 fn checked(size: u64) -> Cluster {
-    let mut cluster = Cluster::of(size);
+    let mut cluster = Cluster::without_rest(size);
     cluster.append(1, "before");
     cluster.check();
     cluster.run(1_000);

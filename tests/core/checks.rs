@@ -144,7 +144,7 @@ fn every_snapshot_ends_at_a_check_that_was_found_right() {
 #[test]
 fn who_joins_loads_the_state_of_the_last_check_although_nobody_has_compacted_the_log() {
     for size in [1, 3] {
-        let mut cluster = Cluster::of(size);
+        let mut cluster = Cluster::without_rest(size);
         for action in ["a", "b", "c"] {
             cluster.append(1, action);
         }
@@ -160,7 +160,9 @@ fn who_joins_loads_the_state_of_the_last_check_although_nobody_has_compacted_the
 
 #[test]
 fn a_snapshot_is_not_made_before_a_majority_has_found_the_state_right() {
-    let mut cluster = Cluster::with(3, |cluster| cluster.config.compact_bytes = 2_000);
+    let mut cluster = Cluster::with(3, |cluster| {
+        (cluster.config.compact_bytes, cluster.config.rest_after) = (2_000, None);
+    });
     cluster.loses = Box::new(|_, _, packet| is_hash(packet));
     for i in 0..60 {
         cluster.append(2, &format!("{i} {}", "x".repeat(200)));
@@ -557,7 +559,7 @@ fn a_node_whose_reducer_fails_on_an_entry_that_is_not_committed_does_not_judge()
 
 #[test]
 fn a_check_from_before_the_failing_entry_does_not_clear_the_suspicion() {
-    let mut cluster = Cluster::of(3);
+    let mut cluster = Cluster::without_rest(3);
     cluster.append(2, "before");
     // The check is decided late, when the entry has failed.
     cluster.loses = Box::new(|_, _, packet| is_hash(packet));
@@ -992,6 +994,7 @@ fn chunks_that_come_twice_or_out_of_turn_are_ignored() {
 #[test]
 fn a_state_is_loaded_only_when_its_entry_is_committed_here() {
     let mut cluster = Cluster::with(3, |cluster| {
+        cluster.config.rest_after = None;
         cluster.timeouts.insert(3, (60_000, 70_000));
     });
     cluster.append(2, "before");

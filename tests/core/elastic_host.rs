@@ -99,7 +99,9 @@ impl Browser {
                 let (_, stored, saved) = self.nodes.get_mut(&node).expect("it has a record");
                 assert_eq!(*stored, epoch, "nobody else has taken the node over");
                 saved.hard = persist.hard.unwrap_or(saved.hard);
-                saved.snapshot = persist.snapshot.or(saved.snapshot.take());
+                if persist.snapshot.is_some() {
+                    (saved.snapshot, saved.entries) = (persist.snapshot, Vec::new());
+                }
                 if let Some(first) = persist.entries.first() {
                     saved.entries.retain(|entry| entry.at.index < first.at.index);
                 }

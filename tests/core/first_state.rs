@@ -76,6 +76,7 @@ fn every_host_has_its_own_first_state_until_that_of_the_leader_is_committed() {
 #[test]
 fn a_node_that_starts_later_or_again_gets_the_state_of_the_cluster() {
     let mut cluster = different(3);
+    cluster.config.rest_after = None;
     cluster.start(1, Disk::default());
     cluster.start(2, Disk::default());
     cluster.run(1000);
@@ -162,6 +163,7 @@ fn the_next_leader_keeps_the_state_of_the_first_one_if_its_log_has_it() {
 #[test]
 fn a_leader_appends_no_second_first_state() {
     let mut cluster = different(3);
+    cluster.config.rest_after = None;
     cluster.start_all();
     cluster.append(2, "x");
     cluster.kill(1);

@@ -35,6 +35,7 @@ mod raft_members;
 mod raft_sharing;
 mod raft_slow_disks;
 mod releases;
+mod rest;
 mod room_golden;
 mod room_guest;
 mod room_keeper;

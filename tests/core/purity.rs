@@ -24,7 +24,7 @@ const LAYERS: [(&str, &[&str]); 20] = [
     ("encode", &[]),
     ("sorted", &[]),
     ("wire", &["encode"]),
-    ("raft", &["mistakes", "sorted", "encode"]),
+    ("raft", &["wire", "mistakes", "sorted", "encode"]),
     ("order", &["raft"]),
     ("store", &["order", "raft", "wire", "mistakes", "sorted", "encode"]),
     ("client", &["encode", "store", "order", "raft", "mistakes", "sorted"]),

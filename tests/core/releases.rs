@@ -127,7 +127,7 @@ fn a_node_that_runs_no_code_gives_no_first_state() {
 
 #[test]
 fn a_node_with_newer_code_does_not_abstain_at_a_check() {
-    let mut cluster = Cluster::of(3);
+    let mut cluster = Cluster::without_rest(3);
     cluster.append(2, "a");
     // Its offer to lead is lost, so the state stays at the version of the others.
     let is_offer = |body: &Body| matches!(body, Body::Offer { .. });

@@ -426,7 +426,7 @@ fn large_results_of_a_client_that_falls_silent_are_acknowledged_by_an_entry() {
 
 #[test]
 fn the_last_result_of_an_idle_client_is_dropped_after_the_next_check() {
-    let mut cluster = Cluster::of(3);
+    let mut cluster = Cluster::without_rest(3);
     cluster.append(2, "a");
     cluster.run(4000);
     assert_eq!((acknowledgements(&cluster), results(&cluster)), (0, vec![1; 3]));
@@ -443,7 +443,7 @@ fn the_last_result_of_an_idle_client_is_dropped_after_the_next_check() {
 fn results_up_to_the_limit_are_acknowledged_by_the_next_action_only() {
     // A result takes 16 bytes more than its action.
     for (over, entries) in [(0, 0), (1, 1)] {
-        let mut cluster = Cluster::of(3);
+        let mut cluster = Cluster::without_rest(3);
         cluster.append(2, "opens");
         let args = "x".repeat(Session::MAX_BYTES - 16 + over);
         cluster.append(2, &args);

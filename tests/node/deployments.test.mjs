@@ -291,6 +291,22 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
     )
     assert.match(contents.join(), /tuesday/)
   })
+
+  it('does not overwrite the lost action with a later snapshot', async (test) => {
+    const site = new Site(test)
+    const work = async (ids, actions) => {
+      const nodes = await site.startAll(ids)
+      for (const action of actions) await nodes[0].perform('append', [action])
+      await closeAll(nodes)
+    }
+    await closeAll(await site.blue())
+    const restore = await site.backUp('blue1')
+    await work(['blue1', 'blue2'], ['tuesday'])
+    await restore()
+    for (const day of ['wednesday', 'thursday']) await work(['blue1', 'blue3'], Array(10).fill(day))
+    await site.startAll(['blue1', 'blue3'])
+    await assert.rejects(site.start('blue2').ready, { code: 'CLUSTER_ROLLED_BACK' })
+  })
 })
 
 for (const { name, skip, conflux: released } of RELEASES)

@@ -792,7 +792,7 @@ describe('a page', () => {
     const second = start('todo')
     second.core.hooks.turn(false)
     await turn()
-    assert.deepEqual([first.core.heard(), other.core.heard()], [[['close']], []])
+    assert.deepEqual([first.core.heard(), other.core.heard()], [[['close', undefined]], []])
     assert.deepEqual(second.core.heard(), [], 'it waits until the locks and the storage of the first are free')
     first.core.hooks.notice('closed')
     await turn()
@@ -823,7 +823,7 @@ describe('the end of a node', () => {
     let called = 0
     assert.equal(node.close(() => called++), undefined)
     assert.equal(node.close(), closing)
-    assert.deepEqual(core.heard(), [['close']])
+    assert.deepEqual(core.heard(), [['close', undefined]])
     hooks.committed()
     let isClosed = false
     closing.then(() => {
@@ -845,7 +845,7 @@ describe('the end of a node', () => {
     core.now = { ...core.now, phase: 'closed' }
     const end = core.now
     node.close()
-    assert.deepEqual(core.heard(), [['close']])
+    assert.deepEqual(core.heard(), [['close', undefined]])
     hooks.notice('closed')
     core.committed = core.pending = core.now = 'freed'
     assert.deepEqual([node.getState(), node.getProvisionalState(), node.status()], [['x'], ['x', 'y'], end])
@@ -922,7 +922,7 @@ describe('destroy', () => {
     assert.deepEqual(errors, ['OTHER'])
     resolve()
     await turn()
-    assert.deepEqual(core.heard(), [['close']])
+    assert.deepEqual(core.heard(), [['close', undefined]])
     hooks.notice('closed')
     assert.equal(await end, undefined)
   })

@@ -67,7 +67,8 @@ describe('a storage of the user’s own', () => {
     const node = start('a', 1, 'closed', own(kept))
     await node.perform('append', [1])
     await node.close()
-    assert.deepEqual([kept.closed, kept.replaced], [1, 1])
+    // The first write, and the state at rest.
+    assert.deepEqual([kept.closed, kept.replaced], [1, 2])
   })
 
   it('that fails stops its node, and says what to do', async () => {

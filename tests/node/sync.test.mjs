@@ -578,10 +578,24 @@ it('needs a new `version` for other paths, and migrates', async (t) => {
   })
 })
 
+it('keeps the saved state of a slice that moves to `sync`', async (t) => {
+  const options = { ...members(1)[0], storage: disk() }
+  const first = reduxStore(t, { ...options, sync: undefined, shared: { notes: notes.reducer } })
+  first.dispatch(added('a'))
+  const { items } = first.getState().notes
+  await first.disconnect()
+  const second = reduxStore(t, { ...options, version: 2 })
+  await settle(second)
+  assert.deepEqual(second.getState().notes.items, items)
+})
+
 it('refuses to drop stored actions when their slice moves to `sync`', async (t) => {
   const options = { ...members(1)[0], storage: disk() }
   const first = reduxStore(t, { ...options, sync: undefined, shared: { notes: notes.reducer } })
   first.dispatch(added('a'))
+  await first.node.settled()
+  // As in a crash, it then closes without saving its state.
+  first.node.simulate({ isolated: true })
   await first.disconnect()
   const second = reduxStore(t, { ...options, version: 2 })
   const error = await new Promise(

@@ -33,6 +33,30 @@ export const REASONS = [
 
 const IN_BOTH = [
   {
+    reason: 'corrected result',
+    why: 'They expect a new version to replay old actions after `close()`. It now gets their state, and replays only after a crash.',
+    patch: [
+      [
+        'node/upgrades',
+        'perform(...perform)\n',
+        'perform(...perform)\nnode.simulate({ isolated: true })\n',
+      ],
+      [
+        'node/sync',
+        "notes.reducer } })\n  first.dispatch(added('a'))\n",
+        `notes.reducer } })
+        first.dispatch(added('a'))
+        await first.node.settled()
+        first.node.simulate({ isolated: true })\n`,
+      ],
+    ],
+  },
+  {
+    reason: 'internals',
+    why: "It counts the calls of a storage's `replace`, and `close()` now saves the state with one more.",
+    patch: [['node/storage', 'kept.replaced], [1, 1]', 'kept.replaced], [1, 2]']],
+  },
+  {
     reason: 'internals',
     why: "It assumes that the end of a session is stored before the service's report.",
     patch: [
@@ -111,6 +135,28 @@ export const EXCEPTIONS = {
         'node/ownership',
         'node/sync-releases',
         'node/yjs-releases',
+      ],
+    },
+    {
+      reason: 'corrected result',
+      why: 'After `--force`, a history had no state at all. It now gets one when edits pause, and an earlier time shows that first moment, as documented.',
+      patch: [
+        [
+          'relay/forgetting',
+          "await assert.rejects((await openHistory(node)).goTo(time), { code: 'NOT_FOUND' })",
+          '',
+        ],
+      ],
+    },
+    {
+      reason: 'a list has grown',
+      why: 'The devtools have a source map.',
+      patch: [
+        [
+          'node/package',
+          "'conflux', 'effects', 'inline'",
+          "'conflux', 'devtools', 'effects', 'inline'",
+        ],
       ],
     },
     {

@@ -1,6 +1,7 @@
 //! What a room's log says, for programs that do not run the application's code.
 
 use conflux::raft::Blob;
+use conflux::room::service::SHORT_LOG;
 use conflux::room::{Content, Position, Stored};
 use conflux::store::{Command, Reader, Session, SessionRef};
 use conflux_relay::log::{Error, Log};
@@ -47,6 +48,10 @@ pub(crate) struct Contents {
 pub(crate) struct Follower {
     reader: Reader,
     at: Position,
+    /// The index of the last whole state that it has read.
+    state_index: u64,
+    /// It begins with the oldest entry that the room has, and not with the newest snapshot.
+    reads_all: bool,
     /// The session of interest, if there is one.
     watched: Option<SessionRef>,
     /// That session as it was when it was closed.
@@ -66,20 +71,19 @@ pub(crate) fn json(bytes: &Blob) -> Box<RawValue> {
     json.or_else(|_| to_raw_value(&text)).unwrap_or_default()
 }
 
-impl Contents {
-    /// What came behind this position; or, if that is not known any more, everything.
-    pub(crate) fn behind(self, after: &str) -> Vec<News> {
-        let known = self.actions.iter().position(|action| action.at == after);
-        let state = self.state.filter(|_| known.is_none()).map(News::State);
-        let actions = self.actions.into_iter().skip(known.map_or(0, |known| known + 1));
-        state.into_iter().chain(actions.map(News::Action)).collect()
-    }
+/// Whether a log has never been long enough to be cut off.
+fn is_short(log: &dyn Log, room: &str) -> Result<bool, Error> {
+    let end = log.end(room)?;
+    let records = log.read(room, Position::default(), SHORT_LOG as usize)?.unwrap_or_default();
+    let bytes: u64 = records.iter().map(|it| it.record.bytes() as u64).sum();
+    Ok(bytes < SHORT_LOG && records.last().is_some_and(|last| last.end.index >= end.index))
 }
 
 impl Follower {
     /// One that has read nothing yet, and keeps track of this session.
     pub(crate) fn watching(session: SessionRef) -> Self {
-        Self { watched: Some(session), ..Self::default() }
+        // The session may have been closed before the newest snapshot.
+        Self { watched: Some(session), reads_all: true, ..Self::default() }
     }
 
     pub(crate) fn open_session(&self) -> Option<&Session> {
@@ -118,6 +122,7 @@ impl Follower {
                     Some(News::Action(Action { at, action: json(&action) }))
                 }
                 Command::Found { version, state } | Command::Upgrade { version, state } => {
+                    self.state_index = index;
                     Some(News::State(State { version, state: json(&state) }))
                 }
                 _ => None,
@@ -126,11 +131,43 @@ impl Follower {
         new.filter_map(news).collect()
     }
 
-    /// Reads a room from its last snapshot on.
-    pub(crate) fn open(log: &dyn Log, room: &str) -> Result<(Self, Contents), Error> {
-        let mut follower = Self::default();
+    /// Reads a room from its last snapshot on. Without `latest`, it reads a short log from its
+    /// beginning, because existing programs expect to get all actions of a small room.
+    pub(crate) fn open(log: &dyn Log, room: &str, latest: bool) -> Result<(Self, Contents), Error> {
+        let mut follower = Self { reads_all: !latest && is_short(log, room)?, ..Self::default() };
         let contents = follower.catch_up(log, room)?;
         Ok((follower, contents))
+    }
+
+    /// Reads what came after this position; or, if that is not known any more, the room's state.
+    pub(crate) fn resume(
+        log: &dyn Log,
+        room: &str,
+        after: &str,
+    ) -> Result<(Self, Vec<News>), Error> {
+        let number = |text: &str| text.parse::<u64>().ok();
+        let position = |cursor: &str| {
+            let (index, epoch) = cursor.split_once('.')?;
+            Some(Position::new(number(index)?, number(epoch)?))
+        };
+        if let Some(after) = position(after).filter(|at| at.index > 0)
+            && log.read(room, after, 1)?.is_some()
+        {
+            let reads_all = log.snapshot(room)?.is_some_and(|it| after.index < it.at.index);
+            let mut follower = Self { reads_all, ..Self::default() };
+            let Contents { actions, .. } = follower.catch_up(log, room)?;
+            if follower.state_index <= after.index {
+                let is_new =
+                    |it: &Action| position(&it.at).is_some_and(|at| at.index > after.index);
+                return Ok((
+                    follower,
+                    actions.into_iter().filter(is_new).map(News::Action).collect(),
+                ));
+            }
+        }
+        let (follower, Contents { state, actions, .. }) = Self::open(log, room, false)?;
+        let news = state.map(News::State).into_iter().chain(actions.into_iter().map(News::Action));
+        Ok((follower, news.collect()))
     }
 
     /// Reads up to the end of the log. Returns what is new.
@@ -162,11 +199,10 @@ impl Follower {
 
     /// Continues from a snapshot, or from the beginning. Returns the snapshot's state.
     fn restart(&mut self, log: &dyn Log, room: &str) -> Result<Option<State>, Error> {
-        // The watched session may have been closed before the newest snapshot.
-        let choose = || match self.watched {
-            None => log.snapshot(room),
-            Some(_) if log.start(room)?.index == 0 => Ok(None),
-            Some(_) => log.oldest_snapshot(room),
+        let choose = || match self.reads_all {
+            false => log.snapshot(room),
+            true if log.start(room)?.index == 0 => Ok(None),
+            true => log.oldest_snapshot(room),
         };
         while let Some(snapshot) = choose()? {
             let chunks = (0..snapshot.chunks).map(|number| log.chunk(room, snapshot.id, number));
@@ -179,7 +215,7 @@ impl Follower {
             let what = "its snapshot cannot be decoded".to_string();
             let (reader, version, saved) =
                 loaded.ok_or(Error::Damaged { room: room.into(), what })?;
-            (self.reader, self.at) = (reader, snapshot.at);
+            (self.reader, self.at, self.state_index) = (reader, snapshot.at, snapshot.at.index);
             return Ok(Some(State { version, state: json(&saved) }));
         }
         (self.reader, self.at) = Default::default();

@@ -6,7 +6,7 @@ use conflux::host::transport::Message;
 use conflux::room::{FromRelay, ToRelay};
 use futures_util::stream::{self, Stream};
 
-use super::contents::{Follower, News, cursor};
+use super::contents::{Follower, News};
 use super::link::Link;
 use crate::random;
 use crate::room::Registry;
@@ -31,11 +31,11 @@ pub(crate) async fn listen(
     after: Option<String>,
 ) -> Result<impl Stream<Item = News> + use<>, String> {
     let name = room.clone();
-    let (follower, contents) = registry.with_log(move |log| Follower::open(log, &name)).await?;
-    let news = match after {
-        Some(after) if after != cursor(follower.at()) => contents.behind(&after),
-        _ => Vec::new(),
-    };
+    let opened = registry.with_log(move |log| match after {
+        Some(after) => Follower::resume(log, &name, &after),
+        None => Ok((Follower::open(log, &name, true)?.0, Vec::new())),
+    });
+    let (follower, news) = opened.await?;
     let link = Link::open(registry, &room, (access, random()), MAX_QUEUE);
     let link = link.map_err(|reason| reason.code_and_reason().1.to_string())?;
     link.send_to_relay(vec![ToRelay::Enter { from: follower.at() }]);

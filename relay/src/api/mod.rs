@@ -99,13 +99,21 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
     router
 }
 
-/// The last state that is stored, and what came since.
+#[derive(Deserialize)]
+struct Latest {
+    #[serde(default)]
+    latest: bool,
+}
+
+/// A state that is stored, and what came since.
 async fn read(
     State(relay): State<Arc<Relay>>,
     Admitted(room, _): Admitted,
+    query: Result<Query<Latest>, QueryRejection>,
 ) -> Result<Response, Answer> {
+    let latest = query.map_err(invalid)?.latest;
     lifecycle::check_not_deleted(&relay, &room).await?;
-    let opened = relay.registry.with_log(move |log| Follower::open(log, &room)).await;
+    let opened = relay.registry.with_log(move |log| Follower::open(log, &room, latest)).await;
     Ok(Json(opened.map_err(Answer::storage_failed)?.1).into_response())
 }
 

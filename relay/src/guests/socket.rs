@@ -1,7 +1,7 @@
 //! Serves a guest's socket, from its first message until it is closed.
 
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, UNIX_EPOCH};
 
 use axum::body::Bytes;
@@ -19,7 +19,7 @@ use crate::Relay;
 use crate::access::{Expiry, Grant, authorize, latest_revoked};
 use crate::framing::UNREADABLE;
 use crate::options::Limits;
-use crate::queue::{CloseReason, Outbox, Protocol};
+use crate::queue::{CloseReason, Outbox, Protocol, lock};
 use crate::rates::Rates;
 use crate::room::{Entrance, Event};
 use crate::rooms::Permit;
@@ -139,6 +139,9 @@ struct Connection<'a> {
     status: Option<Status>,
     /// The next notice asks for a snapshot.
     wants_snapshot: AtomicBool,
+    may_judge: bool,
+    /// For the next notice: the number of the copy that was asked for, or why there is none.
+    copy: Mutex<Option<Result<u64, String>>>,
 }
 
 impl Connection<'_> {
@@ -177,7 +180,8 @@ async fn take_part(
     let queue = outbox.queue().clone();
     let (connection, guest, is_service) =
         (visitor.connection, visitor.guest, visitor.is_for_requests());
-    let may_save_state = visitor.may_judge && relay.options.retention().is_some();
+    let may_judge = visitor.may_judge;
+    let may_save_state = may_judge && relay.options.retention().is_some();
     let entrance = match relay.registry.enter(room, visitor, outbox) {
         Ok(entrance) => entrance,
         Err(reason) => return (socket, Some(reason)),
@@ -198,15 +202,20 @@ async fn take_part(
         rates,
         status,
         wants_snapshot: AtomicBool::new(false),
+        may_judge,
+        copy: Mutex::default(),
     };
     epoch.inspect(|epoch| it.report(Input::Remembers(connection, *epoch)));
-    if is_service {
-        // After entering, so that any later change of the room ends this connection.
-        let name = room.to_string();
-        match relay.registry.with_log(move |log| log.status(&name)).await {
-            Ok(status) => it.status = Some(status),
-            Err(why) => return (socket, Some(CloseReason::Stopped(why))),
+    // After entering, so that any later change of the room ends this connection.
+    let name = room.to_string();
+    match relay.registry.with_log(move |log| log.status(&name)).await {
+        Ok(status) => {
+            drop(it.entrance.events.send(Event::Life(status.life)));
+            it.status = is_service.then_some(status);
         }
+        Err(why) if is_service => return (socket, Some(CloseReason::Stopped(why))),
+        // The room's task reports a failing storage.
+        Err(_) => {}
     }
     if may_save_state {
         // Before the first notice, so that the snapshot precedes the guest's first action.
@@ -254,7 +263,27 @@ impl Visit for Connection<'_> {
         if self.wants_snapshot.swap(false, Ordering::Relaxed) {
             greeting["snapshot"] = true.into();
         }
+        if self.may_judge {
+            greeting["mayJudge"] = true.into();
+        }
+        match lock(&self.copy).take() {
+            Some(Ok(number)) => greeting["copy"] = serde_json::json!({ "number": number }),
+            Some(Err(why)) => greeting["copy"] = serde_json::json!({ "failure": why }),
+            None => {}
+        }
         greeting
+    }
+
+    async fn keep_copy(&self) {
+        if !self.may_judge {
+            return;
+        }
+        self.rates.admit(0).await;
+        let room = self.room.to_string();
+        let kept = self.relay.registry.with_log(move |log| log.keep_copy(&room)).await;
+        let copy = kept.and_then(|it| it.ok_or("the relay keeps rooms only in memory".into()));
+        tracing::info!(room = self.room, ?copy, "copy before a replay");
+        *lock(&self.copy) = Some(copy);
     }
 
     fn note_progress(&self) {

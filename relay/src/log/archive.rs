@@ -9,20 +9,18 @@ use std::io::{self, BufWriter, Read, Write};
 use std::path::Path;
 
 use conflux::encode::encode;
-use conflux::raft::Blob;
-use conflux::room::service::Life;
 use conflux::room::{Epoch, Index, Position, Record};
 use conflux::wire::hash64;
-use serde::{Deserialize, Serialize};
 
+use super::archive_rows::{Row, log_rows};
 use super::database::DatabaseLog;
 use super::files::rows::{self as files, FileKey};
 use super::filesystem::sync_folder;
 use super::lifecycle::Ending;
 use super::sql::{Database, Problem, Transaction};
 use super::tables::{self, Room};
-use super::values::{decode, seal_chunk, seal_record, unseal_record};
-use super::{ArchiveError, Error, Log as _, deletion, history};
+use super::values::{decode, seal_chunk, seal_record};
+use super::{ArchiveError, Error, Log as _, copies, deletion, history};
 
 /// How an archive begins.
 const MAGIC: &[u8; 8] = b"CfxRoom1";
@@ -42,24 +40,6 @@ pub struct RoomInfo {
     pub snapshot: Index,
     /// How many bytes log and snapshots have.
     pub bytes: u64,
-}
-
-/// About how many bytes of records are read at once.
-const BATCH: usize = 4 << 20;
-
-/// A row of an archive. Bytes are what the table has, without its checksum.
-#[derive(Serialize, Deserialize)]
-pub(super) enum Row {
-    /// The room's name. This row comes first.
-    Name(String),
-    Room(Blob),
-    Record(Index, Blob),
-    Chunk(u64, u32, Blob),
-    End,
-    /// A file's id, and its size unless it was removed.
-    File(String, Option<u64>),
-    /// A file's id, an offset, and the bytes from there.
-    FilePiece(String, u64, Blob),
 }
 
 fn write_row(out: &mut dyn Write, row: &Row) -> io::Result<()> {
@@ -218,25 +198,7 @@ impl<D: Database> DatabaseLog<D> {
     /// # Errors
     /// When there is no such room, its log is damaged, or `out` fails.
     pub fn export(&self, name: &str, out: &mut dyn Write) -> Result<(), ArchiveError> {
-        let is_there = self.export_rows(name, out, |sql, put| {
-            let found = tables::find(sql, name)?.filter(|room| room.end != Life::TOMBSTONE);
-            let Some(room) = found else { return Ok(false) };
-            put(Row::Room(encode(&room).into()));
-            let mut next = 0;
-            while next <= room.end.index {
-                let records = tables::records(sql, name, next, BATCH)?;
-                let Some((last, _)) = records.last() else { break };
-                next = last + 1;
-                for (first, value) in &records {
-                    put(Row::Record(*first, unseal_record(name, *first, value)?.into()));
-                }
-            }
-            for (id, number) in tables::chunks(sql, name)? {
-                let chunk = tables::chunk(sql, name, id, number)?.unwrap_or_default();
-                put(Row::Chunk(id, number, chunk.into()));
-            }
-            Ok(true)
-        })?;
+        let is_there = self.export_rows(name, out, |sql, put| log_rows(sql, name, put))?;
         if is_there { Ok(()) } else { Err(ArchiveError::Missing(name.into())) }
     }
 
@@ -277,6 +239,36 @@ impl<D: Database> DatabaseLog<D> {
     /// As for [`DatabaseLog::export`], or when the file exists. Then it is as it was.
     pub fn export_to(&self, name: &str, path: &Path) -> Result<(), ArchiveError> {
         create_file(path, |out| self.export(name, out))
+    }
+
+    /// Writes an archive of a room's [copy](super::copies), with the files that the room has now.
+    ///
+    /// # Errors
+    /// When there is no such copy, or the file cannot be written.
+    pub fn export_copy(&self, room: &str, copy: u64, path: &Path) -> Result<(), ArchiveError> {
+        let numbers = self.read_room(room, |sql| copies::numbers(sql, room))?;
+        if !numbers.contains(&copy) {
+            return Err(ArchiveError::NoCopy(copy, numbers));
+        }
+        create_file(path, |out| {
+            let exported = self.export_rows(room, out, |sql, put| {
+                copies::read(sql, room, copy)?.into_iter().for_each(put);
+                Ok(true)
+            });
+            exported.map(drop)
+        })
+    }
+
+    /// Deletes all copies of a room. Returns how many there were.
+    ///
+    /// # Errors
+    /// When the storage fails.
+    pub fn delete_copies(&self, room: &str) -> Result<usize, Error> {
+        let mut count = 0;
+        while !self.write_room(room, |sql| copies::clear_step(sql, room))? {
+            count += 1;
+        }
+        Ok(count)
     }
 
     /// Brings an exported room back, in one transaction. `name` is its new name, if it gets one.

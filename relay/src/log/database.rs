@@ -13,8 +13,8 @@ use super::lifecycle::{self, Ending, now_ms};
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
 use super::{
-    Append, ArchiveError, Duty, Error, Log, Reading, Report, Snapshot, Status, Swap, deletion,
-    files, requests, revocations, tables,
+    Append, ArchiveError, Duty, Error, Log, Reading, Report, Snapshot, Status, Swap, copies,
+    deletion, files, requests, revocations, snapshots, tables,
 };
 use crate::repeats;
 
@@ -38,6 +38,23 @@ impl<D: Database> DatabaseLog<D> {
         work: impl FnOnce(&mut D::Transaction<'_>) -> Result<T, Problem>,
     ) -> Result<T, Error> {
         self.0.write(work).map_err(|problem| problem.of(room))
+    }
+
+    /// Changes a room's snapshots, and gives its history what it needs of them and of the log.
+    fn store_snapshot(
+        &self,
+        room: &str,
+        store: impl FnOnce(&mut D::Transaction<'_>) -> Result<bool, Problem>,
+    ) -> Result<bool, Error> {
+        self.write_room(room, |sql| {
+            let Some(Retention { max_bytes, .. }) = self.1 else { return store(sql) };
+            history::record(sql, room)?;
+            if !store(sql)? {
+                return Ok(false);
+            }
+            history::keep_snapshots(sql, room, max_bytes)?;
+            history::trim(sql, room, max_bytes).map(|()| true)
+        })
     }
 
     fn try_append(&self, appends: &[Append]) -> Result<Vec<Result<Outcome, Error>>, Problem> {
@@ -133,15 +150,15 @@ impl<D: Database> Log for DatabaseLog<D> {
     }
 
     fn put_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error> {
-        self.write_room(room, |sql| {
-            let Some(Retention { max_bytes, .. }) = self.1 else {
-                return tables::put_snapshot(sql, room, snapshot);
-            };
-            history::record(sql, room)?;
-            let is_put = tables::put_snapshot(sql, room, snapshot)?;
-            history::keep_snapshots(sql, room, max_bytes)?;
-            history::trim(sql, room, max_bytes).map(|()| is_put)
-        })
+        self.store_snapshot(room, |sql| snapshots::put(sql, room, snapshot))
+    }
+
+    fn replace_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error> {
+        self.store_snapshot(room, |sql| snapshots::replace(sql, room, snapshot))
+    }
+
+    fn keep_copy(&self, room: &str) -> Result<Option<u64>, Error> {
+        self.write_room(room, |sql| copies::keep(sql, room))
     }
 
     fn touch(&self, room: &str) -> Result<(), Error> {

@@ -10,7 +10,7 @@ use conflux::room::service::Life;
 use super::lifecycle::{self, Ending};
 use super::sql::{Database, PAUSE, Problem, Transaction, Value};
 use super::tables::{self, DELETING};
-use super::{files, history, requests};
+use super::{copies, files, history, requests};
 
 /// About how many bytes of records one transaction deletes.
 const STEP_BYTES: usize = 4 << 20;
@@ -134,6 +134,7 @@ fn step(sql: &mut impl Transaction, name: &str) -> Result<bool, Problem> {
     Ok(requests::clear_step(sql, name)?
         && history::clear_step(sql, name)?
         && files::cleanup::clear_step(sql, name)?
+        && copies::clear_step(sql, name)?
         && log_step(sql, name)?)
 }
 

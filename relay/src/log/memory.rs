@@ -129,6 +129,10 @@ impl Log for MemoryLog {
         Ok(self.rooms().get_mut(room).is_some_and(|room| room.log.put_snapshot(snapshot)))
     }
 
+    fn replace_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error> {
+        Ok(self.rooms().get_mut(room).is_some_and(|room| room.log.replace_snapshot(snapshot)))
+    }
+
     fn touch(&self, room: &str) -> Result<(), Error> {
         if let Some(room) = self.rooms().get_mut(room) {
             room.used = room.used.max(now());

@@ -18,10 +18,11 @@
 //! - `types`: the [`Log`] trait, its arguments and its errors
 //! - `memory`: logs that end with the process
 //! - `sql`: what a log needs of a database
-//! - `values`, `tables`, `requests`: what is stored in one, and what a transaction does with it
+//! - `values`, `tables`, `snapshots`, `requests`: what is stored in one, and what a transaction does with it
 //! - `notes`, `revocations`, `lifecycle`, `duties`: revoked tokens, deletions and wake-up times
 //! - `history`: each room's actions and some of its states, with `--history`
 //! - `files`: each room's files, with `--files`
+//! - `archive_rows`, `copies`: a room as it was before a changed reducer replayed it
 //! - `deletion`: deletes a room in small transactions
 //! - `filesystem`: file system helpers
 //! - `database`: logs in a database
@@ -36,7 +37,9 @@
 
 mod appender;
 mod archive;
+mod archive_rows;
 mod clock;
+mod copies;
 mod database;
 mod deletion;
 mod duties;
@@ -52,6 +55,7 @@ mod postgres;
 mod redb;
 mod requests;
 mod revocations;
+mod snapshots;
 mod sql;
 mod sqlite;
 mod tables;

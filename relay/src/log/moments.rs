@@ -8,7 +8,8 @@ use conflux::raft::Blob;
 use conflux::room::{Content, Position, Record};
 use conflux::store::{Command, Performer, Sessions, encode_snapshot};
 
-use super::archive::{Row, create_file};
+use super::archive::create_file;
+use super::archive_rows::Row;
 use super::database::DatabaseLog;
 use super::history::{self, Cut, Entry, Forgotten, Moment, Outline, Retention, Window};
 use super::sql::{Database, PAUSE, Problem, Transaction};
@@ -59,7 +60,9 @@ impl<D: Database> History for DatabaseLog<D> {
     fn forget_before(&self, room: &str, index: u64) -> Result<Forgotten, Error> {
         let (cut, unavailable) =
             self.update_history(room, |sql| history::plan(sql, room, index))?;
-        Ok(Forgotten { unavailable, ..self.prune(room, cut)? })
+        self.delete_copies(room)?;
+        let deleted = self.prune(room, cut)?;
+        self.update_history(room, |_| Ok(Forgotten { unavailable, ..deleted }))
     }
 
     fn wants_snapshot(&self, room: &str) -> Result<bool, Error> {
@@ -91,9 +94,13 @@ impl<D: Database> DatabaseLog<D> {
     ) -> Result<T, Error> {
         self.write_room(room, |sql| {
             history::record(sql, room)?;
-            history::keep_snapshots(sql, room, self.1.map_or(u64::MAX, |it| it.max_bytes))?;
+            history::keep_snapshots(sql, room, self.max_history_bytes())?;
             work(sql)
         })
+    }
+
+    fn max_history_bytes(&self) -> u64 {
+        self.1.map_or(u64::MAX, |it| it.max_bytes)
     }
 
     fn prune(&self, room: &str, cut: Cut) -> Result<Forgotten, Error> {
@@ -102,13 +109,20 @@ impl<D: Database> DatabaseLog<D> {
         while !self.write_room(room, |sql| history::step(sql, room, cut, &mut deleted))? {
             sleep(PAUSE);
         }
-        self.update_history(room, |_| Ok(deleted))
+        Ok(deleted)
     }
 
     /// Deletes from all histories what is older than this time, in ms since 1970.
     pub(super) fn expire_histories(&self, since: u64) -> Result<(), Error> {
         for room in self.read_room("", |sql| history::expiring(sql, since))? {
-            let cut = self.update_history(&room, |sql| history::expired(sql, &room, since));
+            let cut = self.write_room(&room, |sql| {
+                history::record(sql, &room)?;
+                // A history that expires as a whole needs no state until somebody returns.
+                if history::has_later(sql, &room, since)? {
+                    history::keep_snapshots(sql, &room, self.max_history_bytes())?;
+                }
+                history::expired(sql, &room, since)
+            });
             match cut.and_then(|cut| self.prune(&room, cut)) {
                 Err(why @ Error::Damaged { .. }) => {
                     tracing::error!("cannot expire a history: {why}")

@@ -95,7 +95,7 @@ pub(super) fn trusted_time(sql: &mut impl Transaction, clock: Reading) -> Result
 }
 
 /// A position, as two values.
-fn at<'a>(position: Position) -> [Value<'a>; 2] {
+pub(super) fn at<'a>(position: Position) -> [Value<'a>; 2] {
     [Value::Number(position.index), Value::Number(position.epoch)]
 }
 
@@ -179,7 +179,12 @@ fn record_with(sql: &mut impl Transaction, name: &str, index: Index) -> Result<S
 }
 
 /// Whether the log has an entry at this position, or was cut off exactly there.
-fn has(sql: &mut impl Transaction, name: &str, room: &Room, at: Position) -> Result<bool, Problem> {
+pub(super) fn has(
+    sql: &mut impl Transaction,
+    name: &str,
+    room: &Room,
+    at: Position,
+) -> Result<bool, Problem> {
     if at.index <= room.start.index || at.index > room.end.index {
         return Ok(at == room.start);
     }
@@ -215,7 +220,7 @@ fn move_end(
 
 /// From here on until the transaction ends, no other relay changes this room. In PostgreSQL each statement sees
 /// what others have changed since the one before it.
-fn hold(sql: &mut impl Transaction, name: &str) -> Result<(), Problem> {
+pub(super) fn hold(sql: &mut impl Transaction, name: &str) -> Result<(), Problem> {
     let statement = "UPDATE conflux_rooms SET name = name WHERE name = $1";
     sql.execute(statement, &[Value::Text(name)]).map(drop)
 }
@@ -369,60 +374,8 @@ pub(super) fn chunks(sql: &mut impl Transaction, name: &str) -> Result<Vec<(u64,
     found.into_iter().map(|[id, number]| Ok((id.number()?, number.number()? as u32))).collect()
 }
 
-pub(super) fn put_snapshot(
-    sql: &mut impl Transaction,
-    name: &str,
-    snapshot: Snapshot,
-) -> Result<bool, Problem> {
-    let name_value = Value::Text(name);
-    hold(sql, name)?;
-    let room = load(sql, name)?;
-    let before = room.snapshots.last().copied();
-    let is_newer = before.is_none_or(|before| snapshot.at.index > before.at.index);
-    let chunks = sql.row(
-        "SELECT count(*) FROM conflux_chunks WHERE room = $1 AND snapshot = $2 AND number < $3",
-        &[name_value, Value::Number(snapshot.id), Value::Number(snapshot.chunks.into())],
-    )?;
-    let is_complete = chunks == Some([super::sql::Cell::Number(snapshot.chunks.into())]);
-    let is_there = snapshot.at.index > 0 && has(sql, name, &room, snapshot.at)?;
-    if !is_newer || !is_complete || !is_there {
-        return Ok(false);
-    }
-    name_snapshot(sql, name, snapshot)?;
-    if let Some(before) = before {
-        // A record that goes on behind the snapshot stays as a whole.
-        let mut last = last_record(sql, name, before.at.index)?;
-        if let Some(Stored { end, record }) = &last
-            && end.index > before.at.index
-        {
-            last = last_record(sql, name, end.index - record.indexes())?;
-        }
-        if let Some(Stored { end, .. }) = last {
-            let [index, epoch] = at(end);
-            sql.execute(
-                "UPDATE conflux_rooms SET start_index = $1, start_epoch = $2 WHERE name = $3",
-                &[index, epoch, name_value],
-            )?;
-            sql.execute(
-                "DELETE FROM conflux_records WHERE room = $1 AND first <= $2",
-                &[name_value, index],
-            )?;
-        }
-        sql.execute(
-            "DELETE FROM conflux_snapshots WHERE room = $1 AND at_index < $2",
-            &[name_value, Value::Number(before.at.index)],
-        )?;
-    }
-    sql.execute(
-        "DELETE FROM conflux_chunks WHERE room = $1
-         AND snapshot NOT IN (SELECT id FROM conflux_snapshots WHERE room = $1)",
-        &[name_value],
-    )?;
-    Ok(true)
-}
-
 /// Adds a snapshot to those that the room has.
-fn name_snapshot(
+pub(super) fn name_snapshot(
     sql: &mut impl Transaction,
     name: &str,
     Snapshot { id, at: position, chunks }: Snapshot,

@@ -93,6 +93,9 @@ pub enum ArchiveError {
     /// The history has no state up to the moment.
     #[error("the history has no saved state that far back: choose a later time")]
     Forgotten,
+    /// The room has only the other copies.
+    #[error("the room has no copy {0}: its copies are {1:?}")]
+    NoCopy(u64, Vec<u64>),
     /// There is such a room already.
     #[error("the room {0:?} already exists: pass --replace, or choose another --name")]
     Exists(String),
@@ -173,6 +176,22 @@ pub trait Log: Send + Sync {
     /// # Errors
     /// As for [`Log::append`].
     fn put_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error>;
+
+    /// The same, but the snapshot replaces the newest one, and the log stays. Also returns `false` if
+    /// the log [is worth cutting](conflux::room::service::is_worth_cutting).
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn replace_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error>;
+
+    /// Copies the room's snapshots and log. Returns the copy's number, or `None` if this storage
+    /// keeps no copies.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn keep_copy(&self, _room: &str) -> Result<Option<u64>, Error> {
+        Ok(None)
+    }
 
     /// The room's newest snapshot.
     ///

@@ -1,6 +1,6 @@
 //! What happens to a room: its task handles one event after the other.
 
-use conflux::room::service::{Input, Visitor};
+use conflux::room::service::{Input, Life, Visitor};
 use conflux_relay::log::Error;
 use tokio::sync::OwnedSemaphorePermit;
 
@@ -16,6 +16,8 @@ pub(crate) enum Event {
     Size(u64),
     /// The room was deleted, created or replaced.
     Changed,
+    /// A guest that has connected has read this from the log. A reset is announced in no other way.
+    Life(Life),
     /// The room's log does not work.
     Failed(Error),
 }

@@ -30,7 +30,8 @@ const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
 #[derive(Clone)]
 pub(crate) enum Storage {
     Memory,
-    Folder(PathBuf),
+    /// A folder, and how long to wait while another relay uses it.
+    Folder(PathBuf, Duration),
     /// A database at this address, which several relays can use.
     Database {
         address: String,
@@ -94,12 +95,11 @@ impl Opened {
         Ok(Self { history, files, ..Self::new(log.clone()) })
     }
 
-    fn in_folder(folder: &Path, extras: Extras) -> Result<Self, String> {
-        let lock = lock(folder)?;
+    fn in_folder(folder: &Path, lock: Option<File>, extras: Extras) -> Result<Self, String> {
         let log = Arc::new(open_logs(folder, SqliteLog::open)?.with_history(extras.history)?);
         let opened = Self::with_extras(&log, extras)?;
         tracing::info!("the rooms are in {}", folder.join(FILE).display());
-        Ok(Self { _lock: Some(lock), ..opened })
+        Ok(Self { _lock: lock, ..opened })
     }
 
     fn in_database(
@@ -213,9 +213,14 @@ impl Logs {
         let open = async || {
             let (storage, id, bus) = (self.storage.clone(), self.id, self.bus.clone());
             let (health, extras) = (self.health.clone(), self.extras);
+            // Not on a blocking thread, which would keep the relay from exiting.
+            let lock = match &storage {
+                Storage::Folder(folder, wait) => Some(lock(folder, *wait).await?),
+                _ => None,
+            };
             let opened = spawn_blocking(move || match storage {
                 Storage::Memory => Ok(Opened::new(Arc::new(MemoryLog::default()))),
-                Storage::Folder(folder) => Opened::in_folder(&folder, extras),
+                Storage::Folder(folder, _) => Opened::in_folder(&folder, lock, extras),
                 Storage::Database { address, connections, exports } => {
                     let log = PostgresLog::connect_with(&address, connections);
                     let log = log.and_then(|log| log.migrate(&exports).map(|()| log));
@@ -252,7 +257,7 @@ impl Logs {
     /// Opens the logs if there are any. The error says what to do.
     pub(crate) async fn open_existing(&self) -> Result<(), String> {
         match &self.storage {
-            Storage::Folder(folder) if !has_logs(folder)? => Ok(()),
+            Storage::Folder(folder, _) if !has_logs(folder)? => Ok(()),
             _ => self.open().await.map(drop),
         }
     }
@@ -273,12 +278,12 @@ impl Logs {
 
     fn is_unused_folder(&self) -> bool {
         !self.opened.initialized()
-            && matches!(&self.storage, Storage::Folder(folder) if has_logs(folder) == Ok(false))
+            && matches!(&self.storage, Storage::Folder(folder, _) if has_logs(folder) == Ok(false))
     }
 
     /// Reports whether the data folder can be written. For a database, [`live`] does that.
     async fn check_folder(&self) {
-        let Storage::Folder(folder) = self.storage.clone() else { return };
+        let Storage::Folder(folder, _) = self.storage.clone() else { return };
         let check = async {
             // `room import` may have created the database by now.
             self.open_existing().await?;

@@ -43,7 +43,8 @@ impl RoomLog {
                 Response::ChunkStored(id)
             }
             Request::StoreSnapshot(snapshot, judge) => {
-                let is_taken = log.put_snapshot(room, snapshot)?;
+                let is_taken =
+                    log.replace_snapshot(room, snapshot)? || log.put_snapshot(room, snapshot)?;
                 tracing::debug!(room = &**room, index = snapshot.at.index, is_taken, "snapshot");
                 Response::SnapshotStored(is_taken.then_some(snapshot.at), judge)
             }

@@ -60,8 +60,10 @@ pub(super) struct Room {
     /// The room's size on disk and its limit, in bytes.
     size: u64,
     max_size: u64,
-    /// The room was deleted when it was opened.
-    was_deleted: bool,
+    /// What the room's earlier logs had left when it was opened.
+    life: Life,
+    /// A guest other than a service has marked the room as used.
+    is_touched: bool,
     end: Option<End>,
     started: Instant,
     touch_at: Instant,
@@ -94,7 +96,8 @@ impl Room {
             ..Config::default()
         };
         let own = move |it: &RoomLog| {
-            let (size, end, newest) = (it.touch()?, it.log.end(&it.room)?, it.snapshot()?);
+            let (size, end, newest) =
+                (it.log.size(&it.room)?, it.log.end(&it.room)?, it.snapshot()?);
             // A deletion in between must not let a judge write behind the tombstone.
             let life = Life { is_deleted: end == Life::TOMBSTONE, ..config.life };
             let config = Config { life, ..config };
@@ -117,7 +120,8 @@ impl Room {
             occupancy,
             size,
             max_size: limits.max_room,
-            was_deleted: life.is_deleted,
+            life,
+            is_touched: false,
             end: None,
             started: now,
             touch_at: now + TOUCH_EVERY,
@@ -203,7 +207,7 @@ impl Room {
     /// refusal must not rely on the polling for changes.
     async fn is_deletion_outdated(&self) -> bool {
         let is_deleted = |it: &RoomLog| Ok(it.log.status(&it.room)?.life.is_deleted);
-        self.was_deleted && !self.log.call(is_deleted).await.unwrap_or(false)
+        self.life.is_deleted && !self.log.call(is_deleted).await.unwrap_or(false)
     }
 
     async fn handle_event(&mut self, event: Event) {
@@ -213,6 +217,11 @@ impl Room {
                 self.end = Some(End::Over);
             }
             Event::Arrived(visitor, outbox) => {
+                // A service that only saves a room's state must not postpone its expiry.
+                if !visitor.is_service() && !std::mem::replace(&mut self.is_touched, true) {
+                    self.end =
+                        self.log.call(|it| it.log.touch(&it.room)).await.err().map(End::Failed);
+                }
                 let order = outbox.serial;
                 self.sockets.insert(visitor.connection, (outbox, JoinSet::new()));
                 self.handle(Input::Connected(*visitor, order));
@@ -226,6 +235,8 @@ impl Room {
                 self.handle(*input);
             }
             Event::Changed => self.end = Some(End::Over),
+            Event::Life(life) if life.offset > self.life.offset => self.end = Some(End::Over),
+            Event::Life(_) => {}
             Event::Size(size) => self.size = size,
             Event::Failed(error) => self.end = Some(End::Failed(error)),
         }

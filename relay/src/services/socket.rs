@@ -174,6 +174,7 @@ async fn exchange(
                     drop(unstored.try_send(report));
                 }
                 if let Some((room, code, message)) = failed.filter(|(room, ..)| grant.allows(room)) {
+                    relay.metrics.judge_failures.inc();
                     reports::tell_guests(&relay.registry, &room, code, message);
                 }
                 if draining {

@@ -76,6 +76,7 @@ fn take(log: &dyn Log, due: Vec<(String, u64)>) -> Result<Vec<Notice>, Error> {
     log.report(&reports)?;
     let mut notices = Vec::new();
     for (room, _) in reports {
+        log.touch(&room)?;
         let status = log.status(&room)?;
         let wake = (status.end.index > 0).then(|| json!({ "wake": { "room": room } }));
         let message = status.unreported.map(|index| deletion(&room, index)).or(wake);

@@ -71,6 +71,7 @@ impl World {
             version,
             max_sessions: conditions.max_sessions,
             sends_early: self.plan.has_current_clients(),
+            can_reload: self.plan.has_current_clients(),
             ..store::Config::default()
         }
     }
@@ -437,6 +438,17 @@ impl World {
             node::Event::Fault(store::Fault::Outdated { release }) => {
                 note!(self, "page {page} is outdated: the state is of version {release}");
                 Ok(())
+            }
+            node::Event::Store(notice) => {
+                note!(self, "page {page} reports {notice:?}");
+                let is_harmless =
+                    matches!(notice, store::Notice::Replayed(it) if *it != store::Doubt::Mismatch);
+                match is_harmless || self.pages[page].machine.fails_on.is_some() {
+                    true => Ok(()),
+                    false => {
+                        Err(format!("page {page} has the right reducer, but reports {notice:?}"))
+                    }
+                }
             }
             event => Err(format!("page {page} reports {event:?}")),
         }

@@ -137,6 +137,10 @@ impl World {
 
     pub(super) fn event(&mut self, process: usize, event: &node::Event) -> Check {
         match event {
+            node::Event::Store(notice) => {
+                note!(self, "{}: {notice:?}", name(process));
+                Ok(())
+            }
             node::Event::Leader { term, leader } => {
                 self.processes[process].changed = true;
                 note!(

@@ -6,12 +6,13 @@
 //! else is here: the queue of work, the nodes, their frames, the phases, closing, and what the user
 //! learns.
 //!
-//! This file has the work queue. `nodes` starts, feeds and stops nodes, and closes the host. `status`
-//! has what the user can read.
+//! This file has the work queue. `nodes` starts, feeds and stops nodes. `closing` closes the host.
+//! `status` has what the user can read.
 //!
 //! While user code runs, all other work waits in the queue. The result of the code comes first.
 
 mod broadcasts;
+mod closing;
 mod nodes;
 mod status;
 
@@ -33,9 +34,18 @@ use crate::sorted::SortedMap;
 use crate::store::Store;
 use crate::wire::Header;
 
+/// How long a closing host waits for the next step in storing its state, in ms. After that, the
+/// majority or the relay counts as absent.
+const PATIENCE: Time = 1_000;
+
 /// The step at which a closing host is.
 #[derive(Clone, Copy, Debug)]
 enum Handover {
+    /// It stores its state, since this time. `progress` is the last [`Node::rest_progress`].
+    State {
+        since: Time,
+        progress: u64,
+    },
     Seat,
     Leadership,
 }
@@ -76,6 +86,8 @@ pub struct Host<S> {
     /// The newest state that the user has seen and its index. The user is shown this state while
     /// the own node has not applied so much.
     seen: (Index, S),
+    /// That state is the one of [`Input::ShowSaved`].
+    shows_saved: bool,
     /// The incarnation to which `seen` and the client belong; 0 before the first own node.
     incarnation: u64,
     /// The relay has asked for a snapshot before the own node was running.
@@ -89,6 +101,8 @@ pub struct Host<S> {
     visible: bool,
     /// What a closing host hands over, and when it gives that up.
     handover: Option<(Handover, Time)>,
+    /// See [`Host::set_patience`].
+    patience: Time,
     /// Counts how often the host has released all its nodes. Answers to what was asked of storage
     /// and locks in an earlier generation are ignored.
     generation: u32,
@@ -145,6 +159,7 @@ impl<S: Clone + PartialEq> Host<S> {
             presence: Presence::new(seed as u32, !cluster.vouches_for_senders()),
             broadcasts: Broadcasts::new((seed >> 32) as u32),
             seen: (0, initial.clone()),
+            shows_saved: false,
             incarnation: 0,
             is_snapshot_wanted: false,
             initial,
@@ -159,6 +174,7 @@ impl<S: Clone + PartialEq> Host<S> {
             cluster,
             visible,
             handover: None,
+            patience: PATIENCE,
             generation: 0,
             queue: VecDeque::new(),
             calling: false,
@@ -235,11 +251,7 @@ impl<S: Clone + PartialEq> Host<S> {
                 break;
             } else if self.cluster.wants_review(now, &nodes) {
                 self.queue.push_back(Work::Cluster(Event::Changed));
-            } else if let Some((Handover::Seat, by)) = self.handover
-                && (now >= by || !self.cluster.must_stay(&nodes))
-            {
-                self.close_node(now);
-            } else {
+            } else if !self.advance_closing(now) {
                 break;
             }
         }
@@ -257,6 +269,10 @@ impl<S: Clone + PartialEq> Host<S> {
     /// Does what can wait for a millisecond while user code is called.
     fn look_after(&mut self, now: Time, out: &mut Output<S>) {
         self.looked_after = now;
+        if self.shows_saved && self.client.is_current() {
+            self.shows_saved = false;
+            out.notices.push(Notice::State);
+        }
         let status = (
             self.cluster.present(),
             self.phase(),
@@ -364,6 +380,11 @@ impl<S: Clone + PartialEq> Host<S> {
                 let is_own = self.client.connect_as(journal);
                 self.cluster(now, Event::Secret { is_own });
             }
+            Input::ShowSaved(_) if self.has_state() || self.phase == Phase::Refused => {}
+            Input::ShowSaved(state) => {
+                (self.seen.1, self.shows_saved) = (state, true);
+                out.notices.push(Notice::State);
+            }
             Input::Forget => self.cluster(now, Event::Forget),
             Input::Frame(frame) => self.receive(now, &frame, out),
             Input::Limit(max_frame) => {
@@ -375,6 +396,9 @@ impl<S: Clone + PartialEq> Host<S> {
             Input::SnapshotWanted => {
                 self.is_snapshot_wanted = self.own.is_none();
                 self.feed_own(now, node::Input::SnapshotWanted, out);
+            }
+            Input::ApproveReplay { has_copy } => {
+                self.feed_own(now, node::Input::ApproveReplay { has_copy }, out);
             }
             Input::Connected(connected) => {
                 out.notices.push(Notice::Status);

@@ -1,7 +1,6 @@
-//! The lifecycle of a host's nodes: starting them, routing their output, stopping them, and the
-//! handover when the host closes.
+//! The lifecycle of a host's nodes: starting them, routing their output and stopping them.
 
-use super::{Handover, Host, HostedNode, Nodes, Work};
+use super::{Host, HostedNode, Work};
 use crate::flow::Lane;
 use crate::host::cluster::Event;
 use crate::host::faults::describe;
@@ -12,7 +11,7 @@ use crate::mistakes::{Mistake, made};
 use crate::node::{self, Node, Packet};
 use crate::raft::{self, Keeps, NodeId, Raft, Saved, Time};
 use crate::room::ToRelay;
-use crate::store::{CARETAKER, Call, Failure, Fault, Return};
+use crate::store::{CARETAKER, Call, Fault, Return};
 
 /// After how many ms a node campaigns for the first time when this host runs a majority of the
 /// voters. It need not wait for an election timeout, because no node elsewhere can be elected
@@ -27,13 +26,6 @@ const COMMIT_DELAY: Time = 1;
 /// because each message wakes a process of the browser. So their turn comes later, after so many ms for each
 /// tab: with three tabs that is one frame.
 const SHARE_DELAY: Time = 8;
-
-/// How long a closing host tries at most to hand leadership over, in ms.
-const LONGEST_CLOSE: Time = 500;
-
-/// How long a closing host stays at most to hand its seat over ([`Cluster::must_stay`]), in ms. It is
-/// half the time that Docker gives a process to exit.
-const LONGEST_STAY: Time = 5_000;
 
 impl<S: Clone + PartialEq> Host<S> {
     pub(super) fn run(
@@ -61,6 +53,7 @@ impl<S: Clone + PartialEq> Host<S> {
         };
         let config = raft::Config {
             keeps,
+            has_trails: matches!(self.settings.kind, Kind::Fixed { .. }),
             first_election: config.first_election.or(majority.then_some(FIRST_ELECTION)),
             election_timeout: self.settings.election_timeout,
             heartbeat_interval: self.settings.heartbeat_interval,
@@ -83,7 +76,7 @@ impl<S: Clone + PartialEq> Host<S> {
         if let Some(own) = self.own {
             self.stop(own, out);
         }
-        self.seen = (0, self.initial.clone());
+        (self.seen, self.shows_saved) = ((0, self.initial.clone()), false);
         out.notices.push(Notice::State);
     }
 
@@ -143,52 +136,12 @@ impl<S: Clone + PartialEq> Host<S> {
         }
         self.own = None;
         self.client.leave_node();
-        if node.store().applied() >= self.seen.0 {
+        if node.store().applied() >= self.seen.0 && !self.shows_saved {
             self.seen = (node.store().applied(), node.store().committed().clone());
         }
         if self.phase == Phase::Member {
             self.phase = Phase::Forming;
             out.notices.push(Notice::Members);
-        }
-    }
-
-    pub(super) fn close(&mut self, now: Time, out: &mut Output<S>) {
-        match self.phase {
-            Phase::Closed => return out.notices.push(Notice::Closed),
-            Phase::Closing => return,
-            Phase::Forming | Phase::Member | Phase::Outdated | Phase::Refused => {}
-        }
-        self.phase = Phase::Closing;
-        self.leave();
-        let failure = Failure::new(
-            "CLOSED",
-            "the node was closed before this was settled; it may still take effect",
-        );
-        self.client.end(&failure, Failure::new("CLOSED", "the node is closed"));
-        self.do_first([Work::Cluster(Event::Close)]);
-        if self.cluster.must_stay(&Nodes(&self.nodes, 0)) {
-            self.handover = Some((Handover::Seat, now + LONGEST_STAY));
-            self.queue.push_back(Work::Cluster(Event::Changed));
-        } else {
-            self.close_node(now);
-        }
-    }
-
-    pub(super) fn close_node(&mut self, now: Time) {
-        let by = now + self.settings.election_timeout.0.min(LONGEST_CLOSE);
-        self.handover = Some((Handover::Leadership, by));
-        self.do_first(self.own.map(|own| Work::Node(own, node::Input::Close)));
-    }
-
-    /// Closes the host when leadership is handed over, or when that has taken too long.
-    pub(super) fn finish_closing(&mut self, now: Time, out: &mut Output<S>) {
-        let Some((Handover::Leadership, close_by)) = self.handover else { return };
-        let raft = self.own().and_then(Node::raft);
-        let handing_over = raft.is_some_and(|raft| raft.is_leader() && !raft.takes_proposals());
-        if now >= close_by || !handing_over || self.cluster.is_last() {
-            self.phase = Phase::Closed;
-            self.handover = None;
-            out.notices.push(Notice::Closed);
         }
     }
 
@@ -280,6 +233,7 @@ impl<S: Clone + PartialEq> Host<S> {
                     let who = self.cluster.label(from);
                     self.transport.invalid(&who, &error.to_string(), &mut out.notices);
                 }
+                node::Event::Store(notice) => out.notices.push(Notice::Store(notice)),
                 node::Event::Fault(fault) => self.report_fault(id, fault, out),
             }
         }

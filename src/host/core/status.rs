@@ -68,7 +68,7 @@ impl<S: Clone + PartialEq> Host<S> {
 
     /// Whether the user sees a shared state, and not just the initial one.
     pub fn has_state(&self) -> bool {
-        let has_seen = self.seen.0 > 0;
+        let has_seen = self.seen.0 > 0 || self.shows_saved;
         let is_recent = has_seen || self.client.is_current();
         self.shown().map_or(has_seen, |node| node.store().has_state(is_recent))
     }
@@ -81,7 +81,10 @@ impl<S: Clone + PartialEq> Host<S> {
     /// The node whose state the user sees: the own node. `None` when that is behind what the user
     /// has seen already, unless it calls the user's code: a reducer sees the state that it gets.
     fn shown(&self) -> Option<&Node<S>> {
-        self.own().filter(|own| self.running_code || own.store().applied() >= self.seen.0)
+        let is_behind = |own: &Node<S>| {
+            own.store().applied() < self.seen.0 || self.shows_saved && !self.client.is_current()
+        };
+        self.own().filter(|own| self.running_code || !is_behind(own))
     }
 
     pub(super) fn phase(&self) -> Phase {

@@ -5,8 +5,9 @@ use wasm_bindgen::prelude::*;
 
 use crate::elastic::{self, Record, Registry, StopReason};
 use crate::host::elastic::number;
-use crate::raft::NodeId;
+use crate::raft::{NodeId, Saved};
 use crate::storage::{self, Batch};
+use crate::store::{LastState, Sessions};
 
 /// The question to the browser for this effect: its name, the node, and a value. `None` when the host
 /// itself does what is to be done.
@@ -74,6 +75,18 @@ pub(super) fn read_answer(what: &str, node: &str, value: &JsValue) -> Option<ela
         "failed" => elastic::Input::Troubled { node, why: value.as_string().unwrap_or_default() },
         _ => return None,
     })
+}
+
+/// The contents of the most recent log of these stored nodes, which has every committed entry.
+pub fn read_last_saved(nodes: &[JsValue]) -> Option<LastState> {
+    let end = |saved: &Saved| {
+        let last = saved.entries.last().map(|entry| entry.at);
+        last.or(saved.snapshot.as_ref().map(|it| it.last)).map(|at| (at.term, at.index))
+    };
+    let saved =
+        nodes.iter().filter_map(|node| Some(read_record(node).ok()?.saved)).max_by_key(end)?;
+    let snapshot = saved.snapshot.map(|it| (it.last.index, it.data));
+    LastState::read(snapshot, saved.entries.iter(), Sessions::MAX)
 }
 
 fn get(object: &JsValue, key: &str) -> JsValue {

@@ -30,6 +30,15 @@ extern "C" {
         from: u32,
         is_migrated: bool,
     ) -> Result<JsValue, JsValue>;
+    /// See [`crate::store::Machine::is_change`].
+    #[wasm_bindgen(method, catch, js_name = isChange)]
+    pub fn is_change(this: &Hooks, action: &str) -> Result<bool, JsValue>;
+    /// See [`crate::store::Doubt`]. `from` is the older version, or 0.
+    #[wasm_bindgen(method, catch)]
+    pub fn replayed(this: &Hooks, doubt: &str, from: u32) -> Result<(), JsValue>;
+    /// See [`crate::store::Notice::OtherBuild`].
+    #[wasm_bindgen(method, catch, js_name = otherBuild)]
+    pub fn other_build(this: &Hooks) -> Result<(), JsValue>;
     /// Whether an action may be reduced twice: the reducer is not known to mutate.
     #[wasm_bindgen(method, catch, js_name = mayRepeat)]
     pub fn may_repeat(this: &Hooks) -> Result<bool, JsValue>;

@@ -88,6 +88,10 @@ impl Machine for JsMachine<'_> {
         reduced.map_err(|error| failure(&error, "REDUCER_FAILED"))
     }
 
+    fn is_change(&mut self, action: &[u8]) -> bool {
+        text(action).is_ok_and(|action| self.hooks.is_change(action).unwrap_or(false))
+    }
+
     fn check(&mut self, state: &JsValue) -> Result<bool, Failure> {
         self.hooks.check(state).map_err(|error| failure(&error, "NOT_JSON"))
     }

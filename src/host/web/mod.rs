@@ -16,6 +16,7 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
 
+pub use self::asks::read_last_saved;
 use self::asks::{read_answer, write_ask};
 pub use self::channel::Channel;
 use self::hooks::message_of;
@@ -29,7 +30,7 @@ use crate::client::{Client, Outcome, Preview, Record, Settled};
 use crate::elastic;
 use crate::raft::{Blob, NodeId, Time};
 use crate::storage::Batch;
-use crate::store::{Call, Committed, Failure, Return, User, perform_id};
+use crate::store::{self, Call, Committed, Doubt, Failure, Return, User, perform_id};
 
 #[wasm_bindgen]
 extern "C" {
@@ -249,7 +250,10 @@ impl WebHost {
     }
 
     /// Closes the host. [`Notice::Closed`] says when it is closed.
-    pub fn close(&self) {
+    pub fn close(&self, patience: Option<Time>) {
+        if let Some(patience) = self.isolated.get().then_some(0).or(patience) {
+            self.core.borrow_mut().set_patience(patience);
+        }
         self.closing.set(true);
         self.set_faults(false, self.isolated.get());
         self.with_client(|client, _| client.set_leaving(true));
@@ -650,6 +654,12 @@ impl WebHost {
                 let action = action.map(|action| action.text().into());
                 self.hooks.diverged(index as f64, action, &failure.code, &failure.message)
             }
+            Notice::Store(store::Notice::OtherBuild) => self.hooks.other_build(),
+            Notice::Store(store::Notice::Replayed(doubt)) => match doubt {
+                Doubt::Unverified => self.hooks.replayed("unverified", 0),
+                Doubt::Mismatch => self.hooks.replayed("mismatch", 0),
+                Doubt::OlderVersion(from) => self.hooks.replayed("version", from),
+            },
             Notice::Error(failure) => self.hooks.notice("error", &failure.code, &failure.message),
         };
     }

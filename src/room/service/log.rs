@@ -20,6 +20,16 @@ pub struct Snapshot {
     pub chunks: u32,
 }
 
+/// A log with fewer bytes is not cut off.
+pub const SHORT_LOG: u64 = 128 << 10;
+
+/// Whether a new snapshot should cut the log off, given the bytes of the records, of the older
+/// snapshots and of the new one. A judge stores its state after every pause, and a guest that was
+/// away for a while should still get only the actions that it has missed.
+pub fn is_worth_cutting(records: u64, older: u64, new: u64) -> bool {
+    records >= SHORT_LOG.max(new / 2) || older >= 3 * new + SHORT_LOG
+}
+
 /// An operation on the log.
 #[derive(Clone, Debug)]
 pub enum Request {
@@ -112,12 +122,34 @@ impl MemoryLog {
         at == self.start || is_inside && stored.is_some_and(|it| it.end.epoch == at.epoch)
     }
 
+    /// Whether the snapshot can become the newest one.
+    fn takes(&self, snapshot: Snapshot) -> bool {
+        let is_complete = (0..snapshot.chunks).all(|n| self.chunks.contains_key(&(snapshot.id, n)));
+        let is_newer = snapshot.at.index > self.snapshots.last().map_or(0, |it| it.at.index);
+        is_complete && is_newer && self.has(snapshot.at)
+    }
+
+    /// Puts a complete snapshot in place of the newest, unless the log [`is_worth_cutting`].
+    pub fn replace_snapshot(&mut self, snapshot: Snapshot) -> bool {
+        let bytes = |is_new: bool| {
+            let chunks = self.chunks.iter().filter(|((id, _), _)| (*id == snapshot.id) == is_new);
+            chunks.map(|(_, chunk)| chunk.len() as u64).sum()
+        };
+        let records = self.records.iter().map(|it| it.record.bytes() as u64).sum();
+        if !self.takes(snapshot) || is_worth_cutting(records, bytes(false), bytes(true)) {
+            return false;
+        }
+        // A log that was cut off begins at its oldest snapshot.
+        self.snapshots.truncate(usize::from(self.start.index > 0));
+        self.snapshots.push(snapshot);
+        self.delete_unused_chunks();
+        true
+    }
+
     /// Makes a complete snapshot the newest, and compacts the log up to the previous one.
     pub fn put_snapshot(&mut self, snapshot: Snapshot) -> bool {
         let before = self.snapshots.last().copied();
-        let is_complete = (0..snapshot.chunks).all(|n| self.chunks.contains_key(&(snapshot.id, n)));
-        let is_newer = before.is_none_or(|before| snapshot.at.index > before.at.index);
-        if !is_complete || !is_newer || snapshot.at.index == 0 || !self.has(snapshot.at) {
+        if !self.takes(snapshot) {
             return false;
         }
         self.snapshots = before.into_iter().chain([snapshot]).collect();
@@ -126,9 +158,13 @@ impl MemoryLog {
             let cut = self.records.iter().take_while(|it| it.end.index <= before.at.index).count();
             self.start = self.records.drain(..cut).next_back().map_or(self.start, |it| it.end);
         }
+        self.delete_unused_chunks();
+        true
+    }
+
+    fn delete_unused_chunks(&mut self) {
         let kept = &self.snapshots;
         self.chunks.retain(|(id, _), _| kept.iter().any(|snapshot| snapshot.id == *id));
-        true
     }
 }
 

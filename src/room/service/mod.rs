@@ -38,7 +38,7 @@ mod visitor;
 pub use self::close::CloseReason;
 pub use self::frames::{Received, count_broadcasts};
 pub use self::life::Life;
-pub use self::log::{MemoryLog, Reader, Request, Response, Snapshot};
+pub use self::log::{MemoryLog, Reader, Request, Response, SHORT_LOG, Snapshot, is_worth_cutting};
 pub use self::machine::Service;
 pub use self::messages::{RelayId, ToBranch, ToRoom};
 pub use self::replay::Replay;

@@ -38,7 +38,7 @@ impl Visitor {
     }
 
     /// Whether this is a node of `serveRooms`.
-    pub(super) fn is_service(&self) -> bool {
+    pub fn is_service(&self) -> bool {
         self.is_for_requests() && self.may_judge
     }
 

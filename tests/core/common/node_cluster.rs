@@ -127,6 +127,11 @@ impl Cluster {
         Self::with(size, |_| ())
     }
 
+    /// The same, but nodes store no state after a pause, as with a large state or an older release.
+    pub fn without_rest(size: u64) -> Self {
+        Self::with(size, |cluster| cluster.config.rest_after = None)
+    }
+
     /// The same, with settings of the test.
     pub fn with(size: u64, set: impl FnOnce(&mut Self)) -> Self {
         let mut cluster = Self::new(size);

@@ -67,9 +67,9 @@ class Scene extends Browser {
   }
 
   /** Opens a page that has saved `a`, and has added `words` without a connection. */
-  async workOffline(words = 'b', options = {}) {
+  async workOffline(words = 'b', options = {}, pause = MOMENT) {
     const tab = await this.open(options)
-    await tab.add('a')
+    await tab.add('a', {}, pause)
     await tab.disconnect()
     for (const word of words) await tab.add(word)
     return tab

@@ -7,6 +7,9 @@ const ROOMS = ['room', 'offline']
 /** The options of the app's second version. */
 const second = (migratePerform) => ({ version: 2, migrate: (state) => state, migratePerform })
 
+/** The judge saves its state before it goes offline. Otherwise the next version emits `REPLAYED`. */
+const workOffline = (scene, words) => scene.workOffline(words, {}, 1_000)
+
 export default [
   ...inEach(ROOMS, "a newer version's work stays stored", async (scene) => {
     const newer = await scene.openOffline(second())
@@ -19,7 +22,7 @@ export default [
   }),
 
   ...inEach(ROOMS, "an older version's work is migrated once", async (scene) => {
-    await (await scene.workOffline('bcd')).close()
+    await (await workOffline(scene, 'bcd')).close()
     const migrate = (name, [word], from) => (word === 'c' ? null : [name, [word + from]])
     await (await scene.openOffline(second(migrate))).close()
     assert.equal((await scene.open(second(migrate), 2_000)).saved, 'ab1d1')
@@ -29,13 +32,13 @@ export default [
     "an older version's work is sent as it is without `migratePerform`",
     {},
     async (scene) => {
-      await (await scene.workOffline()).close()
+      await (await workOffline(scene)).close()
       assert.equal((await scene.open(second(), 2_000)).saved, 'ab')
     },
   ),
 
   scenario('a migration that fails is reported', KINDS.offline, async (scene) => {
-    await (await scene.workOffline('bcde')).close()
+    await (await workOffline(scene, 'bcde')).close()
     const results = { c: [1, []], d: ['add'], e: ['add', ['e']] }
     const next = await scene.open(
       second((_, args) => results[args.pop()] ?? assert.fail('unknown')),
@@ -47,7 +50,7 @@ export default [
   }),
 
   ...inEach(ROOMS, 'an outdated page leaves taken work to a newer one', async (scene) => {
-    await (await scene.workOffline()).close()
+    await (await workOffline(scene)).close()
     const outdated = await scene.openOffline()
     await scene.remote(second())
     await outdated.connect(2_000)
@@ -59,7 +62,7 @@ export default [
     'an outdated page acknowledges none of its stored work',
     KINDS.offline,
     async (scene) => {
-      const outdated = await scene.workOffline()
+      const outdated = await workOffline(scene)
       // After this time the judge has checked the state, and idle sessions acknowledge their outcomes.
       await (await scene.remote(second())).add('c', {}, 6_000)
       await outdated.connect(2_000)
@@ -72,7 +75,7 @@ export default [
     'a migrated tail replaces the old one, also if that is not deleted',
     {},
     async (scene) => {
-      await (await scene.workOffline()).close()
+      await (await workOffline(scene)).close()
       const [old] = scene.tails
       await (await scene.openOffline(second((name) => [name, ['c']]))).crash()
       scene.local.items.set(old.key, JSON.stringify({ ...old, time: old.time + 60_000 }))

@@ -14,6 +14,8 @@ import { Tickets } from './tickets.js'
 /** @import { CoreClass, CoreNode, CoreOrStub, Instance } from '../types/asks.js' */
 /** @import { Files } from '../types/files.js' */
 /** @import { Node, Performer, Status, conflux } from '../types/index.js' */
+/** @import { Builds } from './builds.js' */
+/** @import { Replays } from './replays.js' */
 /** @import { Machine } from './machine.js' */
 
 /** @typedef {(...args: any[]) => any} Callback */
@@ -178,6 +180,10 @@ export class Context {
    * @type {Status['access']}
    */
   access = null
+  /** The relay lets this node judge, and copies the room for it. Older relays do not say. */
+  mayJudge = false
+  /** @type {Replays | undefined} */ replays
+  /** @type {Builds | undefined} */ builds
   /**
    * What `runEffects` has started on this node, for `serveRooms`.
    * @type {Set<Runner>}

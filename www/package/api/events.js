@@ -139,7 +139,10 @@ export const emitBroadcast = (context, id, isOwn, json) => {
  * @type {(context: Context, kind: string, code: string, message: string, cause?: unknown) => void}
  */
 export const notice = (context, kind, code, message, cause) => {
-  if (kind === 'broadcast') return emitBroadcast(context, code, false, message)
+  if (kind === 'broadcast') {
+    const isInternal = context.builds?.handleBroadcast(code, message)
+    return isInternal ? undefined : emitBroadcast(context, code, false, message)
+  }
   if (kind === 'named') {
     const news = context.people.name(code, message)
     return void (news && emit(context, 'presence', news))

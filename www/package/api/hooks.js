@@ -1,8 +1,9 @@
 // Callbacks from the core (src/host/web/hooks.rs).
 import { fail, withApplied } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
-import { lacksField } from '../storage/owner.js'
+import { MIGRATE_OR_START_OVER, lacksField } from '../storage/owner.js'
 import { emit, emitPending, emitProvisional, notice, notifySubscribers } from './events.js'
+import { showSaved } from './saved.js'
 import { retire } from './shutdown.js'
 
 /** @import { Tabs } from '../browser/tabs.js' */
@@ -40,6 +41,9 @@ export const createHooks = (context) => {
         : machine.reduce(state, JSON.parse(action), isExact),
     replay: (state, action, from, isMigrated) =>
       machine.replay(state, JSON.parse(action), from, isMigrated),
+    isChange: (action) => Boolean(machine.hooks.isChange?.(JSON.parse(action))),
+    replayed: (doubt, from) => context.replays?.handle(doubt, from),
+    otherBuild: () => context.builds?.handleDifference(),
     mayRepeat: () => !machine.mutates,
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
     save: machine.saver.next,
@@ -51,7 +55,7 @@ export const createHooks = (context) => {
       // deleted the field.
       if (!old && !context.tabs && lacksField(first?.state, state)) {
         console.warn(
-          'conflux: the state lacks a field of the initial state: if the field is new, raise `version` and add `migrate`',
+          `conflux: the state lacks a field of the initial state: if the field is new, ${MIGRATE_OR_START_OVER}`,
         )
       }
       return state
@@ -101,6 +105,8 @@ export const createHooks = (context) => {
     notice: (kind, code, message) => {
       if (kind === 'closed') retire(context)
       notice(context, kind, code, message)
+      // If storage cannot be read either, that error has said all there is to say.
+      if (kind === 'error' && code === 'STORAGE_FAILED') showSaved(context).catch(() => {})
     },
     /** @type {Tabs['ask']} */
     ask: (...what) => /** @type {Tabs} */ (context.tabs).ask(...what),

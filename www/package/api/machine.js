@@ -60,7 +60,9 @@ export class Machine {
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action. A store's `flush` performs what it
    * has held back, `ready` delays the node's promise, and `plain` turns a state into the app's.
-   * A service's `onError` gets the errors of effects.
+   * `isChange` says that an action needs none of the app's code.
+   * A service's `onError` gets the errors of effects. `cannotCopy` stops it instead of a replay that
+   * cannot be undone, and `patience` is how long `close()` waits for each answer, in ms.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
@@ -69,6 +71,10 @@ export class Machine {
    *   plain?(state: unknown): unknown,
    *   greeted?(greeting: Greeting): void,
    *   onError?(error: Error): void,
+   *   isService?: boolean,
+   *   cannotCopy?(why: string): void,
+   *   patience?(): number,
+   *   isChange?(action: unknown): boolean,
    *   load?(state: unknown): void,
    *   call?(node: AnyNode, name: string, args: unknown[]): void,
    *   replay?(action: unknown, isMigrated: boolean): void,
@@ -278,7 +284,7 @@ export class Machine {
    */
   replay(state, action, from, isMigrated) {
     this.hooks.replay?.(action, isMigrated)
-    if (!this.#migrateAction) return this.reduce(state, action)
+    if (!this.#migrateAction || this.hooks.isChange?.(action)) return this.reduce(state, action)
     // This reducer knows only its own version. The core ignores the error, and keeps the result of
     // migrating first.
     if (!isMigrated) throw new Error()

@@ -354,7 +354,7 @@ class Conflux {
       this.#context.subscribers.clear()
       // It may call the app's code, which may call `close()` again.
       this.#context.journals?.closing()
-      this.#context.core.close()
+      this.#context.core.close(this.#context.machine.hooks.patience?.())
     }
     if (typeof callback !== 'function') return closing
     closing.then(() => call(callback, null))

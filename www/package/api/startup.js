@@ -4,11 +4,13 @@ import { jobs } from '../common/finishing.js'
 import { checkFunction, describe, invalid, plain } from '../common/options.js'
 import { appOf } from '../storage/owner.js'
 import { Records } from '../storage/records.js'
-import { emitRefused, notice } from './events.js'
+import { Builds } from './builds.js'
+import { emit, emitRefused, notice } from './events.js'
 import { crashed, guard } from './guard.js'
 import { createHooks } from './hooks.js'
 import { replaceEarlierRun } from './hot.js'
 import { Machine } from './machine.js'
+import { Replays } from './replays.js'
 import { crash, mute, stop } from './shutdown.js'
 import { connect, createTransport } from './transport.js'
 
@@ -77,6 +79,10 @@ export const start = (context, options) => {
   const checked = (context.options = plain(options))
   context.channelOptions = options.channel
   context.machine = new Machine(options)
+  context.replays = new Replays(context)
+  context.builds = new Builds(context, Boolean(options.hot), () =>
+    emit(context, 'outdated', checked.version ?? 1),
+  )
   const { state: initial, json } = /** @type {NonNullable<Machine['first']>} */ (
     context.machine.first
   )
@@ -110,13 +116,16 @@ export const start = (context, options) => {
   // state, which is also what a page must show when it takes over what the server has rendered.
   if (elastic) context.rendered = { state: context.machine.view(initial), status: NOWHERE }
   if (elastic && missing && context.platform.isServer?.()) return startOnServer(context)
+  // A store works without sharing, while a node would do nothing at all.
+  if (elastic && missing && globalThis.isSecureContext === false && context.machine.hooks.plain)
+    return startRefused(context, `this store is not shared or saved, because that needs ${missing}`)
   if (missing) {
     if (isCopied)
       throw fail('UNSUPPORTED', `the storage \`indexeddb\` needs ${missing}: remove \`storage\``)
     const message = 'without `clusterSize` the nodes of a cluster outlive their tabs, which needs'
     throw fail('UNSUPPORTED', `${message} ${missing}: set a \`clusterSize\``)
   }
-  if (elastic && context.platform.isDenied?.()) return startDenied(context)
+  if (elastic && context.platform.isDenied?.()) return startRefused(context, DENIED)
   const openStorage = storageOpener(context, checked, /** @type {Storage} */ (options.storage))
   startCore(context, checked, transport)
   if (elastic) {
@@ -176,12 +185,12 @@ const startOnServer = (context) => {
 }
 
 /**
- * Blocked storage is the user's choice and no programming error, so the app gets a stopped node
- * instead of an exception.
- * @type {(context: Context) => void}
+ * Blocked storage and plain HTTP are no programming errors, so the app gets a stopped node instead of
+ * an exception.
+ * @type {(context: Context, why: string) => void}
  */
-const startDenied = (context) => {
-  const error = fail('UNSUPPORTED', DENIED)
+const startRefused = (context, why) => {
+  const error = fail('UNSUPPORTED', why)
   stop(context, error, () => ({ ...NOWHERE, phase: 'refused' }))
   queueMicrotask(() => notice(context, 'error', error.code, error.message))
 }
@@ -206,12 +215,13 @@ const startCore = (context, checked, transport) => {
   /** @type {Callback} */
   let begin
   if (predecessor) context.predecessor = new Promise((resolve) => (begin = resolve))
+  const { isService } = context.machine.hooks
   let refusal
   const core = guard(
     context,
     () => {
       try {
-        return new CoreNode(checked, transport, hooks, context.state, hidden)
+        return new CoreNode({ ...checked, isService }, transport, hooks, context.state, hidden)
       } catch (/** @type {any} */ error) {
         // Wrong options have a code, and what a channel throws was thrown on purpose, too.
         if (

@@ -81,6 +81,8 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       epoch: () => context.journals?.epoch ?? 0,
       greeted(greeting) {
         if (greeting.snapshot) context.core.wantSnapshot?.()
+        context.mayJudge = Boolean(greeting.mayJudge)
+        context.replays?.greeted(greeting)
         context.machine.hooks.greeted?.(greeting)
       },
       async deleted(error, isReplaced) {

@@ -8,7 +8,7 @@ import { OVER, databaseNames, deleteDatabase, describe, historyName } from '../s
 import { clearFiles } from '../storage/filestore.js'
 import { Locks } from './locks.js'
 import { NodeStore, isNode, mergeBatches } from '../storage/nodes.js'
-import { explain } from '../storage/owner.js'
+import { MIGRATE_OR_START_OVER, explain } from '../storage/owner.js'
 import { keepData } from './page.js'
 import { Registry } from '../storage/registry.js'
 
@@ -335,12 +335,22 @@ export class Tabs {
     return this.#registry.has(this.incarnation)
   }
 
+  /** What the nodes of this page's cluster have stored. It writes nothing, and takes none over. */
+  async readNodes() {
+    const stores = (await this.#registry.nodesOf(this.#app)).map(
+      (node) => new NodeStore(`${this.#name}:${node}`, this.#durability, this.#blocked),
+    )
+    return Promise.all(stores.map((store) => store.read().finally(() => store.database.end())))
+  }
+
+  /** Deletes the cluster of this name, even if it is another application's. */
+  deleteAny() {
+    return this.#deleteAll(undefined)
+  }
+
   #tellOfChange() {
     const message = 'the initial state has changed its shape, but `version` has not'
-    this.#report(
-      'VERSION_FORGOTTEN',
-      `${message}: raise \`version\` and add \`migrate\`; then reload all tabs`,
-    )
+    this.#report('VERSION_FORGOTTEN', `${message}: ${MIGRATE_OR_START_OVER}; then reload all tabs`)
   }
 
   /**

@@ -509,6 +509,9 @@ export const websocket = (options, platform, report, isRoom, core) => {
       if (reason !== undefined) tell('performed')
     },
     reconnect: () => tell('reconnect'),
+    askForCopy() {
+      if (isOpen()) socket.send('{"copy":true}')
+    },
     changeSecret() {
       if (!(socket?.readyState <= 1)) return
       forget()

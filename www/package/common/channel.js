@@ -25,6 +25,7 @@ import { fail } from './errors.js'
  * @property {() => Map<string, any>} [files] The files of a room in memory.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
+ * @property {() => void} [askForCopy] Has the relay copy the room. A greeting brings the answer.
  * @property {() => void} [changeSecret] Replaces the connection at once, for another secret.
  * @property {() => void} [reconnect] See `node.reconnect()`.
  * @property {() => void} [performed] The user has performed something, which ends a backoff.
@@ -45,7 +46,14 @@ import { fail } from './errors.js'
  * @returns {Channel}
  */
 
-/** @typedef {{ room?: { offset: number, mirrored?: number }, snapshot?: boolean }} Greeting */
+/**
+ * @typedef {{
+ *   room?: { offset: number, mirrored?: number },
+ *   snapshot?: boolean,
+ *   mayJudge?: boolean,
+ *   copy?: { number?: number, failure?: string },
+ * }} Greeting
+ */
 
 /**
  * Lets an add-on keep a room's node without a connection. It sets `isOpen`, and calls `onChange`.
@@ -142,6 +150,7 @@ export const deferred = (channel) => {
       const [, , changed] = args
       changed()
     },
+    askForCopy: channel.askForCopy,
     changeSecret: () => isOpen && channel.changeSecret?.(),
     performed: () => isOpen && channel.performed?.(),
     reconnect: () => isOpen && channel.reconnect?.(),

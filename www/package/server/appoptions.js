@@ -19,6 +19,7 @@ const OPTIONS = {
   allowOrigins: ['a list of origins, such as "https://example.org"', listOf(isOrigin)],
   path: ['a path such as "/conflux"', (value) => /^(\/[\w.~-]+)+$/.test(value)],
   data: ['the path of a folder', isText],
+  waitForData: ['a whole number of milliseconds', (ms) => Number.isSafeInteger(ms) && ms > 0],
   relayArgs: ['a list of strings, such as ["--history", "30"]', listOf(isText)],
   database: ['a PostgreSQL connection string', isText],
   bus: ['a Redis connection string', isText],
@@ -37,7 +38,9 @@ export const covers = (pattern, room) =>
 const checkRelay = (options) => {
   const { url, key, bus = process.env.CONFLUX_BUS } = options
   if (url !== undefined) {
-    const unused = ['data', 'relayArgs', 'database', 'bus'].find((name) => options[name])
+    const unused = ['data', 'waitForData', 'relayArgs', 'database', 'bus'].find(
+      (name) => options[name],
+    )
     if (unused) throw invalid(`\`${unused}\` is for the server's own relay, which \`url\` replaces`)
   } else if (key !== undefined && typeof key !== 'string' && !(key instanceof Uint8Array)) {
     throw invalid(

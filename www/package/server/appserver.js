@@ -12,6 +12,7 @@ import { ChildRelay, storeKey } from './childrelay.js'
 import { Gateway } from './gateway.js'
 import { reporter, throttle } from './reporting.js'
 import { Service } from './service.js'
+import { readSettings } from './settings.js'
 import { signToken } from './sign.js'
 
 /** @import { Conflux } from '../api/context.js' */
@@ -47,6 +48,7 @@ export class AppServer {
    */
   #listeners = []
   /** @type {Promise<void> | undefined} */ #closing
+  /** @type {Promise<void> | undefined} */ #started
 
   /**
    * @param {Conflux} conflux
@@ -55,13 +57,23 @@ export class AppServer {
    */
   static async start(conflux, options, { allowsDevUsers = false } = {}) {
     const server = new AppServer(options, allowsDevUsers)
+    /** @type {() => void} */
+    let onWait = () => {}
+    const waiting = new Promise((resolve) => {
+      if (options.waitForData) onWait = () => resolve(undefined)
+    })
+    server.#started = server.#start(conflux, onWait)
     try {
-      if (options.url === undefined) await server.#startRelay(conflux)
-      await server.#startServices(conflux)
+      await Promise.race([server.#started, waiting.then(() => server.#checkServices(conflux))])
     } catch (error) {
       await server.close()
       throw error
     }
+    // The wait for the data folder can still fail.
+    server.#started.catch((error) => {
+      if (!server.#closing) reporter(options.onError)(error)
+      return server.close()
+    })
     return server
   }
 
@@ -120,6 +132,12 @@ export class AppServer {
     return fetch(this.#locate(route), { ...init, headers })
   }
 
+  async saveRooms() {
+    await this.#started
+    const all = await Promise.all(this.#services.map((service) => service.saveRooms()))
+    return { saved: all.flatMap((it) => it.saved), skipped: all.flatMap((it) => it.skipped) }
+  }
+
   close() {
     return (this.#closing ??= this.#shutDown())
   }
@@ -131,9 +149,26 @@ export class AppServer {
     await this.#relay?.stop()
   }
 
-  /** @param {Conflux} conflux */
-  async #startRelay(conflux) {
-    const { relayArgs, database, bus, onError, key } = this.#options
+  /** @type {(conflux: Conflux, onWait: () => void) => Promise<void>} */
+  async #start(conflux, onWait) {
+    if (this.#options.url === undefined) await this.#startRelay(conflux, onWait)
+    if (this.#closing) return
+    for (const options of this.#serviceOptions(conflux))
+      this.#services.push(new Service(conflux, options, CALLER))
+    await Promise.all(this.#services.map((service) => service.ready))
+  }
+
+  /**
+   * A bad option must fail the deployment while the old server is still running.
+   * @param {Conflux} conflux
+   */
+  #checkServices(conflux) {
+    for (const options of this.#serviceOptions(conflux)) readSettings(conflux, options, CALLER)
+  }
+
+  /** @type {(conflux: Conflux, onWait: () => void) => Promise<void>} */
+  async #startRelay(conflux, onWait) {
+    const { waitForData, relayArgs, database, bus, onError, key } = this.#options
     const data = path.resolve(this.#options.data)
     const program =
       process.env.CONFLUX_RELAY || requirePeer(conflux, 'conflux-relay', 'createServer()').program()
@@ -149,7 +184,8 @@ export class AppServer {
       program,
       data,
       keyFile,
-      args: relayArgs,
+      args: [...relayArgs, ...(waitForData ? ['--wait-for-data', `${waitForData}`] : [])],
+      onWait,
       env,
       report: reporter(onError),
     })
@@ -165,7 +201,7 @@ export class AppServer {
   }
 
   /** @param {Conflux} conflux */
-  async #startServices(conflux) {
+  #serviceOptions(conflux) {
     const relay = this.#relay
     const Socket =
       this.#options.WebSocket ??
@@ -183,11 +219,7 @@ export class AppServer {
     // `openFiles` needs that port too.
     Object.assign(WebSocket, { locate })
     const common = { url: relay?.url ?? this.#options.url, key: this.#key, WebSocket }
-    for (const own of this.#options.services) {
-      const options = /** @type {ServeOptions} */ ({ ...own, ...common })
-      this.#services.push(new Service(conflux, options, CALLER))
-    }
-    await Promise.all(this.#services.map((service) => service.ready))
+    return this.#options.services.map((own) => /** @type {ServeOptions} */ ({ ...own, ...common }))
   }
 
   /** @param {object} claims */

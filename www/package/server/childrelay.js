@@ -18,6 +18,7 @@ import { backoff } from './runhook.js'
  * @property {string[]} args
  * @property {Record<string, string | undefined>} env
  * @property {Report} report
+ * @property {() => void} onWait Another relay still has the data folder.
  */
 
 export const KEY_FILE = 'relay.key'
@@ -25,6 +26,8 @@ export const KEY_FILE = 'relay.key'
 const STABLE = 30_000
 /** A relay shuts down within five seconds. One that takes this long is killed, in ms. */
 const LONGEST_SHUTDOWN = 10_000
+const WAYS_OUT =
+  '. If your deployment starts the new server before it stops the old one, set `waitForData`. Servers that run side by side need `database`, `bus` and `key`'
 
 /**
  * Returns the path of a file in the data folder with this key, for the relay. Without a key, the
@@ -84,7 +87,7 @@ export class ChildRelay {
 
   /** Resolves when the relay listens, and rejects if it exits first. */
   async start() {
-    const { program, data, keyFile, args, env, report } = this.#settings
+    const { program, data, keyFile, args, env, report, onWait } = this.#settings
     // The last of two equal flags counts, so the app's cannot replace those after them.
     const flags = [
       ...['--port', '0', '--data', data, ...args, '--host', '127.0.0.1', '--judges', 'role'],
@@ -100,7 +103,12 @@ export class ChildRelay {
     this.exited = new Promise((resolve) =>
       child.on('close', (code, signal) => {
         const why = reasons.join(' ').trim() || (signal ?? `code ${code}`)
-        resolve(fail('RELAY', `the relay has exited: ${why}`))
+        resolve(
+          fail(
+            'RELAY',
+            `the relay has exited: ${why}${why.includes('another relay uses') ? WAYS_OUT : ''}`,
+          ),
+        )
       }),
     )
     const listening = new Promise((resolve) => {
@@ -109,6 +117,7 @@ export class ChildRelay {
       createInterface(child.stdout).on('line', (line) => {
         const [url] = /ws:\/\/[^\s)]+/.exec(line) ?? []
         if (url) resolve(void (this.url = url))
+        if (line.includes('waiting for the data folder')) onWait()
       })
       createInterface(child.stderr).on('line', (line) => {
         const { level, message, timestamp: _, ...fields } = parseLog(line) ?? {}

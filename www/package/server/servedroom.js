@@ -10,6 +10,8 @@ import { NO_JUDGE, Visit } from './visit.js'
  * @property {() => Promise<void>} beforeSeed Rejects while the room's deletion has not been
  *   handled.
  * @property {(code: string, message: string) => void} tellGuests
+ * @property {(error: Error) => void} [skip] Set by `saveRooms`, which leaves a room as it is after
+ *   an error, unless users are waiting.
  */
 
 /**
@@ -84,6 +86,10 @@ export class ServedRoom {
     await this.closed
   }
 
+  get #skip() {
+    return this.announcedAt === -Infinity ? this.#host.skip : undefined
+  }
+
   /** The error itself may name what users must not see. */
   #tellGuests() {
     if (!this.#failure) return
@@ -104,6 +110,7 @@ export class ServedRoom {
       } catch (/** @type {any} */ error) {
         if (error.code === 'CRASHED') throw error
         if (error.code === 'ROOM_DELETED') return undefined
+        if (this.#skip) return void this.#skip(error)
         this.#settings.report((this.#failure = error), this.#name)
         const isAbandoned = () => performance.now() - this.announcedAt > ABANDONED
         if (isAbandoned()) break
@@ -130,11 +137,12 @@ export class ServedRoom {
     this.#needsSeed = false
     // The log can also turn out to be empty later, such as after a reset. Founding it without a
     // fresh seed would make `mirror` overwrite the app's data.
-    const visit = (this.#visit = new Visit(settings, this.#name, () => {
+    const found = () => {
       this.#needsSeed = !seeded && Boolean(settings.seed)
       if (this.#needsSeed) throw new Error('the room needs its seed')
       return seeded?.state
-    }))
+    }
+    const visit = (this.#visit = new Visit(settings, this.#name, found, () => !this.#skip))
     const { node } = visit
     node.subscribe(() => (seeded &&= node.status().hasState ? undefined : seeded))
     try {

@@ -2,10 +2,12 @@
 import { fail } from '../common/errors.js'
 import { Announcements } from './announcements.js'
 import { runHook } from './runhook.js'
+import { saveRooms } from './saverooms.js'
 import { ServedRoom } from './servedroom.js'
 import { readSettings } from './settings.js'
 
 /** @import { Conflux } from '../api/context.js' */
+/** @import { Host } from './servedroom.js' */
 /** @import { Caller, ServeOptions } from './settings.js' */
 
 /**
@@ -72,6 +74,18 @@ export class Service {
     return [...this.#rooms.keys()]
   }
 
+  async saveRooms() {
+    await this.ready
+    return saveRooms(this.#settings, async (name) => {
+      if (this.#closing) throw fail('CLOSED', 'the service is closed')
+      if (this.#rooms.has(name)) return
+      /** @type {Error | undefined} */
+      let failure
+      await this.#visitBriefly(name, (error) => (failure = error))
+      if (failure) throw failure
+    })
+  }
+
   close() {
     return (this.#closing ??= this.#drain())
   }
@@ -125,8 +139,16 @@ export class Service {
         this.#report(name, { retry: this.#retryTime(name) })
       })
     }
-    if (this.#rooms.has(name)) return undefined
-    const served = this.#serve(name, false)
+    return this.#rooms.has(name) ? undefined : this.#visitBriefly(name)
+  }
+
+  /**
+   * Opens a room that has no users, and leaves it when its work is done.
+   * @param {string} name
+   * @param {Host['skip']} [skip]
+   */
+  async #visitBriefly(name, skip) {
+    const served = this.#serve(name, false, skip)
     const room = /** @type {ServedRoom} */ (this.#rooms.get(name))
     const isLeaving = await room.release()
     // A room that users have joined meanwhile is no job any more.
@@ -155,9 +177,11 @@ export class Service {
   /**
    * @param {string} name
    * @param {boolean} isNew
+   * @param {Host['skip']} [skip]
    */
-  async #serve(name, isNew) {
+  async #serve(name, isNew, skip) {
     const room = new ServedRoom(this.#settings, name, isNew, {
+      skip,
       beforeSeed: () => this.#handleDeletion(name),
       tellGuests: (code, message) => this.#announcements.send({ failed: [name, code, message] }),
     })

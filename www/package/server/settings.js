@@ -8,7 +8,7 @@ import { Watchdog } from './watchdog.js'
 
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode, Conflux } from '../api/context.js' */
-/** @import { Greeting } from '../common/channel.js' */
+/** @import { Machine } from '../api/machine.js' */
 /** @import { ServiceOptions } from '../types/server.js' */
 
 /** @typedef {ReturnType<typeof readSettings>} Settings */
@@ -178,10 +178,10 @@ export const readSettings = (conflux, options, caller = SERVE_ROOMS) => {
      * Creates a room's node. `found` supplies the first state of a room that has none.
      * @type {(
      *   room: string,
-     *   hooks: { found(): unknown, greeted(greeting: Greeting): void, taint(error?: Error): void },
+     *   hooks: Machine['hooks'] & { found(): unknown, taint(error?: Error): void },
      * ) => AnyNode}
      */
-    join: (room, { taint, found, greeted }) =>
+    join: (room, { taint, found, ...hooks }) =>
       conflux({
         ...app,
         ...watchdog.wrap(app, {
@@ -197,7 +197,8 @@ export const readSettings = (conflux, options, caller = SERVE_ROOMS) => {
         },
         [Symbol.for('conflux.hooks')]: {
           ...storeHooks,
-          greeted,
+          ...hooks,
+          isService: true,
           onError: (/** @type {Error} */ error) => reportEffect(error, room),
           found() {
             const state = found()

@@ -23,7 +23,8 @@ import { runHook } from './runhook.js'
 /** How long a service waits for the relay before it leaves a room, in ms. */
 const CATCH_UP = 5_000
 /** Errors from which a node recovers by itself. After any other, it is replaced. */
-const TRANSIENT = ['RELAY', 'UNAUTHORIZED', 'FORBIDDEN', 'EXPIRED', 'ROOM_ROLLED_BACK']
+const TRANSIENT = ['RELAY', 'UNAUTHORIZED', 'FORBIDDEN', 'EXPIRED', 'ROOM_ROLLED_BACK', 'REPLAYED']
+const MISMATCH = "this reducer replays the room's actions to another state than they had"
 
 /**
  * Resolves with whether the promise has settled in time.
@@ -58,12 +59,22 @@ const whenLoaded = async (node) => {
     )
 }
 
+/** @param {AnyNode} node */
+const whenDisconnected = (node) =>
+  new Promise((resolve) => {
+    const check = () => node.status().connected || resolve(undefined)
+    node.on('status', check)
+    check()
+  })
+
 export class Visit {
   #settings
   #mirror
   /** Resolves when `onOpen` has ended. */
   #opened
   #hasOpened = false
+  /** How long closing waits for the relay to store the state, in ms. A node that fails stores none. */
+  #patience = 0
   /**
    * When each step of an effect was first seen in the empty room.
    * @type {WeakMap<Step, number>}
@@ -79,12 +90,14 @@ export class Visit {
    * @param {import('./settings.js').Settings} settings
    * @param {string} room
    * @param {() => unknown} found Supplies the state of an empty room.
+   * @param {() => boolean} mayRecover Whether to continue after a replay that misses the stored hash.
    */
-  constructor(settings, room, found) {
+  constructor(settings, room, found, mayRecover) {
     /** @param {Error} error */
     const report = (error) => settings.report(error, room)
     /** @type {(error?: Error) => void} */
     let end = () => {}
+    let isReplaying = true
     // The node must send nothing more, not even the checksum of its state. The next one rejects the
     // perform.
     /** @param {Error | undefined} error */
@@ -96,6 +109,14 @@ export class Visit {
     const node = (this.node = settings.join(room, {
       found,
       taint,
+      patience: () => this.#patience,
+      cannotCopy: (why) =>
+        taint(
+          fail(
+            'DIVERGED',
+            `${MISMATCH}, and it cannot be copied first (${why}): deploy the earlier reducer, or increase \`version\``,
+          ),
+        ),
       greeted: (greeting) => this.#mirror?.resume(greeting.room),
     }))
     this.#settings = settings
@@ -109,11 +130,18 @@ export class Visit {
       node.on('error', (error) => {
         // Another service has failed, and tells the guests.
         if (node.status().phase === 'member' && error.message.startsWith(NO_JUDGE)) return
-        if (TRANSIENT.includes(error.code)) report(error)
+        if (error.code === 'DIVERGED' && isReplaying) {
+          // Otherwise the node gets the judge's state, or becomes the judge and emits `REPLAYED`.
+          if (!mayRecover()) taint(fail('DIVERGED', MISMATCH))
+        } else if (TRANSIENT.includes(error.code)) report(error)
         else reject(error)
       })
     })
-    node.on('divergence', ({ code, message }) => report(fail(code, message)))
+    node.on('divergence', ({ code, message }) => isReplaying || report(fail(code, message)))
+    node.ready.then(
+      () => (isReplaying = false),
+      () => {},
+    )
     const open = () =>
       runHook(settings, 'onOpen', { room, node }).then(() => (this.#hasOpened = true), report)
     this.#opened = whenLoaded(node).then(open, () => {})
@@ -135,7 +163,10 @@ export class Visit {
   async finish(waits) {
     if (waits) await within(this.#opened, this.#settings.hookTimeout)
     // A user may already have the acknowledgement of an action that is not applied here yet.
-    await within(this.node.read(), CATCH_UP)
+    const read = this.node.read()
+    // A shutdown does not wait for an absent relay.
+    const caughtUp = waits ? read : Promise.race([read, whenDisconnected(this.node)])
+    this.#patience = (await within(caughtUp, CATCH_UP)) ? CATCH_UP : 0
     if (waits && !(await this.#finishEffects())) return false
     await this.#mirror?.flush()
     return true

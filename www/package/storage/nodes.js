@@ -147,6 +147,15 @@ export class NodeStore {
   }
 
   /**
+   * Reads the node, and leaves it to its owner.
+   * @returns {Promise<StoredNode | undefined>}
+   */
+  async read() {
+    const [record, , log, hard, snapshot] = await this.database.run('readonly', readAll)
+    return record && { ...record, hard, snapshot, log }
+  }
+
+  /**
    * Clears the database and fences off all its owners, so that a tab that still writes to it
    * notices. With `ifOwn`, only if no other page has taken the node over since this one has: this
    * one may have stood still. Returns whether it has.

@@ -15,6 +15,10 @@
  * }} App
  */
 
+/** What to do about a changed initial state. */
+export const MIGRATE_OR_START_OVER =
+  'raise `version` and add `migrate`, or during development click "Start over" in the devtools'
+
 /** @param {unknown} value */
 const kindOf = (value) =>
   Array.isArray(value)
@@ -118,4 +122,5 @@ export const compare = (mine, theirs) => {
  */
 export const explain = (cluster, mine, theirs) =>
   `the cluster \`${cluster}\` in this browser belongs to another application: its initial state was ${begins(theirs)}, and this application's is ${begins(mine)}. ` +
-  'Its data is unchanged. Give this application a `cluster` of its own; or, if it is the same one with a new kind of state, raise `version` and add `migrate`'
+  'Its data is unchanged. Give this application a `cluster` of its own; or, if it is the same one with a new kind of state, ' +
+  MIGRATE_OR_START_OVER

@@ -63,6 +63,16 @@ export class Registry {
   }
 
   /**
+   * The same, but none if the cluster is another application's.
+   * @param {App | undefined} mine
+   */
+  nodesOf(mine) {
+    return this.#run(({ cluster, app }) =>
+      mine && compare(mine, app) === 'foreign' ? [] : (cluster?.nodes ?? []),
+    )
+  }
+
+  /**
    * Whether the cluster that is there has this incarnation.
    * @param {string | undefined} incarnation
    */

@@ -142,7 +142,12 @@ export interface CoreNode extends Core {
   meetsUndefined(): boolean
   /** Only a stopped core uses the ticket, to reject it. */
   destroy(ticket: number): void
-  close(): void
+  approveReplay(hasCopy: boolean): void
+  lastSaved(
+    nodes: (StoredNode | undefined)[],
+  ): [] | [version: number, state: string, ...actions: string[]]
+  showSaved(state: unknown): void
+  close(patience?: number): void
   free(): void
 }
 

@@ -806,7 +806,8 @@ export interface Node<State, M extends Methods = Methods> {
   /**
    * Calls `callback` with the version of the application that the cluster runs, if it is newer than
    * this node's `version`. From then on, this node's state does not change: ask the user to reload
-   * the page.
+   * the page. A page whose reducer differs under the same `version` gets that version, and keeps
+   * working until it reloads.
    */
   on(event: 'outdated', callback: (version: number) => void): () => void
   /**
@@ -871,10 +872,10 @@ export interface Node<State, M extends Methods = Methods> {
    */
   settled(): Promise<void>
   /**
-   * Hands leadership over, stops this node and releases its storage. Pending performs and reads
-   * reject with `CLOSED`; such a perform may still take effect. Never rejects. If you call `close`
-   * again, it returns the same promise. In a fixed cluster, a voter first hands its seat to a
-   * waiting learner, for at most 5 s.
+   * Saves the state, hands leadership over, stops this node and releases its storage. Pending
+   * performs and reads reject with `CLOSED`; such a perform may still take effect. Never rejects.
+   * If you call `close` again, it returns the same promise. In a fixed cluster, a voter first hands
+   * its seat to a waiting learner. Saving and that handover take at most 5 s.
    */
   close(): Promise<void>
   /** The same with a callback. */

@@ -147,8 +147,20 @@ export interface Service {
   readonly ready: Promise<void>
   /** The names of the rooms that are open in this service. */
   readonly rooms: string[]
-  /** Mirrors and leaves all rooms, so that other services take them over. */
+  /**
+   * Saves the state of each room that an earlier release of Conflux has left without one. Run it once
+   * before your reducer next changes. It does not postpone a room's expiry.
+   */
+  saveRooms(): Promise<SavedRooms>
+  /** Mirrors, saves and leaves all rooms, so that other services take them over. */
   close(): Promise<void>
+}
+
+/** What `saveRooms` has done. Rooms that needed nothing are in neither list. */
+export interface SavedRooms {
+  saved: string[]
+  /** Rooms that it has left unchanged, such as those with another version or stored hash. */
+  skipped: { room: string; reason: string }[]
 }
 
 /** The options that each room's node gets, besides `methods`. */
@@ -229,6 +241,12 @@ export interface ServerSettings {
   path?: string
   /** The folder for the rooms and the key. Default `conflux-data`. */
   data?: string | undefined
+  /**
+   * For deployments that start the new server before they stop the old one, such as `pm2 reload`. If
+   * another server still has `data`, `createServer` resolves at once, and pages wait. After this many
+   * ms, `onError` gets `RELAY` and the server closes. By default, it rejects after six seconds.
+   */
+  waitForData?: number | undefined
   /** More flags for the relay, such as `['--history', '30']` or `['--files', '5000000000']`. */
   relayArgs?: string[]
   /** A PostgreSQL connection string. The rooms are then stored there instead of in `data`. */
@@ -274,7 +292,12 @@ export interface Server {
    * `/metrics`. Encode a room's name with `encodeURIComponent`.
    */
   fetch(path: string, init?: RequestInit): Promise<Response>
-  /** Disconnects the pages, mirrors and leaves all rooms, and stops the relay. */
+  /**
+   * Saves the state of each room that an earlier release of Conflux has left without one. Run it once
+   * before your reducer next changes. It does not postpone a room's expiry.
+   */
+  saveRooms(): Promise<SavedRooms>
+  /** Disconnects the pages, mirrors, saves and leaves all rooms, and stops the relay. */
   close(): Promise<void>
 }
 

@@ -17,7 +17,9 @@ mod rows;
 mod states;
 
 pub use self::prune::Forgotten;
-pub(super) use self::prune::{Cut, begin, clear, clear_step, expired, expiring, plan, step, trim};
+pub(super) use self::prune::{
+    Cut, begin, clear, clear_step, expired, expiring, has_later, plan, step, trim,
+};
 pub(super) use self::record::{record, record_if_kept};
 pub(super) use self::rows::{CREATE, ENABLED, entries, outline, stamp, state};
 pub use self::rows::{Entry, Moment, Outline, Retention, Saved, Window};

@@ -162,6 +162,15 @@ pub(crate) fn expiring(sql: &mut impl Transaction, since: u64) -> Result<Vec<Str
     sql.rows(query, &[Value::Number(since)])?.into_iter().map(|[name]| name.text()).collect()
 }
 
+/// Whether a history has a moment after this time.
+pub(crate) fn has_later(
+    sql: &mut impl Transaction,
+    room: &str,
+    time: u64,
+) -> Result<bool, Problem> {
+    Ok(rows::last(sql, room, ("at_index", MAX))?.is_some_and(|last| last.time > time))
+}
+
 /// What is older than this time, and not needed for any later moment.
 pub(crate) fn expired(sql: &mut impl Transaction, room: &str, since: u64) -> Result<Cut, Problem> {
     let old = rows::last(sql, room, ("at_time", since))?.map_or(0, |it| it.index + 1);

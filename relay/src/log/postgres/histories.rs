@@ -10,7 +10,7 @@ use conflux::encode::encode;
 use conflux::raft::Blob;
 use conflux::room::{Content, Position, Stored};
 
-use crate::log::archive::Row;
+use crate::log::archive_rows::Row;
 use crate::log::tables::Room;
 use crate::log::types::Snapshot;
 

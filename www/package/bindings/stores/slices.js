@@ -169,8 +169,9 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
         )
         return complete(pick(slices, written), { [META]: { missed: meta?.missed } })
       },
-      // An older version's change fits only that version's state. This makes the core replay first,
-      // and migrate last.
+      /** @param {Action} action */
+      isChange: (action) => action?.type === CHANGE,
+      // The core tries to migrate first only if an action between the changes needs that.
       /**
        * @param {Action} action
        * @param {boolean} isMigrated

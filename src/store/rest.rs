@@ -1,0 +1,111 @@
+//! A document at rest is a state: the build that applied an action stores its result, so that the next
+//! build does not replay the action with another reducer.
+//!
+//! Once the actions have paused, the leader starts an ordinary check ([`super::check`]). Each node
+//! whose state is confirmed then makes it a snapshot, however short the log is. A node that closes,
+//! or whose page is hidden, does not wait for the pause.
+
+use super::check::OwnState;
+use super::release::Relation;
+use super::{Step, Store};
+use crate::order::Order;
+use crate::raft::Time;
+
+/// A large state needs a longer pause: 1 ms for so many bytes. That limits what a user who edits
+/// slowly makes the nodes write.
+const DISK_RATE: usize = 256;
+/// The same in a room, where it is a quarter of 1 Mbit/s, before compression.
+const UPLOAD_RATE: usize = 32;
+
+impl<S: Clone + PartialEq> Store<S> {
+    /// This node stores nothing, so no later build reads its log.
+    pub fn never_rest(&mut self) {
+        self.config.rest_after = None;
+    }
+
+    /// Stores the result of all actions so far without waiting for a pause.
+    pub fn rest_now(&mut self, is_closing: bool) {
+        self.rest.urgent = self.replica.tip_meta.last_action;
+        self.rest.is_closing |= is_closing;
+        self.checks.send_at = 0;
+    }
+
+    /// Whether [`Self::rest_now`] has work left that can still succeed.
+    pub fn is_resting(&self, order: &dyn Order, may_commit: bool) -> bool {
+        let is_checking =
+            self.replica.meta.open_check.is_some() || self.replica.meta.check <= self.rest.urgent;
+        let is_saving = self.unsaved.as_ref().is_some_and(|it| it.right.is_some());
+        self.is_urgent(order) && (is_saving || is_checking && may_commit)
+    }
+
+    /// Whether the state is so small that a guest may ask for a check just for its cached copy.
+    pub fn is_small(&self) -> bool {
+        self.checks.state_bytes <= self.config.compact_bytes
+    }
+
+    /// Whether a node that starts with this log would replay actions.
+    pub(super) fn has_loose_actions(&self, order: &dyn Order) -> bool {
+        self.replica.meta.last_action > order.log().base().index
+    }
+
+    /// Whether the log's snapshot has the last action.
+    pub fn is_at_rest(&self, order: &dyn Order) -> bool {
+        self.replica.tip_meta.last_action <= order.log().base().index
+    }
+
+    fn can_rest(&self) -> bool {
+        self.config.rest_after.is_some() && self.relation() == Relation::Current && self.is_fit()
+    }
+
+    fn is_urgent(&self, order: &dyn Order) -> bool {
+        // The entry may have been removed from the log since.
+        let loose = order.log().base().index + 1..=self.replica.tip_meta.last_action;
+        loose.contains(&self.rest.urgent) && self.can_rest()
+    }
+
+    /// Whether this node cannot wait for the leader's next check.
+    pub(super) fn needs_urgent_check(&self, order: &dyn Order) -> bool {
+        self.is_urgent(order) && self.replica.tip_meta.check <= self.rest.urgent
+    }
+
+    /// When the pause after the last action is long enough.
+    pub(super) fn rest_due(&self, order: &dyn Order) -> Option<Time> {
+        let pause = self.config.rest_after.filter(|_| self.has_loose_actions(order))?;
+        let rate = if order.vouches_for_senders() { UPLOAD_RATE } else { DISK_RATE };
+        Some(self.rest.changed_at + pause.max((self.checks.state_bytes / rate) as Time))
+    }
+
+    fn has_paused(&self, order: &dyn Order) -> bool {
+        self.rest_due(order).is_some_and(|due| due <= self.now)
+    }
+
+    /// Whether a leader should start a check, so that the nodes can store its state.
+    pub(super) fn wants_rest_check(&self, order: &dyn Order) -> bool {
+        let tip = &self.replica.tip_meta;
+        let is_quiet = tip.last_action == self.replica.meta.last_action && self.has_paused(order);
+        self.needs_urgent_check(order) || is_quiet && tip.check <= tip.last_action
+    }
+
+    /// A state was confirmed while the log is short.
+    pub(super) fn keep_for_rest(&mut self, own: OwnState) {
+        self.rest.confirmed = Some(own).filter(|_| self.config.rest_after.is_some());
+    }
+
+    /// Makes the confirmed state a snapshot, if that is due.
+    pub(super) fn take_rest(&mut self, order: &dyn Order) -> Option<Step<S>> {
+        let index = self.rest.confirmed.as_ref()?.at.index;
+        let is_urgent = self.is_urgent(order) && index > self.rest.urgent;
+        let is_last = self.has_loose_actions(order) && index > self.replica.meta.last_action;
+        if !is_urgent && !is_last {
+            self.rest.confirmed = None;
+            return None;
+        }
+        let is_missed = !self.rest.is_closing && order.is_missed(index);
+        if is_missed || !is_urgent && !self.has_paused(order) {
+            return None;
+        }
+        let own = self.rest.confirmed.take()?;
+        self.checks.log_bytes = self.checks.log_bytes.saturating_sub(own.log_bytes);
+        Some(self.compact(own.at, own.data))
+    }
+}

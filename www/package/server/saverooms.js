@@ -1,0 +1,67 @@
+// `saveRooms`: stores the state of each room that still ends with actions, which the next build would
+// have to replay.
+import { fail } from '../common/errors.js'
+
+/** @import { SavedRooms } from '../types/server.js' */
+/** @import { Settings } from './settings.js' */
+
+/** How many rooms are saved at once, beside those that have users. */
+const CONCURRENCY = 8
+
+/** @type {(settings: Settings, route: string) => Promise<any>} */
+const get = async ({ url, token, WebSocket, hookTimeout }, route) => {
+  const socket = Reflect.get(WebSocket, 'locate')?.(url) ?? url
+  const address = new URL(`api/${route}`, socket.replace(/^ws/, 'http'))
+  const headers = { authorization: `Bearer ${token()}` }
+  const body = await fetch(address, { headers, signal: AbortSignal.timeout(hookTimeout) })
+    .then((response) => response.json())
+    .catch((cause) => {
+      const message = `saveRooms() cannot read ${address.pathname} from the relay: ${cause.message}`
+      throw Object.assign(fail('RELAY', message), { cause })
+    })
+  if (body.error) throw fail(body.error.code, body.error.message)
+  return body
+}
+
+/**
+ * The rooms that the service's token covers.
+ * @param {Settings} settings
+ * @returns {AsyncGenerator<string>}
+ */
+async function* listRooms(settings) {
+  for (let after = ''; after !== undefined;) {
+    const page = await get(settings, `rooms?${new URLSearchParams({ after })}`)
+    for (const { name } of page.rooms) yield name
+    after = page.next
+  }
+}
+
+/**
+ * @param {Settings} settings
+ * @param {(room: string) => Promise<void>} visit Opens and leaves a room, unless it is open. Rejects
+ *   if its replay misses the stored hash.
+ * @returns {Promise<SavedRooms>}
+ */
+export const saveRooms = async (settings, visit) => {
+  /** @type {SavedRooms} */
+  const result = { saved: [], skipped: [] }
+  /** @param {string} room */
+  const save = async (room) => {
+    const read = () => get(settings, `rooms/-?latest=true&${new URLSearchParams({ name: room })}`)
+    const { version, actions } = await read()
+    if (actions.length === 0) return
+    if (version !== settings.hello.version)
+      throw new Error(`it has version ${version}, and this server has ${settings.hello.version}`)
+    await visit(room)
+    if ((await read()).actions[0]?.at === actions[0].at)
+      throw new Error('it is in use, and its server saves it when it goes quiet')
+    result.saved.push(room)
+  }
+  const rooms = listRooms(settings)
+  const work = async () => {
+    for await (const room of rooms)
+      await save(room).catch(({ message }) => result.skipped.push({ room, reason: message }))
+  }
+  await Promise.all(Array.from({ length: CONCURRENCY }, work))
+  return result
+}
