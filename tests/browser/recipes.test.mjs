@@ -43,7 +43,7 @@ it('the how-to pages have only code that is run by tests', () => {
     'Selecting from presence',
     'Reactions and other events',
     'Releasing a new version',
-    'What can still arrive', // tests/node/upgrades.test.mjs
+    'Renaming methods and actions', // tests/node/upgrades.test.mjs
     'Rolling back', // tests/node/restarts.test.mjs
     'Joining a room',
     'Showing connection status',

@@ -19,8 +19,8 @@ const [syncing, server, enhancer, judge, addons, importing, ...more] = await sni
   'jsx?|ts',
 )
 const [board, boardServer, poll, pollServer, ...others] = await snippets('docs/zustand.md', 'ts')
-// guide.test.mjs runs the first example.
-const [, whole, ...rest] = await snippets('docs/upgrading.md')
+// guide.test.mjs runs the first example, and relay/changed-app.test.mjs the third.
+const [, whole, , ...rest] = await snippets('docs/upgrading.md')
 const APP = `
   import { combineSlices, createAsyncThunk, createSlice } from '@reduxjs/toolkit'
   export const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (cart) => void cart.push(1) } })

@@ -44,7 +44,7 @@ describe('docs/relay*.md', () => {
   })
 
   it('names options that the relay has, and all codes with which it closes connections', async () => {
-    const helps = await Promise.all([[], ['room', 'import'], ['room', 'delete']].map((command) => run(program, [...command, '--help'])))
+    const helps = await Promise.all([[], ['room', 'export'], ['room', 'import'], ['room', 'delete']].map((command) => run(program, [...command, '--help'])))
     const help = helps.map(({ stdout }) => stdout).join('')
     const ofOthers = ['bench', 'table', 'no-buffer', 'relay', 'locked', 'path', 'git', 'mode', 'now', 'file', 'tag', 'detach', 'restart', 'publish', 'volume', 'name', 'help']
     for (const [, name] of text.matchAll(/--([a-z][a-z-]+)/g)) {

@@ -28,6 +28,8 @@ const upgrade = async (old, performs, next) => {
   }
   const node = conflux({ ...options, ...old })
   for (const perform of performs) await node.perform(...perform)
+  // As in a crash, it then closes without saving its state.
+  node.simulate({ isolated: true })
   await node.close()
   return conflux({ ...options, version: 2, ...next })
 }
@@ -123,7 +125,7 @@ describe('a new version of an application', () => {
 
   it('converts old actions with `migrateAction`, as docs/releases.md shows', async () => {
     const { code } = (await snippets('docs/releases.md')).find(
-      ({ name }) => name === 'What can still arrive',
+      ({ name }) => name === 'Renaming methods and actions',
     )
     const documented = new Function('conflux', `return ${code}`)((options) => options)
     assert.deepEqual(documented.migratePerform('add', ['milk'], 1), ['create', ['milk']])
