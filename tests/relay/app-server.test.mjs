@@ -215,13 +215,32 @@ describe('createServer', { timeout: 180_000 }, () => {
     await assert.rejects(appServer(t, { url, key: secret }), { code: 'UNAUTHORIZED' })
   })
 
+  it('waits a limited time for its data folder, on request', { skip: needsUnix }, async (t) => {
+    const data = folderWith()
+    const old = await listening(t, { data })
+    await visitor(t, old.site, 'ann').perform('append', [1])
+    const impatient = await appServer(t, { data, waitForData: 200 })
+    await eventually(() => impatient.errors.some(({ message }) => /another relay/.test(message)))
+    await (await appServer(t, { data, waitForData: 600_000 })).close()
+    await assert.rejects(
+      appServer(t, { data, waitForData: 600_000, idleTimeout: -1 }),
+      /idleTimeout/,
+    )
+    assert.equal(relaysOf(data).length, 1)
+
+    const next = await listening(t, { data, waitForData: 600_000 })
+    const bob = visitor(t, next.site, 'bob')
+    await Promise.all([bob.perform('append', [2]), old.close()])
+    assert.deepEqual([bob.getState(), next.errors], [[1, 2], []])
+  })
+
   it('says why its relay cannot start, and leaves no process', { skip: needsUnix }, async (t) => {
     const [data, taken] = [folderWith({ file: '' }), folderWith()]
     await appServer(t, { data: taken })
     for (const [options, message] of [
       [{ relayArgs: ['--nonsense'] }, /unexpected argument '--nonsense'/],
       [{ data: path.join(data, 'file/data') }, /cannot write to .*file.data/],
-      [{ data: taken }, /another relay uses/],
+      [{ data: taken }, /another relay uses.*`waitForData`.*`database`/],
       [
         { database: `postgres://ann:hunter2@127.0.0.1:${await freePort()}/app` },
         /^(?!.*hunter2).*cannot use the database/,

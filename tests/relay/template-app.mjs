@@ -10,9 +10,9 @@ export const filesOf = async (page) => {
   return Object.fromEntries(named.filter(([name]) => name))
 }
 
-const templateFiles = () => {
+export const templateFiles = (share = 'devices') => {
   const files = {}
-  for (const layer of ['shared', 'none', 'devices']) {
+  for (const layer of ['shared', 'none', share]) {
     const folder = `www/create/templates/${layer}`
     for (const name of readdirSync(folder, { recursive: true })) {
       if (!/\.(ts|css|html)$/.test(name) || name.endsWith('.test.ts')) continue

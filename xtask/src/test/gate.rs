@@ -10,6 +10,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/released/released.test.mjs",
     // Plain nodes, Redux, Zustand, text and Yjs on a relay, through every event of a room's life.
     "tests/relay/conformance.test.mjs",
+    // Rooms and fixed clusters through an app's releases.
+    "tests/relay/app-life.test.mjs",
     // In real tabs. `user` has the frameworks, text fields, saving and app updates, and
     // `own-server` has `createServer`, effects and files.
     "tests/browser/user.test.mjs",

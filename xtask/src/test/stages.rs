@@ -39,7 +39,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 14] = [
+const SEEDS: [(&str, &str); 15] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -52,6 +52,7 @@ const SEEDS: [(&str, &str); 14] = [
     ("node/yjs.", "50"),
     ("node/yjs-compaction.", "50"),
     ("relay/conformance.", "10"),
+    ("relay/app-life.", "10"),
     ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
 ];
@@ -75,6 +76,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",
+    "browser/changed-app.",
     "browser/files.",
     "browser/own-server.",
     "packaging/editors.",

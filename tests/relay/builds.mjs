@@ -1,0 +1,63 @@
+// Servers and pages of the app in ../app-life.mjs, which can be killed at a chosen moment.
+import WebSocket from 'ws'
+import { appOf } from '../app-life.mjs'
+import { sign } from './backend.mjs'
+import { serve } from './service.mjs'
+import { join } from './support.mjs'
+
+/** The sockets of a process. To the relay, `stop` is the end of that process. */
+export const processSockets = () => {
+  const sockets = new Set()
+  let [isDead, diesAtState] = [false, false]
+  const die = () => {
+    isDead = true
+    for (const socket of sockets) socket.terminate()
+  }
+  class Socket extends WebSocket {
+    constructor(url) {
+      super(url)
+      sockets.add(this)
+    }
+
+    send(data) {
+      if (isDead || (diesAtState && Buffer.from(data).includes('"migrations"'))) die()
+      else super.send(data)
+    }
+  }
+  const stop = async (how, close) => {
+    diesAtState = how === 'kill while saving'
+    if (how === 'kill') die()
+    await close()
+  }
+  return { Socket, stop, dieAtNextState: () => (diesAtState = true) }
+}
+
+/** `reports` has the errors of `onError`, with their `room`. */
+export const deploy = async (t, relay, build, options) => {
+  const [sockets, reports] = [processSockets(), []]
+  const service = await serve(t, relay, {
+    ...appOf(build),
+    WebSocket: sockets.Socket,
+    idleTimeout: 60_000,
+    onError: (error, room) => reports.push(Object.assign(error, { room })),
+    ...options,
+  })
+  const stop = (how) => sockets.stop(how, () => service.close())
+  return Object.assign(service, { ...sockets, reports, stop })
+}
+
+/** `events` has the code of each error, and each version of `outdated`. */
+export const openPage = (t, relay, build, { room = 'doc-1', role = 'write', ...options } = {}) => {
+  const [sockets, events] = [processSockets(), []]
+  const channel = { room, token: sign({ room, role, history: true }), WebSocket: sockets.Socket }
+  const node = join(t, relay, channel, { ...appOf(build), ...options })
+  node.on('error', ({ code }) => events.push(code))
+  node.on('outdated', (version) => events.push(version))
+  return Object.assign(node, {
+    events,
+    dieAtNextState: sockets.dieAtNextState,
+    add: (id) => node.perform('send', [{ id }]),
+    prices: () => node.getState().items.map(({ price }) => price),
+    stop: (how) => sockets.stop(how, () => node.close()),
+  })
+}
