@@ -165,10 +165,13 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// Begins to save the state of the last check, if that is due.
     pub(super) fn save_checked(&mut self, order: &dyn Order) -> Option<Call<S>> {
+        // A guest must know whether its replay is right before it is ready.
+        let is_replay =
+            order.vouches_for_senders() && self.is_replayed(self.unsaved.as_ref()?.at.index);
         let unsaved = self.unsaved.as_mut()?;
         let pause = Some(self.checks.saving_takes).filter(|takes| *takes > LONG_SAVE).unwrap_or(0);
         let due = *unsaved.due.get_or_insert_with(|| self.now + pause * turn(order));
-        if self.now < due && !order.is_leader() {
+        if self.now < due && !order.is_leader() && !is_replay {
             return None;
         }
         self.ongoing = OngoingCall::Checking;
@@ -251,7 +254,7 @@ impl<S: Clone + PartialEq> Store<S> {
                     self.checks.health = Health::Sound;
                 }
                 self.checks.verified = self.checks.verified.max(check);
-                if self.is_worth_snapshot(&own) {
+                if may_rest && self.is_worth_snapshot(&own) {
                     // A snapshot from the leader may have begun the count anew since the check.
                     self.checks.log_bytes = self.checks.log_bytes.saturating_sub(own.log_bytes);
                     self.checks.for_snapshot.take_if(|wanted| *wanted <= check);
@@ -264,11 +267,10 @@ impl<S: Clone + PartialEq> Store<S> {
                 }
             }
             Some(_) => {
-                let is_unexplained = !self.is_replayed(check) && !self.checks.is_other_build;
-                if self.config.can_reload && is_unexplained && !self.is_diverged() {
+                if self.config.can_reload && !self.is_replayed(check) && !self.is_diverged() {
                     self.checks.wrong = Some(own);
                 } else {
-                    self.diverged(check, false);
+                    self.diverged(check, self.checks.is_other_build);
                 }
             }
         }
@@ -280,6 +282,8 @@ impl<S: Clone + PartialEq> Store<S> {
         if self.checks.health == Health::Diverged {
             return; // A good state is on its way.
         }
+        // A reducer that is not deterministic may have repeated its result by chance.
+        self.checks.is_other_build &= is_repeatable;
         if self.checks.health == Health::Sound {
             let message = if self.is_replayed(check) {
                 "replaying the stored actions gave another state than they had: if the reducer has \
@@ -295,8 +299,7 @@ impl<S: Clone + PartialEq> Store<S> {
             };
             self.report_divergence(check, None, Failure::new("DIVERGED", message));
         }
-        if is_repeatable {
-            self.checks.is_other_build = true;
+        if is_repeatable && !std::mem::replace(&mut self.checks.is_other_build, true) {
             self.notices.push(Notice::OtherBuild);
         }
         let again = self.checks.mended.is_some_and(|at| check < at.saturating_add(MAX_UNCHECKED));

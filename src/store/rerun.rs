@@ -15,7 +15,7 @@ impl<S: Clone + PartialEq> Store<S> {
     pub(super) fn begin_rerun(&mut self, order: &dyn Order) -> Option<Call<S>> {
         let first = self.checks.wrong.take()?;
         let Some((state, actions)) = self.last_state(order, first.at.index) else {
-            self.diverged(first.at.index, false);
+            self.diverged(first.at.index, self.checks.is_other_build);
             return None;
         };
         let rerun = Rerun { first, actions: actions.into_iter(), state: None };

@@ -471,12 +471,12 @@ fn the_checks_can_fail() {
     ]);
     assert_eq!(circle(&hidden), ["raft::a", "raft::b", "raft::a"]);
     let up = files(&[
-        ("src/raft/a.rs", "fn f() -> crate::store::Store { vec![crate::wire::X] }"),
+        ("src/raft/a.rs", "fn f() -> crate::store::Store { vec![crate::order::X] }"),
         ("src/raft/mod.rs", "mod a;"),
         ("src/store/mod.rs", "pub struct Store; use crate::raft::a::A;"),
-        ("src/wire/mod.rs", ""),
+        ("src/order/mod.rs", ""),
     ]);
-    assert_eq!(upward(up), ["raft::a imports from store", "raft::a imports from wire"]);
+    assert_eq!(upward(up), ["raft::a imports from store", "raft::a imports from order"]);
     // A folder's own type, and children that its `mod.rs` does not import.
     let tree = files(&[
         ("src/raft/a.rs", "use super::Raft; mod tests { use crate::raft::b::B; }"),

@@ -147,6 +147,8 @@ fn opening_a_crashed_cluster_with_another_reducer_keeps_its_log() {
     let mut cluster = Cluster::of(1);
     cluster.append(1, "before");
     cluster.check();
+    // Even if the log is long enough for a snapshot.
+    cluster.config.compact_bytes = 150;
     edit_reducer(&mut cluster);
     assert_eq!(cluster.state(), ["before altered"]);
     let disk = cluster.kill(1);

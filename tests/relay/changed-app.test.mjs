@@ -155,6 +155,19 @@ describe('a replay with a changed reducer', { timeout: 120_000, concurrency: 2 }
     })
   }
 
+  it('is found before the server opens a state that is slow to load', async (t) => {
+    const server = await secured(t)
+    await recover(t, server, {})
+    await crash(t, server)
+    const deserialize = (state) => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300)
+      return state
+    }
+    const service = await deploy(t, server, { price: 2 }, { serialize: (it) => it, deserialize })
+    await openPage(t, server, { price: 2 }).add(2)
+    assert.deepEqual(codes(service), ['REPLAYED'])
+  })
+
   const forget = (server) =>
     server.command('room', 'forget', 'doc-1', '--before', new Date().toISOString())
   for (const [how, args, remove] of [
@@ -353,6 +366,18 @@ describe('an open page', { timeout: 120_000, concurrency: 2 }, () => {
     assert.deepEqual(page.events, ['DIVERGED', 'DIVERGED', 'DIVERGED'])
   })
 
+  it('whose reducer has repeated a result by chance is still stopped', async (t) => {
+    const server = await secured(t)
+    await deploy(t, server, {}, { reduce: (state = 0, action) => (action ? action.id : state) })
+    const reduce = (state = 0, action) => (action?.id === 1 ? -1 : action ? Math.random() : state)
+    const page = openPage(t, server, {}, { reduce })
+    await page.add(1)
+    await until([page], () => page.getState() === 1)
+    await page.add(2)
+    await eventually(() => page.events.length === 4)
+    await assert.rejects(page.add(3), { code: 'DIVERGED' })
+  })
+
   it('does not give its state to a new guest after a reset', async (t) => {
     const server = await relay(t)
     await openPage(t, server).add(1)
@@ -378,8 +403,8 @@ it('a history marks the moments that a changed reducer cannot reproduce', async 
       query: { index },
       body: page.getState(),
     }
-    if (price === 1) await call(server, 'PUT /api/rooms/{room}/history/state', request)
     await atRest(server)
+    if (price === 1) await call(server, 'PUT /api/rooms/{room}/history/state', request)
     await page.close()
   }
   for (const [build, expected] of [

@@ -278,7 +278,8 @@ impl Visit for Connection<'_> {
         if !self.may_judge {
             return;
         }
-        self.rates.admit(0).await;
+        // It is expensive, so it counts like the largest message.
+        self.rates.admit(self.max()).await;
         let room = self.room.to_string();
         let kept = self.relay.registry.with_log(move |log| log.keep_copy(&room)).await;
         let copy = kept.and_then(|it| it.ok_or("the relay keeps rooms only in memory".into()));
