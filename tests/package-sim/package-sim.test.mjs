@@ -1,9 +1,13 @@
 // Tests of the harness: that the package holds under faults, that a seed repeats, and that the harness can fail.
 import assert from 'node:assert/strict'
-import { describe, it } from 'node:test'
+import { beforeEach, describe, it } from 'node:test'
 import { apply, bundle } from './bundle.mjs'
 import { NAMED } from './named.mjs'
 import { World } from './world.mjs'
+
+// A page dies by throwing, which can reject a promise. The simulator tells those from real errors,
+// and the test runner cannot.
+beforeEach(() => process.removeAllListeners('unhandledRejection'))
 
 const script = await bundle()
 
