@@ -21,7 +21,8 @@ export const processSockets = () => {
 
     send(data) {
       if (isDead || (diesAtState && Buffer.from(data).includes('"migrations"'))) die()
-      else super.send(data)
+      // With flow control, a busy machine would compress the state.
+      else super.send(typeof data === 'string' ? data.replace('"flow":true', '"flow":false') : data)
     }
   }
   const stop = async (how, close) => {
