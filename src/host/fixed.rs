@@ -16,7 +16,7 @@ use crate::raft::{
     self, HardState, Members, NodeId, Persist, PersistSeq, Position, Raft, Saved, Time,
 };
 use crate::storage::file;
-use crate::store::{Command, Failure};
+use crate::store::{self, Command, Failure};
 use crate::wire::Header;
 
 /// After how many ms the first member of a new cluster campaigns. By the time that it asks the
@@ -435,6 +435,15 @@ impl Cluster for FixedCluster {
             return (None, std::mem::take(&mut self.actions));
         }
         let from = set.number(header.from).unwrap_or(header.from);
+        // This leader lacks committed entries, which its next append shows. Until then, the restored
+        // snapshot must not pass for the current state.
+        if let Packet::Store(store::Message { body: store::Body::ReadAt { index, .. }, .. }) =
+            packet
+            && let Some(raft) = self.own_raft(nodes)
+            && raft.commit_index().max(*index) < self.commit.stored().index
+        {
+            return (None, Vec::new());
+        }
         if let (Some(raft), Packet::Raft(message)) = (self.own_raft(nodes), packet) {
             if raft.contradicts_committed(self.commit.stored().index, message) {
                 let message = "the leader is missing actions that this node has committed, because \
