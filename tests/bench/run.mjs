@@ -27,6 +27,7 @@ const CONTESTS = {
   server: [60, 15],
   services: [100, 10],
   wakeups: [300, 60],
+  saving: [480, 240],
   history: [90, 30],
   redux: [180, 40],
   editor: [900, 120],

@@ -35,7 +35,7 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    if ["editor", "history", "network", "relay", "rooms", "server", "services", "wakeups"]
+    if ["editor", "history", "network", "relay", "rooms", "saving", "server", "services", "wakeups"]
         .iter()
         .any(|contest| needs(options, contest))
     {
