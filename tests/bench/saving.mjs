@@ -14,7 +14,7 @@ export const compares =
   'node. It is alone, in a cluster of tabs or as the judge of a room. Written bytes are those given ' +
   'to IndexedDB, uploads are compressed, and CPU time is that of the whole browser, including the ' +
   'opening. For the shutdown, a `serveRooms` service closes right after an edit in each of its 1,000 ' +
-  'rooms of 10 KB. Their users run in the same process, and the relay stores in SQLite.'
+  'rooms of 10 KB. Their users have left, and the relay stores in SQLite.'
 
 const SIZES = { '10 KB': 10_000, '9 MB': 9_000_000 }
 const REFERENCE = BUILDS[1]?.name
@@ -58,26 +58,33 @@ const measureVisits = async (results, setting, build, kind, size) => {
 const measureShutdown = async (t, results, build) => {
   const { serveRooms } = await import(pathToFileURL(`${build.folder}/server.js`).href)
   const server = await secured(t, ['--max-rooms', '5000', '--max-connections', '5000'])
-  const service = serveRooms({ ...app, url: server.url, key: secret })
+  const nodes = []
+  const onOpen = ({ node }) => void nodes.push(node)
+  const service = serveRooms({ ...app, url: server.url, key: secret, idleTimeout: 600_000, onOpen })
   await service.ready
-  const users = []
-  for (const room of numbers(1, 1_000).map((n) => `doc-${n}`)) {
-    users.push(join(t, server, { room, token: sign({ room }) }))
-    await users.at(-1).perform('append', [numbers(1_001, 3_000)])
+  const rooms = numbers(1, 1_000).map((n) => `doc-${n}`)
+  const queue = rooms.values()
+  const create = async () => {
+    for (const room of queue) {
+      const user = join(t, server, { room, token: sign({ room }) })
+      await user.perform('append', [numbers(1_001, 3_000)])
+      await user.close()
+    }
   }
-  await Promise.all(users.map((user) => user.perform('append', [1])))
+  await Promise.all(numbers(1, 10).map(create))
+  assert.equal(service.rooms.length, rooms.length)
+  await Promise.all(nodes.map((node) => node.perform('append', [1])))
   const begin = performance.now()
   await service.close()
   const seconds = (performance.now() - begin) / 1000
   results.add('shutdown with 1,000 open rooms', build.name, 's', seconds, REFERENCE)
-  await Promise.all(users.map((user) => user.close()))
-  for (const { room } of build === BUILDS[0] ? users : []) {
+  for (const room of build === BUILDS[0] ? rooms : []) {
     const { body } = await call(server, 'GET /api/rooms/{room}', {
       room,
       token: judgeToken(),
       query: { latest: true },
     })
-    assert.deepEqual(body.actions, [], `${room} was not saved`)
+    assert.equal(body.actions.length, 0, `${room} was not saved`)
   }
   await server.stop()
 }

@@ -1,4 +1,5 @@
 // `serveRooms`: joins the rooms that the relay announces or wakes, and leaves those that are idle.
+import { setImmediate as nextTask } from 'node:timers/promises'
 import { fail } from '../common/errors.js'
 import { Announcements } from './announcements.js'
 import { runHook } from './runhook.js'
@@ -95,10 +96,13 @@ export class Service {
     this.#starting?.reject(fail('CLOSED', 'the service is closed'))
     this.#announcements.send({ draining: true })
     this.#due.clear()
-    await Promise.allSettled([
-      ...[...this.#rooms.values()].map((room) => room.close()),
-      ...this.#jobs,
-    ])
+    // Each room has a time limit for saving. If all began at once, a busy server would miss them all.
+    const closing = []
+    for (const room of [...this.#rooms.values()]) {
+      closing.push(room.close().catch(() => {}))
+      await nextTask()
+    }
+    await Promise.allSettled([...closing, ...this.#jobs])
     this.#announcements.close()
   }
 
