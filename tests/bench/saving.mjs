@@ -93,15 +93,16 @@ export default async ({ results, rounds, quick }) => {
   const stops = []
   const t = { after: (stop) => stops.unshift(stop) }
   try {
-    const setting = { profile: await openProfile(), server: await relay(t) }
-    t.after(() => setting.profile.close())
+    const profile = await openProfile()
+    t.after(() => profile.close())
+    const setting = { profile, server: await relay(t, ['--allow-origin', profile.origin]) }
     for (const round of rounds(quick ? 1 : 2)) {
       const builds = inTurn(BUILDS, round)
-      for (const build of builds) await measureShutdown(t, results, build)
-      for (const kind of ['tabs', 'room']) {
+      for (const kind of ['room', 'tabs']) {
         for (const size of Object.keys(SIZES))
           for (const build of builds) await measureVisits(results, setting, build, kind, size)
       }
+      for (const build of builds) await measureShutdown(t, results, build)
     }
   } finally {
     for (const stop of stops) await stop()
