@@ -12,7 +12,7 @@ import { inTurn } from './table.mjs'
 export const compares =
   'A Chromium tab opens a stored list, makes ten small edits 1.2 s apart or none, and closes its ' +
   'node. It is alone, in a cluster of tabs or as the judge of a room. Written bytes are those given ' +
-  'to IndexedDB, uploads are compressed, and CPU time is that of the whole browser, including the ' +
+  'to IndexedDB, uploads go over loopback, and CPU time is that of the whole browser, including the ' +
   'opening. For the shutdown, a `serveRooms` service closes right after an edit in each of its 1,000 ' +
   'rooms of 10 KB. Their users have left, and the relay stores in SQLite.'
 
