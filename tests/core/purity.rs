@@ -476,7 +476,7 @@ fn the_checks_can_fail() {
         ("src/store/mod.rs", "pub struct Store; use crate::raft::a::A;"),
         ("src/order/mod.rs", ""),
     ]);
-    assert_eq!(upward(up), ["raft::a imports from store", "raft::a imports from order"]);
+    assert_eq!(upward(up), ["raft::a imports from order", "raft::a imports from store"]);
     // A folder's own type, and children that its `mod.rs` does not import.
     let tree = files(&[
         ("src/raft/a.rs", "use super::Raft; mod tests { use crate::raft::b::B; }"),
