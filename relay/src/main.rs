@@ -101,10 +101,14 @@ async fn main() -> anyhow::Result<()> {
     let relay = Relay::new(options, stopping.clone())?;
     println!("Conflux: open http://{address}/ (the relay is at ws://{address}/ws)");
     let serve = listen::serve(listener, &relay);
-    let exit_with_stdin = relay.options.exit_with_stdin;
+    let Options { exit_with_stdin, signal_delay, .. } = relay.options;
+    let signalled = async move {
+        shutdown_signal().await;
+        tokio::time::sleep(Duration::from_millis(signal_delay)).await;
+    };
     tokio::spawn(async move {
         tokio::select! {
-            () = shutdown_signal() => {}
+            () = signalled => {}
             () = stdin_closed(), if exit_with_stdin => {}
         }
         tracing::info!("shutting down");

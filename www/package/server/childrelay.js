@@ -26,6 +26,8 @@ export const KEY_FILE = 'relay.key'
 const STABLE = 30_000
 /** A relay shuts down within five seconds. One that takes this long is killed, in ms. */
 const LONGEST_SHUTDOWN = 10_000
+/** pm2 and systemd signal the relay too. It then waits so long for the server to close, in ms. */
+const SIGNAL_DELAY = 20_000
 const WAYS_OUT =
   '. If your deployment starts the new server before it stops the old one, set `waitForData`. Servers that run side by side need `database`, `bus` and `key`'
 
@@ -94,7 +96,11 @@ export class ChildRelay {
       ...['--auth-key', keyFile, '--log-format', 'json', '--exit-with-stdin'],
     ]
     // Detached, so that Ctrl-C reaches only this process, which may still need the relay.
-    const child = spawn(program, flags, { env, detached: true, windowsHide: true })
+    const child = spawn(program, flags, {
+      env: { ...env, CONFLUX_SIGNAL_DELAY: `${SIGNAL_DELAY}` },
+      detached: true,
+      windowsHide: true,
+    })
     this.#child = child
     /** @type {string[]} */
     const reasons = []
