@@ -87,7 +87,7 @@ it('an app with a server goes from development to production, and survives SIGKI
   await npm(['run', 'build'], options)
   const listed = async (address, texts) => {
     const page = await openPage(await browser.newContext(), address)
-    await page.waitForSelector(`li:nth-child(${texts.length})`)
+    await page.waitForSelector(`main li:nth-child(${texts.length})`)
     assert.deepEqual(await page.locator('li label').allTextContents(), texts)
     return page
   }

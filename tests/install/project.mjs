@@ -58,10 +58,10 @@ export const sharesTodos = async (browser, address, share) => {
     await one.press('form input', 'Enter')
   }
   await two.click('label:has-text("<b>tea</b>")')
-  await one.waitForSelector('li:nth-child(2) :checked')
+  await one.waitForSelector('main li:nth-child(2) :checked')
   await shot(one, 'template')
   for (const text of ['milk', '<b>tea</b>']) await one.click(`[aria-label="Remove ${text}"]`)
-  await two.waitForSelector('li', { state: 'detached' })
+  await two.waitForSelector('main li', { state: 'detached' })
   for (const context of contexts) await context.close()
 }
 
@@ -103,6 +103,6 @@ export const hasTwoUsers = async (browser, address, cwd) => {
   await addTodo(bob, 'tea')
   const removeTea = () => ann.click('[aria-label="Remove TEA"]')
   assert.equal(await alertOf(ann, removeTea), 'Only bob can remove this.')
-  await bob.waitForSelector('li:has-text("milk")')
+  await bob.waitForSelector('main li:has-text("milk")')
   await context.close()
 }
