@@ -37,8 +37,9 @@ export const startOver = async (node) => {
   const context = /** @type {Context} */ (contextOf(node))
   if (!context.tabs) await resetRoom(context)
   // A node that has refused a changed initial state does not own the cluster.
-  else if (node.status().phase === 'refused') await context.tabs.deleteAny()
-  else await node.destroy()
+  if (context.tabs && node.status().phase === 'refused') await context.tabs.deleteAny()
+  // In a room, the reloaded page would otherwise show the cached copy first.
+  else if (context.tabs || context.files?.remove) await node.destroy()
   channelOf(node).postMessage(0)
   location.reload()
 }
