@@ -65,6 +65,11 @@ impl Plan {
         self.seed >= Self::CURRENT_CLIENTS
     }
 
+    /// Older clients save no state when actions pause, so their recorded seeds keep their runs.
+    pub(crate) fn rest_after(&self) -> Option<conflux::raft::Time> {
+        conflux::store::Config::default().rest_after.filter(|_| self.has_current_clients())
+    }
+
     /// From this seed on, rooms are replaced and deleted, and replace a slow judge. Below it the
     /// recorded seeds keep their runs.
     pub const LIFE_CYCLE: u64 = 20_000_000;

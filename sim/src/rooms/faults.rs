@@ -111,7 +111,9 @@ impl World {
         self.tell(page, |_| "is being closed".into());
         let closed = store::Failure::new("CLOSED", "closed");
         self.pages[page].asked.end(&closed, closed.clone());
-        self.feed(page, node::Input::Rest)?;
+        if self.plan.has_current_clients() {
+            self.feed(page, node::Input::Rest)?;
+        }
         self.feed(page, node::Input::Close)
     }
 }

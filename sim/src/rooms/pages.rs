@@ -71,6 +71,7 @@ impl World {
             version,
             max_sessions: conditions.max_sessions,
             sends_early: self.plan.has_current_clients(),
+            rest_after: self.plan.rest_after(),
             can_reload: self.plan.has_current_clients(),
             ..store::Config::default()
         }

@@ -47,6 +47,7 @@ impl World {
                 compact_bytes: self.conditions.compact_bytes,
                 version,
                 sends_early: self.plan.has_current_clients(),
+                rest_after: self.plan.rest_after(),
                 ..store::Config::default()
             },
         };

@@ -357,6 +357,7 @@ impl World {
             version,
             max_sessions: self.conditions.max_sessions,
             sends_early: self.plan.has_current_clients(),
+            rest_after: self.plan.rest_after(),
             ..store::Config::default()
         };
         Process {
