@@ -187,11 +187,10 @@ describe('forgetting', { concurrency: 3 }, () => {
     assert.deepEqual(await listed(server), numbers(1, 6))
     assert.match(await forget(...args, '--force'), /^deleted 3 actions and 1 saved.*\n.* 3 later/)
     assert.deepEqual(await shown(node), Array(3).fill('NOT_FOUND'))
-    // The history begins again with the state that is saved after the last action.
+    await assert.rejects((await openHistory(node)).goTo(time), { code: 'NOT_FOUND' })
+    // The state that is saved when edits pause must not pass for that time's.
     await eventually(async () => (await get(server, '/history')).states.length > 0)
-    const history = await openHistory(node)
-    await history.goTo(time)
-    assert.equal(history.getState(), 6)
+    await assert.rejects((await openHistory(node)).goTo(time), { code: 'NOT_FOUND' })
   })
 
   it('over HTTP says what it has cost, which is nothing once the state is saved', async (t) => {

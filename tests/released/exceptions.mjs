@@ -138,17 +138,6 @@ export const EXCEPTIONS = {
       ],
     },
     {
-      reason: 'corrected result',
-      why: 'After `--force`, a history had no state at all. It now gets one when edits pause, and an earlier time shows that first moment, as documented.',
-      patch: [
-        [
-          'relay/forgetting',
-          "await assert.rejects((await openHistory(node)).goTo(time), { code: 'NOT_FOUND' })",
-          '',
-        ],
-      ],
-    },
-    {
       reason: 'a list has grown',
       why: 'The devtools have a source map.',
       patch: [

@@ -133,8 +133,10 @@ class History {
     const index = await this.#indexOf('goTo', moment)
     const place = await this.#replay.to(index, () => jump === this.#jump)
     if (jump !== this.#jump) return
-    if (index < (place?.index ?? Infinity))
-      await this.#checkIsBeforeHistory(place ? index : Infinity)
+    const first = place?.index ?? Infinity
+    // An earlier time means the first listed moment, which may have lost its state.
+    if (index < first)
+      await this.#checkIsBeforeHistory(place && typeof moment === 'number' ? index : first - 1)
     await this.#show(place, () => jump === this.#jump)
   }
 
