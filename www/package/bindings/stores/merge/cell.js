@@ -2,11 +2,11 @@
 //
 // A cell gets cells for its children when they are asked for, and makes a new immutable value only
 // when that is read. So a change copies each list that it touches once, however many edits it has.
-import { enter, enterItem, idName, isId } from '../scope.js'
-import { isPlain, own } from '../values.js'
+import { enter, enterItem, idName, isId } from '../data/scope.js'
+import { isPlain, own } from '../data/values.js'
 import { deriveKeys, idKey } from './identity.js'
 
-/** @import { Id, Scope } from '../scope.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Path } from './identity.js' */
 /**
  * @typedef {Record<string, any> | null | undefined} Ids The keys that do not follow from the data,

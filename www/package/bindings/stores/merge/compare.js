@@ -1,5 +1,5 @@
 // Turns the difference between two states of a store into edits.
-import { placesOf } from '../patch.js'
+import { placesOf } from '../data/order.js'
 import {
   enter,
   enterItem,
@@ -9,19 +9,19 @@ import {
   isLocal,
   isWhole,
   toShared,
-} from '../scope.js'
-import { isContainer, isSameKind, own } from '../values.js'
+} from '../data/scope.js'
+import { isContainer, isSameKind, own } from '../data/values.js'
 import { Cell } from './cell.js'
 import { canonical, idKey, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
 
-/** @import { Id, Scope } from '../scope.js' */
-/** @import { Slices } from '../slices.js' */
-/** @import { Part } from '../sync.js' */
+/** @import { Part } from '../data/parts.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { Arrival } from './moves.js' */
-/** @import { Place, Single } from './operations.js' */
+/** @import { Edit, Place } from './operations.js' */
 /**
  * @typedef {object} Context
  * @property {Draft} draft
@@ -38,11 +38,11 @@ const MAX_BETWEEN = 20
 class Comparison {
   #context
   #moves
-  /** @type {Single[]} */
+  /** @type {Edit[]} */
   #edits = []
   /**
    * What is deleted, or replaced by a scalar. That happens last, because items may move out first.
-   * @type {Map<Cell, Single>}
+   * @type {Map<Cell, Edit>}
    */
   removals = new Map()
   /** @type {Arrival[]} */
@@ -93,7 +93,7 @@ class Comparison {
     const wasContainer = cell.isList || cell.isObject
     const shared = after === undefined ? undefined : toShared(after, scope)
     const value = this.#moves?.without(shared, scope) ?? shared
-    /** @type {Single} */
+    /** @type {Edit} */
     const edit = {
       op: 'set',
       path: cell.path,
@@ -230,7 +230,7 @@ const replacementsIn = (parts, before, { between = [], ...context }) => {
 
 /**
  * The edits that turn the draft, which shows `before`, into `after`. Throws `NOT_JSON`.
- * @type {(parts: Part[], before: Slices, after: Slices, context: Context) => Single[]}
+ * @type {(parts: Part[], before: Slices, after: Slices, context: Context) => Edit[]}
  */
 export const compareParts = (parts, before, after, context) => {
   if (context.between?.length)

@@ -1,11 +1,11 @@
 // The synced data of a state while it is edited, and how a path finds its value there.
-import { idName, patternsOf, scopeAt } from '../scope.js'
-import { META, getIn, own, setIn } from '../values.js'
+import { idName, patternsOf, scopeAt } from '../data/scope.js'
+import { META, getIn, own, setIn } from '../data/values.js'
 import { Cell } from './cell.js'
 import { isGlobal, isMoved, nameInside, nameOf } from './identity.js'
 
-/** @import { Id } from '../scope.js' */
-/** @import { Part } from '../sync.js' */
+/** @import { Part } from '../data/parts.js' */
+/** @import { Id } from '../data/scope.js' */
 /** @import { Ids } from './cell.js' */
 /** @import { Path, Step } from './identity.js' */
 /**
@@ -18,17 +18,17 @@ import { isGlobal, isMoved, nameInside, nameOf } from './identity.js'
  *   derived. A page with another base may have keys that never existed here.
  */
 /**
- * @typedef {'removed' | 'unfit'} Miss Why a path leads nowhere: something on it is gone, or is
+ * @typedef {'removed' | 'mismatch'} Miss Why a path leads nowhere: something on it is gone, or is
  *   another kind of value or another record.
  */
 
 /** @type {(cell: Cell, step: Step) => Cell | Miss} */
 const follow = (cell, step) => {
   if (cell.isMissing) return 'removed'
-  if (Array.isArray(step)) return cell.isList ? (cell.item(step[0]) ?? 'removed') : 'unfit'
-  if (!cell.isObject) return 'unfit'
+  if (Array.isArray(step)) return cell.isList ? (cell.item(step[0]) ?? 'removed') : 'mismatch'
+  if (!cell.isObject) return 'mismatch'
   if (typeof step === 'string') return cell.field(step)
-  return cell.field(idName(cell.scope)).value === step.id ? cell : 'unfit'
+  return cell.field(idName(cell.scope)).value === step.id ? cell : 'mismatch'
 }
 
 export class Draft {

@@ -9,10 +9,10 @@
 //
 // The first two follow from the data, so a list that nobody has edited stores no keys, and two
 // pages that start with the same defaults agree on them.
-import { idOf } from '../scope.js'
-import { isPlain } from '../values.js'
+import { idOf } from '../data/scope.js'
+import { isPlain } from '../data/values.js'
 
-/** @import { Id, Scope } from '../scope.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
 /**
  * @typedef {string | [Id] | { id: Id }} Step A property, the item with this key, or the condition
  *   that the object here has this id.

@@ -5,7 +5,7 @@
 // by then, so its first write is whole from the start.
 import { fingerprint } from './identity.js'
 
-/** @import { Set, Single } from './operations.js' */
+/** @import { Edit, SetEdit } from './operations.js' */
 
 /** A range is sent if it saves at least this many characters. */
 const MIN_SAVING = 200
@@ -15,7 +15,7 @@ const splitsPair = (text, index) => /[\udc00-\udfff]/.test(text.charAt(index))
 
 /**
  * The shorter form of an edit that replaces `before`.
- * @type {(edit: Single, before: unknown) => Single}
+ * @type {(edit: Edit, before: unknown) => Edit}
  */
 export const shorten = (edit, before) => {
   if (edit.op !== 'set' || typeof before !== 'string' || typeof edit.value !== 'string') return edit
@@ -33,7 +33,7 @@ export const shorten = (edit, before) => {
 
 /**
  * @typedef {object} Writing A string that this page has pending writes of.
- * @property {Set} latest The newest of them, whole.
+ * @property {SetEdit} latest The newest of them, whole.
  * @property {number} pending
  * @property {number} wholes How many of them were sent whole.
  */
@@ -44,7 +44,7 @@ export class LongStrings {
 
   /**
    * Returns the form in which an edit is sent, and what to call once it has settled.
-   * @type {(edit: Single, before: unknown, isConnected: boolean) => [Single, (() => void)?]}
+   * @type {(edit: Edit, before: unknown, isConnected: boolean) => [Edit, (() => void)?]}
    */
   prepare(edit, before, isConnected) {
     if (edit.op !== 'set' || typeof edit.value !== 'string') return [edit]
@@ -65,7 +65,7 @@ export class LongStrings {
 
   /**
    * What this page knows of a string that it has sent a range of.
-   * @param {Set['path']} path
+   * @param {SetEdit['path']} path
    */
   find(path) {
     return this.#writings.get(JSON.stringify(path))

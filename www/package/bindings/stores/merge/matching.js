@@ -2,12 +2,12 @@
 //
 // Only the page that made the change runs this, and the log has the result. So it is not a format.
 // References alone would not do, because many reducers copy deeply.
-import { enterItem, idOf, isEqual, toShared } from '../scope.js'
-import { isContainer } from '../values.js'
+import { enterItem, idOf, isEqual, toShared } from '../data/scope.js'
+import { isContainer } from '../data/values.js'
 import { canonical } from './identity.js'
 import { SAMPLE, similarPairs } from './similarity.js'
 
-/** @import { Scope } from '../scope.js' */
+/** @import { Scope } from '../data/scope.js' */
 /** @typedef {(i: number, j: number) => boolean} MayGuess Whether position may pair two items. */
 
 const NONE = -1

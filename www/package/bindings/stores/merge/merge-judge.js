@@ -1,8 +1,8 @@
 // Checks a page's edits against the judge's state, and notes which of them no longer fit.
 import { fail } from '../../../common/errors.js'
-import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../scope.js'
-import { CHANGE, UNDO } from '../sync.js'
-import { META, isPlain, own } from '../values.js'
+import { CHANGE, UNDO } from '../data/change.js'
+import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
+import { META, isPlain, own } from '../data/values.js'
 import { Cell } from './cell.js'
 import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
@@ -10,11 +10,12 @@ import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
 
-/** @import { Scope } from '../scope.js' */
-/** @import { Slices } from '../slices.js' */
-/** @import { Dropped, Part } from '../sync.js' */
+/** @import { Dropped } from '../data/change.js' */
+/** @import { Part } from '../data/parts.js' */
+/** @import { Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
 /** @import { Change } from './merge-state.js' */
-/** @import { Single } from './operations.js' */
+/** @import { Edit } from './operations.js' */
 
 /** @param {any} step */
 const isStep = (step) => {
@@ -77,7 +78,7 @@ const checkShape = (edit, parts) => {
 
 /**
  * Throws if an edit would share a local property, or nest data too deeply.
- * @type {(edit: Single, draft: Draft) => void}
+ * @type {(edit: Edit, draft: Draft) => void}
  */
 const checkValues = (edit, draft) => {
   const cell = draft.locate(edit.path)
@@ -95,7 +96,7 @@ const checkValues = (edit, draft) => {
     throw fail('REJECTED', `\`${readable(edit.path).join('.')}\` is local, or has a local property`)
 }
 
-/** @type {(edit: Single) => Dropped} */
+/** @type {(edit: Edit) => Dropped} */
 const describe = (edit) => {
   const path = readable(edit.path)
   if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
@@ -106,16 +107,16 @@ const describe = (edit) => {
 /**
  * Leaves out of an undo the removal of each id whose record stays, because somebody has edited it.
  * `ids` and `entities` would disagree otherwise.
- * @type {(edits: Single[], state: Slices) => Single[]}
+ * @type {(edits: Edit[], state: Slices) => Edit[]}
  */
 const keepReferences = (edits, state) => {
   const draft = new Draft(state)
   const editor = new Editor(draft)
-  /** @param {Single} edit */
+  /** @param {Edit} edit */
   const isRemoval = (edit) => edit.op === 'set' && edit.value === undefined
   const kept = new Set()
   for (const edit of edits) {
-    if (editor.apply(edit) !== 'unfit' || !isRemoval(edit)) continue
+    if (editor.apply(edit) !== 'mismatch' || !isRemoval(edit)) continue
     const cell = draft.locate(edit.path)
     const id = cell instanceof Cell && cell.isObject && (cell.value.id ?? cell.key)
     if (isId(id)) kept.add(fingerprint(id))
@@ -129,7 +130,7 @@ const keepReferences = (edits, state) => {
  * @param {Change} change
  * @param {Slices} state
  * @param {Part[]} parts
- * @param {(edit: Single) => Single | undefined} [wholeOf] Replaces a range of a string that does not
+ * @param {(edit: Edit) => Edit | undefined} [wholeOf] Replaces a range of a string that does not
  *   fit.
  * @returns {[Change, Draft]}
  */
@@ -143,17 +144,17 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
   const editor = new Editor(draft)
   /** @type {Dropped[]} */
   const dropped = []
-  const singles = isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits)
-  const judged = singles.map((edit) => {
+  const unpacked = isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits)
+  const judged = unpacked.map((edit) => {
     checkValues(edit, draft)
     const outcome = editor.apply(edit)
-    const whole = outcome === 'unfit' && !isUndo && wholeOf?.(edit)
+    const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
     // Only a page that has derived its keys from the same data knows that an item has been removed.
     const name = `${edit.path[0]}`
     const isKnown = own(bases, name) === state[META].merge.bases[name]
     const isSilent = isKnown && !(edit.op === 'move' && 'value' in edit)
-    if (outcome === 'unfit' || (outcome === 'removed' && !isSilent)) dropped.push(describe(edit))
+    if (outcome === 'mismatch' || (outcome === 'removed' && !isSilent)) dropped.push(describe(edit))
     return edit
   })
   if (isUndo && !editor.hasChanged)

@@ -1,8 +1,9 @@
 // The state of a node with the option `merge`: its reducer, its migrations and its undo.
 import { fail } from '../../../common/errors.js'
-import { toShared } from '../scope.js'
-import { CHANGE, UNDO, readParts, writeParts } from '../sync.js'
-import { META, getIn, own, setIn } from '../values.js'
+import { CHANGE, UNDO } from '../data/change.js'
+import { readParts, writeParts } from '../data/parts.js'
+import { toShared } from '../data/scope.js'
+import { META, getIn, own, setIn } from '../data/values.js'
 import { compareParts } from './compare.js'
 import { Draft } from './draft.js'
 import { fingerprint, keySource } from './identity.js'
@@ -10,22 +11,22 @@ import { shorten } from './long-strings.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
 
-/** @import { Slices } from '../slices.js' */
-/** @import { Part } from '../sync.js' */
+/** @import { Part } from '../data/parts.js' */
+/** @import { Slices } from '../data/values.js' */
 /** @import { MergeMeta } from './draft.js' */
-/** @import { Edit, Single } from './operations.js' */
+/** @import { Edit, PackedEdit } from './operations.js' */
 /**
  * @typedef {object} Change
  * @property {string} type Always `CHANGE`.
  * @property {string} label The name of the page's first action in it.
- * @property {Edit[]} edits
+ * @property {PackedEdit[]} edits
  * @property {Record<string, string>} [bases] Those of the state that the page has edited.
- * @property {import('../sync.js').Dropped[]} [dropped] Added by the judge.
+ * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
  */
 
 /**
  * Throws if an edit is for a path that has no value yet.
- * @type {(state: Slices, edits: Edit[]) => void}
+ * @type {(state: Slices, edits: PackedEdit[]) => void}
  */
 export const requireWritten = (state, edits) => {
   const name = edits.map(({ path }) => path[0]).find((name) => state[META].unused.includes(name))
@@ -38,7 +39,7 @@ export const requireWritten = (state, edits) => {
 
 /**
  * The reducer.
- * @type {(state: Slices, edits: Edit[]) => Slices}
+ * @type {(state: Slices, edits: PackedEdit[]) => Slices}
  */
 export const applyEdits = (state, edits) => {
   requireWritten(state, edits)
@@ -64,7 +65,7 @@ export const withBases = (state, names) =>
 /**
  * The edits with which a judge or a migration turns a state into one with these values. Every node
  * that computes them gets the same keys.
- * @type {(state: Slices, parts: Part[], values: Slices, seed: unknown) => Edit[]}
+ * @type {(state: Slices, parts: Part[], values: Slices, seed: unknown) => PackedEdit[]}
  */
 export const editsTo = (state, parts, values, seed) =>
   compareParts(parts, readParts(parts, state), values, {
@@ -109,7 +110,7 @@ export const adopt = (slices, parts, rules, old) => {
  * @type {(change: Change, before: Slices) => Change | undefined}
  */
 export const invertEdits = ({ edits }, before) => {
-  /** @type {Single[]} */
+  /** @type {Edit[]} */
   const inverses = []
   const editor = new Editor(new Draft(before), (inverse, replaced) =>
     inverses.push(shorten(inverse, replaced)),

@@ -1,7 +1,7 @@
 // Makes a page's changes with the option `merge`. It keeps the keys of the items that the store
 // shows, because the store's state has none.
-import { enter, enterItem, toShared } from '../scope.js'
-import { META, isContainer, isSameKind, own, pick } from '../values.js'
+import { enter, enterItem, toShared } from '../data/scope.js'
+import { META, isContainer, isSameKind, own, pick } from '../data/values.js'
 import { Cell } from './cell.js'
 import { compareParts } from './compare.js'
 import { Draft } from './draft.js'
@@ -11,15 +11,16 @@ import { baseOf } from './merge-state.js'
 import { Editor } from './operations.js'
 import { joinRuns } from './runs.js'
 
-/** @import { Scope } from '../scope.js' */
-/** @import { Action, Model, Slices } from '../slices.js' */
-/** @import { Dropped, Freshness, Part } from '../sync.js' */
-/** @import { Writer, Written } from '../synced-paths.js' */
-/** @import { Single } from './operations.js' */
+/** @import { Dropped, Freshness, Writer, Written } from '../data/change.js' */
+/** @import { Part } from '../data/parts.js' */
+/** @import { Scope } from '../data/scope.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { MergeMeta } from './draft.js' */
+/** @import { Edit } from './operations.js' */
 
 /**
  * What was computed from old data must not overwrite a list or object that the page has not seen.
- * @type {(edit: Single, before: unknown, freshness: Freshness) => Single}
+ * @type {(edit: Edit, before: unknown, freshness: Freshness) => Edit}
  */
 const guarded = (edit, before, freshness) => {
   if (freshness === 'live') return edit
@@ -50,7 +51,7 @@ export class MergeWriter {
    */
   #bases = {}
 
-  /** @param {Model} model */
+  /** @param {{ parts: Part[], merge?: MergeMeta['rules'] }} model */
   constructor({ parts, merge = {} }) {
     this.#parts = parts
     this.#rules = merge
@@ -112,7 +113,7 @@ export class MergeWriter {
     }
   }
 
-  /** @type {(parts: Part[], before: Slices, after: Slices, between?: Slices[]) => Single[]} */
+  /** @type {(parts: Part[], before: Slices, after: Slices, between?: Slices[]) => Edit[]} */
   #compare(parts, before, after, between) {
     return compareParts(parts, before, after, { draft: this.#draft, newKey: this.#newKey, between })
   }
@@ -129,7 +130,7 @@ export class MergeWriter {
     return this.#send(edits, names, freshness, isConnected)
   }
 
-  /** @type {(edits: Single[], names: string[], freshness: Freshness, isConnected: boolean) => Written} */
+  /** @type {(edits: Edit[], names: string[], freshness: Freshness, isConnected: boolean) => Written} */
   #send(edits, names, freshness, isConnected) {
     const editor = new Editor(this.#draft)
     const prepared = edits.map((edit) => {
@@ -144,7 +145,7 @@ export class MergeWriter {
     }
   }
 
-  /** @param {Single['path']} path */
+  /** @param {Edit['path']} path */
   #read(path) {
     const cell = this.#draft.locate(path)
     return cell instanceof Cell ? cell.value : undefined
@@ -152,7 +153,7 @@ export class MergeWriter {
 
   /**
    * The string that a pending range stands for, so that the page keeps showing it.
-   * @param {Single} edit
+   * @param {Edit} edit
    */
   wholeOf = (edit) => (edit.op === 'splice' ? this.#strings.find(edit.path)?.latest : undefined)
 

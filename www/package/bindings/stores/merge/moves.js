@@ -1,10 +1,10 @@
 // Finds the items that a change has taken out of one list and put into another.
-import { enter, enterItem, hasLocal, idOf, isWhole, sharedKeys, toShared } from '../scope.js'
-import { isContainer, isPlain, map } from '../values.js'
+import { enter, enterItem, hasLocal, idOf, isWhole, sharedKeys, toShared } from '../data/scope.js'
+import { isContainer, isPlain, map } from '../data/values.js'
 import { canonical } from './identity.js'
 import { SAMPLE, similarPairs } from './similarity.js'
 
-/** @import { Id, Scope } from '../scope.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
 /** @typedef {{ value: unknown, scope: Scope }} Located */

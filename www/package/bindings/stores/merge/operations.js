@@ -3,12 +3,12 @@
 //
 // With one order for all, the rules for moves are short: the last move of an item wins, and a move
 // into the item itself is skipped.
-import { placesOf, reorder } from '../patch.js'
-import { isEqual, isWhole } from '../scope.js'
+import { placesOf, reorder } from '../data/order.js'
+import { isEqual, isWhole } from '../data/scope.js'
 import { Cell } from './cell.js'
 import { fingerprint, isGlobal, nameOf } from './identity.js'
 
-/** @import { Id } from '../scope.js' */
+/** @import { Id } from '../data/scope.js' */
 /** @import { Ids } from './cell.js' */
 /** @import { Draft, Miss } from './draft.js' */
 /** @import { Path } from './identity.js' */
@@ -17,7 +17,7 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   last, and else without `after` first.
  */
 /**
- * @typedef {{ op: 'set', path: Path, value?: any, ids?: Ids, expects?: string, isNew?: true }} Set
+ * @typedef {{ op: 'set', path: Path, value?: any, ids?: Ids, expects?: string, isNew?: true }} SetEdit
  *   Without `value` it deletes. `expects` is the fingerprint of the value that it may overwrite.
  *   `isNew`: the page has created this list or object, and another page may have done so too.
  */
@@ -45,8 +45,8 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   Moves items within a list. It does not bring back one that has left.
  */
 /** @typedef {{ op: 'remove', path: Path, items: [key: Id, expects?: string][] }} Remove */
-/** @typedef {Set | Splice | Add | Move | Order} Single */
-/** @typedef {Single | Remove} Edit See runs.js. */
+/** @typedef {SetEdit | Splice | Add | Move | Order} Edit */
+/** @typedef {Edit | Remove} PackedEdit See runs.js. */
 /** @typedef {'applied' | Miss} Outcome */
 
 /**
@@ -112,7 +112,7 @@ export class Editor {
 
   /**
    * @param {Draft} draft
-   * @param {(inverse: Single, replaced?: unknown) => void} [inverses] Gets what reverts each effect,
+   * @param {(inverse: Edit, replaced?: unknown) => void} [inverses] Gets what reverts each effect,
    *   unless somebody else changes the same value first.
    */
   constructor(draft, inverses) {
@@ -121,7 +121,7 @@ export class Editor {
   }
 
   /**
-   * @param {Single} edit
+   * @param {Edit} edit
    * @returns {Outcome}
    */
   apply(edit) {
@@ -130,16 +130,16 @@ export class Editor {
     if (edit.op === 'set') return this.#set(cell, edit)
     if (edit.op === 'splice') return this.#splice(cell, edit)
     if (edit.op === 'move') return this.#move(cell, edit)
-    if (!cell.isList) return cell.isMissing ? 'removed' : 'unfit'
+    if (!cell.isList) return cell.isMissing ? 'removed' : 'mismatch'
     return edit.op === 'add' ? this.#add(cell, edit) : this.#order(cell, edit)
   }
 
-  /** @type {(cell: Cell, edit: Set) => Outcome} */
+  /** @type {(cell: Cell, edit: SetEdit) => Outcome} */
   #set(cell, { value, ids, expects, isNew }) {
     const isExpected = expects === undefined || expects === fingerprint(cell.value)
     if (isNew) return this.#merge(cell, this.#standIn(cell, value, ids), !isExpected)
     if (isEqual(cell.value, value)) return 'applied'
-    if (!isExpected) return 'unfit'
+    if (!isExpected) return 'mismatch'
     this.#write(cell, value, ids)
     return 'applied'
   }
@@ -147,7 +147,7 @@ export class Editor {
   /** @type {(cell: Cell, edit: Splice) => Outcome} */
   #splice(cell, { start, end, text, expects }) {
     const { value } = cell
-    if (typeof value !== 'string' || fingerprint(value) !== expects) return 'unfit'
+    if (typeof value !== 'string' || fingerprint(value) !== expects) return 'mismatch'
     this.#write(cell, value.slice(0, start) + text + value.slice(end))
     return 'applied'
   }
@@ -162,7 +162,7 @@ export class Editor {
       const existing =
         list.item(key) ?? (isGlobal(key) ? undefined : this.#draft.findMoved([...path, [key]]))
       if (!existing) this.#insert(list, item, index++)
-      else if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'unfit'
+      else if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'mismatch'
     }
     return outcome
   }
@@ -195,12 +195,12 @@ export class Editor {
   #move(item, { path, to, expects, after, before }) {
     const [from, list] = [item.parent, this.#draft.locate(to)]
     if (!from?.isList || !(list instanceof Cell) || !list.isList || list.isWithin(item))
-      return 'unfit'
+      return 'mismatch'
     const isInPlace = () => from === this.#draft.locate(path.slice(0, -1))
-    if (expects && !(isInPlace() && isBetween(from, item, expects))) return 'unfit'
+    if (expects && !(isInPlace() && isBetween(from, item, expects))) return 'mismatch'
     const key = nameOf(item.path)
     const namesake = key === item.key ? list.item(key) : this.#draft.findMoved(item.path)
-    if (namesake && namesake !== item) return 'unfit'
+    if (namesake && namesake !== item) return 'mismatch'
 
     const oldPlace = placeOf(from, item)
     from.remove(item)
@@ -232,7 +232,7 @@ export class Editor {
   #merge(cell, other, isGuarded) {
     if (!isMergeable(cell, other)) {
       if (isEqual(cell.value, other.value)) return 'applied'
-      if (isGuarded && !cell.isMissing) return 'unfit'
+      if (isGuarded && !cell.isMissing) return 'mismatch'
       this.#write(cell, other.value, other.ids)
       return 'applied'
     }
@@ -241,7 +241,7 @@ export class Editor {
     for (const child of other.children) {
       const existing = cell.isList ? cell.item(child.key) : cell.field(`${child.key}`)
       if (!existing) this.#insert(cell, child, cell.items.length)
-      else if (this.#merge(existing, child, isGuarded) !== 'applied') outcome = 'unfit'
+      else if (this.#merge(existing, child, isGuarded) !== 'applied') outcome = 'mismatch'
     }
     return outcome
   }

@@ -1,12 +1,13 @@
 // Joins consecutive edits of one list, so that a change of many items names their path once.
-/** @import { Edit, Remove, Single } from './operations.js' */
+
+/** @import { Edit, PackedEdit, Remove } from './operations.js' */
 
 /** @type {(a: unknown, b: unknown) => boolean} */
 const isSamePath = (a, b) => JSON.stringify(a) === JSON.stringify(b)
 
 /**
- * @param {Single} edit
- * @returns {Edit}
+ * @param {Edit} edit
+ * @returns {PackedEdit}
  */
 const asRun = (edit) => {
   const last = edit.path.at(-1)
@@ -19,7 +20,7 @@ const asRun = (edit) => {
 
 /**
  * Extends `run` by the next edit, if that continues it. An undo adds its items back to front.
- * @type {(run: Edit, next: Edit) => boolean}
+ * @type {(run: PackedEdit, next: PackedEdit) => boolean}
  */
 const extend = (run, next) => {
   if (run.op === 'remove' && next.op === 'remove') return run.items.push(...next.items) > 0
@@ -31,9 +32,9 @@ const extend = (run, next) => {
   return false
 }
 
-/** @param {Single[]} edits */
+/** @param {Edit[]} edits */
 export const joinRuns = (edits) => {
-  /** @type {Edit[]} */
+  /** @type {PackedEdit[]} */
   const runs = []
   for (const edit of edits.map(asRun)) {
     const run = runs.at(-1)
@@ -44,14 +45,14 @@ export const joinRuns = (edits) => {
 
 /**
  * The edits with each removal on its own.
- * @type {(edits: Edit[]) => Single[]}
+ * @type {(edits: PackedEdit[]) => Edit[]}
  */
 export const splitRuns = (edits) =>
   edits.flatMap((edit) =>
     edit.op === 'remove'
       ? edit.items.map(
           ([key, expects]) =>
-            /** @type {Single} */ ({ op: 'set', path: [...edit.path, [key]], expects }),
+            /** @type {Edit} */ ({ op: 'set', path: [...edit.path, [key]], expects }),
         )
       : [edit],
   )

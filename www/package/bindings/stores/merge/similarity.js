@@ -1,5 +1,5 @@
 // Estimates which old value has become which new one, from the content that only those two share.
-import { isContainer } from '../values.js'
+import { isContainer } from '../data/values.js'
 
 /** @typedef {Map<string, number>} Leaves Scalars with the names of their properties, and sizes. */
 

@@ -1,0 +1,145 @@
+// What a browser remembers of a store in each room or cluster, in IndexedDB.
+import { contextOf, jobs } from '../../../common/finishing.js'
+import { forgetUser, readLogin } from '../../../common/login.js'
+
+/** @import { AnyNode, Conflux, Context, Runtime } from '../../../api/context.js' */
+/** @import { Stamp } from '../../../storage/journals/ownership.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Model } from '../node/node-options.js' */
+/**
+ * @typedef {object} Stored
+ * @property {string[]} parts The names of the store's shared parts.
+ * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
+ * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
+ *   has loaded on this device. The app's storage has followed the shared data since.
+ * @property {{ owner: Partial<Stamp>, values: Slices }[]} copies See unshared.js.
+ */
+
+const DATABASE = 'conflux:stores'
+
+/** @param {Model} model */
+const namesOf = ({ parts }) => parts.map(({ name }) => name)
+
+/** @param {Context} context */
+const roomOf = ({ options: { channel, storage, offline } }) =>
+  storage === 'indexeddb' && channel.url && channel.room
+    ? { url: channel.url, room: channel.room, offline }
+    : undefined
+
+/** @param {Context} context */
+const keyOf = ({ options: { channel, cluster } }) =>
+  JSON.stringify([channel?.url, channel?.room, cluster])
+
+/** @param {Runtime | undefined} platform */
+const open = (platform) =>
+  platform?.missing() || platform?.isDenied?.() ? undefined : platform?.database?.(DATABASE)
+
+export class StoreRecord {
+  #context
+  #database
+  /** @type {Promise<unknown>} */
+  #lastEdit = Promise.resolve()
+  /** @type {Stored} */
+  stored
+  /**
+   * Set until the record has been read. Never rejects: if storage fails, so will the next write.
+   * @type {Promise<void> | undefined}
+   */
+  reading
+
+  /**
+   * @param {AnyNode} node
+   * @param {Model} model
+   */
+  constructor(node, model) {
+    const context = (this.#context = contextOf(node))
+    const fields = { parts: namesOf(model), room: context && roomOf(context) }
+    this.stored = { ...fields, loads: [], copies: [] }
+    const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
+    this.#database = isNeeded ? open(context?.platform) : undefined
+    this.reading = this.edit((stored) => ({ ...stored, ...fields }))
+      ?.catch(() => {})
+      .then(() => void (this.reading = undefined))
+  }
+
+  /** @returns {Partial<Stamp>} */
+  get owner() {
+    return this.#context?.journals?.user.stamp ?? {}
+  }
+
+  /** @param {{ owner: Partial<Stamp> }} entry */
+  isMine = ({ owner }) => this.#context?.journals?.user.owns(owner) ?? owner.login === undefined
+
+  /**
+   * Changes the record here at once, and atomically in storage, where other tabs change it too.
+   * @param {(stored: Stored) => Stored} change
+   * @returns {Promise<void> | undefined} Nothing if there is no storage.
+   */
+  edit(change) {
+    const [database, known] = [this.#database, this.stored]
+    this.stored = change(known)
+    if (!database || !this.#context) return undefined
+    const key = keyOf(this.#context)
+    // An edit reads before it writes, and must not miss the last one's write.
+    const editing = this.#lastEdit.then(() =>
+      database.edit([key], (all) => (all[key] = change(all[key] ?? known))),
+    )
+    this.#lastEdit = editing.catch(() => {})
+    return editing.then((stored) => {
+      if (this.reading) this.stored = stored
+    })
+  }
+
+  close() {
+    this.#lastEdit.then(() => this.#database?.close())
+  }
+}
+
+/**
+ * The storage's side of a store's logout: its nodes finish as the old user, and its rooms, also
+ * those of earlier visits, lose their copies. Never rejects.
+ * @type {(conflux: Conflux, nodes: AnyNode[], model: Model) => Promise<void>}
+ */
+export const leaveRooms = async (conflux, nodes, model) => {
+  const contexts = nodes.flatMap((node) => contextOf(node) ?? [])
+  /** @type {Runtime} */
+  const platform = contexts[0]?.platform ?? Reflect.get(conflux, Symbol.for('conflux.platform'))
+  const database = open(platform)
+  if (!database) return
+  const login = readLogin()
+  /** @param {Stored['room']} room */
+  const leave = async (room) => {
+    if (!room) return
+    forgetUser(room.url)
+    for (const job of jobs()) if (job.isResend && job.node.room === room.room) job.end()
+    await platform.leaveRoom?.(room, login)
+  }
+  /** @param {Context} context */
+  const leaveOpen = async (context) => {
+    const { files, journals, channel } = context
+    if (!roomOf(context)) return
+    journals?.user.leave()
+    files?.stop?.()
+    // It forgets the presumed user before it first waits.
+    const leaving = leave(roomOf(context))
+    if (!channel?.connected) journals?.handleOutage()
+    await leaving
+  }
+  const leaveEarlier = async () => {
+    const [keys, records] = await database.read(['keys', 'values'])
+    for (const [i, key] of keys.entries()) {
+      // Another version of the app may have shared other parts as well.
+      if (!namesOf(model).some((name) => records[i].parts.includes(name))) continue
+      if (!contexts.some((context) => keyOf(context) === key)) await leave(records[i].room)
+      // The logout resets the app's storage, so what it loads next is not from this room.
+      await database.edit([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))
+    }
+  }
+  try {
+    await Promise.all([...contexts.map(leaveOpen), leaveEarlier()])
+  } catch (error) {
+    console.warn(`conflux: the logout cannot clear the cached rooms (${error}) (STORAGE_FAILED)`)
+  } finally {
+    database.close()
+  }
+}

@@ -1,0 +1,261 @@
+// Sharing by changes: sends what the store has changed under its `sync` paths, and reports what the
+// judge has dropped of that.
+import { fail } from '../../../common/errors.js'
+import { CHANGE } from '../data/change.js'
+import { readParts } from '../data/parts.js'
+import { isEqual } from '../data/scope.js'
+import { getIn, isContainer } from '../data/values.js'
+import { MergeWriter } from '../merge/merge-writer.js'
+import { PatchWriter } from '../patches/patch-writer.js'
+import { replacement } from '../patches/patch.js'
+import { FirstValues } from './first-values.js'
+import { reconcile } from './reconcile.js'
+
+/** @import { Dispatch, Dropped, Freshness, Writer, Written } from '../data/change.js' */
+/** @import { Part } from '../data/parts.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { Model } from '../node/node-options.js' */
+/** @import { Outbox } from './outbox.js' */
+/**
+ * @typedef {object} Page
+ * @property {() => Slices} defaults
+ * @property {(message: string, topic?: string) => void} warn
+ * @property {(change: Action, error: Error) => void} reject
+ * @property {() => { freshness: Freshness, isConnected: boolean, maxLength: number }} status
+ * @property {() => (() => void) | undefined} group Starts an undo step, and returns its end.
+ * @property {(values: Slices) => void} accepted These have become the first values of their paths.
+ */
+
+/** How many dropped parts, and how many characters of each value, an error's message has. */
+const [MAX_NAMED, MAX_QUOTED] = [3, 100]
+
+/** @param {Dropped[]} dropped */
+const conflictError = (dropped) => {
+  const named = dropped.slice(0, MAX_NAMED).map(({ path, value }) => {
+    const quoted = JSON.stringify(value)?.slice(0, MAX_QUOTED)
+    return `\`${path.join('.')}\`${quoted ? ` (${quoted})` : ''}`
+  })
+  const more = dropped.length > MAX_NAMED ? ` and ${dropped.length - MAX_NAMED} more` : ''
+  return fail(
+    'SYNC_CONFLICT',
+    `the change to ${named.join(', ')}${more} no longer fits the shared data, and was dropped: \`action.dropped\` has the values`,
+  )
+}
+
+export class SyncedPaths {
+  #parts
+  #outbox
+  #page
+  #isMerging
+  /** @type {Writer} */
+  writer
+  /**
+   * For each path: see reconcile.js.
+   * @type {Record<string, WeakMap<object, unknown>>}
+   */
+  #cache = Object.create(null)
+  /**
+   * With `merge`: the dispatches of the running handler, and the shared actions that follow them.
+   * @type {{ dispatches: Dispatch[], later: (() => void)[] } | undefined}
+   */
+  #batch
+  /**
+   * What to do with each pending change once it is committed, by its perform.
+   * @type {WeakMap<object, (change?: Action) => void>}
+   */
+  #onCommit = new WeakMap()
+  first = new FirstValues((values) => this.#sendFirstValues(values))
+
+  /**
+   * @param {Model} model
+   * @param {Outbox} outbox
+   * @param {Page} page
+   */
+  constructor(model, outbox, page) {
+    this.#parts = model.parts.filter(({ isSynced }) => isSynced)
+    this.#outbox = outbox
+    this.#page = page
+    this.#isMerging = model.merge !== undefined
+    this.writer = this.#isMerging ? new MergeWriter(model) : new PatchWriter(page.warn)
+  }
+
+  /**
+   * What the store should show for a path. Without a state, that is its default.
+   * @type {(part: Part, shown: unknown, state: Slices | undefined, isOrdered: boolean) => unknown}
+   */
+  current(part, shown, state, isOrdered) {
+    const { name, path, scope } = part
+    let wanted = getIn(state ?? this.#page.defaults(), path)
+    if (state) {
+      // Also if the path is written: after a reset of the room, `shown` would be the room's old data.
+      if (!this.first.own.has(name)) this.first.own.set(name, shown)
+      wanted = this.first.choose(name, state, wanted)
+    }
+    return reconcile(shown, wanted, scope, {
+      cache: (this.#cache[name] ??= new WeakMap()),
+      rechecks: 0,
+      isOrdered,
+      freezes: isContainer(shown) && Object.isFrozen(shown),
+      counterparts: state && this.writer.counterparts?.(state, part),
+    })
+  }
+
+  /**
+   * Sends what the store has just changed. With `merge`, it waits for the end of the handler.
+   * @param {Dispatch} dispatch
+   */
+  edit(dispatch) {
+    const { before, after } = dispatch
+    if (this.#partsOf(dispatch).every(({ name }) => Object.is(before[name], after[name]))) return
+    if (!this.#isMerging) return void this.write(dispatch)
+    const last = this.#batch?.dispatches.at(-1)
+    // A slice has been injected.
+    if (last && Object.keys(last.after).length !== Object.keys(before).length) this.flush()
+    if (!this.#batch) queueMicrotask(() => this.flush())
+    this.#batch ??= { dispatches: [], later: [] }
+    this.#batch.dispatches.push(dispatch)
+  }
+
+  /**
+   * Runs `send` once the changes so far have been sent.
+   * @param {() => void} send
+   */
+  afterChanges(send) {
+    if (this.#batch) this.#batch.later.push(send)
+    else send()
+  }
+
+  /** Sends the dispatches of a handler as one change, or one by one if that would be too large. */
+  flush() {
+    if (!this.#batch) return
+    const { dispatches, later } = this.#batch
+    this.#batch = undefined
+    const states = dispatches.map(({ after }) => after)
+    const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
+    if (!this.write(all, dispatches.length > 1)) {
+      const end = this.#page.group()
+      for (const dispatch of dispatches) this.write(dispatch)
+      end?.()
+    }
+    for (const send of later) send()
+  }
+
+  /** @param {Dispatch} dispatch */
+  #partsOf({ before, after }) {
+    return this.#parts.filter(({ name }) => name in before && name in after)
+  }
+
+  /**
+   * Sends one change. Returns when it has settled, or nothing if it `isLimited` and too large.
+   * @param {Dispatch} dispatch
+   * @param {boolean} [isLimited]
+   * @returns {Promise<unknown> | undefined}
+   */
+  write(dispatch, isLimited) {
+    const { before, label } = dispatch
+    const parts = this.#partsOf(dispatch)
+    const unwritten = parts.filter(({ name }) => !this.first.isWritten(name))
+    const { maxLength, ...status } = this.#page.status()
+    let written
+    try {
+      written = this.writer.write(parts, dispatch, {
+        ...status,
+        unwritten: unwritten.map(({ name }) => name),
+        ...(isLimited && { maxLength }),
+      })
+    } catch (error) {
+      return this.#fail({ label }, error)
+    }
+    if (!written || written.names.length === 0) return written && Promise.resolve()
+    const { names } = written
+    if (!this.#outbox.isClosed && unwritten.some(({ name }) => names.includes(name))) {
+      // Preloaded paths may refer to each other, so they are sent together.
+      const defaults = readParts(unwritten, this.#page.defaults())
+      const first = unwritten.filter(
+        ({ name, scope }) => names.includes(name) || !isEqual(before[name], defaults[name], scope),
+      )
+      for (const { name } of first) this.first.own.set(name, before[name])
+      this.first.send(first.map(({ name }) => name))
+    }
+    return this.#send(label, written)
+  }
+
+  /**
+   * In one change, or `ids` could come from one page and `entities` from another.
+   * @param {Slices} values
+   */
+  #sendFirstValues(values) {
+    const parts = this.#parts.filter(({ name }) => name in values)
+    const fields = { label: '@@conflux/load', isLoad: true }
+    try {
+      const changes = parts.map(({ name, scope }) => [name, replacement(values[name], scope)])
+      this.#perform({ type: CHANGE, ...fields, changes: Object.fromEntries(changes) }, (change) => {
+        const names = Object.keys(change?.changes ?? {})
+        this.#page.accepted(Object.fromEntries(names.map((name) => [name, values[name]])))
+      })
+    } catch (error) {
+      this.#fail(fields, error)
+    }
+  }
+
+  /** @type {(label: string, written: Written) => Promise<unknown>} */
+  #send(label, { fields, onSettled }) {
+    return this.#perform({ type: CHANGE, label, ...fields }, (change) => {
+      if (change) this.#reportDropped(change)
+      onSettled?.()
+    })
+  }
+
+  /**
+   * Calls `settle` once, with the change as it was committed, and before the store is updated.
+   * @type {(change: Action, settle: (committed?: Action) => void) => Promise<unknown>}
+   */
+  #perform(change, settle) {
+    let isSettled = false
+    /** @param {Action} [committed] */
+    const once = (committed) => {
+      if (isSettled) return
+      isSettled = true
+      settle(committed)
+    }
+    const sending = this.#outbox.send(change, (perform) => this.#onCommit.set(perform, once))
+    // A change that arrives in a snapshot has no `commit` event.
+    sending.then(once, () => once())
+    return sending
+  }
+
+  /**
+   * One of this user's changes is committed. Without `perform`, an earlier page has stored it.
+   * @type {(change: Action, perform?: Promise<unknown>) => void}
+   */
+  committed(change, perform) {
+    const settle = perform && this.#onCommit.get(perform)
+    if (settle) settle(change)
+    else this.#reportDropped(change)
+  }
+
+  /** @param {Action} change */
+  #reportDropped(change) {
+    if (!change.dropped) return
+    /** @type {Dropped[]} */
+    const lost =
+      this.writer.recover?.(change, (again) => this.#send(change.label, again)) ?? change.dropped
+    this.report(change, lost)
+  }
+
+  /** @type {(change: Action, lost: Dropped[]) => void} */
+  report(change, lost) {
+    const dropped = lost.map(({ path, value }) => ({ path, value }))
+    // After the other commits of this turn, which the store takes over with it.
+    if (dropped.length > 0)
+      queueMicrotask(() => this.#page.reject({ ...change, dropped }, conflictError(dropped)))
+  }
+
+  /** @type {(fields: { label: string }, error: any) => Promise<never>} */
+  #fail(fields, error) {
+    setTimeout(() => this.#page.reject({ type: CHANGE, ...fields, changes: {} }, error))
+    const failed = Promise.reject(error)
+    failed.catch(() => {})
+    return failed
+  }
+}

@@ -1,0 +1,107 @@
+// Helpers for the plain data in actions and states.
+
+/** @typedef {Record<string, any>} Slices A state, or its shared parts by name. */
+/** @typedef {{ type: string, [key: string]: any }} Action */
+
+/** The key under which a node's state has its bookkeeping: see node-options.js. */
+export const META = '@@conflux'
+/** The action that gives slices which are shared by actions their first value. */
+export const IMPORT = '@@conflux/import'
+
+/**
+ * @param {any} value
+ * @returns {value is Record<string, any>}
+ */
+export const isPlain = (value) => {
+  if (typeof value !== 'object' || value === null) return false
+  const prototype = Object.getPrototypeOf(value)
+  return prototype === null || Object.getPrototypeOf(prototype) === null
+}
+
+/** @type {(value: unknown) => boolean} */
+export const isContainer = (value) => Array.isArray(value) || isPlain(value)
+
+/**
+ * Whether both are arrays, or both are plain objects.
+ * @type {(a: any, b: any) => boolean}
+ */
+export const isSameKind = (a, b) => (Array.isArray(a) ? Array.isArray(b) : isPlain(a) && isPlain(b))
+
+/**
+ * An own property. Keys come from users, and `constructor` is a valid one.
+ * @type {(object: any, key: string) => any}
+ */
+export const own = (object, key) =>
+  isPlain(object) && Object.hasOwn(object, key) ? object[key] : undefined
+
+/**
+ * Maps the items of an array or the values of an object.
+ * @type {(value: any, change: (part: any, key: any) => unknown) => any}
+ */
+export const map = (value, change) =>
+  Array.isArray(value)
+    ? Array.from(value, change)
+    : Object.fromEntries(Object.entries(value).map(([key, part]) => [key, change(part, key)]))
+
+/** @type {(state: any, keys: string[]) => Record<string, any>} */
+export const pick = (state, keys) => Object.fromEntries(keys.map((key) => [key, state[key]]))
+
+/** @type {(state: any, path: string[]) => any} */
+export const getIn = (state, path) => path.reduce(own, state)
+
+/**
+ * Replaces the value at a path, or with `undefined` deletes it.
+ * @type {(state: any, path: string[], value: unknown) => any}
+ */
+export const setIn = (state, path, value) => {
+  if (getIn(state, path) === value) return state
+  if (path.length === 0) return value
+  const [key, ...rest] = path
+  const next = { ...(isPlain(state) && state), [key]: setIn(own(state, key), rest, value) }
+  if (next[key] === undefined) delete next[key]
+  return next
+}
+
+/**
+ * A deep copy of plain data. A cycle is left in place for the node to report.
+ * @type {(value: any, above?: unknown[]) => any}
+ */
+export const clone = (value, above = []) =>
+  isContainer(value) && !above.includes(value)
+    ? map(value, (part) => clone(part, [...above, value]))
+    : value
+
+/**
+ * Stands for `undefined`, which JSON would drop. A string that starts like this gets one more
+ * character.
+ */
+const UNDEFINED = '@@conflux/undefined'
+
+/**
+ * Prepares an action for JSON. What JSON cannot carry stays, so that the node reports its path,
+ * unless `leaf` replaces it.
+ * @type {(value: any, leaf?: (value: unknown) => unknown, above?: unknown[]) => any}
+ */
+export const encode = (value, leaf = (value) => value, above = []) => {
+  if (value === undefined) return UNDEFINED
+  if (typeof value === 'string') return value.startsWith(UNDEFINED) ? `${value}_` : value
+  return isContainer(value) && !above.includes(value)
+    ? map(value, (part) => encode(part, leaf, [...above, value]))
+    : leaf(value)
+}
+
+/** @type {(value: unknown) => boolean} */
+const isEncoded = (value) =>
+  typeof value === 'string'
+    ? value.startsWith(UNDEFINED)
+    : isContainer(value) && Object.values(/** @type {object} */ (value)).some(isEncoded)
+
+/**
+ * The inverse of `encode`. It copies only the parts that change.
+ * @type {(value: any) => any}
+ */
+export const decode = (value) => {
+  if (!isEncoded(value)) return value
+  if (value === UNDEFINED) return undefined
+  return typeof value === 'string' ? value.slice(0, -1) : map(value, decode)
+}

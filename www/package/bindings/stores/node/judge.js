@@ -1,0 +1,129 @@
+// The `dispatch` method of a store's node. A page decides what it sends, so the judge checks again.
+import { fail } from '../../../common/errors.js'
+import { contextOf } from '../../../common/finishing.js'
+import { CHANGE } from '../data/change.js'
+import { IMPORT, META, clone, decode, pick, setIn } from '../data/values.js'
+import { judgeEdits } from '../merge/merge-judge.js'
+import { applyChange, checkChange, pathsBetween } from '../patches/patch-change.js'
+import { fitChange } from '../patches/patch-fit.js'
+import { convertChange } from './old-patches.js'
+
+/** @import { AnyNode, Judge } from '../../../api/context.js' */
+/** @import { SharingOptions } from '../../../types/stores.js' */
+/** @import { Writer } from '../data/change.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { Model } from './node-options.js' */
+/**
+ * @typedef {{ change: Action, names: string[], after: () => Slices }} Judged What to commit, the
+ *   paths of `sync` that it touches, and the state after it.
+ */
+
+/**
+ * The node's own objects. The public method would make a frozen copy first.
+ * @param {AnyNode} node
+ * @returns {any}
+ */
+export const provisionalOf = (node) => {
+  const context = contextOf(node)
+  return context ? context.core.provisional() : node.getProvisionalState()
+}
+
+/**
+ * Returns what a method returns to reject, if `validate` has refused.
+ * @type {(verdict: any, name: string) => unknown}
+ */
+const refusal = (verdict, name) => {
+  // The node reports an Error and a Promise itself.
+  if (verdict instanceof Error || verdict?.then) return verdict
+  return (
+    (verdict === false || typeof verdict === 'string') &&
+    fail('REJECTED', verdict || `${name} was rejected`)
+  )
+}
+
+/** @type {(model: Model, action: Action, state: Slices) => Judged | undefined} */
+const judgeLoad = ({ parts }, action, state) => {
+  const { unused } = state[META]
+  const change = checkChange(action, parts)
+  const names = Object.keys(change.changes).filter((name) => unused.includes(name))
+  change.changes = pick(change.changes, names)
+  return names.length > 0
+    ? { change, names, after: () => applyChange(state, change, unused) }
+    : undefined
+}
+
+/** @type {(model: Model, action: Action, state: Slices) => Judged} */
+const judgePatches = ({ parts }, action, state) => {
+  const change = fitChange(action, state, parts)
+  const after = () => applyChange(state, change, state[META].unused)
+  return { change, names: Object.keys(change.changes), after }
+}
+
+/**
+ * @param {Model} model
+ * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport'> & {
+ *   plain: (state: Slices) => Slices,
+ *   wholeOf?: Writer['wholeOf'],
+ * }} options
+ */
+export const createJudge = (model, { validate, allowImport, plain, wholeOf }) => {
+  /** @type {(node: Judge, encoded: Action) => unknown} */
+  const judgeAction = (node, encoded) => {
+    const action = decode(encoded)
+    const isImport = action.type === IMPORT
+    if (!(isImport ? allowImport : model.accepts(action)))
+      return fail(
+        'REJECTED',
+        isImport
+          ? 'loading shared slices or keys needs `allowImport: true`'
+          : `${action.type} is not shared`,
+      )
+    const verdict =
+      validate &&
+      !node.optimistic &&
+      refusal(
+        validate(clone(action), plain(node.getProvisionalState()), node.performer, undefined),
+        action.type,
+      )
+    if (verdict || !isImport) return verdict || encoded
+    const { unused } = provisionalOf(node)[META]
+    const keys = model.keys.filter((key) => key in encoded.payload && unused.includes(key))
+    return { type: IMPORT, payload: pick(encoded.payload, keys) }
+  }
+
+  /** @type {(node: Judge, action: any, state: Slices) => Judged} */
+  const judgeMerge = (node, action, state) => {
+    const old =
+      action.edits === undefined && convertChange(action, state, model.parts, node.performId)
+    const whole = node.optimistic ? wholeOf : undefined
+    const [change, draft] = judgeEdits(old || action, state, model.parts, whole)
+    if (old && old.dropped) change.dropped = old.dropped
+    return { change, names: draft.names, after: () => draft.state }
+  }
+
+  /** @type {(node: Judge, action: Action) => unknown} */
+  const judgeChange = (node, action) => {
+    const validates = validate && !node.optimistic
+    const state = validates ? node.getProvisionalState() : provisionalOf(node)
+    let judged
+    if (action.isLoad) judged = judgeLoad(model, action, state)
+    else judged = model.merge ? judgeMerge(node, action, state) : judgePatches(model, action, state)
+    if (!judged || !validates) return judged?.change
+
+    const { change, names } = judged
+    const { unused } = state[META]
+    const stillUnused = unused.filter(/** @param {string} name */ (name) => !names.includes(name))
+    const after = setIn(judged.after(), [META, 'unused'], action.isLoad ? stillUnused : unused)
+    const summary = { type: CHANGE, label: change.label, paths: pathsBetween(names, state, after) }
+    const verdict = validate(summary, plain(state), node.performer, plain(after))
+    return refusal(verdict, change.label) || change
+  }
+
+  /**
+   * @this {Judge}
+   * @param {Action} action
+   */
+  return function dispatch(action) {
+    return action?.type === CHANGE ? judgeChange(this, action) : judgeAction(this, action)
+  }
+}

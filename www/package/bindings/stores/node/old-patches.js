@@ -1,0 +1,78 @@
+// Converts a change that a page has stored before the app turned `merge` on.
+import { enter, idOf, scopeAt } from '../data/scope.js'
+import { META, getIn, isPlain, own, setIn } from '../data/values.js'
+import { editsTo } from '../merge/merge-state.js'
+import { applyChange, checkChange } from '../patches/patch-change.js'
+import { fitChange } from '../patches/patch-fit.js'
+
+/** @import { Part } from '../data/parts.js' */
+/** @import { Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Patch } from '../patches/patch.js' */
+
+/**
+ * Changes each list that a patch edits by id.
+ * @type {(
+ *   value: any,
+ *   patch: Patch | undefined,
+ *   scope: Scope,
+ *   change: (list: any[], scope: Scope) => any[],
+ * ) => any}
+ */
+const mapLists = (value, patch, scope, change) => {
+  if (patch?.items && Array.isArray(value)) {
+    /** @type {Map<unknown, Patch>} */
+    const patches = new Map(patch.items)
+    const inner = value.map((item, i) =>
+      mapLists(item, patches.get(idOf(item, scope)), enter(scope, i), change),
+    )
+    return change(inner, scope)
+  }
+  if (!patch?.fields || !isPlain(value)) return value
+  return Object.entries(patch.fields).reduce(
+    (object, [key, inner]) =>
+      setIn(object, [key], mapLists(own(value, key), inner, enter(scope, key), change)),
+    value,
+  )
+}
+
+/**
+ * A patch applies only to a list whose items all have their own id. Pages with `merge` may have
+ * added others since, so each of those gets a stand-in.
+ * @type {(list: any[], scope: Scope) => any[]}
+ */
+const wrapItems = (list, scope) => {
+  const ids = new Set([/** @type {unknown} */ (undefined)])
+  return list.map((item, i) => {
+    const id = idOf(item, scope)
+    return ids.has(id) ? { id: `${META}/${i}`, [META]: item } : ids.add(id) && item
+  })
+}
+
+/** @param {any[]} list */
+const unwrapItems = (list) =>
+  list.map((item) => (isPlain(item) && META in item ? item[META] : item))
+
+/**
+ * The edits that have the effect of a change with patches, and what of that no longer fits.
+ * @param {any} action
+ * @param {Slices} state
+ * @param {Part[]} parts
+ * @param {string} seed The same for the page's prediction and for the judge.
+ */
+export const convertChange = (action, state, parts, seed) => {
+  const { label, changes } = checkChange(action, parts)
+  const changed = parts.filter(({ name }) => Object.hasOwn(changes, name))
+  /** @type {(state: Slices, part: Part, change: typeof wrapItems) => unknown} */
+  const read = (state, { name, path }, change) =>
+    mapLists(getIn(state, path), changes[name], scopeAt(path), change)
+  const wrapped = changed.reduce(
+    (next, part) => setIn(next, part.path, read(state, part, wrapItems)),
+    state,
+  )
+  const fitted = fitChange(action, wrapped, parts)
+  const after = applyChange(wrapped, fitted, state[META].unused)
+  const values = changed.map((part) => [part.name, read(after, part, unwrapItems)])
+  const edits = editsTo(state, changed, Object.fromEntries(values), seed)
+  return { label, edits, dropped: fitted.dropped }
+}
