@@ -3,7 +3,7 @@ import { fail } from '../common/errors.js'
 import { describe } from '../storage/database.js'
 import { listFiles, readFile, writeFiles } from '../storage/filestore.js'
 
-/** @import { About, FileStore } from '../storage/filestore.js' */
+/** @import { FileInfo, FileStore } from '../storage/filestore.js' */
 
 /** @param {unknown} error */
 const failStorage = (error) => {
@@ -18,7 +18,7 @@ export const browserStore = {
 }
 
 /**
- * @param {Map<string, { key: string[], about: About, bytes?: Uint8Array }>} [files]
+ * @param {Map<string, { key: string[], about: FileInfo, bytes?: Uint8Array }>} [files]
  * @returns {FileStore}
  */
 export const memoryStore = (files = new Map()) => ({

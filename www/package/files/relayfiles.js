@@ -42,7 +42,7 @@ const REFUSALS = {
  * release lacks the route.
  * @type {Record<string, string>}
  */
-const PASSING = {
+const RETRYABLE = {
   UNAUTHORIZED: 'UNAUTHORIZED',
   FORBIDDEN: 'FORBIDDEN',
   NOT_FOUND: 'UNSUPPORTED',
@@ -61,10 +61,10 @@ const toError = (status, text, origin) => {
   if (!text.startsWith('{"error"'))
     return outage(`${origin} responded with ${status}: does its proxy forward /api?`)
   const { code, message } = JSON.parse(text).error
-  const refusal = REFUSALS[code] ?? PASSING[code]
+  const refusal = REFUSALS[code] ?? RETRYABLE[code]
   if (!refusal) return Object.assign(outage(message), { isExpected: code === 'FILE_NOT_FOUND' })
   const why = code === 'NOT_FOUND' ? 'this relay stores no files: upgrade it' : message
-  return Object.assign(fail(refusal, why), { status, mayPass: code in PASSING })
+  return Object.assign(fail(refusal, why), { status, isRetryable: code in RETRYABLE })
 }
 
 export class RelayFiles {

@@ -11,7 +11,7 @@ import { transfer } from './transfer.js'
 import { onAbort, orAbort } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
-/** @import { About, FileStore, Listed } from '../storage/filestore.js' */
+/** @import { FileInfo, FileStore, Listed } from '../storage/filestore.js' */
 /** @import { FileReference } from '../types/files.js' */
 /** @import { Downloads } from './downloads.js' */
 /** @import { RelayFiles } from './relayfiles.js' */
@@ -78,7 +78,7 @@ export class Uploads {
 
   /**
    * After a logout, only a connected node finishes as the old user.
-   * @param {About} about
+   * @param {FileInfo} about
    */
   #maySend({ stamp }) {
     const { journals, status, closing } = this.#context
@@ -238,7 +238,7 @@ export class Uploads {
       } catch (/** @type {any} */ error) {
         signal.throwIfAborted()
         if (error.code === 'CLOSED') throw error
-        if (error.status && !(error.mayPass && upload.isStored)) return error
+        if (error.status && !(error.isRetryable && upload.isStored)) return error
         if (upload.sent > before) retry = relay.backoff('uploaded', signal)
         await retry(error)
       }

@@ -6,7 +6,7 @@ import { TabHistory } from './tabhistory.js'
 /** @import { TabContext } from '../api/context.js' */
 /** @import { Performer } from '../types/index.js' */
 /** @import { Stamp } from './replay.js' */
-/** @import { About, Written } from './tabhistory.js' */
+/** @import { HistoryInfo, Written } from './tabhistory.js' */
 /** @typedef {Stamp & { state: unknown }} Seen */
 /**
  * Actions that this tab has seen in a row, and the states before and after them.
@@ -146,7 +146,7 @@ export class Recorder {
   }
 
   /**
-   * @param {About} about
+   * @param {HistoryInfo} about
    * @param {Seen} seen
    */
   async #saveIfDue({ total, saved }, seen) {

@@ -12,7 +12,7 @@ import { Database, describe, historyName } from '../storage/database.js'
  *   point.
  */
 /**
- * @typedef {object} About
+ * @typedef {object} HistoryInfo
  * @property {string} incarnation The cluster's. After `destroy()`, another may have its name.
  * @property {Stamp} last The last action or saved state.
  * @property {number} end Nothing is missing up to this index.
@@ -50,7 +50,7 @@ export class TabHistory {
    * @template T
    * @param {IDBTransactionMode} mode
    * @param {(stores: IDBObjectStore[]) => IDBRequest[]} read
-   * @param {(about: About | undefined, results: any[], stores: IDBObjectStore[]) => T} use
+   * @param {(about: HistoryInfo | undefined, results: any[], stores: IDBObjectStore[]) => T} use
    * @returns {Promise<T>}
    */
   async #run(mode, read, use) {

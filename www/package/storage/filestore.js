@@ -12,7 +12,7 @@ import { Database, databaseNames } from './database.js'
 
 /** @import { Stamp } from './journals/ownership.js' */
 /**
- * @typedef {object} About
+ * @typedef {object} FileInfo
  * @property {string} type
  * @property {number} size
  * @property {Stamp} [stamp] Its owner, in a room.
@@ -21,10 +21,10 @@ import { Database, databaseNames } from './database.js'
  * @property {string} [room]
  * @property {number} [epoch] Any epoch of the room that it is for; 0 if none is known.
  */
-/** @typedef {{ key: string[], about: About }} Listed */
+/** @typedef {{ key: string[], about: FileInfo }} Listed */
 /**
  * Without `about` it deletes the file, and without `bytes` it keeps them.
- * @typedef {{ key: string[], about?: About, bytes?: Uint8Array }} FileChange
+ * @typedef {{ key: string[], about?: FileInfo, bytes?: Uint8Array }} FileChange
  */
 /**
  * @typedef {object} FileStore
@@ -75,7 +75,7 @@ export const findFiles = async (group) =>
 /**
  * Deletes the files of a group.
  * @param {string[]} group
- * @param {(about: About) => unknown} [accepts]
+ * @param {(about: FileInfo) => unknown} [accepts]
  */
 export const clearFiles = async (group, accepts = () => true) => {
   const found = (await findFiles(group)).filter(({ about }) => accepts(about))

@@ -13,7 +13,7 @@
  */
 /**
  * What a scan has found of a journal.
- * @typedef {object} Sight
+ * @typedef {object} Observation
  * @property {'scan'} type
  * @property {'missing' | 'empty' | 'foreign' | 'newer' | 'work'} content
  * @property {boolean} isLocked Another page has its lock.
@@ -28,7 +28,7 @@
  * - `conflict`: another page has written the journal, or has its lock.
  * - `release`: the page stops working on it, because the user has changed, for example.
  * - `finish`: all of its performs are settled.
- * @typedef {Sight | { type: 'suspend' | 'verify' | 'conflict' | 'release' | 'finish' }} JournalEvent
+ * @typedef {Observation | { type: 'suspend' | 'verify' | 'conflict' | 'release' | 'finish' }} JournalEvent
  */
 /**
  * - `load`: hand what is stored to the core, in place of an earlier version.
@@ -68,7 +68,7 @@ const transitionOwn = (state, { type }) => {
 
 /**
  * This page has the lock.
- * @type {(sight: Sight) => Step}
+ * @type {(observation: Observation) => Step}
  */
 const scanFree = ({ content }) => {
   if (content === 'work') return ['taken', 'load']
@@ -77,7 +77,7 @@ const scanFree = ({ content }) => {
   return ['skipped', content === 'foreign' ? 'withhold' : 'unload']
 }
 
-/** @type {(state: State, sight: Sight) => Step} */
+/** @type {(state: State, observation: Observation) => Step} */
 const scanLocked = (state, { content, comesFirst, hasPassed, hasStalled, isFenced }) => {
   // Its next write shows whether the holder is back.
   if (state === 'assisted') return [state]

@@ -248,7 +248,7 @@ export class Journals {
       if (this.#hasReturned && this.#isReading) await within(this.#queueBehindOthers(isCurrent))
       if (!isCurrent()) return
       this.#hasReturned = false
-      if (this.#own.isTaken) this.#giveUp()
+      if (this.#own.isTaken) this.#replaceOwn()
       if (this.#own.needsLock) await within(this.#acquire(isCurrent))
       if (!isCurrent()) return
       this.#own.handle('verify')
@@ -291,7 +291,7 @@ export class Journals {
     // If this fails, so does the scan that follows, which reports it.
     const recovery = hasOthers && (await this.#load().catch(() => undefined))
     const hasWork = recovery && (await recovery.hasWork().catch(() => false))
-    if (hasWork && this.#isSaved && isCurrent() && own === this.#own) await this.#giveUp()
+    if (hasWork && this.#isSaved && isCurrent() && own === this.#own) await this.#replaceOwn()
   }
 
   /** @param {() => boolean} isCurrent */
@@ -300,7 +300,7 @@ export class Journals {
     while (isCurrent() && this.#own.needsLock) {
       const own = this.#own
       const isMine = await own.acquire(queues, () => this.#phase === 'open' && own === this.#own)
-      if (isCurrent() && own === this.#own && !isMine) this.#giveUp()
+      if (isCurrent() && own === this.#own && !isMine) this.#replaceOwn()
     }
   }
 
@@ -308,7 +308,7 @@ export class Journals {
    * Treats the own journal like any other from now on. Performs that it lacks get a new session, and
    * a new secret. Resolves when its lock is free.
    */
-  #giveUp() {
+  #replaceOwn() {
     const old = this.#own
     const released = old.release()
     this.#hasReturned = false
@@ -328,7 +328,7 @@ export class Journals {
   #leave(mayReturn) {
     this.#phase = mayReturn ? 'suspended' : 'leaving'
     this.#attempt = undefined
-    if (mayReturn) this.#giveBack()
+    if (mayReturn) this.#releaseOlder()
     this.#save()
     // An idle page with `offline` stays the same guest.
     if (mayReturn && (this.#host.tickets.performs.size > 0 || !this.#own.database))
@@ -336,7 +336,7 @@ export class Journals {
   }
 
   /** Leaves the older journals to other pages. This node's performs must not overtake them. */
-  #giveBack() {
+  #releaseOlder() {
     if (!this.#recovery?.stop()) return
     this.#hold(true)
     // Their performs are not settled just because the page no longer has them.
@@ -370,7 +370,7 @@ export class Journals {
   /** Stores what the own journal lacks. */
   #save() {
     // There is no time to find out whether its newest performs must follow another page's.
-    if (this.#own.isTaken || (this.#hasReturned && this.#isSaved)) this.#giveUp()
+    if (this.#own.isTaken || (this.#hasReturned && this.#isSaved)) this.#replaceOwn()
     this.#noteEpoch()
     try {
       // A perform in a callback may save meanwhile.
@@ -448,10 +448,10 @@ export class Journals {
     own.saveTail()
     dropCopy()
     if (this.#phase === 'closed') return false
-    this.#hide()
+    this.#clearShown()
     // Sealed performs do not move to the next session.
     core().seal()
-    this.#abandon(error, false)
+    this.#rejectPending(error, false)
     this.#reopen()
     return true
   }
@@ -495,7 +495,7 @@ export class Journals {
     } catch (error) {
       if (error !== CONFLICT) return this.#failWrite(own, error)
       if (own !== this.#own || this.#phase === 'closed') return
-      this.#giveUp()
+      this.#replaceOwn()
       this.#reopen()
     }
   }
@@ -538,8 +538,8 @@ export class Journals {
       return this.handleOutage()
     }
     const change = this.user.compare(token)
-    if (change === 'other') this.#withhold()
-    if (change === 'first') this.#hide()
+    if (change === 'other') this.#keepForOwner()
+    if (change === 'first') this.#clearShown()
     this.user.useToken(token)
     this.#hasUser = true
     if (change === 'same' && JSON.stringify(this.user.stamp) === this.#openedAs) return
@@ -551,7 +551,7 @@ export class Journals {
   handleOutage() {
     if (this.#phase === 'closed' || !this.#hasUser || !this.user.hasLoggedOut) return
     this.#hasUser = false
-    this.#withhold()
+    this.#keepForOwner()
     this.user.forget()
     // A connection that is being opened has the last user's token.
     this.#host.channel.changeSecret?.()
@@ -562,12 +562,12 @@ export class Journals {
    * Leaves the pending performs in storage for their owner's next login, and shows nothing of that
    * user any more.
    */
-  #withhold() {
-    this.#hide()
+  #keepForOwner() {
+    this.#clearShown()
     this.#save()
     const fate = this.#isSaved ? "it is saved for its user's next login" : 'it could not be saved'
     const why = `the user changed while this perform was pending, and ${fate}`
-    this.#abandon(fail('OUTCOME_UNKNOWN', why), this.#isSaved)
+    this.#rejectPending(fail('OUTCOME_UNKNOWN', why), this.#isSaved)
   }
 
   /**
@@ -575,16 +575,16 @@ export class Journals {
    * @param {Error} error
    * @param {boolean} isStored They will be sent all the same.
    */
-  #abandon(error, isStored) {
+  #rejectPending(error, isStored) {
     const { core, tickets } = this.#host
     const pending = [...tickets.performs.keys()]
-    this.#giveUp()
+    this.#replaceOwn()
     for (let id = 0; id < this.#own.id; id++) core().discard?.(id)
     if (isStored) tickets.stored.add(error)
     for (const ticket of pending) tickets.settle(ticket, error)
   }
 
-  #hide() {
+  #clearShown() {
     this.#attempt = undefined
     this.#recovery?.stop()
     if (this.#host.isRoom) this.#host.core().forget?.()
@@ -607,7 +607,7 @@ export class Journals {
     if (this.#phase === 'closed') return
     if (this.#own.database) this.#save()
     else if (!this.#isAway) this.#own.saveTail()
-    this.#giveBack()
+    this.#releaseOlder()
     this.#stop()
   }
 

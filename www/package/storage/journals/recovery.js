@@ -14,7 +14,7 @@ import { noteOwner, reportGuestWork, withhold } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
 import { keysWith, readAll, readTails, removeTail } from './tails.js'
 
-/** @import { JournalEvent, Sight, State } from './journal-state.js' */
+/** @import { JournalEvent, Observation, State } from './journal-state.js' */
 /** @import { Host, Journals } from './journals.js' */
 /** @import { Call, Found, Stored } from './stored-journals.js' */
 /** @typedef {() => Promise<unknown>} Unlock */
@@ -27,7 +27,7 @@ import { keysWith, readAll, readTails, removeTail } from './tails.js'
 /**
  * @typedef {object} Finding
  * @property {string} secret
- * @property {Sight} sight
+ * @property {Observation} observation
  * @property {Stored} [stored]
  * @property {Call[]} calls
  * @property {() => boolean} isValid This page has not changed the journal since it was read.
@@ -221,17 +221,20 @@ export class Recovery {
         if (!isCurrent()) return false
         const comesFirst =
           (isOpening && !this.#journals.isYounger(found.header)) ||
-          findings.some(({ sight }) => !sight.isLocked && sight.content === 'work')
+          findings.some(
+            ({ observation }) => !observation.isLocked && observation.content === 'work',
+          )
         findings.push(...(await this.#inspect(found, comesFirst)))
       }
       // After a logout, only a connection shows that the user is still there.
       const isThere = !user.hasLoggedOut || this.#host.channel.connected
       if (!isCurrent() || !isThere || owner !== user.stamp.user) return true
       const valid = findings.filter(({ isValid }) => isValid()).reverse()
-      isPending = valid.length < findings.length || valid.some(({ sight }) => sight.isLocked)
+      isPending =
+        valid.length < findings.length || valid.some(({ observation }) => observation.isLocked)
       // A listener may close the node.
       for (const finding of valid)
-        if (isCurrent()) this.#handle(finding.secret, finding.sight, finding)
+        if (isCurrent()) this.#handle(finding.secret, finding.observation, finding)
       for (const { id, stored } of this.#loaded())
         this.#host.core().postpone(id, this.#journals.isYounger(stored.header))
     } finally {
@@ -267,8 +270,8 @@ export class Recovery {
     if (!this.#run) return []
     const core = this.#host.core()
     const calls = stored ? callsOf(core, stored) : []
-    /** @type {Sight} */
-    const sight = {
+    /** @type {Observation} */
+    const observation = {
       type: 'scan',
       content: this.#contentOf(stored, calls),
       isLocked,
@@ -277,10 +280,10 @@ export class Recovery {
       hasStalled: performance.now() - this.#waitingSince >= this.#patience,
       isFenced: !database || Boolean(stored?.header.isFenced),
     }
-    return [{ secret, sight, stored, calls, isValid }]
+    return [{ secret, observation, stored, calls, isValid }]
   }
 
-  /** @type {(stored: Stored | undefined, calls: Call[]) => Sight['content']} */
+  /** @type {(stored: Stored | undefined, calls: Call[]) => Observation['content']} */
   #contentOf(stored, calls) {
     if (!stored) return 'missing'
     if (calls.length === 0) return 'empty'
