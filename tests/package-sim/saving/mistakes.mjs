@@ -45,7 +45,7 @@ export const MISTAKES = [
     failure: /another user|is applied as/,
     conditions: { isRoom: true, users: 'switch', offline: false },
     file: 'journals.js',
-    from: "    if (change === 'other') this.#withhold()\n",
+    from: "    if (change === 'other') this.#keepForOwner()\n",
     to: '',
   },
   {
