@@ -1,6 +1,7 @@
 // A node's internal state, shared by the files in this folder and hidden from applications.
 import { Delay } from '../channels/delay.js'
 import { Presence } from './presence.js'
+import { ReplayPacer } from './pacer.js'
 import { Tickets } from './tickets.js'
 
 /** @import { browser } from '../browser/platform.js' */
@@ -124,6 +125,7 @@ export class Context {
    */
   rendered
   /** @type {unknown} */ emittedProvisional
+  pacer = new ReplayPacer()
   /** @type {Channel & { open?(): void } | undefined} */ channel
   /** @type {{ free(): void } | undefined} */ connection
   /** @type {unknown} */ connectError

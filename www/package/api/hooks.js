@@ -28,9 +28,11 @@ const parsed = (json) => json !== undefined && { action: JSON.parse(json) }
  */
 export const createHooks = (context) => {
   const machine = context.machine
+  const showProvisional = () => emitProvisional(context)
   return {
     judge: (name, args) => {
       context.methodTime = undefined
+      if (context.node.optimistic) context.pacer.predictions++
       const run = context.localRun ?? {}
       if (context.localRun) run.before = context.node.getProvisionalState()
       return (run.action = machine.judge(context.node, name, args))
@@ -125,7 +127,8 @@ export const createHooks = (context) => {
         if (reading && !context.node.status().hasState) return void reading.then(turn)
         context.core?.turn?.(due)
         context.journals?.update()
-        emitProvisional(context)
+        context.pacer.update(() => context.core.status())
+        context.pacer.run(showProvisional)
         emitPending(context)
       }
       if (context.predecessor) context.predecessor.then(turn)

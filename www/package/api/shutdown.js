@@ -27,6 +27,7 @@ export const mute = (object) => {
  */
 export const stop = (context, error, status) => {
   context.page?.end()
+  context.pacer.cancel()
   context.tabs?.close()
   context.journals?.close()
   const released = context.files?.close().catch(report)
