@@ -158,6 +158,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       if (prediction.action !== undefined) entry.prediction = prediction
       const replaced = prediction.replaces && entries.get(prediction.replaces)
       if (replaced) Object.assign(replaced, { isReplaced: true, prediction: undefined })
+      // A long drag would otherwise keep an entry for each move.
+      if (replaced) step.delete(replaced)
       options.onPredict?.(prediction)
     }
     step.add(entry)

@@ -122,6 +122,11 @@ export class Log {
   #stamped = ''
   #isOpen = true
   #writing = Promise.resolve()
+  /**
+   * The newest record, until its write begins.
+   * @type {{ begins: boolean, bytes: Uint8Array, written?: Promise<void> } | undefined}
+   */
+  #queued
 
   /**
    * @param {Database} database
@@ -161,14 +166,22 @@ export class Log {
    * @param {Uint8Array} bytes
    */
   write(begins, bytes) {
-    return this.#enqueue(async () => {
+    // Each move of a drag rewrites the journal, which may be faster than the disk.
+    if (begins && this.#queued?.written) {
+      Object.assign(this.#queued, { begins, bytes })
+      return this.#queued.written
+    }
+    const queued = (this.#queued = { begins, bytes })
+    return (this.#queued.written = this.#enqueue(async () => {
+      if (this.#queued === queued) this.#queued = undefined
       const [secret, last] = [this.#secret, this.#last]
-      const clears = begins && last > 0 ? [{ clear: [secret, 1], until: [secret, last] }] : []
-      const record = { key: [secret, last + 1], value: bytes, previous: [secret, last] }
+      const clears =
+        queued.begins && last > 0 ? [{ clear: [secret, 1], until: [secret, last] }] : []
+      const record = { key: [secret, last + 1], value: queued.bytes, previous: [secret, last] }
       const continues = await this.#database.add(record, ...clears, ...this.#stamp())
       if (!continues && last > 0) throw CLEARED
       this.#last += 1
-    })
+    }))
   }
 
   /**
