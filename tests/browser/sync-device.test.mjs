@@ -55,14 +55,17 @@ const startStore = async ({
   }
   Object.assign(globalThis, { told: [], rejected: [] })
   const channel = { name: 'websocket', url, room, token: async () => token, WebSocket: Socket }
-  const creator = shared(() => ({ rows: [], at: [0, 0], title: '' }), {
-    conflux,
-    sync: ['rows', 'at', 'title'],
-    channel,
-    onUnshared: (unshared) => told.push({ ...unshared, answer: unshared[answer]?.() }),
-    onRejected: (error, action) => rejected.push([error.code, action.dropped]),
-    ...options,
-  })
+  const creator = shared(
+    () => ({ rows: JSON.parse(localStorage.getItem('rows')) ?? [], at: [0, 0], title: '' }),
+    {
+      conflux,
+      sync: ['rows', 'at', 'title'],
+      channel,
+      onUnshared: (unshared) => told.push({ ...unshared, answer: unshared[answer]?.() }),
+      onRejected: (error, action) => rejected.push([error.code, action.dropped]),
+      ...options,
+    },
+  )
   const store = zustand.createStore(
     isPersisted ? zustand.persist(creator, { name: 'app' }) : creator,
   )
@@ -151,6 +154,54 @@ for (const merge of [false, true]) {
     ])
   })
 }
+
+it('keeps an initial state from localStorage before the app overwrites it, at the first join only', async (t) => {
+  const phone = await work(await newDevice(t, 'initial', { merge: true }), "add('phone')")
+  // Without a cached copy of the room, which would show that its data has been shared.
+  const laptop = await newDevice(t, 'initial', { merge: true, storage: 'memory' })
+  const save = "localStorage.setItem('rows', JSON.stringify(store.getState().rows))"
+  await closePage(await work(laptop, save, { prepare: `localStorage.setItem('rows', '["mine"]')` }))
+  let page = await laptop.visit()
+  await page.waitForFunction('told.length > 0')
+  assert.deepEqual([await rowsOf(page), await toldOf(page)], [['phone'], [['mine']]])
+  await page.evaluate(`told[0].add().then(() => ${save})`)
+  await showsRows(phone, ['phone', 'mine'])
+  await leave(page)
+
+  await phone.evaluate('store.setState({ rows: [] }), node.settled()')
+  page = await work(laptop, 'node.read()')
+  assert.deepEqual([await rowsOf(page), await toldOf(page)], [[], []])
+})
+
+it('stores an offline gesture as one change, without queueing a write for each move', async (t) => {
+  const device = await newDevice(t, 'gesture', { merge: true, offline: true })
+  const first = await work(device, 'store.setState({ at: [0, 1] })')
+  await first.evaluate('setNetwork(false)')
+  await first.waitForFunction('!node.status().connected')
+  const writes = await first.evaluate(async () => {
+    let count = 0
+    const { add } = IDBObjectStore.prototype
+    IDBObjectStore.prototype.add = function (...args) {
+      count++
+      return add.apply(this, args)
+    }
+    store.conflux.gesture()
+    // Only microtasks pass, so no write can finish meanwhile.
+    for (let x = 1; x <= 100; x++) {
+      store.setState({ at: [x, x] })
+      for (let i = 0; i < 5; i++) await undefined
+    }
+    await node.close()
+    return count
+  })
+  await closePage(first)
+  const page = await device.visit({ isDown: true })
+  await page.waitForFunction('store.getState().at[0] === 100')
+  assert.equal(await page.evaluate('node.status().pending'), 1)
+  await page.evaluate('setNetwork(true), node.settled()')
+  assert.deepEqual(await page.evaluate('node.getState().at'), [100, 100])
+  assert.ok(writes < 10, `${writes} writes`)
+})
 
 it('shows a lost load only to its owner, until it is discarded', async (t) => {
   const device = await newDevice(t, 'discard', { merge: true, isPersisted: true })

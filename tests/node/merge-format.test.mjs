@@ -83,3 +83,37 @@ it('reduces a stored log of edits to the same data and keys', () => {
   )
   assert.deepEqual(state, STATE)
 })
+
+it('reduces the stored edits of rules with a kind', () => {
+  const kinds = { steps: 'positional', cards: 'keyed', stroke: 'whole', likes: 'counter' }
+  const merge = Object.fromEntries(
+    Object.entries(kinds).map(([key, kind]) => [`doc.${key}`, { kind }]),
+  )
+  const { reduce } = redux.sharedOptions({ sync: ['doc'], merge })
+  const value = { steps: [0, 0], cards: [7, 8], stroke: { points: [1, 2], pen: 1 }, likes: 5 }
+  const delta = { points: [1, 2, [3, 4]], pen: [], color: [[0, 0, 0]], version: 2 }
+  const edits = [
+    { op: 'set', path: ['doc', 'steps', [1]], value: 1 },
+    {
+      op: 'add',
+      path: ['doc', 'steps'],
+      items: [
+        [2, 2],
+        [9, 9],
+      ],
+    },
+    { op: 'remove', path: ['doc', 'steps'], items: [[0]] },
+    { op: 'remove', path: ['doc', 'cards'], items: [[7]] },
+    { op: 'delta', path: ['doc', 'stroke'], delta, expects: '17zek4ff8xr' },
+    { op: 'count', path: ['doc', 'likes'], from: 1, to: 3 },
+  ]
+  const state = [{ isLoad: true, changes: { doc: { value } } }, { edits }].reduce(
+    (state, action) => reduce(state, { type: '@@conflux/change', ...action }),
+    reduce(),
+  )
+  const stroke = { points: [1, 3, 4], color: [0, 0, 0], version: 2 }
+  assert.deepEqual(
+    [state.doc, state['@@conflux'].merge.ids],
+    [{ steps: [0, 1, 2], cards: [8], stroke, likes: 7 }, {}],
+  )
+})

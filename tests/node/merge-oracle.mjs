@@ -66,7 +66,8 @@ export const createInventor = (random) => {
 
   /**
    * One edit of this data, or nothing. `busy` has what the same handler has changed already. It
-   * makes no edit that nobody could tell from another by the states before and after.
+   * makes no edit that nobody could tell from another by the states before and after:
+   * merge-lists-random.test.mjs does that.
    */
   const newEdit = (root, busy) => {
     const places = placesOf(root)
@@ -150,6 +151,50 @@ export const applyEdit = (root, edit, midway = () => {}) => {
   midway()
   insert(target ?? list.items, edit.to?.index ?? edit.index, item)
   return false
+}
+
+/** The item that an edit changes or adds to, after all the items around it. */
+export const chainOf = (root, { number, to }) => {
+  const { item, above } = placesOf(root).find(({ item }) => item.number === (number ?? to.owner))
+  return [...above, item].map(({ number, fields }) => ({ number, id: fields?.id }))
+}
+
+/**
+ * Whether an edit `must` or `may` be reported because it misses an item without an id. An id that
+ * is a number may repeat, and a reorder can be expressed by moving other items.
+ */
+export const reportFor = (root, { kind, value, chain }) => {
+  if (kind === 'remove' || (kind === 'set' && value === undefined)) return undefined
+  if (kind === 'reorder') return 'may'
+  const present = new Set(placesOf(root).map(({ item }) => item.number))
+  const missing = chain[chain.findLastIndex(({ number }) => present.has(number)) + 1]
+  if (!missing || chain.slice(1).every(({ id }) => typeof id === 'string')) return undefined
+  return missing.id ? 'may' : 'must'
+}
+
+/**
+ * The pairs of items that are in another order in `merged` than in `view`, although none of the
+ * edits has placed them or reordered their list.
+ */
+export const misplaced = (view, merged, edits) => {
+  const numbersOf = (kind) => edits.flatMap((edit) => (edit.kind === kind ? edit.number : []))
+  const [moved, reordered] = [numbersOf('move'), numbersOf('reorder')]
+  const now = new Map(placesOf(merged).map((place) => [place.item.number, place]))
+  const lists = new Set(placesOf(view).flatMap(({ list }) => list ?? []))
+  return [...lists].flatMap((list) => {
+    if (list.items.some(({ number }) => reordered.includes(number))) return []
+    const kept = list.items
+      .flatMap((item) =>
+        hasTwin(item, list) || moved.includes(item.number) ? [] : (now.get(item.number) ?? []),
+      )
+      .filter(({ item, list }) => !hasTwin(item, list))
+    const indexOf = ({ item, list }) => list.items.indexOf(item)
+    return kept.flatMap((place, i) =>
+      i > 0 && indexOf(place) < indexOf(kept[i - 1])
+        ? `${kept[i - 1].item.number}, ${place.item.number}`
+        : [],
+    )
+  })
 }
 
 /** A value whose lists of items are sorted, so that only their order does not count. */

@@ -5,10 +5,13 @@ import { it } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import {
   applyEdit,
+  chainOf,
   createInventor,
   factsOf,
+  misplaced,
   placesOf,
   render,
+  reportFor,
   takeOrder,
   unordered,
 } from './merge-oracle.mjs'
@@ -40,6 +43,7 @@ const runHandler = (page, root, label, { newEdit }, random) => {
     const edit = newEdit(root, busy)
     if (!edit) continue
     busy.add(root)
+    edit.chain = chainOf(root, edit)
     applyEdit(root, edit, () => random(2) && page.show(root, label))
     page.show(root, label)
     edits.push(edit)
@@ -62,16 +66,20 @@ it('every change survives unless its item was removed, and what else is dropped 
     await settle(...pages)
 
     const reconnect = async (page) => {
+      const before = structuredClone(shared)
       // A handler is one change, which moves items before it removes any.
       const inOrder = (edits) =>
         edits.toSorted((a, b) => (a.kind === 'remove') - (b.kind === 'remove'))
-      const expected = page.away.handlers.flatMap(({ label, edits }) =>
-        inOrder(edits)
-          .map((edit) => applyEdit(shared, edit))
-          .includes(true)
-          ? label
-          : [],
-      )
+      const reports = page.away.handlers.map(({ label, edits }) => {
+        const each = inOrder(edits).flatMap((edit) => {
+          const report = reportFor(shared, edit)
+          // A later edit of the same handler may take this one back.
+          const isSure = report === 'must' && edits.length === 1
+          return applyEdit(shared, edit) || isSure ? 'must' : report ? 'may' : []
+        })
+        return { label, must: each.includes('must'), may: each.length > 0 }
+      })
+      const edits = page.away.handlers.flatMap(({ edits }) => edits)
       page.away = undefined
       page.node.simulate({ isolated: false })
       await page.node.settled()
@@ -84,9 +92,17 @@ it('every change survives unless its item was removed, and what else is dropped 
       assert.equal(unordered(judge.get()), unordered(render(shared)), message)
       assert.deepEqual(page.get(), judge.get(), message)
       const reported = page.rejected.splice(0).map(({ action }) => action.label)
-      assert.deepEqual(reported, expected, message)
+      const expected = reports.filter(
+        ({ label, must, may }) => must || (may && reported.includes(label)),
+      )
+      assert.deepEqual(
+        reported,
+        expected.map(({ label }) => label),
+        message,
+      )
       totals.reported += reported.length
       takeOrder(shared, judge.get())
+      assert.deepEqual(misplaced(before, shared, edits), [], message)
     }
 
     for (let step = 0; step < 80; step++) {
@@ -145,5 +161,36 @@ it('a store alone shows what its reducer has made, and undo and redo walk throug
     }
     assert.deepEqual(warned, [], `seed ${seed}`)
     await page.node.close()
+  }
+})
+
+it('a gesture has the result of its handlers, also while another page edits', async (t) => {
+  const warned = warnings(t)
+  for (const seed of seeds) {
+    const random = generator(seed)
+    const inventor = createInventor(random)
+    const root = inventor.newData()
+    root.fields.count = 0
+    const other = openPage(t, random, `merge-gesture-${seed}`, root)
+    await settle(other)
+    const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
+    const page = openPage(t, random, `merge-gesture-${seed}`, root, { undo })
+    await settle(page)
+    delete root.fields.count
+    const first = render(root)
+    page.node.simulate({ latency: 5 })
+    const end = page.gesture()
+    for (let count = 1; count <= 40; count++) {
+      runHandler(page, root, 'drag', inventor, random)
+      other.set(() => ({ count }))
+      await (random(4) ? undefined : new Promise((resolve) => page.node.subscribe(resolve)))
+    }
+    end()
+    await settle(page, other)
+    assert.deepEqual(other.get(), { ...render(root), count: 40 }, `seed ${seed}`)
+    await page.undo.undo()
+    await settle(page, other)
+    assert.deepEqual([other.get(), warned], [{ ...first, count: 40 }, []], `seed ${seed}`)
+    await Promise.all([page, other].map(({ node }) => node.close()))
   }
 })

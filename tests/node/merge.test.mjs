@@ -19,8 +19,12 @@ import { imported as conflux } from './support.mjs'
 const merge = true
 const texts = (list) => list.map((item) => item.text ?? item).join()
 
+/** The results of a race in which the other recipes edit an item that is removed. */
+const missed = (result, { id } = {}) => [id ? result : `${result} SYNC_CONFLICT`, result]
+
 /** Runs each `[data, recipes, other recipes, result, result in the other order]`. */
 const races = async (t, describe, cases, options) => {
+  warnings(t)
   await Promise.all(
     cases.flatMap(([data, one, other, expected, reversed = expected]) =>
       [
@@ -29,9 +33,10 @@ const races = async (t, describe, cases, options) => {
       ].map(async ([first, second, result]) => {
         const { ann, bob } = await openRoom(t, data, { merge, ...options })
         await race([ann, ...[first].flat()], [bob, ...[second].flat()])
+        const reports = bob.rejected.map(({ error }) => ` ${error.code}`)
         assert.deepEqual(
-          [describe(ann.get()), bob.get(), ann.rejected, bob.rejected],
-          [result, ann.get(), [], []],
+          [describe(ann.get()) + reports, bob.get(), ann.rejected],
+          [result, ann.get(), []],
           `${first} and then ${second}`,
         )
       }),
@@ -50,7 +55,7 @@ it('merges lists whose items have no id, a missing one or the same one', async (
       [data, write(0, 'a1'), write(0, 'a2'), 'a2,b,c', 'a1,b,c'],
       [data, push('x'), push('y'), 'a,b,c,x,y', 'a,b,c,y,x'],
       [data, (d) => d.rows.shift(), write(1, 'b1'), 'b1,c'],
-      [data, (d) => d.rows.shift(), [write(0, 'a1'), write(2, 'c1')], 'b,c1'],
+      [data, (d) => d.rows.shift(), [write(0, 'a1'), write(2, 'c1')], ...missed('b,c1', more)],
       [data, (d) => d.rows.reverse(), write(0, 'a1'), 'c,b,a1'],
     ]
   })
@@ -66,6 +71,34 @@ it('tells the rows of `Array(n).fill(row)` apart', async (t) => {
   bob.set(({ rows }) => ({ rows: rows.with(1, { b: 1 }) }))
   await settle(ann, bob)
   assert.deepEqual(bob.get().rows, [{ a: 1 }, { b: 1 }, {}, { a: 2 }])
+})
+
+it('takes a reorder for one, although the list has a separator, a blank or a duplicate', async (t) => {
+  const swap = (d) => d.rows.unshift(...d.rows.splice(1, 1))
+  const remove = (d) => d.rows.shift()
+  await races(t, ({ rows }) => `${rows.map((row) => row?.id ?? row)}`, [
+    [{ rows: [{ id: 'a' }, { id: 'b' }, null] }, swap, remove, 'b,'],
+    [{ rows: ['a', '', 'c'] }, swap, remove, ',c'],
+    [{ rows: [...'abca'] }, swap, remove, 'b,c,a'],
+  ])
+})
+
+it('follows rows that are relabeled when another one is removed', async (t) => {
+  const labeled = (texts) => texts.map((text, i) => ({ text, label: `Step ${i}` }))
+  const remove = (d) => (d.rows = labeled(['bake', 'serve']))
+  const data = { rows: labeled(['mix', 'bake', 'serve']) }
+  await races(t, ({ rows }) => texts(rows), [
+    [data, remove, (d) => (d.rows[1].text += '!'), 'bake!,serve'],
+  ])
+})
+
+it('reports a reorder of a removed item only if that may be a new entry of a feed', async (t) => {
+  const data = { rows: [...'abc'] }
+  const append = (entry) => (d) => (d.rows = [...d.rows, entry].slice(-3))
+  await races(t, ({ rows }) => rows.join(''), [
+    [data, append('x'), append('a'), ...missed('bcx')],
+    [data, (d) => d.rows.splice(1, 1), (d) => (d.rows = [...'bac']), 'ac'],
+  ])
 })
 
 it('keeps two swaps of neighbors apart', async (t) => {
@@ -90,17 +123,22 @@ it('follows an item without an id that is moved and edited at once, or is given 
     ],
     [data, (d) => (d.rows[0].id = 'saved'), note, 'Buy milk!,Call Ann,Write'],
     // What all rows have in common does not make a new row the same as a removed one.
-    [data, (d) => d.rows.push({ ...d.rows.shift(), text: 'A' }), note, 'Call Ann,Write,A'],
+    [
+      data,
+      (d) => d.rows.push({ ...d.rows.shift(), text: 'A' }),
+      note,
+      ...missed('Call Ann,Write,A'),
+    ],
   ])
 })
 
 it('tells a replaced row from an edited one if the handler has two dispatches', async (t) => {
   const data = { rows: [{ text: 'milk', count: 1 }] }
   const replace = [(d) => d.rows.shift(), (d) => d.rows.push({ text: 'bread', count: 3 })]
-  const others = [(d) => (d.rows[0].count = 12), (d) => d.rows.pop()]
-  const cases = [replace, replace.toReversed()].flatMap((one) =>
-    others.map((other) => [data, one, other, 'bread,3']),
-  )
+  const cases = [replace, replace.toReversed()].flatMap((one) => [
+    [data, one, (d) => (d.rows[0].count = 12), ...missed('bread,3')],
+    [data, one, (d) => d.rows.pop(), 'bread,3'],
+  ])
   await races(t, ({ rows }) => `${rows.map(Object.values)}`, cases)
 })
 
@@ -175,7 +213,7 @@ it('follows an item without a unique id that changes as it moves, but not into a
     const data = { todo: [card], doing: [], log: [], archive: [{ ...card, title: 'Old' }] }
     return [
       [data, (d) => d.doing.push({ ...d.todo.pop(), status: 'doing' }), note, '!|'],
-      [data, (d) => d.log.push({ title: d.todo.pop().title }), note, '|title'],
+      [data, (d) => d.log.push({ title: d.todo.pop().title }), note, ...missed('|title', more)],
     ]
   })
   await races(t, describe, cases)

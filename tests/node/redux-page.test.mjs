@@ -6,19 +6,23 @@ import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { buildSync, transformSync } from 'esbuild'
+import { ActionCreators } from 'redux-undo'
 import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
 import { gzipped } from '../../xtask/size.mjs'
 import { entry, listening } from '../relay/app-server.mjs'
 import { eventually } from '../relay/support.mjs'
-import { disk, members, openStore, settle, warnings, zustand } from './stores.mjs'
+import { disk, inDevelopment, members, openStore, settle, warnings, zustand } from './stores.mjs'
 import { imported as conflux, packageDir, snippets } from './support.mjs'
 
-const [syncing, server, enhancer, judge, addons, importing, ...more] = await snippets(
+const [syncing, server, enhancer, judge, addons, reduxUndo, importing, ...more] = await snippets(
   'docs/redux.md',
   'jsx?|ts',
 )
-const [board, boardServer, poll, pollServer, ...others] = await snippets('docs/zustand.md', 'ts')
+const [board, boardServer, poll, pollServer, zundo, ...others] = await snippets(
+  'docs/zustand.md',
+  'ts',
+)
 // guide.test.mjs runs the first example, and relay/changed-app.test.mjs the third.
 const [, whole, , ...rest] = await snippets('docs/upgrading.md')
 const APP = `
@@ -274,11 +278,50 @@ it('a store of Redux Toolkit runs thunks in the page, and shares the actions', a
   await node.close()
 })
 
+it('routes zundo and redux-undo, so that an undo leaves the work of others alone', async (t) => {
+  inDevelopment(t)
+  const warned = warnings(t)
+  const libraries = {
+    async zundo(channel) {
+      const useBoard = await loadInRoom(t, zundo, channel)
+      const run = (name) => {
+        const history = useBoard.temporal.getState()
+        assert.equal(history[name === 'undo' ? 'pastStates' : 'futureStates'].length, 1)
+        return history[name]()
+      }
+      const get = () => useBoard.getState().cards
+      return { node: useBoard.conflux.node, get, set: (cards) => useBoard.setState({ cards }), run }
+    },
+    async reduxUndo(channel) {
+      const store = await loadInRoom(t, reduxUndo, channel)
+      return {
+        node: store.node,
+        get: () => store.getState().notes.present.items,
+        set: (payload) => store.dispatch({ type: 'notes/set', payload }),
+        run: (name) => store.dispatch(ActionCreators[name]()),
+      }
+    },
+  }
+  for (const [room, open] of Object.entries(libraries)) {
+    const [ann, bob] = [await open({ name: 'memory', room }), await open({ name: 'memory', room })]
+    for (const [step, expected] of [
+      [() => ann.set(['ann']), 'ann'],
+      [() => bob.set(['ann', 'bob']), 'ann,bob'],
+      [() => ann.run('undo'), 'bob'],
+      [() => ann.run('redo'), 'ann,bob'],
+    ]) {
+      await step()
+      await settle(ann, bob)
+      assert.deepEqual([`${ann.get()}`, `${bob.get()}`, warned], [expected, expected, []], room)
+    }
+  }
+})
+
 it('each way to share a store stays within its size in a bundle', (t) => {
   for (const [names, entry, limit] of [
-    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 27_000],
+    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 34_000],
     ['createStore, reduxOptions', 'redux', 10_000],
-    ['shared', 'zustand', 26_000],
+    ['shared', 'zustand', 33_000],
   ]) {
     const stdin = { contents: `export { ${names} } from './${entry}.js'`, resolveDir: packageDir }
     const bytes = gzipped(

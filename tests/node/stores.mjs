@@ -55,6 +55,13 @@ export const warnings = (t) => {
   return all
 }
 
+/** Makes the stores of a test behave as in a development build. */
+export const inDevelopment = (t) => {
+  const { env } = process
+  t.after(() => (process.env = env))
+  process.env = { ...env, NODE_ENV: 'development' }
+}
+
 /**
  * A store of either library, with one interface. It syncs all keys of `initial` by default. `set`
  * and `load` take a function from the state to the keys that change.

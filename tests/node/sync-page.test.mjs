@@ -1,14 +1,16 @@
 // The examples of docs/sync.md, as options of real stores.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { edit, openRoom, openStore, race, settle } from './stores.mjs'
-import { snippets } from './support.mjs'
+import { legacy_createStore } from 'redux'
+import { edit, openRoom, openStore, race, redux, settle, undoEntry } from './stores.mjs'
+import { imported as conflux, snippets } from './support.mjs'
 
-const [copies, indexes, references, rules, unshared, ...more] = await Promise.all(
-  (await snippets('docs/sync.md', 'js')).map(
-    ({ code }) => import(`data:text/javascript,${encodeURIComponent(code)}`),
-  ),
-)
+const [kinds, types, drags, table, copies, indexes, references, saved, unshared, ...more] =
+  await Promise.all(
+    (await snippets('docs/sync.md', 'js')).map(
+      ({ code }) => import(`data:text/javascript,${encodeURIComponent(code)}`),
+    ),
+  )
 
 /** The states of a Redux and a Zustand store after a third one has run `recipe`. */
 const afterRemote = async (t, data, sync, { derive }, recipe) => {
@@ -39,12 +41,83 @@ it('skips a reference to a removed item', async (t) => {
   assert.deepEqual(state.visibleArrows, [arrows[0]])
 })
 
-it('keeps a color whole, in a shape that is named by `_id`', async (t) => {
-  const { ann, bob } = await openRoom(t, { shapes: [{ _id: 'a', color: { r: 0, g: 0 } }] }, rules)
-  await race([ann, (d) => (d.shapes[0].color.r = 9)], [bob, (d) => (d.shapes[0].color.g = 9)])
-  assert.deepEqual(ann.get().shapes[0].color, { r: 0, g: 9 })
-  await race([ann, (d) => (d.shapes[0]._id = 'b')], [bob, (d) => (d.shapes[0].x = 1)])
-  assert.deepEqual(ann.get().shapes, [{ _id: 'b', color: { r: 0, g: 9 } }])
+it('merges each path by its kind', async (t) => {
+  const data = {
+    tracks: [{ steps: [0, 0] }],
+    columns: [{ cardIds: [1] }],
+    strokes: [{ id: 's' }],
+    posts: [{ _id: 'p', likes: 4 }],
+  }
+  const { ann, bob } = await openRoom(t, data, kinds)
+  const change = (i) => (d) => {
+    d.tracks[0].steps[i] = d.strokes[0][i] = 9
+    d.columns[0].cardIds.push(2 + i)
+    d.posts[0].likes++
+    d.posts.push({ _id: 'q' })
+  }
+  await race([ann, change(0)], [bob, change(1)])
+  assert.deepEqual(ann.get(), {
+    tracks: [{ steps: [9, 9] }],
+    columns: [{ cardIds: [1, 2, 3] }],
+    strokes: [{ id: 's', 1: 9 }],
+    posts: [{ _id: 'p', likes: 6 }, { _id: 'q' }],
+  })
+})
+
+it('shares a map with dates and sets', async (t) => {
+  const { ann, bob } = await openRoom(t, { bills: new Map() }, types)
+  const bills = new Map([['rent', { due: new Date(0), tags: new Set(['home']) }]])
+  ann.set(() => ({ bills }))
+  await settle(ann, bob)
+  assert.deepEqual(bob.get(), { bills })
+})
+
+it('makes each drag one undo step', async (t) => {
+  const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })
+  const { ann } = await openRoom(t, { x: 0 }, { merge: true, undo })
+  const page = (globalThis.window = new EventTarget())
+  drags.markDrags(page, ann)
+  delete globalThis.window
+  for (const type of ['pointerdown', 'pointermove', 'pointermove', 'pointerup']) {
+    page.dispatchEvent(new Event(type))
+    await edit(ann, (d) => d.x++)
+  }
+  for (const x of [3, 0]) {
+    await ann.undo.undo()
+    await settle(ann)
+    assert.equal(ann.get().x, x)
+  }
+})
+
+it('rejects a column that a new row lacks', async (t) => {
+  const { ann, bob } = await openRoom(
+    t,
+    { columns: ['A'], rows: [['a']] },
+    { merge: true, ...table },
+  )
+  await race(
+    [ann, (d) => d.rows.push(['b'])],
+    [bob, (d) => d.columns.push('B'), (d) => d.rows[0].push('')],
+  )
+  assert.deepEqual([bob.get(), bob.rejected.length], [{ columns: ['A'], rows: [['a'], ['b']] }, 1])
+})
+
+it('fills a room with saved notes, without an edit', async (t) => {
+  const options = { sync: ['notes'], merge: true, channel: { name: 'memory', room: 'saved' } }
+  const reducer = (state = { notes: [] }, { type, payload }) =>
+    type === 'notes/loaded' ? { notes: payload } : state
+  const store = legacy_createStore(
+    reducer,
+    redux.confluxEnhancer(conflux, { ...options, load: 'notes/loaded' }),
+  )
+  t.after(() => store.node.close())
+  globalThis.localStorage = { getItem: () => '["saved"]' }
+  saved.restoreNotes(store)
+  delete globalThis.localStorage
+  await store.node.ready
+  const other = openStore(t, 'zustand', { notes: [] }, options)
+  await settle(store, other)
+  assert.deepEqual(other.get().notes, ['saved'])
 })
 
 it("asks before it adds a device's notes", async (t) => {

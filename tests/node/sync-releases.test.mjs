@@ -1,4 +1,4 @@
-// Stores with `sync` beside the last release that has patches only.
+// Stores with `sync` beside the last release that has patches only, and the last without kinds.
 import assert from 'node:assert/strict'
 import { createRequire } from 'node:module'
 import path from 'node:path'
@@ -9,17 +9,20 @@ import { release } from '../releases.mjs'
 import { edit, openStore, race, settle, warnings } from './stores.mjs'
 import { startRelay } from './support.mjs'
 
-const { skip, packageDir, conflux } = release('d5a1734')
+const [withPatches, withoutKinds] = ['d5a1734', '4dcc88e'].map(release)
+const { skip } = withPatches
 const initial = { customer: { id: 'north', street: '' }, rows: [{ text: 'a' }], title: '' }
 
 /** Returns functions that open an old and a new page in one room. */
-const newRoom = async (t) => {
+const newRoom = async (t, { packageDir, conflux } = withPatches) => {
   const relay = await startRelay({ args: ['--memory'] })
   t.after(() => relay.stop())
   const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, room: 'doc', WebSocket }
   const { shared } = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm/zustand')
-  const openOld = () => {
-    const api = createStore(shared(() => initial, { conflux, sync: Object.keys(initial), channel }))
+  const openOld = (options) => {
+    const api = createStore(
+      shared(() => initial, { conflux, sync: Object.keys(initial), channel, ...options }),
+    )
     t.after(() => api.conflux.node.close())
     return { ...api.conflux, get: api.getState, set: api.setState }
   }
@@ -79,3 +82,37 @@ it('an old page refuses a room with `merge` if the `version` is the same', { ski
   await settle(openNew({ merge: true }))
   await assert.rejects(openOld().node.ready, /raise `version`/)
 })
+
+for (const isJudgeOld of [true, false]) {
+  it(
+    `without kinds, ${isJudgeOld ? 'an old' : 'a new'} judge and an old page read slots and gestures`,
+    { skip: withoutKinds.skip },
+    async (t) => {
+      warnings(t)
+      const [openOld, openNew] = await newRoom(t, withoutKinds)
+      const judge = (isJudgeOld ? openOld : openNew)({ merge: true })
+      const points = (scale) => [...Array(20).keys()].map((i) => [scale * i, scale])
+      edit(
+        judge,
+        (d) => (d.customer = { seats: [{ id: 'a' }, null, { id: 'b' }], points: points(1) }),
+      )
+      await settle(judge)
+      const [old, page] = [openOld({ merge: true }), openNew({ merge: true })]
+      await settle(old, page)
+      page.node.simulate({ isolated: true })
+      const end = page.gesture()
+      for (const scale of [2, 3, 4]) await edit(page, (d) => (d.customer.points = points(scale)))
+      const seats = [null, { id: 'a' }, { id: 'b', note: '!' }]
+      await race(
+        [old, (d) => d.rows.pop()],
+        [page, (d) => (d.customer.seats = seats), (d) => (d.rows[0].text = 'late')],
+      )
+      end()
+      assert.deepEqual(old.node.getState(), page.node.getState())
+      assert.deepEqual(
+        [old.get().customer, page.rejected.length],
+        [{ seats, points: points(4) }, +!isJudgeOld],
+      )
+    },
+  )
+}

@@ -179,6 +179,30 @@ export const EXCEPTIONS = {
         ],
       ],
     },
+    {
+      reason: 'corrected result',
+      why: 'An edit that misses an item without an id was lost silently, although it may be a new item. It is reported now. The tests still require the same data, and all their other reports.',
+      patch: [
+        [
+          'node/merge',
+          'ann.rejected, bob.rejected],',
+          `ann.rejected, bob.rejected.filter(({ action }) => !action.dropped?.every(({ path }) => path.includes('*')))],`,
+        ],
+        [
+          'node/merge-random',
+          'deepEqual(reported, expected',
+          'deepEqual(reported.filter((it) => expected.includes(it)), expected',
+        ],
+      ],
+    },
+    {
+      reason: 'size',
+      why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
+      patch: [
+        ['node/redux-page', '27_000', '34_000'],
+        ['node/redux-page', '26_000', '33_000'],
+      ],
+    },
   ],
   d5a1734: [
     ...IN_BOTH,
@@ -262,7 +286,7 @@ export const EXCEPTIONS = {
       reason: 'size',
       why: 'The entries for stores now include the merge engine, and the one for history has grown.',
       patch: [
-        ['node/redux-page', 'bytes < 10_000', 'bytes < 27_000'],
+        ['node/redux-page', 'bytes < 10_000', 'bytes < 34_000'],
         ['node/bundles', '? 10_000', '? 11_000'],
       ],
     },

@@ -106,7 +106,7 @@ const synced = configureStore({
       confluxEnhancer(conflux, {
         sync: ['cart'],
         local: { 'cart.hovered': false },
-        merge: { 'cart.lines': '_id', 'cart.color': false },
+        merge: { 'cart.lines': '_id', 'cart.color': false, 'cart.count': { kind: 'counter' } },
         derive: (state, previous) => ({ ui: state.cart === previous.cart ? state.ui : {} }),
         onUnshared: ({ data, add, discard }) => void (data.cart ? add() : discard()),
         load: [createAsyncThunk('cart/fetch', async () => 1), cart.actions.added],
@@ -119,6 +119,9 @@ const synced = configureStore({
     ),
 })
 synced.undo?.redo()
+synced.gesture()()
+// @ts-expect-error: there is no such kind
+confluxEnhancer(conflux, { sync: ['cart'], merge: { cart: { kind: 'slots' } }, ...where })
 const useList = create<{ list: string[]; fetch(): void }>()(
   shared((set, _get, { load }) => ({ list: [], fetch: () => load(() => set({ list: ['a'] })) }), {
     conflux,

@@ -52,6 +52,20 @@ export type NodeOptions<Shared> = Omit<
   'methods' | 'reduce' | 'migrate' | 'migrateAction' | 'migratePerform' | 'optimistic'
 >
 
+/**
+ * How the value at a path merges. A string names the id property of a list's items. `false` is like
+ * the kind `whole`, but always sends all of the value.
+ * - `keyed`: a list whose items are identified by their id, or by their value
+ * - `positional`: a list whose items are identified by their index
+ * - `whole`: the last writer wins
+ * - `counter`: a number whose concurrent changes add up
+ * - `date`, `map`, `set`: a `Date`, `Map` or `Set`
+ */
+export type MergeRule =
+  | string
+  | false
+  | { readonly kind: 'keyed' | 'positional' | 'whole' | 'counter' | 'date' | 'map' | 'set' }
+
 /** Options for both Redux and Zustand. */
 export interface SharingOptions<Shared> {
   /**
@@ -69,18 +83,17 @@ export interface SharingOptions<Shared> {
    * Set this to `true` whenever you use `sync`. Lists then merge item by item, edits follow items
    * that move between lists, and all dispatches of a synchronous handler are one change.
    *
-   * Pass an object instead to add rules for paths such as `'boards.*.cards'`: a string names the id
-   * property of the items there, and `false` keeps the value whole. Setting or changing this option
-   * in an existing app needs a higher `version`.
+   * Pass an object instead to add rules for paths: `{ 'tracks.*.steps': { kind: 'positional' } }`.
+   * Setting or changing this option in an existing app needs a higher `version`.
    */
-  merge?: boolean | Readonly<Record<string, string | false>>
+  merge?: boolean | Readonly<Record<string, MergeRule>>
   /**
    * Recomputes local state, such as a copy or an index of shared data. It runs after remote
    * changes, rollbacks and loads, before subscribers. Return the top-level keys that change.
    */
   derive?(state: any, previous: any): object | undefined | void
   /**
-   * Called if the shared data has replaced what this device first loaded, and lacks some of it.
+   * Called if the shared data has replaced what this device first showed, and lacks some of it.
    * That stays in IndexedDB, and every page load calls this again, until you add or discard it.
    * The default logs a warning.
    */
@@ -122,6 +135,11 @@ export interface Controls<Shared, Changes, Auto extends boolean = true> {
   readonly node: Auto extends true ? StoreNode<Shared> : StoreNode<Shared> | undefined
   /** The latest node's undo history, with the option `undo`. */
   readonly undo: Undo<StoreMethods> | undefined
+  /**
+   * Starts a gesture, such as a drag, and returns the function that ends it. Its changes are one
+   * undo step, and with `merge`, those that have not been sent yet are folded into one.
+   */
+  gesture(): () => void
   /**
    * Connects with these changes to the options, for example to another room. If only the reducers
    * change, the node stays.

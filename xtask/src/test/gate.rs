@@ -47,6 +47,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/undo.test.mjs",
     "tests/node/methods.test.mjs",
     "tests/node/merge-format.test.mjs",
+    "tests/node/gestures.test.mjs",
     // The package's layout, and the docs' links.
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",

@@ -39,7 +39,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 15] = [
+const SEEDS: [(&str, &str); 16] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -47,6 +47,7 @@ const SEEDS: [(&str, &str); 15] = [
     ("package-sim/seeds.", "300"),
     ("sync-random.", "50"),
     ("merge-random.", "50"),
+    ("merge-lists-random.", "20"),
     ("enhancer-random.", "50"),
     ("text-random.", "10"),
     ("node/yjs.", "50"),

@@ -8,9 +8,10 @@
 import { INTERRUPTIONS, call, fail } from '../../../common/errors.js'
 import { contextOf, finish, jobs } from '../../../common/finishing.js'
 import { CHANGE } from '../data/change.js'
+import { Converter } from '../data/converter.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
-import { map, pick } from '../data/values.js'
+import { isEmpty, map, pick } from '../data/values.js'
 import { provisionalOf } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
 import { Outbox } from './outbox.js'
@@ -25,6 +26,7 @@ import { UnsharedData } from './unshared.js'
 /** @import { Dropped, Freshness } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from '../node/node-options.js' */
+/** @import { Folding } from './gestures.js' */
 /** @import { Source } from './unshared.js' */
 /**
  * @typedef {object} Host
@@ -55,6 +57,8 @@ const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], 
 
 export class Connection {
   #host
+  /** The store may have dates, maps and sets. Everything behind this class has JSON. */
+  #converter
   #outbox
   #slices
   #paths
@@ -92,12 +96,14 @@ export class Connection {
    * @param {boolean} isPreloaded
    */
   constructor(model, host, isPreloaded) {
-    const { defaults, warn } = host
+    const converter = (this.#converter = new Converter(model.parts))
+    const defaults = () => converter.stateToJson(host.defaults())
+    const { warn } = host
     this.model = model
     this.#host = host
     this.#isPreloaded = isPreloaded
     this.#outbox = new Outbox(model, {
-      start: (encoded, isShown) => this.#start(encoded, isShown),
+      start: (encoded, isShown, folding) => this.#start(encoded, isShown, folding),
       isStoring: () =>
         Boolean(this.#session?.options.offline) &&
         /forming|member/.test(this.node?.status().phase ?? ''),
@@ -114,6 +120,7 @@ export class Connection {
     })
     this.#unshared = new UnsharedData(model, {
       defaults,
+      toState: (json) => converter.stateFromJson(json),
       update: () => this.update(),
       edit: (change) => this.#editShared(change),
     })
@@ -146,7 +153,7 @@ export class Connection {
     }
     const page = {
       defaults: this.#host.defaults,
-      wholeOf: this.#paths.writer.wholeOf,
+      predict: this.#paths.writer.predict,
       flush: () => this.flush(),
       // So that the store has the state when the app's `await node.ready` continues.
       ready: () => this.#unshared.settle(() => receive('live')),
@@ -198,6 +205,10 @@ export class Connection {
     }
   }
 
+  gesture() {
+    return this.#paths.gesture()
+  }
+
   /** Sends what the running handler has changed so far. */
   flush() {
     this.#paths.flush()
@@ -228,15 +239,17 @@ export class Connection {
    * @param {Slices} shown
    */
   current(shown) {
-    return this.#compare(shown)[0]
+    const [values] = this.#compare(this.#converter.toJson(shown))
+    return this.#converter.fromJson(values, shown)
   }
 
   /** The values for all parts, which the store must take over now. */
   take() {
     this.flush()
-    const [values, state] = this.#compare(this.#host.read())
+    const shown = this.#host.read()
+    const [values, state] = this.#compare(this.#converter.toJson(shown))
     if (state) this.#paths.writer.show?.(state, values)
-    return values
+    return this.#converter.fromJson(values, shown)
   }
 
   /** Compares the store with the node, and updates it if they differ. */
@@ -245,7 +258,7 @@ export class Connection {
     this.#session?.scheduler.reset()
     // The node lacks the queued actions, so they would disappear for a moment.
     if (this.closed || !this.#outbox.isEmpty) return
-    const shown = this.#host.read()
+    const shown = this.#converter.toJson(this.#host.read())
     this.#isPreloaded &&= !isEqual(pick(shown, this.model.keys), this.model.initial)
     const [values, state] = this.#compare(shown)
     if (this.#hasState && !state) return
@@ -287,11 +300,12 @@ export class Connection {
   /**
    * The app has loaded these parts from its own server or storage. They are shown only while nobody
    * has written them.
-   * @param {Slices} values
+   * @param {Slices} loaded
    * @param {Source} source
    * @param {string[]} fills Those that are sent without waiting for an edit.
    */
-  load(values, source, fills = Object.keys(values)) {
+  load(loaded, source, fills = Object.keys(loaded)) {
+    const values = this.#converter.toJson(loaded)
     this.flush()
     for (const { name, isSynced } of this.model.parts.filter(({ name }) => name in values)) {
       const { first } = isSynced ? this.#paths : this.#slices
@@ -314,10 +328,33 @@ export class Connection {
     const shown = this.#host.read()
     const parts = this.model.parts.filter(({ name, isSynced }) => isSynced && name in shown)
     const defaults = values && parts.length > 0 ? readParts(parts, this.#host.defaults()) : {}
+    const [json, initial] = [values ?? {}, defaults].map((it) => this.#converter.toJson(it))
     for (const { name, scope } of parts) {
-      const isDefault = isEqual(values?.[name], defaults[name], scope)
-      this.#unshared.note({ name, source, value: isDefault ? undefined : values?.[name] })
+      const isDefault = isEqual(json[name], initial[name], scope)
+      this.#unshared.note({ name, source, value: isDefault ? undefined : json[name] })
     }
+  }
+
+  /**
+   * The store starts with these parts. Without `merge`, a room does not know what it has started
+   * from, so defaults cannot be told from a user's data.
+   * @param {Slices} values
+   */
+  startsWith(values) {
+    if (!this.model.merge) return
+    const json = this.#converter.toJson(values)
+    for (const { name } of this.model.parts.filter(
+      ({ name, isSynced }) => isSynced && name in json,
+    ))
+      this.#unshared.note({
+        name,
+        source: 'initial',
+        value: isEmpty(json[name]) ? undefined : json[name],
+      })
+  }
+
+  ignoreInitial(parts = this.model.parts) {
+    this.#unshared.ignoreInitial(parts)
   }
 
   /**
@@ -329,7 +366,11 @@ export class Connection {
    */
   edit(before, after, label, action) {
     if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
-    this.#paths.edit({ before, after, label })
+    this.#paths.edit({
+      before: this.#converter.toJson(before),
+      after: this.#converter.toJson(after),
+      label,
+    })
   }
 
   /**
@@ -358,20 +399,25 @@ export class Connection {
     return {
       freshness: this.freshness,
       isConnected: this.#freshness === 'live' && Boolean(node?.status().connected),
-      // A character has up to three bytes.
-      maxLength: (options?.maxActionBytes ?? MAX_ACTION_BYTES) / 3,
+      maxBytes: Math.min(
+        options?.maxActionBytes ?? MAX_ACTION_BYTES,
+        contextOf(node)?.maxMessage || Infinity,
+      ),
     }
   }
 
-  /** @type {(encoded: Action, optimistic: boolean) => Promise<any>} */
-  #start(encoded, optimistic) {
+  /** @type {(encoded: Action, optimistic: boolean, folding?: Folding) => Promise<any>} */
+  #start(encoded, optimistic, folding) {
     const { node, undo, scheduler } = /** @type {Session} */ (this.#session)
     // A node on a server never gets a state, and a comparison would undo the action.
     if (this.#hasState) scheduler.pause()
     const isUndoable = encoded.type === CHANGE && !encoded.isLoad
     const performer = (isUndoable && undo) || /** @type {AnyNode} */ (node)
-    const promise = performer.perform('dispatch', [encoded], { optimistic })
-    if (optimistic) scheduler.track(promise)
+    const promise = performer.perform('dispatch', [encoded], {
+      optimistic,
+      ...(folding && { latest: '@@conflux/gesture', combine: folding.combine }),
+    })
+    if (optimistic) scheduler.track(promise, folding?.isFolded())
     return promise
   }
 

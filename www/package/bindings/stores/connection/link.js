@@ -103,6 +103,7 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     controls: {
       node: undefined,
       undo: undefined,
+      gesture: () => link.connection.gesture(),
       /** @param {Partial<StoreOptions & { channel: ChannelOptions }>} [changes] */
       connect(changes = {}) {
         const old = link.connection

@@ -4,9 +4,11 @@ import { CHANGE } from '../data/change.js'
 
 /** @import { Action } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
+/** @import { Folding } from './gestures.js' */
 /**
  * @typedef {object} Target
- * @property {(encoded: Action, isShown: boolean) => Promise<any>} start Performs on the node.
+ * @property {(encoded: Action, isShown: boolean, folding?: Folding) => Promise<any>} start Performs
+ *   on the node.
  * @property {() => boolean} isStoring Whether a perform that starts now outlives the node.
  * @property {(action: Action, error: any, isStored: boolean) => void} failed
  */
@@ -22,6 +24,8 @@ export class Outbox {
    */
   #queue = []
   #imports = 0
+  /** @type {unknown} */
+  #lastError
 
   /**
    * @param {Model} model
@@ -56,11 +60,17 @@ export class Outbox {
    * Sends an action that the store already shows, and reports its failure.
    * @param {Action} action
    * @param {(perform: Promise<unknown>) => void} [onStart]
+   * @param {Folding} [folding]
    */
-  send(action, onStart) {
+  send(action, onStart, folding) {
     const isStored = !this.isClosed && this.#target.isStoring()
-    const sending = this.#perform(action, true, onStart)
-    sending.catch((error) => this.#target.failed(action, error, isStored))
+    const sending = this.#perform(action, true, onStart, folding)
+    sending.catch((error) => {
+      // All changes of a fold fail with the same error, and the first has reported it.
+      if (folding?.isFolded() && error === this.#lastError) return
+      this.#lastError = error
+      this.#target.failed(action, error, isStored)
+    })
     return sending
   }
 
@@ -83,9 +93,10 @@ export class Outbox {
    * @param {Action} action
    * @param {boolean} isShown Otherwise it is an import, which goes first.
    * @param {(perform: Promise<unknown>) => void} [onStart]
+   * @param {Folding} [folding]
    * @returns {Promise<any>}
    */
-  #perform(action, isShown, onStart) {
+  #perform(action, isShown, onStart, folding) {
     const encoded = action.type === CHANGE ? action : this.#model.encode(action)
     return new Promise((resolve, reject) => {
       this.#queue[isShown ? 'push' : 'unshift'](() => {
@@ -93,7 +104,7 @@ export class Outbox {
         // page.
         if (this.isClosed)
           return void setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
-        const perform = this.#target.start(encoded, isShown)
+        const perform = this.#target.start(encoded, isShown, folding)
         onStart?.(perform)
         resolve(perform)
       })

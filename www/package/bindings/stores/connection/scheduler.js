@@ -4,6 +4,7 @@
 // Reading the node's provisional state reduces the pending actions again. So while the app keeps
 // dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
 // until commits stall.
+import { contextOf } from '../../../common/finishing.js'
 import { withoutState } from '../../../common/listeners.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
@@ -35,6 +36,8 @@ export class Scheduler {
    */
   #isSuperseded = false
   #isQueued = false
+  /** @type {Promise<unknown> | undefined} */
+  #newest
 
   /**
    * @param {AnyNode} node
@@ -49,7 +52,9 @@ export class Scheduler {
         this.#isQueued = true
         queueMicrotask(() => {
           this.#isQueued = false
-          compareCommitted()
+          const pacer = contextOf(node)?.pacer
+          if (pacer) pacer.run(compareCommitted)
+          else compareCommitted()
         })
       }
       this.#isSuperseded = false
@@ -74,8 +79,13 @@ export class Scheduler {
     this.#postpone()
   }
 
-  /** @param {Promise<unknown>} perform An action that the store already shows. */
-  track(perform) {
+  /**
+   * @param {Promise<unknown>} perform An action that the store already shows.
+   * @param {boolean} [isFolded] It has replaced the previous one.
+   */
+  track(perform, isFolded) {
+    if (isFolded && this.#newest) this.pending.delete(this.#newest)
+    this.#newest = perform
     const settle = () => {
       this.pending.delete(perform)
       if (this.#timer) this.#postpone()

@@ -12,7 +12,10 @@ import { forgetUser, readLogin } from '../../../common/login.js'
  * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
  * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
  *   has loaded on this device. The app's storage has followed the shared data since.
- * @property {{ owner: Partial<Stamp>, values: Slices }[]} copies See unshared.js.
+ * @property {{ owner: Partial<Stamp>, values: Slices, initial?: string[] }[]} copies See
+ *   unshared.js. `initial` names the values that were the store's initial state.
+ * @property {boolean} [tracksInitial] Absent if the device has joined with a release that did not
+ *   list the initial state in `loads`.
  */
 
 const DATABASE = 'conflux:stores'
@@ -54,7 +57,7 @@ export class StoreRecord {
   constructor(node, model) {
     const context = (this.#context = contextOf(node))
     const fields = { parts: namesOf(model), room: context && roomOf(context) }
-    this.stored = { ...fields, loads: [], copies: [] }
+    this.stored = { ...fields, loads: [], copies: [], tracksInitial: true }
     const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
     this.#database = isNeeded ? open(context?.platform) : undefined
     this.reading = this.edit((stored) => ({ ...stored, ...fields }))

@@ -1,5 +1,6 @@
 // Sharing by changes: sends what the store has changed under its `sync` paths, and reports what the
 // judge has dropped of that.
+import { isDevelopment } from '../../../common/development.js'
 import { fail } from '../../../common/errors.js'
 import { CHANGE } from '../data/change.js'
 import { readParts } from '../data/parts.js'
@@ -9,19 +10,21 @@ import { MergeWriter } from '../merge/merge-writer.js'
 import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
 import { FirstValues } from './first-values.js'
+import { Gesture, watchForDrags } from './gestures.js'
 import { reconcile } from './reconcile.js'
 
 /** @import { Dispatch, Dropped, Freshness, Writer, Written } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
+/** @import { Folding, PendingChange } from './gestures.js' */
 /** @import { Outbox } from './outbox.js' */
 /**
  * @typedef {object} Page
  * @property {() => Slices} defaults
  * @property {(message: string, topic?: string) => void} warn
  * @property {(change: Action, error: Error) => void} reject
- * @property {() => { freshness: Freshness, isConnected: boolean, maxLength: number }} status
+ * @property {() => { freshness: Freshness, isConnected: boolean, maxBytes: number }} status
  * @property {() => (() => void) | undefined} group Starts an undo step, and returns its end.
  * @property {(values: Slices) => void} accepted These have become the first values of their paths.
  */
@@ -42,6 +45,16 @@ const conflictError = (dropped) => {
   )
 }
 
+/**
+ * Calls `settle` once, with the change as it was committed, and before the store is updated.
+ * @type {(pending: PendingChange, committed?: Action) => void}
+ */
+const settleOnce = (pending, committed) => {
+  const { settle } = pending
+  pending.settle = undefined
+  settle?.(committed)
+}
+
 export class SyncedPaths {
   #parts
   #outbox
@@ -60,10 +73,13 @@ export class SyncedPaths {
    */
   #batch
   /**
-   * What to do with each pending change once it is committed, by its perform.
-   * @type {WeakMap<object, (change?: Action) => void>}
+   * The pending changes, by their performs.
+   * @type {WeakMap<object, PendingChange>}
    */
-  #onCommit = new WeakMap()
+  #pending = new WeakMap()
+  /** @type {Gesture | undefined} */
+  #gesture
+  #watchForDrags
   first = new FirstValues((values) => this.#sendFirstValues(values))
 
   /**
@@ -76,7 +92,8 @@ export class SyncedPaths {
     this.#outbox = outbox
     this.#page = page
     this.#isMerging = model.merge !== undefined
-    this.writer = this.#isMerging ? new MergeWriter(model) : new PatchWriter(page.warn)
+    this.writer = this.#isMerging ? new MergeWriter(model, page.warn) : new PatchWriter(page.warn)
+    this.#watchForDrags = isDevelopment() ? watchForDrags(page.warn) : undefined
   }
 
   /**
@@ -116,6 +133,18 @@ export class SyncedPaths {
     this.#batch.dispatches.push(dispatch)
   }
 
+  /** Starts a gesture, and returns its end. */
+  gesture() {
+    this.flush()
+    const gesture = (this.#gesture = new Gesture())
+    const endStep = this.#page.group()
+    return () => {
+      this.flush()
+      if (this.#gesture === gesture) this.#gesture = undefined
+      endStep?.()
+    }
+  }
+
   /**
    * Runs `send` once the changes so far have been sent.
    * @param {() => void} send
@@ -133,7 +162,7 @@ export class SyncedPaths {
     const states = dispatches.map(({ after }) => after)
     const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
     if (!this.write(all, dispatches.length > 1)) {
-      const end = this.#page.group()
+      const end = this.#gesture ? undefined : this.#page.group()
       for (const dispatch of dispatches) this.write(dispatch)
       end?.()
     }
@@ -155,13 +184,15 @@ export class SyncedPaths {
     const { before, label } = dispatch
     const parts = this.#partsOf(dispatch)
     const unwritten = parts.filter(({ name }) => !this.first.isWritten(name))
-    const { maxLength, ...status } = this.#page.status()
+    const { maxBytes, ...status } = this.#page.status()
     let written
     try {
       written = this.writer.write(parts, dispatch, {
         ...status,
         unwritten: unwritten.map(({ name }) => name),
-        ...(isLimited && { maxLength }),
+        isGesture: this.#gesture !== undefined,
+        // A character has up to three bytes.
+        ...(isLimited && { maxLength: maxBytes / 3 }),
       })
     } catch (error) {
       return this.#fail({ label }, error)
@@ -177,7 +208,7 @@ export class SyncedPaths {
       for (const { name } of first) this.first.own.set(name, before[name])
       this.first.send(first.map(({ name }) => name))
     }
-    return this.#send(label, written)
+    return this.#send(label, written, maxBytes)
   }
 
   /**
@@ -189,38 +220,57 @@ export class SyncedPaths {
     const fields = { label: '@@conflux/load', isLoad: true }
     try {
       const changes = parts.map(({ name, scope }) => [name, replacement(values[name], scope)])
-      this.#perform({ type: CHANGE, ...fields, changes: Object.fromEntries(changes) }, (change) => {
-        const names = Object.keys(change?.changes ?? {})
-        this.#page.accepted(Object.fromEntries(names.map((name) => [name, values[name]])))
+      this.#perform({
+        change: { type: CHANGE, ...fields, changes: Object.fromEntries(changes) },
+        settle: (change) => {
+          const names = Object.keys(change?.changes ?? {})
+          this.#page.accepted(Object.fromEntries(names.map((name) => [name, values[name]])))
+        },
       })
     } catch (error) {
       this.#fail(fields, error)
     }
   }
 
-  /** @type {(label: string, written: Written) => Promise<unknown>} */
-  #send(label, { fields, onSettled }) {
-    return this.#perform({ type: CHANGE, label, ...fields }, (change) => {
-      if (change) this.#reportDropped(change)
-      onSettled?.()
-    })
+  /** @type {(label: string, written: Written) => PendingChange} */
+  #pendingOf(label, { fields, onSettled }) {
+    return {
+      change: { type: CHANGE, label, ...fields },
+      settle: (committed) => {
+        if (committed) this.#reportDropped(committed)
+        onSettled?.()
+      },
+    }
   }
 
-  /**
-   * Calls `settle` once, with the change as it was committed, and before the store is updated.
-   * @type {(change: Action, settle: (committed?: Action) => void) => Promise<unknown>}
-   */
-  #perform(change, settle) {
-    let isSettled = false
-    /** @param {Action} [committed] */
-    const once = (committed) => {
-      if (isSettled) return
-      isSettled = true
-      settle(committed)
+  /** @type {(label: string, written: Written, maxBytes: number) => Promise<unknown>} */
+  #send(label, written, maxBytes) {
+    const pending = this.#pendingOf(label, written)
+    if (!this.#gesture || !this.#isMerging) {
+      this.#watchForDrags?.(pending.change)
+      return this.#perform(pending)
     }
-    const sending = this.#outbox.send(change, (perform) => this.#onCommit.set(perform, once))
+    /** @param {Action} earlier */
+    const fold = (earlier) => {
+      // Folding must not bring a change near the limit.
+      const folded = written.fold?.(earlier, maxBytes / 2)
+      return folded && this.#pendingOf(label, folded)
+    }
+    return this.#gesture.send(pending, fold, (folding) => this.#perform(pending, folding))
+  }
+
+  /** @type {(pending: PendingChange, folding?: Folding) => Promise<unknown>} */
+  #perform(pending, folding) {
+    const sending = this.#outbox.send(
+      pending.change,
+      (perform) => this.#pending.set(perform, pending),
+      folding,
+    )
     // A change that arrives in a snapshot has no `commit` event.
-    sending.then(once, () => once())
+    sending.then(
+      (committed) => settleOnce(pending, committed),
+      () => settleOnce(pending),
+    )
     return sending
   }
 
@@ -229,8 +279,8 @@ export class SyncedPaths {
    * @type {(change: Action, perform?: Promise<unknown>) => void}
    */
   committed(change, perform) {
-    const settle = perform && this.#onCommit.get(perform)
-    if (settle) settle(change)
+    const pending = perform && this.#pending.get(perform)
+    if (pending) settleOnce(pending.foldedInto ?? pending, change)
     else this.#reportDropped(change)
   }
 
@@ -239,7 +289,9 @@ export class SyncedPaths {
     if (!change.dropped) return
     /** @type {Dropped[]} */
     const lost =
-      this.writer.recover?.(change, (again) => this.#send(change.label, again)) ?? change.dropped
+      this.writer.recover?.(change, (again) =>
+        this.#perform(this.#pendingOf(change.label, again)),
+      ) ?? change.dropped
     this.report(change, lost)
   }
 

@@ -3,12 +3,15 @@
 // The rule: the first load of a path on a device is stored before the store shows anything else for
 // that path, because the app's own storage follows the store. It stays stored until it turns out to
 // be shared, or the app has decided. Later loads only bring back what the store has shown.
+//
+// The initial state counts as a load too, because many apps read their storage into it.
 import { call } from '../../../common/errors.js'
-import { readParts, writeParts } from '../data/parts.js'
-import { isEqual, toShared } from '../data/scope.js'
-import { META, getIn, own } from '../data/values.js'
-import { baseOf } from '../merge/merge-state.js'
-import { union } from '../merge/union.js'
+import { contextOf } from '../../../common/finishing.js'
+import { writeParts } from '../data/parts.js'
+import { isEqual, toStorable } from '../data/scope.js'
+import { META, getIn } from '../data/values.js'
+import { isOrigin } from '../merge/merge-state.js'
+import { UNKNOWN_DEFAULTS, union } from '../merge/union.js'
 import { provisionalOf } from '../node/judge.js'
 import { StoreRecord } from './store-record.js'
 
@@ -17,14 +20,16 @@ import { StoreRecord } from './store-record.js'
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
+/** @import { Union } from '../merge/union.js' */
 /** @import { Model } from '../node/node-options.js' */
 /** @import { Stored } from './store-record.js' */
 /** @typedef {Stored['copies'][number]} Copy */
-/** @typedef {'preload' | 'hydration' | 'load'} Source Each may read another storage. */
+/** @typedef {'initial' | 'preload' | 'hydration' | 'load'} Source Each may read another storage. */
 /** @typedef {{ name: string, source: Source, value?: unknown, isShared?: boolean }} Load */
 /**
  * @typedef {object} Page
  * @property {() => Slices} defaults
+ * @property {(json: Slices) => Slices} toState Gives data the types that the store has.
  * @property {() => void} update The store may take over the shared data now.
  * @property {(change: (shown: Slices) => [Slices, Dropped[]]) => Promise<unknown>} edit Changes the
  *   shared data, and reports what is left out.
@@ -39,18 +44,6 @@ const isWritten = (state, name) => !state[META].unused.includes(name)
  */
 const including = (list, entry) =>
   list.some((other) => isEqual(other, entry)) ? list : [...list, entry]
-
-/**
- * A load without its local properties. One that is not JSON is kept as the app's storage has it.
- * @type {(value: unknown, scope: Part['scope']) => unknown}
- */
-const storable = (value, scope) => {
-  try {
-    return toShared(value, scope)
-  } catch {
-    return JSON.parse(JSON.stringify(value ?? null))
-  }
-}
 
 /** @param {Unshared<Slices>} unshared */
 const warnOf = (unshared) =>
@@ -115,9 +108,20 @@ export class UnsharedData {
 
   /** @param {Load} load Without a value, the source has nothing for this path. */
   note(load) {
-    for (const other of this.#loads)
-      if (other.name === load.name && load.value !== undefined) other.value = undefined
+    for (const other of this.#loads) {
+      const isSameData = other.source === 'initial' && isEqual(other.value, load.value)
+      if (other.name === load.name && load.value !== undefined && !isSameData)
+        other.value = undefined
+    }
     this.#loads.push(load)
+  }
+
+  /** @param {Part[]} parts They start with nothing but defaults: a middleware reads their storage. */
+  ignoreInitial(parts) {
+    const names = parts.map(({ name }) => name)
+    this.#loads = this.#loads.filter(
+      ({ name, source }) => source !== 'initial' || !names.includes(name),
+    )
   }
 
   /** @param {Slices} values They have become the first values of their paths. */
@@ -156,7 +160,7 @@ export class UnsharedData {
     if (!this.#opened) return true
     const { node, record } = this.#opened
     if (this.#loads.length > 0) {
-      const committed = node.getState()
+      const committed = contextOf(node)?.core.state() ?? node.getState()
       /** @param {Part} part */
       const isReplaced = ({ name, path, scope }) =>
         isWritten(committed, name) ||
@@ -197,13 +201,20 @@ export class UnsharedData {
     return this.#partsOf(values).filter(test).length === Object.keys(values).length
   }
 
-  /** @type {(part: Part, value: unknown, state: Slices) => boolean} */
-  #isShared({ name, path, scope }, value, state) {
+  /** @type {(part: Part, shared: unknown, copy: Omit<Copy, 'owner'>) => Union} */
+  #union({ name, path, scope }, shared, { values, initial }) {
+    if (initial?.includes(name)) return union(shared, values[name], UNKNOWN_DEFAULTS, scope)
+    const defaults = getIn(this.#page.defaults(), path)
+    return union(shared, values[name], defaults && toStorable(defaults, scope), scope)
+  }
+
+  /** @type {(part: Part, copy: Omit<Copy, 'owner'>, state: Slices) => boolean} */
+  #isShared(part, copy, state) {
+    const { name, path } = part
     const { merge } = state[META]
     if (!isWritten(state, name)) return false
-    if (merge && own(merge.bases, name) === baseOf(merge, value)) return true
-    const shared = getIn(state, path)
-    return union(shared, value, getIn(this.#page.defaults(), path), scope).isContained
+    if (merge && isOrigin(merge, name, copy.values[name])) return true
+    return this.#union(part, getIn(state, path), copy).isContained
   }
 
   /** @type {(loads: Load[], shown: Slices, record: StoreRecord, committed: Slices) => void} */
@@ -211,7 +222,12 @@ export class UnsharedData {
     const { owner } = record
     const known = this.#earlier.filter(record.isMine)
     const first = loads.filter(
-      (load) => !known.some(({ name, source }) => name === load.name && source === load.source),
+      (load) =>
+        (load.source !== 'initial' || record.stored.tracksInitial) &&
+        !known.some(({ name, source }) => name === load.name && source === load.source),
+    )
+    const initial = first.flatMap(({ name, source, value }) =>
+      source === 'initial' && value !== undefined ? name : [],
     )
     this.#loads = this.#loads.filter((load) => !loads.includes(load))
     if (first.length === 0) return
@@ -221,17 +237,29 @@ export class UnsharedData {
       if (value !== undefined) values[name] = value
       if (value !== undefined || isShared) this.#earlier.push({ owner, name, source })
     }
+    for (const { name, scope } of this.#partsOf(values))
+      values[name] = toStorable(values[name], scope)
+    // Known defaults are no part of the copy, or `add()` would bring back deleted examples.
+    const { merge } = committed[META]
+    for (const name of initial)
+      if (merge && isOrigin(merge, name, values[name])) delete values[name]
     const parts = this.#partsOf(values)
-    for (const { name, scope } of parts) values[name] = storable(values[name], scope)
     const isShared = [committed, this.#firstState ?? committed].some((state) =>
-      parts.every((part) => this.#isShared(part, values[part.name], state)),
+      parts.every((part) => this.#isShared(part, { values, initial }, state)),
     )
-    // With the edits that the user has made to it meanwhile.
+    // With the edits that the user has made to it meanwhile, unless it may still turn out to be the
+    // defaults that the path has started from.
+    /** @param {string} name */
+    const isUndecided = (name) => initial.includes(name) && !isWritten(committed, name)
     const edited = parts.map(({ name, scope }) => [
       name,
-      storable(shown[name] ?? values[name], scope),
+      isUndecided(name) ? values[name] : toStorable(shown[name] ?? values[name], scope),
     ])
-    const copy = { owner, values: Object.fromEntries(edited) }
+    const copy = {
+      owner,
+      values: Object.fromEntries(edited),
+      ...(initial.length > 0 && { initial }),
+    }
     const storing = record.edit((stored) => ({
       ...stored,
       loads: first.reduce(
@@ -282,25 +310,25 @@ export class UnsharedData {
     if (!isReady || !this.#copies.includes(copy)) return
     const { values } = copy
     const state = provisionalOf(node)
-    if (this.#all(copy, (part) => this.#isShared(part, values[part.name], state)))
+    if (this.#all(copy, (part) => this.#isShared(part, copy, state)))
       return void this.#remove(copy)?.catch(() => {})
     const names = Object.keys(values)
     if (!names.every((name) => isWritten(state, name))) return void this.#reviewed.delete(copy)
     const paths = names.map((name) => ({ name, path: name.split('.') }))
     const discard = async () => void (await this.#remove(copy))
-    const add = () => this.#page.edit((shared) => this.#combine(shared, values)).then(discard)
-    call(tell, { data: writeParts(paths, {}, values), add, discard })
+    const add = () => this.#page.edit((shared) => this.#combine(shared, copy)).then(discard)
+    call(tell, { data: this.#page.toState(writeParts(paths, {}, values)), add, discard })
   }
 
-  /** @type {(shared: Slices, values: Slices) => [Slices, Dropped[]]} */
-  #combine(shared, values) {
+  /** @type {(shared: Slices, copy: Copy) => [Slices, Dropped[]]} */
+  #combine(shared, copy) {
+    const { values } = copy
     const parts = this.#partsOf(values)
-    const defaults = readParts(parts, this.#page.defaults())
     const results = Object.entries(values).map(([name, value]) => {
       const part = parts.find((part) => part.name === name)
       const dropped = [{ path: name.split('.'), value }]
       return part
-        ? { name, ...union(shared[name], value, defaults[name], part.scope) }
+        ? { name, ...this.#union(part, shared[name], copy) }
         : { name, value: undefined, dropped }
     })
     return [

@@ -1,22 +1,30 @@
 // What the two formats of a change have in common: edits (merge/) and patches (patches/).
 
-/** @import { Edit } from '../merge/operations.js' */
 /** @import { Part } from './parts.js' */
 /** @import { Action, Slices } from './values.js' */
 /**
- * @typedef {{ names: string[], fields: object, onSettled?: () => void }} Written The paths that a
- *   change touches, and its contents.
+ * @typedef {object} Written
+ * @property {string[]} names The paths that a change touches.
+ * @property {object} fields Its contents.
+ * @property {() => void} [onSettled]
+ * @property {(earlier: Action, maxBytes: number) => Written | undefined} [fold] In a gesture, makes
+ *   one change of the previous one and this one. Call it before anything else is written or shown.
+ */
+/**
+ * @typedef {object} WriteOptions
+ * @property {Freshness} freshness
+ * @property {string[]} unwritten
+ * @property {boolean} isConnected
+ * @property {boolean} isGesture
+ * @property {number} [maxLength]
  */
 /**
  * @typedef {object} Writer Makes changes in one of the two formats.
- * @property {(
- *   parts: Part[],
- *   dispatch: Dispatch,
- *   page: { freshness: Freshness, unwritten: string[], isConnected: boolean, maxLength?: number },
- * ) => Written | undefined} write Returns nothing if the JSON exceeds `maxLength`. May throw.
+ * @property {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined} write
+ *   Returns nothing if the JSON exceeds `maxLength`. May throw.
  * @property {(state: Slices, shown: Slices) => void} [show] The store takes over this state.
  * @property {(state: Slices, part: Part) => Map<unknown, unknown>} [counterparts] See reconcile.js.
- * @property {(edit: Edit) => Edit | undefined} [wholeOf]
+ * @property {(change: any, state: Slices) => any} [predict] Judges a pending change in its own page.
  * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends again
  *   what it can of the dropped parts, and returns the others.
  */
@@ -25,8 +33,9 @@
  *   `between`, it is several.
  */
 /**
- * @typedef {{ path: string[], value?: unknown, string?: import('../merge/identity.js').Path }} Dropped
- *   A part of a change that no longer fits. `string` is set if it is a range of that string.
+ * @typedef {{ path: string[], value?: unknown, string?: any[] }} Dropped
+ *   A part of a change that no longer fits. `string` is set to the path of a long
+ *   value if only its difference was sent.
  */
 /**
  * @typedef {'early' | 'cached' | 'live'} Freshness What a page showed when it made a change: its

@@ -3,7 +3,7 @@ import { fail } from '../../../common/errors.js'
 import { RESERVED, patternsOf, scopeAt } from './scope.js'
 import { getIn, isPlain, setIn } from './values.js'
 
-/** @import { Scope } from './scope.js' */
+/** @import { Kind, Rules, Scope } from './scope.js' */
 /**
  * @typedef {{ name: string, path: string[], scope: Scope, isSynced: boolean }} Part A shared key,
  *   or a path of `sync`.
@@ -27,18 +27,24 @@ const parsePaths = (option, names) => {
 /** @type {(path: string[], prefix: string[]) => boolean} */
 const startsWith = (path, prefix) => prefix.every((key, i) => key === path[i] || path[i] === '*')
 
+/** @type {Kind[]} */
+const KINDS = ['keyed', 'positional', 'whole', 'counter', 'date', 'map', 'set']
+
+/** @param {unknown} rule */
+const isRule = (rule) => {
+  if (isPlain(rule)) return KINDS.includes(rule.kind) && Object.keys(rule).length === 1
+  return rule === false || (typeof rule === 'string' && rule !== '')
+}
+
 /**
  * The rules of the option `merge`, or `undefined` if it is off.
- * @type {(merge: unknown) => Record<string, string | false> | undefined}
+ * @type {(merge: unknown) => Rules | undefined}
  */
 export const rulesOf = (merge = false) => {
   if (typeof merge === 'boolean') return merge ? {} : undefined
-  const isRules =
-    isPlain(merge) &&
-    Object.values(merge).every((rule) => rule === false || (rule && typeof rule === 'string'))
-  if (isRules) return merge
+  if (isPlain(merge) && Object.values(merge).every(isRule)) return merge
   throw invalid(
-    `\`merge\` must be true, or an object with the name of an id or \`false\` for each path, and is ${JSON.stringify(merge)}`,
+    `\`merge\` must be true, or an object with a rule for each path, and is ${JSON.stringify(merge)}. A rule is the name of an id, \`false\`, or \`{ kind }\` with one of ${KINDS.join(', ')}`,
   )
 }
 
@@ -47,7 +53,7 @@ export const rulesOf = (merge = false) => {
  * @param {string[]} keys The keys that are shared by actions.
  * @param {unknown} [sync]
  * @param {unknown} [local] Patterns, or an object with the default value for each.
- * @param {Record<string, string | false>} [rules]
+ * @param {Rules} [rules]
  * @returns {Part[]}
  */
 export const partsOf = (keys, sync = [], local = [], rules = {}) => {

@@ -2,6 +2,7 @@
 import { fail } from '../../../common/errors.js'
 import { isPlain, isSameKind, own } from './values.js'
 
+/** @import { MergeRule } from '../../../types/stores.js' */
 /**
  * @typedef {{ path: string[], value?: any }} Pattern A path relative to a scope, in which `*` is
  *   any key. Its value is a default of `local`, or a rule of `merge`.
@@ -13,8 +14,10 @@ import { isPlain, isSameKind, own } from './values.js'
  * @property {Scope} [parent]
  * @property {Pattern[]} local
  * @property {Pattern[]} rules
- * @property {string | false} [rule] The name of the id here, or `false` if the value stays whole.
+ * @property {MergeRule} [rule]
  */
+/** @typedef {Extract<MergeRule, object>['kind']} Kind */
+/** @typedef {Record<string, MergeRule>} Rules */
 /** @typedef {string | number} Id */
 
 /** No synced path may have these keys. */
@@ -83,14 +86,27 @@ export const isId = (value) => typeof value === 'string' || Number.isFinite(valu
  * The name of the id of the object at `scope`, or of the items of the array there.
  * @param {Scope} scope
  */
-export const idName = (scope) => scope.rule || 'id'
+export const idName = ({ rule }) => (typeof rule === 'string' ? rule : 'id')
+
+/** @param {Scope} scope */
+export const kindOf = ({ rule }) => (typeof rule === 'object' ? rule.kind : undefined)
+
+/**
+ * Whether the strings and numbers in the array at `scope` are their own ids.
+ * @param {Scope} scope
+ */
+const isKeyedByValue = (scope) => {
+  const kind = kindOf(scope)
+  return kind ? kind === 'keyed' || kind === 'set' : ID_LISTS.includes(`${scope.key}`)
+}
 
 /**
  * The id of an item of the array at `scope`, if it has one.
  * @type {(item: any, scope: Scope) => Id | undefined}
  */
 export const idOf = (item, scope) => {
-  const id = isPlain(item) ? item[idName(scope)] : ID_LISTS.includes(`${scope.key}`) && item
+  if (kindOf(scope) === 'positional') return undefined
+  const id = isPlain(item) ? item[idName(scope)] : isKeyedByValue(scope) && item
   return isId(id) ? id : undefined
 }
 
@@ -100,9 +116,10 @@ export const idOf = (item, scope) => {
  * @type {(value: unknown, scope: Scope) => boolean}
  */
 export const isWhole = (value, scope) => {
-  if (scope.rule === false) return true
+  if (scope.rule === false || kindOf(scope) === 'whole') return true
   if (!Array.isArray(value)) return !isPlain(value)
-  return !ID_LISTS.includes(`${scope.key}`) && value.some((item) => typeof item === 'number')
+  if (isKeyedByValue(scope) || kindOf(scope) === 'positional') return false
+  return value.some((item) => typeof item === 'number')
 }
 
 /**
@@ -129,11 +146,14 @@ export const isEqual = (a, b, scope = scopeAt([])) => {
   )
 }
 
+/** @type {(a: unknown, b: unknown, list: Scope) => boolean} */
+export const isEqualItem = (a, b, list) => a === b || isEqual(a, b, enterItem(list, a, '*'))
+
 /** @type {(scope: Scope, what: string) => Error} */
 const cannotSync = (scope, what) =>
   fail(
     'NOT_JSON',
-    `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: store JSON there, or name the property in \`local\``,
+    `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: store JSON there, give a Date, Map or Set its kind in \`merge\`, or name the property in \`local\``,
   )
 
 /**
@@ -163,6 +183,21 @@ export const toShared = (value, scope) => {
     value === undefined || typeof value === 'number' ? `${value}` : `a ${value.constructor?.name}`,
   )
 }
+
+/**
+ * Like `toShared`, but what is not JSON becomes what the app's storage would make of it.
+ * @type {(value: unknown, scope: Scope) => unknown}
+ */
+export const toStorable = (value, scope) => {
+  try {
+    return toShared(value, scope)
+  } catch {
+    return JSON.parse(JSON.stringify(value ?? null))
+  }
+}
+
+/** @type {(item: unknown, list: Scope) => any} */
+export const toSharedItem = (item, list) => toShared(item, enterItem(list, item, '*'))
 
 /**
  * Whether a value has a property that is local at `scope`. Throws `NOT_JSON` like `toShared`.

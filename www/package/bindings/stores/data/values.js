@@ -46,6 +46,23 @@ export const map = (value, change) =>
 /** @type {(state: any, keys: string[]) => Record<string, any>} */
 export const pick = (state, keys) => Object.fromEntries(keys.map((key) => [key, state[key]]))
 
+/** @type {<T, Key>(items: T[], keyOf: (item: T) => Key) => Map<Key, T[]>} */
+export const groupBy = (items, keyOf) => {
+  const groups = new Map()
+  for (const item of items) {
+    const key = keyOf(item)
+    if (!groups.get(key)?.push(item)) groups.set(key, [item])
+  }
+  return groups
+}
+
+/**
+ * Whether a value has nothing but empty strings, zeros, `false` and `null`.
+ * @type {(value: any) => boolean}
+ */
+export const isEmpty = (value) =>
+  isContainer(value) ? Object.values(value).every(isEmpty) : !value
+
 /** @type {(state: any, path: string[]) => any} */
 export const getIn = (state, path) => path.reduce(own, state)
 

@@ -2,9 +2,10 @@
 //
 // A cell gets cells for its children when they are asked for, and makes a new immutable value only
 // when that is read. So a change copies each list that it touches once, however many edits it has.
-import { enter, enterItem, idName, isId } from '../data/scope.js'
+import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
 import { isPlain, own } from '../data/values.js'
 import { deriveKeys, idKey } from './identity.js'
+import { ItemList } from './item-list.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Path } from './identity.js' */
@@ -13,8 +14,6 @@ import { deriveKeys, idKey } from './identity.js'
  *   in a tree beside it. An object's has those of its properties. A list's has `keys`, and in
  *   `items` those of each item. Whatever would be empty is absent.
  */
-
-const MAX_SEARCHES = 8
 
 /**
  * The lists of keys that have no repetition.
@@ -27,14 +26,16 @@ const areDistinct = (keys) =>
 
 export class Cell {
   /** @type {Cell | undefined} */ parent
+  /** @type {Cell | undefined} */ previous
+  /** @type {Cell | undefined} */ next
   /** @type {any} */ #value
   /** @type {Ids} */ #ids
   /** A child has changed since `#value` and `#ids` were made. */
   #isStale = false
   /** @type {Map<string, Cell> | undefined} */ #fields
-  /** @type {Cell[] | undefined} */ #items
-  /** @type {Map<Id, Cell> | undefined} */ #byKey
-  #searches = 0
+  /** @type {ItemList<Cell> | undefined} */ #items
+  /** The list had a `null` when it was opened, so its items may be the occupants of slots. */
+  #hasFreeSlot = false
   /** @type {Scope | undefined} */ #rootScope
 
   /**
@@ -55,12 +56,30 @@ export class Cell {
     return Array.isArray(this.#value)
   }
 
+  /**
+   * Whether this is a list whose keys are its indexes. It grows and shrinks only at its end.
+   * @returns {boolean}
+   */
+  get isPositional() {
+    return this.isList && kindOf(this.scope) === 'positional'
+  }
+
+  /** Whether this is a list whose items can move. */
+  get isKeyed() {
+    return this.isList && !this.isPositional
+  }
+
   get isObject() {
     return isPlain(this.#value)
   }
 
   get isMissing() {
     return this.#value === undefined
+  }
+
+  /** The value, if it is a string or a number. */
+  get scalar() {
+    return isId(this.#value) ? this.#value : undefined
   }
 
   get value() {
@@ -78,16 +97,23 @@ export class Cell {
   get scope() {
     const { parent } = this
     if (!parent) return /** @type {Scope} */ (this.#rootScope)
-    return parent.isList ? enterItem(parent.scope, this.#value, '*') : enter(parent.scope, this.key)
+    const outer = parent.scope
+    const isItem = parent.isList && kindOf(outer) !== 'positional'
+    return isItem ? enterItem(outer, this.#value, '*') : enter(outer, this.key)
   }
 
   /**
-   * The id of an object that is not in a list, such as a `customer`.
+   * The id of an object that is not in a keyed list, such as a `customer`.
    * @returns {Id | undefined}
    */
   get recordId() {
-    if (!this.isObject || this.parent?.isList) return undefined
-    const id = this.field(idName(this.scope)).value
+    return this.parent?.isKeyed ? undefined : this.#id
+  }
+
+  /** @returns {Id | undefined} */
+  get #id() {
+    const { scope } = this
+    const id = this.isObject && kindOf(scope) !== 'map' && this.field(idName(scope)).value
     return isId(id) ? id : undefined
   }
 
@@ -96,7 +122,7 @@ export class Cell {
     const { parent, key } = this
     if (!parent) return [`${key}`]
     if (parent.isList) return [...parent.path, [key]]
-    const id = parent.recordId
+    const id = parent.parent && parent.parent.#hasFreeSlot ? parent.#id : parent.recordId
     return [...parent.path, ...(id === undefined ? [] : [{ id }]), `${key}`]
   }
 
@@ -133,7 +159,17 @@ export class Cell {
 
   /** @returns {readonly Cell[]} */
   get items() {
-    return this.#openList()
+    return this.#openList().array
+  }
+
+  /** @returns {Cell | undefined} */
+  get lastItem() {
+    return this.#openList().last
+  }
+
+  /** @type {(a: Cell, b: Cell) => boolean} */
+  isInOrder(a, b) {
+    return this.#openList().isBefore(a, b)
   }
 
   /**
@@ -141,11 +177,19 @@ export class Cell {
    * @returns {Cell | undefined}
    */
   item(key) {
-    const items = this.#openList()
-    // Most changes look for one item, and an index takes longer to build than a few searches.
-    if (!this.#byKey && ++this.#searches <= MAX_SEARCHES)
-      return items.find((item) => item.key === key)
-    return (this.#byKey ??= new Map(items.map((item) => [item.key, item]))).get(key)
+    return this.#openList().get(key)
+  }
+
+  /**
+   * The item that is this string or number, in a list whose rule makes those ids. Its key differs
+   * if it has moved here, or is older than the rule.
+   * @param {Id | undefined} scalar
+   * @returns {Cell | undefined}
+   */
+  member(scalar) {
+    const kind = kindOf(this.scope)
+    const isByValue = scalar !== undefined && (kind === 'keyed' || kind === 'set')
+    return isByValue ? this.#openList().find(scalar) : undefined
   }
 
   /** @returns {Cell[]} */
@@ -169,45 +213,45 @@ export class Cell {
     this.#value = value
     this.#ids = ids
     this.#isStale = false
-    this.#fields = this.#items = this.#byKey = undefined
+    this.#fields = this.#items = undefined
     if (this.parent) this.parent.#touch()
   }
 
   /**
    * @param {Cell} item
-   * @param {number} index
+   * @param {Cell | undefined} previous
    */
-  insert(item, index) {
+  insert(item, previous) {
     item.parent = this
-    this.#openList().splice(index, 0, item)
-    this.#byKey?.set(item.key, item)
+    this.#openList().insert(item, previous)
     this.#touch()
   }
 
   /** @param {Cell} item */
   remove(item) {
-    const items = this.#openList()
-    items.splice(items.indexOf(item), 1)
-    this.#byKey?.delete(item.key)
+    this.#openList().remove(item)
     this.#touch()
   }
 
   /** @param {Cell[]} items The same ones. */
   reorder(items) {
-    this.#items = items
+    this.#items = new ItemList(items)
     this.#touch()
   }
 
-  /** @returns {Cell[]} */
+  /** @returns {ItemList<Cell>} */
   #openList() {
     if (this.#items) return this.#items
     /** @type {unknown[]} */
     const list = this.#value
     const { keys: stored, items: ids } = this.#ids ?? {}
     // Keys come from pages, and an operator may have edited an exported state by hand.
-    const isValid = stored?.length === list.length && areDistinct(stored)
+    const isValid = this.isKeyed && stored?.length === list.length && areDistinct(stored)
     const keys = isValid ? stored : deriveKeys(list, this.scope)
-    return (this.#items = list.map((item, i) => new Cell(this, keys[i], item, ids?.[i])))
+    this.#hasFreeSlot = list.includes(null)
+    return (this.#items = new ItemList(
+      list.map((item, i) => new Cell(this, keys[i], item, ids?.[i])),
+    ))
   }
 
   #touch() {
@@ -218,14 +262,14 @@ export class Cell {
   #refresh() {
     if (!this.#isStale) return
     this.#isStale = false
-    if (this.#items) this.#refreshList(this.#items)
+    if (this.#items) this.#refreshList(this.#items.array)
     else if (this.#fields) this.#refreshObject(this.#fields)
   }
 
-  /** @param {Cell[]} items */
+  /** @param {readonly Cell[]} items */
   #refreshList(items) {
     const { scope } = this
-    const hasKeys = items.some(({ key, value }) => key !== idKey(value, scope))
+    const hasKeys = this.isKeyed && items.some(({ key, value }) => key !== idKey(value, scope))
     const hasInner = items.some(({ ids }) => ids)
     const old = this.#ids?.keys
     const isSame = old?.length === items.length && items.every(({ key }, i) => key === old[i])

@@ -5,34 +5,60 @@ import {
   enterItem,
   enterShared,
   idName,
+  idOf,
   isEqual,
+  isId,
   isLocal,
   isWhole,
   toShared,
 } from '../data/scope.js'
 import { isContainer, isSameKind, own } from '../data/values.js'
 import { Cell } from './cell.js'
-import { canonical, idKey, nameOf } from './identity.js'
+import { Draft } from './draft.js'
+import { fingerprint, idKey, isGlobal, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
+import { Editor } from './operations.js'
+import { classifyChange } from './slots.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
-/** @import { Draft } from './draft.js' */
+/** @import { Trace } from './matching.js' */
 /** @import { Arrival } from './moves.js' */
-/** @import { Edit, Place } from './operations.js' */
+/** @import { Edit, Place, SetEdit } from './operations.js' */
 /**
  * @typedef {object} Context
  * @property {Draft} draft
  * @property {() => string} newKey
  * @property {Slices[]} [between] The store's values after each dispatch but the last.
- * @property {(old: Cell, item: unknown) => boolean} [mayBeSame]
+ * @property {() => Draft} [stepwise] The draft after the single steps of the change. Its keys
+ *   tell an edited item from one that has taken its place.
  */
 /** @typedef {[value: unknown, index: number, cell: Cell]} Inner */
 
 /** So many of a handler's dispatches are compared on their own, to tell edits from replacements. */
 const MAX_BETWEEN = 20
+
+/** @type {(list: Cell, stepwise: Draft, length: number) => ReturnType<Trace>} */
+const traceItems = (list, stepwise, length) => {
+  const result = stepwise.find(list.path)
+  if (!result?.isList || result.items.length !== length) return []
+  const indexes = new Map(list.items.map(({ key }, i) => [key, i]))
+  return result.items.map(({ key }) => indexes.get(key) ?? (isGlobal(key) ? -1 : undefined))
+}
+
+/**
+ * Whether an item seems to have gone from one end of a list to the other, but could also be a new
+ * entry of a capped feed that equals the one that has dropped out.
+ * @type {(before: unknown[], after: unknown[], sources: Int32Array, scope: Scope) => boolean}
+ */
+const mayBeFeed = (before, after, sources, scope) => {
+  const last = after.length - 1
+  const j = sources[0] === last ? 0 : last
+  const isSameObject = isContainer(after[j]) && after[j] === before[last - j]
+  return last > 1 && sources[j] === last - j && !isSameObject && idOf(after[j], scope) === undefined
+}
 
 /** One walk over both states. It does not change the draft. */
 class Comparison {
@@ -42,7 +68,7 @@ class Comparison {
   #edits = []
   /**
    * What is deleted, or replaced by a scalar. That happens last, because items may move out first.
-   * @type {Map<Cell, Edit>}
+   * @type {Map<Cell, SetEdit>}
    */
   removals = new Map()
   /** @type {Arrival[]} */
@@ -59,7 +85,10 @@ class Comparison {
 
   get edits() {
     const removals = [...this.removals].filter(([cell]) => !this.#moves?.taken.has(cell))
-    return [...this.#edits, ...removals.map(([, edit]) => edit)]
+    const marked = removals.map(([cell, edit]) =>
+      this.#moves?.uncertain.has(cell) ? { ...edit, seen: fingerprint(cell.value) } : edit,
+    )
+    return [...this.#edits, ...marked]
   }
 
   /**
@@ -88,17 +117,18 @@ class Comparison {
     }
   }
 
-  /** @type {(after: unknown, cell: Cell, scope: Scope) => void} */
-  #replace(after, cell, scope) {
+  /** @type {(after: unknown, cell: Cell, scope: Scope, seen?: string) => void} */
+  #replace(after, cell, scope, seen) {
     const wasContainer = cell.isList || cell.isObject
     const shared = after === undefined ? undefined : toShared(after, scope)
     const value = this.#moves?.without(shared, scope) ?? shared
-    /** @type {Edit} */
+    /** @type {SetEdit} */
     const edit = {
       op: 'set',
       path: cell.path,
       ...(value !== undefined && { value }),
-      ...(isContainer(value) && !wasContainer && { isNew: true }),
+      ...(isContainer(value) && !wasContainer && !seen && { isNew: true }),
+      ...(seen && { seen }),
     }
     if (value === undefined || (wasContainer && !isContainer(value))) this.removals.set(cell, edit)
     else this.#edits.push(edit)
@@ -110,32 +140,73 @@ class Comparison {
 
   /** @type {(before: unknown[], after: unknown[], list: Cell, scope: Scope) => void} */
   #compareLists(before, after, list, scope) {
+    const kind = list.isPositional ? 'slots' : classifyChange(before, after, scope)
+    if (kind === 'whole') return this.#replace(after, list, scope)
+    if (kind === 'keyed') return this.#compareKeyed(before, after, list, scope)
+
     const cells = list.items
-    const { mayBeSame } = this.#context
-    const sources = matchItems(
-      before,
-      after,
-      scope,
-      (i, j) => mayBeSame?.(cells[i], toShared(after[j], enterItem(scope, after[j], j))) ?? true,
-    )
+    for (const [i, item] of after.entries()) {
+      if (i < cells.length) {
+        this.#compareItem(before[i], item, i, cells[i], scope, kind === 'exchange')
+      } else {
+        const value = toShared(item, enter(scope, i))
+        this.#edits.push({
+          op: 'add',
+          path: list.path,
+          items: [[i, value]],
+          ...(i > 0 && { after: i - 1 }),
+        })
+      }
+    }
+    for (const cell of cells.slice(after.length).reverse()) this.#replace(undefined, cell, scope)
+  }
+
+  /**
+   * @param {unknown} old
+   * @param {unknown} item
+   * @param {number} index
+   * @param {Cell} cell
+   * @param {Scope} list
+   * @param {boolean} [isExchange] The old value may have gone to another slot.
+   */
+  #compareItem(old, item, index, cell, list, isExchange) {
+    if (old === item) return
+    const scope = enterItem(list, item, index)
+    // A list has no gaps, so this throws.
+    if (item === undefined) toShared(item, scope)
+    const isSame = isSameKind(old, item) && [undefined, idOf(item, list)].includes(idOf(old, list))
+    if (isSame) this.compare(old, item, cell, scope)
+    else this.#replace(item, cell, scope, isExchange ? fingerprint(cell.value) : undefined)
+  }
+
+  /** @type {(before: unknown[], after: unknown[], list: Cell, scope: Scope) => void} */
+  #compareKeyed(before, after, list, scope) {
+    const cells = list.items
+    const { stepwise } = this.#context
+    const trace = stepwise && (() => traceItems(list, stepwise(), after.length))
+    const sources = matchItems(before, after, scope, trace)
     const kept = sources.filter((i) => i >= 0)
     if (kept.some((i, k) => k > 0 && i < kept[k - 1])) {
       const order = Array.from(kept, (i) => cells[i].key)
       const old = cells.map(({ key }) => key)
-      this.#edits.push({ op: 'order', path: list.path, places: placesOf(old, order) })
+      this.#edits.push({
+        op: 'order',
+        path: list.path,
+        places: placesOf(old, order),
+        ...(mayBeFeed(before, after, sources, scope) && { isInferred: true }),
+      })
     }
     const inner = kept.length < after.length ? this.#insertItems(after, sources, list, scope) : []
     sources.forEach((i, j) => {
       if (i >= 0 && before[i] !== after[j]) inner.push([before[i], j, cells[i]])
     })
-    for (const [old, j, cell] of inner) {
-      // A list has no gaps.
-      const item = after[j] === undefined ? toShared(undefined, enter(scope, j)) : after[j]
-      this.compare(old, item, cell, enterItem(scope, item, j))
-    }
+    for (const [old, j, cell] of inner) this.#compareItem(old, after[j], j, cell, scope)
     if (kept.length === cells.length) return
     const isKept = new Set(kept)
-    cells.forEach((cell, i) => isKept.has(i) || this.#replace(undefined, cell, scope))
+    // In a list with free slots, another item may have taken the key of a removed one.
+    const hasSlots = before.includes(null)
+    for (const cell of cells.filter((_, i) => !isKept.has(i)))
+      this.#replace(undefined, cell, scope, hasSlots ? fingerprint(cell.value) : undefined)
   }
 
   /**
@@ -164,7 +235,7 @@ class Comparison {
       }
       const source = this.#moves?.take(item, scope)
       if (source) {
-        const value = typeof item === 'string' && { value: item }
+        const value = isId(item) && { value: item }
         this.#edits.push({ op: 'move', path: source.path, to: path, ...value, ...place })
         previous = nameOf(source.path)
         inner.push([source.value, j, source])
@@ -174,7 +245,7 @@ class Comparison {
         const value = this.#moves?.without(shared, itemScope) ?? shared
         previous = keyFor(item)
         this.#edits.push({ op: 'add', path, items: [[previous, value]], ...place })
-        this.arrivals.push({ value, scope: itemScope, list: scope })
+        this.arrivals.push({ value, scope: itemScope, list: scope, target: list })
         if (value !== shared) inner.push([value, j, new Cell(list, previous, value)])
       }
     }
@@ -209,22 +280,23 @@ const walk = (parts, before, after, context, moves) => {
 }
 
 /**
- * A row that takes the place of another is not an edit of it if, between two dispatches, the old one
- * was gone or the new one was there as well.
- * @type {(parts: Part[], before: Slices, context: Context) => Context['mayBeSame']}
+ * Applies the dispatches of a handler one by one to a copy of the draft, once that is needed.
+ * @type {(parts: Part[], before: Slices, after: Slices, context: Context) => () => Draft}
  */
-const replacementsIn = (parts, before, { between = [], ...context }) => {
-  /** @type {{ removals: Map<Cell, unknown>, added: Set<string> }[] | undefined} */
-  let states
-  return (old, item) => {
-    states ??= between.slice(0, MAX_BETWEEN).map((state) => {
-      const { removals, arrivals } = walk(parts, before, state, context)
-      const items = arrivals.filter(({ list }) => list)
-      return { removals, added: new Set(items.map(({ value }) => canonical(value))) }
-    })
-    return !states.some(
-      ({ removals, added }) => removals.has(old) || (added.size > 0 && added.has(canonical(item))),
-    )
+const stepwiseDraft = (parts, before, after, { draft: original, newKey, between = [] }) => {
+  /** @type {Draft | undefined} */
+  let draft
+  return () => {
+    if (draft) return draft
+    draft = new Draft(original.state, parts)
+    const editor = new Editor(draft)
+    // Only a part that differs in the end is known to be in the draft.
+    const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
+    const states = [before, ...between.slice(0, MAX_BETWEEN), after]
+    for (let i = 1; i < states.length; i++)
+      for (const edit of compareParts(changed, states[i - 1], states[i], { draft, newKey }))
+        editor.apply(edit)
+    return draft
   }
 }
 
@@ -234,12 +306,12 @@ const replacementsIn = (parts, before, { between = [], ...context }) => {
  */
 export const compareParts = (parts, before, after, context) => {
   if (context.between?.length)
-    context = { ...context, mayBeSame: replacementsIn(parts, before, context) }
+    context = { ...context, stepwise: stepwiseDraft(parts, before, after, context) }
   const { edits, removals, arrivals } = walk(parts, before, after, context)
   if (removals.size === 0 || arrivals.length === 0) return edits
   const states = [before, after].map((values) =>
     parts.map(({ name, scope }) => ({ value: values[name], scope })),
   )
-  const moves = new Moves(context.draft, [...removals.keys()], arrivals, states)
+  const moves = new Moves(context, removals, arrivals, states)
   return moves.isEmpty ? edits : walk(parts, before, after, context, moves).edits
 }

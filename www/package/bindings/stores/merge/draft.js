@@ -5,17 +5,19 @@ import { Cell } from './cell.js'
 import { isGlobal, isMoved, nameInside, nameOf } from './identity.js'
 
 /** @import { Part } from '../data/parts.js' */
-/** @import { Id } from '../data/scope.js' */
+/** @import { Id, Rules } from '../data/scope.js' */
 /** @import { Ids } from './cell.js' */
 /** @import { Path, Step } from './identity.js' */
 /**
  * What a state with the option `merge` has under `merge` in its bookkeeping.
  * @typedef {object} MergeMeta
  * @property {string[]} paths The option `sync`.
- * @property {Record<string, string | false>} rules The option `merge`.
+ * @property {Rules} rules The option `merge`.
  * @property {Record<string, Ids>} ids By path.
  * @property {Record<string, string>} bases By path, a hash of the value from which its keys were
  *   derived. A page with another base may have keys that never existed here.
+ * @property {{ rules: Rules, bases: Record<string, string> }[]} [origins] The bases of earlier
+ *   versions, and those of the server's `initialState`. A device that has one has no data of its own.
  */
 /**
  * @typedef {'removed' | 'mismatch'} Miss Why a path leads nowhere: something on it is gone, or is
@@ -86,6 +88,15 @@ export class Draft {
         found = this.findMoved(path.slice(0, i + 1)) ?? this.#findUnmoved(step[0]) ?? found
     }
     return found
+  }
+
+  /**
+   * Like `locate`, without the reason for a miss.
+   * @param {Path} path
+   */
+  find(path) {
+    const found = this.locate(path)
+    return found instanceof Cell ? found : undefined
   }
 
   /**

@@ -2,14 +2,15 @@
 //
 // | key       | of                                      | unique in |
 // | --------- | --------------------------------------- | --------- |
+// | the index | an item of a positional list            | its list  |
 // | the id    | an item with an id of its own           | its list  |
 // | `~hash`   | any other item that came with its list  | its list  |
 // | `~+name`  | any other item that was added later     | the data  |
 // | `~>hash`  | an item that has moved to another list  | the data  |
 //
-// The first two follow from the data, so a list that nobody has edited stores no keys, and two
+// The first three follow from the data, so a list that nobody has edited stores no keys, and two
 // pages that start with the same defaults agree on them.
-import { idOf } from '../data/scope.js'
+import { idOf, kindOf } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
@@ -25,7 +26,7 @@ const [HIDDEN, ADDED, MOVED] = ['~', '~+', '~>']
 const startsWith = (key, prefix) => typeof key === 'string' && key.startsWith(prefix)
 
 /** @param {Id} key */
-const isHidden = (key) => startsWith(key, HIDDEN)
+export const isHidden = (key) => startsWith(key, HIDDEN)
 
 /** @param {Id} key */
 export const isMoved = (key) => startsWith(key, MOVED)
@@ -74,6 +75,7 @@ export const idKey = (item, scope) => {
  * @type {(list: unknown[], scope: Scope) => Id[]}
  */
 export const deriveKeys = (list, scope) => {
+  if (kindOf(scope) === 'positional') return [...list.keys()]
   /** @type {Map<Id, number>} */
   const counts = new Map()
   return list.map((item) => {

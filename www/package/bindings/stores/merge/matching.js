@@ -2,21 +2,30 @@
 //
 // Only the page that made the change runs this, and the log has the result. So it is not a format.
 // References alone would not do, because many reducers copy deeply.
-import { enterItem, idOf, isEqual, toShared } from '../data/scope.js'
-import { isContainer } from '../data/values.js'
+import { idOf, isEqualItem, toSharedItem } from '../data/scope.js'
+import { groupBy, isContainer, isEmpty, isPlain, map } from '../data/values.js'
 import { canonical } from './identity.js'
-import { SAMPLE, similarPairs } from './similarity.js'
+import { isFlag } from './slots.js'
+import { pairByUniqueValue, pairShifted, valuesOf } from './unique-values.js'
 
 /** @import { Scope } from '../data/scope.js' */
-/** @typedef {(i: number, j: number) => boolean} MayGuess Whether position may pair two items. */
+/**
+ * @typedef {() => (number | undefined)[]} Trace What the single steps of a change say about each
+ *   item: its index before, -1 if it is new, or nothing.
+ */
 
 const NONE = -1
+
+/** @type {(value: unknown) => unknown} */
+const withoutFlags = (value) =>
+  isPlain(value) ? map(value, (part) => (isFlag(part) ? undefined : withoutFlags(part))) : value
 
 class Matching {
   #before
   #after
   #scope
-  #mayGuess
+  /** @type {ReturnType<Trace>} */
+  #traced = []
   #isTaken
   #count = 0
   /** @type {number[][]} */
@@ -26,10 +35,8 @@ class Matching {
    * @param {unknown[]} before
    * @param {unknown[]} after
    * @param {Scope} scope
-   * @param {MayGuess} mayGuess
    */
-  constructor(before, after, scope, mayGuess) {
-    this.#mayGuess = mayGuess
+  constructor(before, after, scope) {
     this.#before = before
     this.#after = after
     this.#scope = scope
@@ -62,14 +69,6 @@ class Matching {
     return this.#unpaired
   }
 
-  /** @param {unknown} item */
-  #shared(item) {
-    return toShared(item, enterItem(this.#scope, item, '*'))
-  }
-
-  /** @type {(a: unknown, b: unknown) => boolean} */
-  #isEqual = (a, b) => isEqual(a, b, enterItem(this.#scope, a, '*'))
-
   /** Pairs what has not changed at both ends. Usually that is all but one item. It runs first. */
   identicalEnds() {
     const [before, after] = [this.#before, this.#after]
@@ -82,21 +81,31 @@ class Matching {
     )
   }
 
-  /** Pairs equal items from both ends, and in the same place if the length has not changed. */
+  /** Pairs equal items from both ends. Those between may all have shifted by one place, or none. */
   equalEnds() {
-    const [old, now] = this.#left()
-    const count = Math.min(old.length, now.length)
     /** @type {(i: number, j: number) => boolean} */
-    const tryPair = (i, j) => {
-      const isPair = this.#isEqual(this.#before[i], this.#after[j])
-      if (isPair) this.#pair(i, j)
-      return isPair
+    const isPair = (i, j) => isEqualItem(this.#before[i], this.#after[j], this.#scope)
+    for (const isFront of [true, false]) {
+      const [old, now] = this.#left().map((indexes) => (isFront ? indexes : [...indexes].reverse()))
+      for (let k = 0; !this.isDone && isPair(old[k], now[k]); k++) this.#pair(old[k], now[k])
     }
-    if (old.length === now.length) return old.forEach((i, k) => tryPair(i, now[k]))
-    let front = 0
-    while (front < count && tryPair(old[front], now[front])) front++
-    let back = 1
-    while (front + back <= count && tryPair(old[old.length - back], now[now.length - back])) back++
+    const [old, now] = this.#left()
+    if (old.length !== now.length || old.length < 2) return
+    /** @param {number} by */
+    const shifted = (by) => old.flatMap((i, k) => (k + by in now ? [[i, now[k + by]]] : []))
+    const pairs =
+      [shifted(-1), shifted(1)].find((pairs) => pairs.every(([i, j]) => isPair(i, j))) ??
+      shifted(0).filter(([i, j]) => isPair(i, j))
+    for (const [i, j] of pairs) this.#pair(i, j)
+  }
+
+  /** @param {ReturnType<Trace>} traced */
+  byTrace(traced) {
+    this.#traced = traced
+    for (const j of this.#left()[1]) {
+      const i = traced[j] ?? NONE
+      if (i !== NONE && !this.#isTaken[i]) this.#pair(i, j)
+    }
   }
 
   /**
@@ -106,18 +115,9 @@ class Matching {
    */
   #byKey(keyOf, isUniqueOnly) {
     const [old, now] = this.#left()
-    /** @type {(indexes: number[], list: unknown[]) => Map<unknown, number[]>} */
-    const group = (indexes, list) => {
-      const groups = new Map()
-      for (const index of indexes) {
-        const key = keyOf(list[index])
-        if (groups.has(key)) groups.get(key).push(index)
-        else if (key !== undefined) groups.set(key, [index])
-      }
-      return groups
-    }
-    const sources = group(old, this.#before)
-    for (const [key, targets] of group(now, this.#after)) {
+    const sources = groupBy(old, (i) => keyOf(this.#before[i]))
+    sources.delete(undefined)
+    for (const [key, targets] of groupBy(now, (j) => keyOf(this.#after[j]))) {
       const found = sources.get(key) ?? []
       if (isUniqueOnly && found.length + targets.length > 2) continue
       found.slice(0, targets.length).forEach((i, k) => this.#pair(i, targets[k]))
@@ -134,33 +134,61 @@ class Matching {
   }
 
   byContent() {
-    this.#byKey((item) => canonical(this.#shared(item)))
+    this.#byKey((item) => canonical(toSharedItem(item, this.#scope)))
+  }
+
+  /** An item that is ticked off often moves as well. */
+  byContentWithoutFlags() {
+    this.#byKey((item) => {
+      const content = withoutFlags(toSharedItem(item, this.#scope))
+      return isEmpty(content) ? undefined : canonical(content)
+    }, true)
   }
 
   /**
-   * Pairs an item with one that has most of its content, or some of it between the same neighbors.
-   * It has been edited while the list has changed, or has been given an id.
+   * The unpaired items that share a value which no other item of the list has.
+   * @param {'string' | 'number'} type
    */
-  bySimilarity() {
-    let [oldAnchor, newAnchor] = [NONE, NONE]
-    const oldGaps = this.#before.map((_, i) => (oldAnchor = this.#isTaken[i] ? i : oldAnchor))
-    const newGaps = this.sources.map((i) => (newAnchor = i === NONE ? newAnchor : i))
+  #withUniqueValue(type) {
     const [old, now] = this.#left()
-    const pairs = similarPairs(
-      old.map((i) => this.#shared(this.#before[i])),
-      now.map((j) => this.#shared(this.#after[j])),
-      this.#before
-        .filter((_, i) => this.#isTaken[i])
-        .slice(0, SAMPLE)
-        .map((item) => this.#shared(item)),
-    )
-    for (const { from, to, isMost } of pairs) {
-      const [i, j] = [old[from], now[to]]
+    /** @param {unknown} item */
+    const read = (item) => valuesOf(toSharedItem(item, this.#scope), type)
+    const oldValues = old.map((i) => read(this.#before[i]))
+    const newValues = now.map((j) => read(this.#after[j]))
+    // If all may have been edited in place, most of them must say otherwise.
+    const isInPlace = old.length === now.length && old.every((i, k) => i === now[k])
+    const candidates = pairByUniqueValue(oldValues, newValues, [])
+    const isReordered = candidates.some(({ from, to }) => from !== to)
+    const hasIds = now.some((j) => idOf(this.#after[j], this.#scope) !== undefined)
+    if (isInPlace && !hasIds && !(isReordered && candidates.length > old.length / 2)) return []
+    const others = this.#before.filter((_, i) => this.#isTaken[i]).map(read)
+    const shifted =
+      old.length === now.length ? undefined : pairShifted(oldValues, newValues, others)
+    return (shifted ?? pairByUniqueValue(oldValues, newValues, others)).map(({ from, to }) => ({
+      i: old[from],
+      j: now[to],
+      keepsAll: [...oldValues[from]].every((value) => newValues[to].has(value)),
+    }))
+  }
+
+  /**
+   * Tells which of several items between the same neighbors is which. An item can also move if all
+   * its text stays, but not from one end to the other, because that is how a capped feed changes.
+   * @param {'string' | 'number'} type
+   */
+  byUniqueValue(type) {
+    // A gap is named after the paired item before it.
+    let [oldGap, newGap] = [NONE, NONE]
+    const oldGaps = this.#before.map((_, i) => (oldGap = this.#isTaken[i] ? i : oldGap))
+    const newGaps = this.sources.map((i) => (newGap = i === NONE ? newGap : i))
+    for (const { i, j, keepsAll } of this.#withUniqueValue(type)) {
       const id = idOf(this.#before[i], this.#scope)
-      const mayBeSame = id === undefined || id === idOf(this.#after[j], this.#scope)
-      const isFree = !this.#isTaken[i] && this.sources[j] === NONE
-      if (!mayBeSame || !isFree) continue
-      if (isMost || (oldGaps[i] === newGaps[j] && this.#mayGuess(i, j))) this.#pair(i, j)
+      if (id !== undefined && id !== idOf(this.#after[j], this.#scope)) continue
+      const [from, to] = [oldGaps[i], newGaps[j]]
+      const isSameText = keepsAll && type === 'string'
+      const wraps = (from === NONE && to === newGap) || (from === oldGap && to === NONE)
+      const isSame = from === to ? isSameText || this.#traced[j] !== NONE : isSameText && !wraps
+      if (isSame) this.#pair(i, j)
     }
   }
 
@@ -174,7 +202,7 @@ class Matching {
       for (let j = step > 0 ? 0 : after.length - 1; j >= 0 && j < after.length; j += step) {
         if (sources[j] === NONE && !hasId(after[j])) {
           while (this.#isTaken[i] === 0 && hasId(before[i])) i += step
-          if (this.#isTaken[i] === 0 && this.#mayGuess(i, j)) this.#pair(i, j)
+          if (this.#isTaken[i] === 0 && this.#traced[j] !== NONE) this.#pair(i, j)
         }
         if (sources[j] !== NONE) i = sources[j] + step
       }
@@ -184,21 +212,25 @@ class Matching {
 
 /**
  * For each item of `after`, its index in `before`, or -1 if it is new.
- * @type {(before: unknown[], after: unknown[], scope: Scope, mayGuess: MayGuess) => Int32Array}
+ * @type {(before: unknown[], after: unknown[], scope: Scope, trace?: Trace) => Int32Array}
  */
-export const matchItems = (before, after, scope, mayGuess) => {
-  const matching = new Matching(before, after, scope, mayGuess)
+export const matchItems = (before, after, scope, trace) => {
+  const matching = new Matching(before, after, scope)
   const passes = [
     () => matching.identicalEnds(),
     // References tell which of two equal rows is gone. If none is, equal rows have not swapped.
     () => before.length !== after.length && matching.byReference(),
     () => matching.byId(true),
     () => matching.equalEnds(),
+    () => trace && matching.byTrace(trace()),
     // The usual edit of one item. The next passes would serialize it, however large it is.
     () => matching.hasOnePairLeft && matching.byPosition(),
     () => matching.byReference(),
     () => matching.byContent(),
-    () => matching.bySimilarity(),
+    () => matching.byContentWithoutFlags(),
+    () => matching.byUniqueValue('string'),
+    // Numbers coincide often, so they count only where position cannot decide.
+    () => before.length !== after.length && matching.byUniqueValue('number'),
     () => matching.byId(false),
     () => matching.byPosition(),
   ]

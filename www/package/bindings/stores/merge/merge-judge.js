@@ -4,6 +4,8 @@ import { CHANGE, UNDO } from '../data/change.js'
 import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
 import { Cell } from './cell.js'
+import { conflictOf } from './conflicts.js'
+import { applyDelta, isDelta } from './delta.js'
 import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
 import { requireWritten } from './merge-state.js'
@@ -46,8 +48,8 @@ const isIds = (ids, value) => {
 /** @type {(list: unknown, isValid: (item: any) => boolean) => boolean} */
 const isListOf = (list, isValid) => Array.isArray(list) && list.length > 0 && list.every(isValid)
 
-/** @type {(edit: any, parts: Part[]) => void} */
-const checkShape = (edit, parts) => {
+/** @type {(edit: any, parts: Part[], hasKinds: boolean) => void} */
+const checkShape = (edit, parts, hasKinds) => {
   /** @param {any} path */
   const isPath = (path) => {
     if (!Array.isArray(path)) return false
@@ -63,6 +65,10 @@ const checkShape = (edit, parts) => {
       [edit.start, edit.end].every(Number.isInteger) &&
       edit.start >= 0 &&
       edit.start <= edit.end,
+    // Without a kind in the rules, a node may run a release that cannot reduce these two.
+    delta: () => hasKinds && isDelta(edit.delta),
+    count: () =>
+      hasKinds && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
     add: () =>
       isListOf(
         edit.items,
@@ -76,6 +82,13 @@ const checkShape = (edit, parts) => {
     throw fail('REJECTED', 'a change has a malformed edit')
 }
 
+/** @type {(edit: Edit, cell: Cell) => unknown} */
+const writtenBy = (edit, cell) => {
+  if (edit.op === 'delta') return applyDelta(cell.value, edit.delta)
+  if (edit.op === 'count') return edit.to ?? 0
+  return edit.op === 'set' ? edit.value : undefined
+}
+
 /**
  * Throws if an edit would share a local property, or nest data too deeply.
  * @type {(edit: Edit, draft: Draft) => void}
@@ -87,21 +100,15 @@ const checkValues = (edit, draft) => {
   /** @type {(item: unknown, list: Scope) => boolean} */
   const isLocalItem = (item, list) => hasLocal(item, enterItem(list, item, '*'))
   const target = edit.op === 'move' && draft.locate(edit.to)
+  const value = writtenBy(edit, cell)
   const isOnLocal = parent?.isObject && isLocal(parent.scope, `${key}`)
   if (
-    (edit.op === 'set' && (hasLocal(edit.value, scope) || (isOnLocal && 'value' in edit))) ||
+    hasLocal(value, scope) ||
+    (isOnLocal && value !== undefined) ||
     (edit.op === 'add' && edit.items.some(([, item]) => isLocalItem(item, scope))) ||
     (target instanceof Cell && isLocalItem(cell.value, target.scope))
   )
     throw fail('REJECTED', `\`${readable(edit.path).join('.')}\` is local, or has a local property`)
-}
-
-/** @type {(edit: Edit) => Dropped} */
-const describe = (edit) => {
-  const path = readable(edit.path)
-  if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
-  if (edit.op === 'splice') return { path, value: edit.text, string: edit.path }
-  return edit.op === 'order' || edit.value === undefined ? { path } : { path, value: edit.value }
 }
 
 /**
@@ -130,18 +137,20 @@ const keepReferences = (edits, state) => {
  * @param {Change} change
  * @param {Slices} state
  * @param {Part[]} parts
- * @param {(edit: Edit) => Edit | undefined} [wholeOf] Replaces a range of a string that does not
+ * @param {(edit: Edit) => Edit | undefined} [wholeOf] Replaces a difference that does not
  *   fit.
  * @returns {[Change, Draft]}
  */
 export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
   if (!Array.isArray(edits) || typeof label !== 'string')
     throw fail('REJECTED', 'a change needs a `label` and `edits`')
-  for (const edit of edits) checkShape(edit, parts)
+  const hasKinds = Object.values(state[META].merge.rules).some(isPlain)
+  for (const edit of edits) checkShape(edit, parts, hasKinds)
   requireWritten(state, edits)
   const isUndo = label === UNDO
   const draft = new Draft(state, parts)
   const editor = new Editor(draft)
+  const drafts = { before: new Draft(state, parts), after: draft }
   /** @type {Dropped[]} */
   const dropped = []
   const unpacked = isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits)
@@ -150,11 +159,10 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
     const outcome = editor.apply(edit)
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
-    // Only a page that has derived its keys from the same data knows that an item has been removed.
     const name = `${edit.path[0]}`
-    const isKnown = own(bases, name) === state[META].merge.bases[name]
-    const isSilent = isKnown && !(edit.op === 'move' && 'value' in edit)
-    if (outcome === 'mismatch' || (outcome === 'removed' && !isSilent)) dropped.push(describe(edit))
+    const hasSameKeys = own(bases, name) === state[META].merge.bases[name]
+    const conflict = conflictOf(edit, outcome, drafts, hasSameKeys)
+    if (conflict) dropped.push(conflict)
     return edit
   })
   if (isUndo && !editor.hasChanged)

@@ -2,12 +2,12 @@
 import { fail } from '../../../common/errors.js'
 import { CHANGE, UNDO } from '../data/change.js'
 import { readParts, writeParts } from '../data/parts.js'
-import { toShared } from '../data/scope.js'
-import { META, getIn, own, setIn } from '../data/values.js'
+import { isEqual, toShared } from '../data/scope.js'
+import { META, getIn, isEmpty, map, own, setIn } from '../data/values.js'
 import { compareParts } from './compare.js'
 import { Draft } from './draft.js'
 import { fingerprint, keySource } from './identity.js'
-import { shorten } from './long-strings.js'
+import { shorten } from './long-values.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
 
@@ -51,6 +51,29 @@ export const applyEdits = (state, edits) => {
 
 /** @type {(meta: Pick<MergeMeta, 'rules'>, value: unknown) => string} */
 export const baseOf = ({ rules }, value) => fingerprint([rules, value])
+
+/**
+ * Whether a path began with this value, or the server has it as its default.
+ * @type {(meta: MergeMeta, name: string, value: unknown) => boolean}
+ */
+export const isOrigin = (meta, name, value) =>
+  [meta, ...(meta.origins ?? [])].some(
+    (origin) => own(origin.bases, name) === baseOf(origin, value),
+  )
+
+/**
+ * Adds the `origins` of a first or migrated state.
+ * @type {(meta: MergeMeta, earlier: MergeMeta | undefined, defaults: Slices) => MergeMeta}
+ */
+export const withOrigins = (meta, earlier, defaults) => {
+  const origins = [...(earlier?.origins ?? [])]
+  const ofDefaults = { rules: {}, bases: map(defaults, (value) => baseOf({ rules: {} }, value)) }
+  for (const { rules, bases } of earlier ? [earlier, ofDefaults] : [ofDefaults]) {
+    const isKnown = [meta, ...origins].some((origin) => isEqual(origin.bases, bases))
+    if (!isKnown && !isEmpty(bases)) origins.push({ rules, bases })
+  }
+  return origins.length > 0 ? { ...meta, origins } : meta
+}
 
 /**
  * Notes that these paths have got their first value.
@@ -112,8 +135,8 @@ export const adopt = (slices, parts, rules, old) => {
 export const invertEdits = ({ edits }, before) => {
   /** @type {Edit[]} */
   const inverses = []
-  const editor = new Editor(new Draft(before), (inverse, replaced) =>
-    inverses.push(shorten(inverse, replaced)),
+  const editor = new Editor(new Draft(before), (inverse, cell) =>
+    inverses.push(cell ? shorten(inverse, cell) : inverse),
   )
   for (const edit of splitRuns(edits)) editor.apply(edit)
   return inverses.length > 0

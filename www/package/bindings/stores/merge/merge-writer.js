@@ -1,22 +1,38 @@
 // Makes a page's changes with the option `merge`. It keeps the keys of the items that the store
 // shows, because the store's state has none.
-import { enter, enterItem, toShared } from '../data/scope.js'
+import { isDevelopment } from '../../../common/development.js'
+import { readParts } from '../data/parts.js'
+import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
 import { META, isContainer, isSameKind, own, pick } from '../data/values.js'
-import { Cell } from './cell.js'
 import { compareParts } from './compare.js'
+import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
 import { fingerprint, keySource } from './identity.js'
-import { LongStrings } from './long-strings.js'
+import { LongValues } from './long-values.js'
+import { judgeEdits } from './merge-judge.js'
 import { baseOf } from './merge-state.js'
-import { Editor } from './operations.js'
+import { Editor, countEdit } from './operations.js'
 import { joinRuns } from './runs.js'
+import { suggestRule } from './suggestions.js'
 
-/** @import { Dropped, Freshness, Writer, Written } from '../data/change.js' */
+/** @import { Dropped, Freshness, WriteOptions, Writer, Written } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
-/** @import { Scope } from '../data/scope.js' */
+/** @import { Rules, Scope } from '../data/scope.js' */
 /** @import { Action, Slices } from '../data/values.js' */
-/** @import { MergeMeta } from './draft.js' */
-/** @import { Edit } from './operations.js' */
+/** @import { Cell } from './cell.js' */
+/** @import { Change } from './merge-state.js' */
+/** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
+/** @typedef {{ edits: PackedEdit[], state: Slices }} Applied A change, and the state before it. */
+/** @typedef {Pick<WriteOptions, 'freshness' | 'isConnected'>} Link */
+
+/** @param {Edit[]} edits */
+const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(joinRuns(edits))).length
+
+/** @type {(edit: SetEdit, cell: Cell) => boolean} */
+const isCounting = ({ value }, cell) =>
+  typeof value === 'number' &&
+  kindOf(cell.scope) === 'counter' &&
+  (cell.isMissing || typeof cell.value === 'number')
 
 /**
  * What was computed from old data must not overwrite a list or object that the page has not seen.
@@ -36,7 +52,8 @@ export class MergeWriter {
   #parts
   #rules
   #newKey = keySource([Math.random(), Math.random()])
-  #strings = new LongStrings()
+  #warn
+  #longValues = new LongValues()
   /** The state that the store has last taken over, with the page's edits since. */
   #draft
   /**
@@ -50,9 +67,25 @@ export class MergeWriter {
    * @type {Record<string, string | null>}
    */
   #bases = {}
+  /**
+   * The newest change of a gesture, while the draft is the result of that change alone.
+   * @type {Applied | undefined}
+   */
+  #newest
+  /**
+   * The last change that the node has predicted, if all of it fits.
+   * @type {Applied | undefined}
+   */
+  #predicted
+  /** @type {Written['onSettled']} */
+  #settleNewest
 
-  /** @param {{ parts: Part[], merge?: MergeMeta['rules'] }} model */
-  constructor({ parts, merge = {} }) {
+  /**
+   * @param {{ parts: Part[], merge?: Rules }} model
+   * @param {(message: string) => void} warn
+   */
+  constructor({ parts, merge = {} }, warn) {
+    this.#warn = isDevelopment() ? warn : undefined
     this.#parts = parts
     this.#rules = merge
     this.#draft = new Draft({ [META]: { merge: { paths: [], rules: merge, ids: {} } } }, parts)
@@ -60,6 +93,7 @@ export class MergeWriter {
 
   /** @type {(state: Slices, shown: Slices) => void} */
   show(state, shown) {
+    this.#newest = this.#predicted
     this.#draft = new Draft(state, this.#parts)
     this.#bases = { ...state[META].merge.bases }
     this.#shown = pick(
@@ -102,12 +136,13 @@ export class MergeWriter {
         // The page sends this as the path's first value.
         root.set(before[name] === undefined ? undefined : toShared(before[name], scope))
         this.#bases[name] = baseOf({ rules: this.#rules }, root.value)
+        this.#newest = undefined
       } else {
         const shown = name in this.#shown ? this.#shown : { [name]: root.value }
         const edits = this.#compare([part], shown, before)
         const editor = new Editor(this.#draft)
         for (const edit of edits) editor.apply(edit)
-        if (edits.length > 0) this.#bases[name] = null
+        if (edits.length > 0) [this.#bases[name], this.#newest] = [null, undefined]
       }
       this.#shown[name] = before[name]
     }
@@ -119,57 +154,107 @@ export class MergeWriter {
   }
 
   /** @type {Writer['write']} */
-  write(parts, { before, after, between }, { freshness, unwritten, isConnected, maxLength }) {
+  write(parts, { before, after, between }, { unwritten, maxLength, isGesture, ...link }) {
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     const edits = this.#compare(parts, before, after, between)
     if (maxLength && JSON.stringify(joinRuns(edits)).length > maxLength) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]
-    const paths = edits.flatMap((edit) => [edit.path, (edit.op === 'move' && edit.to) || edit.path])
-    const names = [...new Set(paths.map(([name]) => `${name}`))]
-    return this.#send(edits, names, freshness, isConnected)
-  }
+    if (edits.length === 0) return { names: [], fields: {} }
 
-  /** @type {(edits: Edit[], names: string[], freshness: Freshness, isConnected: boolean) => Written} */
-  #send(edits, names, freshness, isConnected) {
-    const editor = new Editor(this.#draft)
-    const prepared = edits.map((edit) => {
-      const before = edit.op === 'set' ? this.#read(edit.path) : undefined
-      editor.apply(edit)
-      return this.#strings.prepare(guarded(edit, before, freshness), before, isConnected)
-    })
-    return {
-      names,
-      fields: { edits: joinRuns(prepared.map(([edit]) => edit)), bases: pick(this.#bases, names) },
-      onSettled: () => prepared.forEach(([, settle]) => settle?.()),
+    const [previous, settlePrevious] = [this.#newest, this.#settleNewest]
+    const written = this.#apply(edits, link, isGesture ? this.#draft.state : undefined)
+    /** @type {Written['fold']} */
+    const fold = (earlier, maxBytes) => {
+      if (!previous || !isEqual(previous.edits, earlier.edits)) return undefined
+      const draft = new Draft(previous.state, this.#parts)
+      const both = this.#editsFrom(draft)
+      const bytes = bytesOf(both)
+      if (bytes > maxBytes && bytes > bytesOf(edits)) return undefined
+      settlePrevious?.()
+      written.onSettled?.()
+      this.#draft = draft
+      return this.#apply(both, link, previous.state)
     }
-  }
-
-  /** @param {Edit['path']} path */
-  #read(path) {
-    const cell = this.#draft.locate(path)
-    return cell instanceof Cell ? cell.value : undefined
+    return { ...written, fold }
   }
 
   /**
-   * The string that a pending range stands for, so that the page keeps showing it.
-   * @param {Edit} edit
+   * The edits that turn an earlier draft into the current one. They depend only on the result, so a
+   * long gesture needs no more of them than a short one.
+   * @param {Draft} draft
    */
-  wholeOf = (edit) => (edit.op === 'splice' ? this.#strings.find(edit.path)?.latest : undefined)
+  #editsFrom(draft) {
+    const parts = this.#parts.filter(({ isSynced }) => isSynced)
+    const [before, after] = [draft, this.#draft].map(({ state }) => readParts(parts, state))
+    const context = { draft, newKey: this.#newKey, stepwise: () => this.#draft }
+    return compareParts(parts, before, after, context)
+  }
+
+  /**
+   * Applies edits to the draft, and returns them as they are sent.
+   * @param {Edit[]} edits
+   * @param {Link} link
+   * @param {Slices} [state] The draft's state, if the next change may be folded into this one.
+   * @returns {Written}
+   */
+  #apply(edits, link, state) {
+    const editor = new Editor(this.#draft)
+    const prepared = edits.map((edit) => {
+      const cell = this.#draft.find(edit.path)
+      const [form, settle] = cell ? this.#prepare(edit, cell, link) : [edit]
+      /** @type {Edit} */
+      const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
+      editor.apply(edit)
+      return { sent, settle }
+    })
+    const paths = edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
+    const names = [...new Set(paths.map(([name]) => `${name}`))]
+    const packed = joinRuns(prepared.map(({ sent }) => sent))
+    const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
+    this.#newest = state && { edits: packed, state }
+    this.#settleNewest = onSettled
+    return { names, fields: { edits: packed, bases: pick(this.#bases, names) }, onSettled }
+  }
+
+  /** @type {(edit: Edit, cell: Cell, link: Link) => [Edit, (() => void)?]} */
+  #prepare(edit, cell, { freshness, isConnected }) {
+    if (edit.op !== 'set') return [guarded(edit, undefined, freshness)]
+    if (isCounting(edit, cell)) return [countEdit(edit.path, cell.value, edit.value)]
+    const suggestion = this.#warn && suggestRule(edit, cell)
+    if (suggestion) this.#warn?.(suggestion)
+    return this.#longValues.prepare(guarded(edit, cell.value, freshness), cell, isConnected)
+  }
+
+  /**
+   * A difference that no longer fits stands for its whole value, so that the page keeps showing it.
+   * @type {(change: Change, state: Slices) => [Change, Draft]}
+   */
+  predict = (change, state) => {
+    this.#predicted = undefined
+    const judged = judgeEdits(change, state, this.#parts, ({ op, path }) =>
+      op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
+    )
+    // Folding would lose the dropped parts without a report.
+    if (!judged[0].dropped) this.#predicted = { edits: change.edits, state }
+    return judged
+  }
 
   /** @type {(change: Action, send: (again: Written) => void) => Dropped[]} */
   recover({ dropped }, send) {
-    /** @param {Dropped} entry */
-    const isRecovered = ({ string: path }) => {
-      const writing = path && this.#strings.find(path)
-      if (!writing) return false
-      // A later write of the whole string is pending already.
-      if (writing.wholes > 0) return true
+    /** @type {(entry: Dropped) => Dropped[]} */
+    const unlessRecovered = (entry) => {
+      const writing = entry.string && this.#longValues.find(entry.string)
+      if (!writing) return [entry]
+      // A later write of the whole value is pending already.
+      if (writing.wholes > 0) return []
+      const { path, value } = writing.latest
       // The user may have undone it, or replaced the object that has it.
-      if (this.#read(path) !== writing.latest.value) return false
-      send(this.#send([writing.latest], [`${path[0]}`], 'live', false))
-      return true
+      if (!isEqual(this.#draft.find(path)?.value, value))
+        return [typeof value === 'string' ? entry : { ...entry, value }]
+      send(this.#apply([writing.latest], { freshness: 'live', isConnected: false }))
+      return []
     }
-    return dropped.filter(/** @param {Dropped} entry */ (entry) => !isRecovered(entry))
+    return dropped.flatMap(unlessRecovered)
   }
 }

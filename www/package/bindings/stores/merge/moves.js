@@ -1,20 +1,39 @@
 // Finds the items that a change has taken out of one list and put into another.
-import { enter, enterItem, hasLocal, idOf, isWhole, sharedKeys, toShared } from '../data/scope.js'
+import {
+  enter,
+  enterItem,
+  hasLocal,
+  idOf,
+  isWhole,
+  kindOf,
+  sharedKeys,
+  toSharedItem,
+} from '../data/scope.js'
 import { isContainer, isPlain, map } from '../data/values.js'
 import { canonical } from './identity.js'
-import { SAMPLE, similarPairs } from './similarity.js'
+import { longestOf, pairByUniqueValue, valuesOf } from './unique-values.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
+/** @import { SetEdit } from './operations.js' */
 /** @typedef {{ value: unknown, scope: Scope }} Located */
-/** @typedef {Located & { list?: Scope }} Arrival A new value. `list` is set if it is an item. */
+/**
+ * @typedef {Located & { list?: Scope, target?: Cell }} Arrival A new value. If it is an item, `target`
+ *   is its list, and `list` the scope of that.
+ */
 
 /**
  * The id of an object in a list. A string in a list of ids only refers to one.
  * @type {(item: unknown, list: Scope) => Id | undefined}
  */
 const objectId = (item, list) => (isPlain(item) ? idOf(item, list) : undefined)
+
+/**
+ * A value can be in any number of sets, so leaving one says nothing about entering another.
+ * @param {Scope} list
+ */
+const isSet = (list) => kindOf(list) === 'set'
 
 /**
  * The scope of each object in the lists of these values, by its id. It is `null` if the id repeats.
@@ -40,14 +59,17 @@ const scopesById = (values) => {
   return scopes
 }
 
+/** @type {(cell: Cell, arrival: Arrival) => boolean} */
+const haveSameId = ({ value: old, parent }, { value, scope, list = scope }) =>
+  objectId(old, parent?.scope ?? list) === objectId(value, list)
+
 /**
- * An entry of a log that quotes a removed item has other properties, or another id.
+ * An entry of a log that quotes a removed item has other properties.
  * @type {(cell: Cell, arrival: Arrival) => boolean}
  */
-const mayBecome = ({ value: old, parent }, { value, scope, list = scope }) =>
+const mayBecome = ({ value: old }, { value, scope }) =>
   isPlain(value) &&
   `${Object.keys(old).sort()}` === `${Object.keys(value).sort()}` &&
-  objectId(old, parent?.scope ?? list) === objectId(value, list) &&
   !hasLocal(old, scope)
 
 export class Moves {
@@ -66,17 +88,27 @@ export class Moves {
    * @type {Set<Cell>}
    */
   taken = new Set()
+  /**
+   * The removed items that a new one has something in common with, but too little to be a move.
+   * @type {Set<Cell>}
+   */
+  uncertain = new Set()
 
   /**
-   * @param {Draft} draft
-   * @param {Cell[]} removed
+   * @param {{ draft: Draft, stepwise?: () => Draft }} context See compare.js.
+   * @param {Map<Cell, SetEdit>} removals
    * @param {Arrival[]} arrivals
    * @param {Located[][]} states All synced data, before and after the change.
    */
-  constructor(draft, removed, arrivals, states) {
+  constructor({ draft, stepwise }, removals, arrivals, states) {
+    const removed = [...removals.keys()]
     // An item cannot move if an earlier one with its id has left the same list: it has its name.
     /** @param {Cell} cell */
-    const canMove = (cell) => [undefined, cell].includes(draft.findMoved(cell.path))
+    const canMove = (cell) =>
+      cell.parent?.isKeyed &&
+      !isSet(cell.parent.scope) &&
+      removals.get(cell)?.value === undefined &&
+      [undefined, cell].includes(draft.findMoved(cell.path))
     const arrived = scopesById(arrivals)
     /** @type {ReturnType<typeof scopesById>[] | undefined} */
     let all
@@ -94,17 +126,18 @@ export class Moves {
 
     const moved = new Set(this.#byId.values())
     const others = arrivals.filter(
-      ({ value, list }) => list && !this.#byId.has(objectId(value, list)),
+      ({ value, list }) => list && !isSet(list) && !this.#byId.has(objectId(value, list)),
     )
     if (others.length > 0)
       this.#pairByContent(
-        removed.filter((cell) => cell.parent?.isList && !moved.has(cell) && canMove(cell)),
+        removed.filter((cell) => !moved.has(cell) && canMove(cell)),
         others,
+        stepwise,
       )
   }
 
-  /** @type {(cells: Cell[], arrivals: Arrival[]) => void} */
-  #pairByContent(cells, arrivals) {
+  /** @type {(cells: Cell[], arrivals: Arrival[], stepwise?: () => Draft) => void} */
+  #pairByContent(cells, arrivals, stepwise) {
     const contents = arrivals.map(({ value }) => canonical(value))
     /** @type {(content: string, cell: Cell) => void} */
     const pair = (content, cell) => {
@@ -112,29 +145,33 @@ export class Moves {
     }
     const arrived = new Set(contents)
     const left = cells.filter((cell) => {
-      const content = canonical(cell.value)
+      const content = canonical((stepwise?.().findMoved(cell.path) ?? cell).value)
       if (arrived.has(content)) pair(content, cell)
       return cell.isObject && !arrived.has(content)
     })
 
-    // A card often gets another `status` when it moves.
+    // A card often gets another `status` when it moves, and keeps its title.
     const changed = arrivals.filter((_, j) => !this.#byContent.has(contents[j]))
-    const siblings = left.slice(0, 1).flatMap(({ parent }) => parent?.items.slice(0, SAMPLE) ?? [])
-    const usual = siblings.filter((cell) => !left.includes(cell))
-    const [oldValues, newValues, usualValues] = [left, changed, usual].map((all) =>
-      all.map(({ value }) => value),
+    const [oldTexts, newTexts] = [left, changed].map((all) =>
+      all.map(({ value }) => valuesOf(value)),
     )
-    const paired = new Set()
-    for (const { from, to, isMost } of similarPairs(oldValues, newValues, usualValues)) {
+    if (pairByUniqueValue(oldTexts, newTexts, []).length === 0) return
+    const isLeft = new Set(left)
+    const siblings = [...new Set(left.map(({ parent }) => parent))]
+      .flatMap((list) => list?.items ?? [])
+      .flatMap((cell) => (isLeft.has(cell) ? [] : valuesOf(cell.value)))
+    for (const { from, to } of pairByUniqueValue(oldTexts, newTexts, siblings)) {
       const [cell, arrival] = [left[from], changed[to]]
-      if (!isMost || paired.has(cell) || paired.has(arrival) || !mayBecome(cell, arrival)) continue
-      paired.add(cell).add(arrival)
-      pair(canonical(arrival.value), cell)
+      const isSameList = cell.parent === arrival.target
+      if (!haveSameId(cell, arrival) || !(isSameList || mayBecome(cell, arrival))) continue
+      if (!isSameList && newTexts[to].has(longestOf(oldTexts[from])))
+        pair(canonical(arrival.value), cell)
+      else this.uncertain.add(cell)
     }
   }
 
   get isEmpty() {
-    return this.#byId.size + this.#byContent.size === 0
+    return this.#byId.size + this.#byContent.size + this.uncertain.size === 0
   }
 
   /**
@@ -142,9 +179,10 @@ export class Moves {
    * @type {(item: unknown, list: Scope) => Cell | undefined}
    */
   take(item, list) {
+    if (isSet(list) && !isPlain(item)) return undefined
     const cell =
       this.#byId.get(objectId(item, list)) ??
-      this.#byContent.get(canonical(toShared(item, enterItem(list, item, '*'))))?.shift()
+      this.#byContent.get(canonical(toSharedItem(item, list)))?.shift()
     if (cell) this.taken.add(cell)
     return cell
   }

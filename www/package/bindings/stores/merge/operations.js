@@ -6,6 +6,7 @@
 import { placesOf, reorder } from '../data/order.js'
 import { isEqual, isWhole } from '../data/scope.js'
 import { Cell } from './cell.js'
+import { applyDelta } from './delta.js'
 import { fingerprint, isGlobal, nameOf } from './identity.js'
 
 /** @import { Id } from '../data/scope.js' */
@@ -17,9 +18,18 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   last, and else without `after` first.
  */
 /**
- * @typedef {{ op: 'set', path: Path, value?: any, ids?: Ids, expects?: string, isNew?: true }} SetEdit
+ * @typedef {{
+ *   op: 'set',
+ *   path: Path,
+ *   value?: any,
+ *   ids?: Ids,
+ *   expects?: string,
+ *   isNew?: true,
+ *   seen?: string,
+ * }} SetEdit
  *   Without `value` it deletes. `expects` is the fingerprint of the value that it may overwrite.
  *   `isNew`: the page has created this list or object, and another page may have done so too.
+ *   `seen` is for the judge: see conflicts.js.
  */
 /**
  * @typedef {{
@@ -36,7 +46,7 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   An item that exists already is merged. With `isGuarded`, none of its values is overwritten.
  */
 /**
- * @typedef {{ op: 'move', path: Path, to: Path, value?: string, expects?: Place } & Place} Move
+ * @typedef {{ op: 'move', path: Path, to: Path, value?: Id, expects?: Place } & Place} Move
  *   With `expects`, the item must still be in its list and between those items. A string names its
  *   `value`, because the page may have meant to add another one like it.
  */
@@ -45,7 +55,18 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   Moves items within a list. It does not bring back one that has left.
  */
 /** @typedef {{ op: 'remove', path: Path, items: [key: Id, expects?: string][] }} Remove */
-/** @typedef {SetEdit | Splice | Add | Move | Order} Edit */
+/**
+ * @typedef {{ op: 'delta', path: Path, delta: unknown, expects: string }} Delta Changes the whole
+ *   value that has this fingerprint. See delta.js.
+ */
+/**
+ * @typedef {{ op: 'count', path: Path, from?: number, to?: number }} Count Adds the difference to a
+ *   counter. It has both numbers, so that fractions are exact unless there is a race.
+ */
+/**
+ * @typedef {(SetEdit | Splice | Delta | Count | Add | Move | Order) & { isInferred?: true }} Edit
+ *   `isInferred` is for the judge: see conflicts.js.
+ */
 /** @typedef {Edit | Remove} PackedEdit See runs.js. */
 /** @typedef {'applied' | Miss} Outcome */
 
@@ -65,30 +86,27 @@ const isMergeable = (a, b) =>
 const itemIn = (list, key) =>
   key === undefined ? undefined : (list.item(key) ?? list.item(nameOf([...list.path, [key]])))
 
-/** @type {(list: Cell, place: Place) => number} */
-const indexFor = (list, { after, before }) => {
-  if (before === undefined) return list.items.length
-  if (after === undefined) return 0
-  const [previous, next] = [itemIn(list, after), itemIn(list, before)]
-  if (previous) return list.items.indexOf(previous) + 1
-  return next ? list.items.indexOf(next) : list.items.length
+/**
+ * The item after which another one goes. Without one, it goes first.
+ * @type {(list: Cell, place: Place) => Cell | undefined}
+ */
+const anchorFor = (list, { after, before }) => {
+  if (before === undefined || list.isPositional) return list.lastItem
+  if (after === undefined) return undefined
+  const next = itemIn(list, before)
+  return itemIn(list, after) ?? (next ? next.previous : list.lastItem)
 }
 
-/** @type {(list: Cell, item: Cell) => Place} */
-const placeOf = ({ items }, item) => {
-  const index = items.indexOf(item)
-  const [previous, next] = [items[index - 1], items[index + 1]]
-  return { ...(previous && { after: previous.key }), ...(next && { before: next.key }) }
-}
+/** @type {(item: Cell) => Place} */
+const placeOf = ({ previous, next }) => ({
+  ...(previous && { after: previous.key }),
+  ...(next && { before: next.key }),
+})
 
 /** @type {(list: Cell, item: Cell, place: Place) => boolean} */
 const isBetween = (list, item, { after, before }) => {
   const [previous, next] = [itemIn(list, after), itemIn(list, before)]
-  const index = list.items.indexOf(item)
-  return (
-    (!previous || list.items.indexOf(previous) < index) &&
-    (!next || list.items.indexOf(next) > index)
-  )
+  return (!previous || list.isInOrder(previous, item)) && (!next || list.isInOrder(item, next))
 }
 
 /**
@@ -101,8 +119,16 @@ const placesBack = (list, old) =>
     old,
   ).map((place) => ({
     ...place,
-    expects: placeOf(list, /** @type {Cell} */ (list.item(place.ids[0]))),
+    expects: placeOf(/** @type {Cell} */ (list.item(place.ids[0]))),
   }))
+
+/** @type {(path: Path, from?: number, to?: number) => Count} */
+export const countEdit = (path, from, to) => ({
+  op: 'count',
+  path,
+  ...(from !== undefined && { from }),
+  ...(to !== undefined && { to }),
+})
 
 export class Editor {
   #draft
@@ -112,7 +138,7 @@ export class Editor {
 
   /**
    * @param {Draft} draft
-   * @param {(inverse: Edit, replaced?: unknown) => void} [inverses] Gets what reverts each effect,
+   * @param {(inverse: Edit, cell?: Cell) => void} [inverses] Gets what reverts each effect,
    *   unless somebody else changes the same value first.
    */
   constructor(draft, inverses) {
@@ -129,6 +155,8 @@ export class Editor {
     if (!(cell instanceof Cell)) return cell
     if (edit.op === 'set') return this.#set(cell, edit)
     if (edit.op === 'splice') return this.#splice(cell, edit)
+    if (edit.op === 'delta') return this.#delta(cell, edit)
+    if (edit.op === 'count') return this.#count(cell, edit)
     if (edit.op === 'move') return this.#move(cell, edit)
     if (!cell.isList) return cell.isMissing ? 'removed' : 'mismatch'
     return edit.op === 'add' ? this.#add(cell, edit) : this.#order(cell, edit)
@@ -139,36 +167,61 @@ export class Editor {
     const isExpected = expects === undefined || expects === fingerprint(cell.value)
     if (isNew) return this.#merge(cell, this.#standIn(cell, value, ids), !isExpected)
     if (isEqual(cell.value, value)) return 'applied'
-    if (!isExpected) return 'mismatch'
-    this.#write(cell, value, ids)
-    return 'applied'
+    return isExpected ? this.#write(cell, value, ids) : 'mismatch'
   }
 
   /** @type {(cell: Cell, edit: Splice) => Outcome} */
   #splice(cell, { start, end, text, expects }) {
     const { value } = cell
     if (typeof value !== 'string' || fingerprint(value) !== expects) return 'mismatch'
-    this.#write(cell, value.slice(0, start) + text + value.slice(end))
+    return this.#write(cell, value.slice(0, start) + text + value.slice(end))
+  }
+
+  /** @type {(cell: Cell, edit: Delta) => Outcome} */
+  #delta(cell, { delta, expects }) {
+    if (fingerprint(cell.value) !== expects) return 'mismatch'
+    return this.#write(cell, applyDelta(cell.value, delta))
+  }
+
+  /** @type {(cell: Cell, edit: Count) => Outcome} */
+  #count(cell, { from, to }) {
+    const { value } = cell
+    if (value !== undefined && typeof value !== 'number') return 'mismatch'
+    const sum = (value ?? 0) + ((to ?? 0) - (from ?? 0))
+    if (!Number.isFinite(sum) || (to === undefined && cell.parent?.isList)) return 'mismatch'
+    const next = value === from ? to : sum
+    cell.set(next)
+    this.hasChanged = true
+    this.#inverses?.(countEdit(cell.path, next, value))
     return 'applied'
   }
 
   /** @type {(list: Cell, edit: Add) => Outcome} */
   #add(list, { path, items, isGuarded = false, ...place }) {
-    let index = indexFor(list, place)
+    let previous = anchorFor(list, place)
     /** @type {Outcome} */
     let outcome = 'applied'
     for (const [key, value, ids] of items) {
       const item = new Cell(list, key, value, ids)
       const existing =
-        list.item(key) ?? (isGlobal(key) ? undefined : this.#draft.findMoved([...path, [key]]))
-      if (!existing) this.#insert(list, item, index++)
-      else if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'mismatch'
+        list.item(key) ??
+        list.member(key) ??
+        (isGlobal(key) ? undefined : this.#draft.findMoved([...path, [key]]))
+      if (existing) {
+        if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'mismatch'
+      } else if (list.isPositional && key !== Number(previous?.key ?? -1) + 1) {
+        outcome = 'mismatch'
+      } else {
+        this.#insert(list, item, previous)
+        previous = item
+      }
     }
     return outcome
   }
 
   /** @type {(list: Cell, edit: Order) => Outcome} */
   #order(list, { places }) {
+    if (list.isPositional) return 'mismatch'
     /** @type {<Key extends Id | undefined>(key: Key) => Id | Key} */
     const current = (key) => itemIn(list, key)?.key ?? key
     const fitting = places.flatMap(({ ids, after, before, expects }) => {
@@ -177,7 +230,7 @@ export class Editor {
       // If others have come between its neighbors, an item stays beside the one that it has passed.
       // `reorder` looks at `before` if `after` is an item that moves.
       const next = itemIn(list, before)
-      const movesUp = first && next && list.items.indexOf(next) < list.items.indexOf(first)
+      const movesUp = first && next && list.isInOrder(next, first)
       const anchor = movesUp && after !== undefined ? first.key : current(after)
       return { ids: ids.map(current), after: anchor, before: current(before) }
     })
@@ -194,25 +247,26 @@ export class Editor {
   /** @type {(item: Cell, edit: Move) => Outcome} */
   #move(item, { path, to, expects, after, before }) {
     const [from, list] = [item.parent, this.#draft.locate(to)]
-    if (!from?.isList || !(list instanceof Cell) || !list.isList || list.isWithin(item))
+    if (!from?.isKeyed || !(list instanceof Cell) || !list.isKeyed || list.isWithin(item))
       return 'mismatch'
     const isInPlace = () => from === this.#draft.locate(path.slice(0, -1))
     if (expects && !(isInPlace() && isBetween(from, item, expects))) return 'mismatch'
     const key = nameOf(item.path)
     const namesake = key === item.key ? list.item(key) : this.#draft.findMoved(item.path)
     if (namesake && namesake !== item) return 'mismatch'
+    if (from !== list && list.member(item.scalar)) return this.#write(item, undefined)
 
-    const oldPlace = placeOf(from, item)
+    const oldPlace = placeOf(item)
     from.remove(item)
     item.key = key
-    list.insert(item, indexFor(list, { after, before }))
+    list.insert(item, anchorFor(list, { after, before }))
     this.#changed(item)
     this.#inverses?.({
       op: 'move',
       path: item.path,
       to: from.path,
       ...oldPlace,
-      expects: placeOf(list, item),
+      expects: placeOf(item),
     })
     return 'applied'
   }
@@ -233,40 +287,40 @@ export class Editor {
     if (!isMergeable(cell, other)) {
       if (isEqual(cell.value, other.value)) return 'applied'
       if (isGuarded && !cell.isMissing) return 'mismatch'
-      this.#write(cell, other.value, other.ids)
-      return 'applied'
+      return this.#write(cell, other.value, other.ids)
     }
     /** @type {Outcome} */
     let outcome = 'applied'
     for (const child of other.children) {
       const existing = cell.isList ? cell.item(child.key) : cell.field(`${child.key}`)
-      if (!existing) this.#insert(cell, child, cell.items.length)
+      if (!existing) this.#insert(cell, child, cell.lastItem)
       else if (this.#merge(existing, child, isGuarded) !== 'applied') outcome = 'mismatch'
     }
     return outcome
   }
 
-  /** @type {(list: Cell, item: Cell, index: number) => void} */
-  #insert(list, item, index) {
-    list.insert(item, index)
+  /** @type {(list: Cell, item: Cell, previous?: Cell) => void} */
+  #insert(list, item, previous) {
+    list.insert(item, previous)
     this.#changed(item)
     this.#inverses?.({ op: 'set', path: item.path, expects: fingerprint(item.value) })
   }
 
-  /** @type {(cell: Cell, value: unknown, ids?: Ids) => void} */
+  /** @type {(cell: Cell, value: unknown, ids?: Ids) => Outcome} */
   #write(cell, value, ids) {
     const { parent } = cell
     if (value === undefined && parent?.isList) {
+      if (parent.isPositional && cell.next) return 'mismatch'
       this.#inverses?.({
         op: 'add',
         path: parent.path,
         items: [cell.ids ? [cell.key, cell.value, cell.ids] : [cell.key, cell.value]],
-        ...placeOf(parent, cell),
+        ...placeOf(cell),
         isGuarded: true,
       })
       parent.remove(cell)
       this.hasChanged = true
-      return
+      return 'applied'
     }
     const old = {
       ...(!cell.isMissing && { value: cell.value }),
@@ -274,7 +328,8 @@ export class Editor {
     }
     cell.set(value, ids)
     this.#changed(cell)
-    this.#inverses?.({ op: 'set', path: cell.path, ...old, expects: fingerprint(value) }, value)
+    this.#inverses?.({ op: 'set', path: cell.path, ...old, expects: fingerprint(value) }, cell)
+    return 'applied'
   }
 
   /** @param {Cell} cell */

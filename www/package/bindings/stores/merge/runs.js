@@ -1,6 +1,6 @@
 // Joins consecutive edits of one list, so that a change of many items names their path once.
 
-/** @import { Edit, PackedEdit, Remove } from './operations.js' */
+/** @import { Add, Edit, PackedEdit, Remove } from './operations.js' */
 
 /** @type {(a: unknown, b: unknown) => boolean} */
 const isSamePath = (a, b) => JSON.stringify(a) === JSON.stringify(b)
@@ -12,35 +12,39 @@ const isSamePath = (a, b) => JSON.stringify(a) === JSON.stringify(b)
 const asRun = (edit) => {
   const last = edit.path.at(-1)
   if (edit.op === 'add') return { ...edit, items: [...edit.items] }
-  if (edit.op !== 'set' || edit.value !== undefined || !Array.isArray(last)) return edit
+  if (edit.op !== 'set' || edit.value !== undefined || edit.seen || !Array.isArray(last))
+    return edit
   /** @type {Remove['items'][number]} */
   const item = edit.expects === undefined ? last : [last[0], edit.expects]
   return { op: 'remove', path: edit.path.slice(0, -1), items: [item] }
 }
 
 /**
- * Extends `run` by the next edit, if that continues it. An undo adds its items back to front.
- * @type {(run: PackedEdit, next: PackedEdit) => boolean}
+ * Extends a run by the next edit, if that continues it. An undo adds its items back to front, and
+ * those are collected in `front`.
+ * @type {(run: PackedEdit, front: Add['items'][], next: PackedEdit) => boolean}
  */
-const extend = (run, next) => {
+const extend = (run, front, next) => {
+  if (!isSamePath(run.path, next.path)) return false
   if (run.op === 'remove' && next.op === 'remove') return run.items.push(...next.items) > 0
   if (run.op !== 'add' || next.op !== 'add' || run.isGuarded !== next.isGuarded) return false
   if (next.after === run.items[run.items.length - 1][0] && next.before === run.before)
     return run.items.push(...next.items) > 0
-  if (next.before === run.items[0][0] && next.after === run.after)
-    return run.items.unshift(...next.items) > 0
-  return false
+  const [[firstKey]] = front.at(-1) ?? run.items
+  return next.before === firstKey && next.after === run.after && front.push(next.items) > 0
 }
 
-/** @param {Edit[]} edits */
+/** @type {(edits: Edit[]) => PackedEdit[]} */
 export const joinRuns = (edits) => {
-  /** @type {PackedEdit[]} */
+  /** @type {[run: PackedEdit, front: Add['items'][]][]} */
   const runs = []
   for (const edit of edits.map(asRun)) {
-    const run = runs.at(-1)
-    if (!(run && isSamePath(run.path, edit.path) && extend(run, edit))) runs.push(edit)
+    const last = runs.at(-1)
+    if (!last || !extend(...last, edit)) runs.push([edit, []])
   }
-  return runs
+  return runs.map(([run, front]) =>
+    run.op === 'add' ? { ...run, items: [...front.reverse().flat(), ...run.items] } : run,
+  )
 }
 
 /**

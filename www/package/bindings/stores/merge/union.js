@@ -5,77 +5,154 @@ import {
   idName,
   idOf,
   isEqual,
+  isEqualItem,
   isWhole,
+  kindOf,
   pathOf,
   sharedKeys,
 } from '../data/scope.js'
-import { isSameKind, own } from '../data/values.js'
+import { groupBy, isContainer, isEmpty, isSameKind, map, own } from '../data/values.js'
 import { canonical } from './identity.js'
+import { matchItems } from './matching.js'
+import { isFlag } from './slots.js'
+import { valuesOf } from './unique-values.js'
 
 /** @import { Dropped } from '../data/change.js' */
-/** @import { Scope } from '../data/scope.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
+/**
+ * @typedef {{ value: unknown, isContained: boolean, dropped: Dropped[] }} Union The combined value,
+ *   and whether the shared one has everything of the device's already.
+ */
+
+/** For a device whose initial state may be its data. Empty values then count as the defaults. */
+export const UNKNOWN_DEFAULTS = Symbol('unknown defaults')
+
+/** @type {(value: unknown, initial: unknown, scope: Scope) => boolean} */
+const isDefault = (value, initial, scope) =>
+  initial === UNKNOWN_DEFAULTS
+    ? isEmpty(value)
+    : value === undefined || isEqual(value, initial, scope)
+
+/** @type {(initial: any, key: Id) => unknown} */
+const defaultAt = (initial, key) => {
+  if (initial === UNKNOWN_DEFAULTS) return initial
+  return isContainer(initial) && Object.hasOwn(initial, key) ? initial[key] : undefined
+}
+
+/** @type {(value: unknown, isContained: boolean) => Union} */
+const resultOf = (value, isContained) => ({ value, isContained, dropped: [] })
 
 /**
- * Returns the combined value, and whether `shared` has everything of `mine` already. A value that
- * is still the default counts as missing on either side. If both have another, the shared one stays,
- * and mine is in `dropped`.
- * @type {(
- *   shared: unknown,
- *   mine: unknown,
- *   initial: unknown,
- *   scope: Scope,
- * ) => { value: unknown, isContained: boolean, dropped: Dropped[] }}
+ * Puts the results for some properties or indexes into a copy of `shared`.
+ * @type {(shared: any, parts: [Id, Union][]) => Union}
+ */
+const assemble = (shared, parts) => {
+  const value = map(shared, (part) => part)
+  for (const [key, part] of parts) value[key] = part.value
+  return {
+    value,
+    isContained: parts.every(([, { isContained }]) => isContained),
+    dropped: parts.flatMap(([, { dropped }]) => dropped),
+  }
+}
+
+/**
+ * Whether two versions of a row of the initial state are still one row. Each side may also have
+ * replaced an example, or filled in a blank row, and then both must stay.
+ * @param {unknown} initial
+ * @param {unknown[]} versions
+ * @param {Dropped[]} dropped What merging them would lose.
+ * @param {boolean} isFixed Nobody has changed the length of their list, which has several rows.
+ */
+const isOneRow = (initial, versions, dropped, isFixed) => {
+  if (isFixed) return dropped.length === 0 || !isEmpty(initial)
+  const texts = [...valuesOf(initial)]
+  const keepsTexts = versions
+    .map((it) => valuesOf(it))
+    .every((kept) => texts.every((text) => kept.has(text)))
+  const losesContent = dropped.some(({ value }) => texts.length === 0 || typeof value === 'string')
+  return isContainer(initial) && keepsTexts && !losesContent
+}
+
+/** @type {(shared: unknown[], mine: unknown[], defaults: unknown, scope: Scope) => Union} */
+const uniteKeyed = (shared, mine, defaults, scope) => {
+  const initial = Array.isArray(defaults) ? defaults : []
+  const isFixed =
+    initial.length > 1 && [shared, mine].every(({ length }) => length === initial.length)
+  /** @param {unknown} item */
+  const keyOf = (item) => canonical(idOf(item, scope) ?? [item])
+  const indexes = groupBy([...shared.keys()], (i) => keyOf(shared[i]))
+  // Which row of the initial state each item was, and where that row is in the shared list.
+  const [origins, sharedOrigins] = [mine, shared].map((list) => matchItems(initial, list, scope))
+  const descendants = new Map(Array.from(sharedOrigins, (origin, i) => [origin, i]))
+  const taken = new Set()
+
+  /** @type {(item: unknown, origin: number) => [number, Union] | undefined} */
+  const uniteDefaultRow = (item, origin) => {
+    const [i, id] = [descendants.get(origin), idOf(item, scope)]
+    if (origin < 0 || i === undefined || idOf(shared[i], scope) !== id) return undefined
+    const result = union(shared[i], item, initial[origin], enterItem(scope, item, i))
+    if (id === undefined && !isOneRow(initial[origin], [shared[i], item], result.dropped, isFixed))
+      return undefined
+    taken.add(i)
+    return [i, result]
+  }
+  const defaultRows = mine.map((item, j) => uniteDefaultRow(item, origins[j]))
+
+  let end = shared.length
+  /** @type {(item: unknown, j: number) => [number, Union][]} */
+  const uniteItem = (item, j) => {
+    const row = defaultRows[j]
+    if (row) return [row]
+    if (isEqualItem(item, initial[origins[j]], scope)) return []
+    const equal = indexes.get(keyOf(item)) ?? []
+    while (taken.has(equal[0])) equal.shift()
+    const i = equal.shift()
+    if (i === undefined) return [[end++, resultOf(item, false)]]
+    const inner = defaults === UNKNOWN_DEFAULTS ? defaults : undefined
+    return [[i, union(shared[i], item, inner, enterItem(scope, item, i))]]
+  }
+  return assemble(shared, mine.flatMap(uniteItem))
+}
+
+/** @type {(shared: unknown[], mine: unknown[], initial: any, scope: Scope) => Union} */
+const uniteLists = (shared, mine, initial, scope) => {
+  const blank = initial === UNKNOWN_DEFAULTS ? mine.filter((item) => !isContainer(item)) : initial
+  const hasSlots =
+    Array.isArray(blank) &&
+    blank.some(isFlag) &&
+    [shared, mine].every(({ length }) => length === blank.length)
+  if (scope.rule ? kindOf(scope) !== 'positional' : !hasSlots)
+    return uniteKeyed(shared, mine, initial, scope)
+  const end =
+    mine.findLastIndex((item, i) => !isDefault(item, defaultAt(initial, i), enter(scope, i))) + 1
+  /** @type {(item: unknown, i: number) => [number, Union]} */
+  const uniteSlot = (item, i) => [
+    i,
+    i < shared.length
+      ? union(shared[i], item, defaultAt(initial, i), enter(scope, i))
+      : resultOf(item, false),
+  ]
+  return assemble(shared, mine.slice(0, end).map(uniteSlot))
+}
+
+/**
+ * A value that is still the default counts as missing on either side. If both have another, the
+ * shared one stays, and mine is in `dropped`.
+ * @type {(shared: any, mine: any, initial: any, scope: Scope) => Union}
  */
 export const union = (shared, mine, initial, scope) => {
-  let isContained = true
-  /** @type {Dropped[]} */
-  const dropped = []
-
-  /** @type {(shared: any, mine: any, initial: any, scope: Scope) => unknown} */
-  const combine = (shared, mine, initial, scope) => {
-    if (mine === undefined || isEqual(mine, initial, scope) || isEqual(mine, shared, scope))
-      return shared
-    if (isSameKind(shared, mine) && !isWhole(shared, scope) && !isWhole(mine, scope)) {
-      if (Array.isArray(mine)) return combineLists(shared, mine, scope)
-      if (shared[idName(scope)] === mine[idName(scope)]) {
-        const result = { ...shared }
-        for (const key of sharedKeys(mine, scope))
-          result[key] = combine(own(shared, key), mine[key], own(initial, key), enter(scope, key))
-        return result
-      }
-    }
-    isContained = false
-    if (shared === undefined || isEqual(shared, initial, scope)) return mine
-    dropped.push({ path: pathOf(scope), value: mine })
-    return shared
+  if (isDefault(mine, initial, scope) || isEqual(mine, shared, scope)) return resultOf(shared, true)
+  if (isSameKind(shared, mine) && !isWhole(shared, scope) && !isWhole(mine, scope)) {
+    if (Array.isArray(mine)) return uniteLists(shared, mine, initial, scope)
+    /** @type {(key: string) => [string, Union]} */
+    const uniteKey = (key) => [
+      key,
+      union(own(shared, key), mine[key], defaultAt(initial, key), enter(scope, key)),
+    ]
+    if (shared[idName(scope)] === mine[idName(scope)])
+      return assemble(shared, sharedKeys(mine, scope).map(uniteKey))
   }
-
-  /** @type {(shared: unknown[], mine: unknown[], scope: Scope) => unknown[]} */
-  const combineLists = (shared, mine, scope) => {
-    /** @param {unknown} item */
-    const keyOf = (item) => {
-      const id = idOf(item, scope)
-      return canonical(id === undefined ? [item] : id)
-    }
-    /** @type {Map<string, number[]>} */
-    const indexes = new Map()
-    shared.forEach((item, i) => {
-      const key = keyOf(item)
-      if (!indexes.get(key)?.push(i)) indexes.set(key, [i])
-    })
-    const result = [...shared]
-    for (const item of mine) {
-      const i = indexes.get(keyOf(item))?.shift()
-      if (i === undefined) {
-        isContained = false
-        result.push(item)
-      } else {
-        result[i] = combine(shared[i], item, undefined, enterItem(scope, item, i))
-      }
-    }
-    return result
-  }
-
-  const value = combine(shared, mine, initial, scope)
-  return { value, isContained, dropped }
+  if (isDefault(shared, initial, scope)) return resultOf(mine, false)
+  return { value: shared, isContained: false, dropped: [{ path: pathOf(scope), value: mine }] }
 }

@@ -63,10 +63,10 @@ const judgePatches = ({ parts }, action, state) => {
  * @param {Model} model
  * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport'> & {
  *   plain: (state: Slices) => Slices,
- *   wholeOf?: Writer['wholeOf'],
+ *   predict?: Writer['predict'],
  * }} options
  */
-export const createJudge = (model, { validate, allowImport, plain, wholeOf }) => {
+export const createJudge = (model, { validate, allowImport, plain, predict }) => {
   /** @type {(node: Judge, encoded: Action) => unknown} */
   const judgeAction = (node, encoded) => {
     const action = decode(encoded)
@@ -95,8 +95,8 @@ export const createJudge = (model, { validate, allowImport, plain, wholeOf }) =>
   const judgeMerge = (node, action, state) => {
     const old =
       action.edits === undefined && convertChange(action, state, model.parts, node.performId)
-    const whole = node.optimistic ? wholeOf : undefined
-    const [change, draft] = judgeEdits(old || action, state, model.parts, whole)
+    const judge = (node.optimistic && predict) || judgeEdits
+    const [change, draft] = judge(old || action, state, model.parts)
     if (old && old.dropped) change.dropped = old.dropped
     return { change, names: draft.names, after: () => draft.state }
   }

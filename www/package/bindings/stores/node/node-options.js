@@ -10,23 +10,26 @@
 // - `missed`: old actions that a migration could not reduce, because their slice is no longer
 //   shared. They wait for its return.
 import { CHANGE } from '../data/change.js'
+import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
-import { IMPORT, META, clone, decode, getIn, pick, setIn } from '../data/values.js'
+import { toStorable } from '../data/scope.js'
+import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../data/values.js'
 import { canonical } from '../merge/identity.js'
-import { adopt, applyEdits, invertEdits, withBases } from '../merge/merge-state.js'
+import { adopt, applyEdits, invertEdits, withBases, withOrigins } from '../merge/merge-state.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 
 /** @import { Options } from '../../../types/index.js' */
 /** @import { NodeOptions, SharingOptions } from '../../../types/stores.js' */
 /** @import { Writer } from '../data/change.js' */
+/** @import { Rules } from '../data/scope.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /**
  * @typedef {object} Model
  * @property {string[]} keys The slices that are shared by actions.
  * @property {import('../data/parts.js').Part[]} parts Those slices, and the paths that are shared by
  *   changes.
- * @property {Record<string, string | false>} [merge] The rules of that option, if it is on.
+ * @property {Rules} [merge] The rules of that option, if it is on.
  * @property {Slices} initial The first value of each slice.
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have
  *   changed.
@@ -65,10 +68,12 @@ export const invertSync = (action, before) => {
  * @param {StoreOptions} options
  * @param {{
  *   defaults?: () => Slices,
- *   wholeOf?: Writer['wholeOf'],
+ *   constants?: Slices,
+ *   predict?: Writer['predict'],
  *   flush?: () => void,
  *   ready?: () => Promise<void>,
- * }} page What a store adds. `defaults` returns the app's whole state before any action.
+ * }} page What a store adds. `defaults` returns the app's whole state before any action. A
+ *   server has that in `constants` too, because it cannot have come from a user's storage.
  * @returns {Options<any, any>}
  */
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
@@ -77,6 +82,13 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   const keys = [...model.keys].sort()
   const synced = model.parts.filter(({ isSynced }) => isSynced)
   const sync = model.merge ? [] : synced.map(({ name }) => name).sort()
+  const converter = new Converter(synced)
+  const ofServer = converter.toJson(readParts(synced, page.constants))
+  const constants = Object.fromEntries(
+    synced.flatMap(({ name, scope }) =>
+      isEmpty(ofServer[name]) ? [] : [[name, toStorable(ofServer[name], scope)]],
+    ),
+  )
   /** @type {(state: Slices, unused: string[], missed: Action[], merge?: object) => Slices} */
   const withMeta = (state, unused, missed, merge = state[META]?.merge) => ({
     ...state,
@@ -117,7 +129,10 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       ...keys.filter((key) => !(key in given)),
       ...synced.flatMap(({ name, path }) => (getIn(given, path) === undefined ? name : [])).sort(),
     ]
-    const [slices, merge] = model.merge ? adopt(given, synced, model.merge, old) : [given]
+    const [slices, adopted] = model.merge
+      ? adopt(converter.stateToJson(given), synced, model.merge, old)
+      : [given]
+    const merge = adopted && withOrigins(adopted, old?.[META]?.merge, constants)
     /** @type {Action[]} */
     const missed = old?.[META]?.missed ?? []
     return missed.reduce(apply, withMeta({ ...initial, ...slices }, unused, [], merge))
@@ -127,7 +142,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
    * The state as the app knows it: without bookkeeping, and with the defaults of unwritten paths.
    * @param {Slices} state
    */
-  const plain = ({ [META]: meta, ...slices }) => {
+  const plain = ({ [META]: meta, ...json }) => {
+    const slices = converter.stateFromJson(json)
     const unwritten = synced.filter(({ name }) => meta?.unused.includes(name))
     const defaults = unwritten.length > 0 && page.defaults?.()
     return defaults ? writeParts(unwritten, slices, clone(readParts(unwritten, defaults))) : slices
@@ -141,7 +157,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       [META]: meta,
     })
   }
-  const dispatch = createJudge(model, { validate, allowImport, plain, wholeOf: page.wholeOf })
+  const dispatch = createJudge(model, { validate, allowImport, plain, predict: page.predict })
   return {
     ...options,
     methods: { ...options.methods, dispatch },

@@ -2,6 +2,7 @@
 //
 // Middleware on either side of the enhancer can dispatch, so actions are noted where all of them
 // pass: in the reducer. They are sent before any subscriber runs.
+import { isDevelopment } from '../../../common/development.js'
 import { fail } from '../../../common/errors.js'
 import { withDerived } from '../connection/derive.js'
 import { createLink } from '../connection/link.js'
@@ -48,6 +49,14 @@ export const actionRejected = /* @__PURE__ */ creator('@@conflux/rejected')
 
 /** redux-persist's action, which is always a load for synced paths. */
 const REHYDRATE = 'persist/REHYDRATE'
+/** Its first action. */
+const PERSIST = 'persist/PERSIST'
+
+/** @type {(state: unknown, path: string[]) => boolean} */
+const isInReduxUndo = (state, path) =>
+  isPlain(state) &&
+  ('_latestUnfiltered' in state ||
+    (path.length > 0 && isInReduxUndo(state[path[0]], path.slice(1))))
 
 /** @param {string} problem */
 const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
@@ -115,6 +124,14 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
 
   /** @param {Action} action */
   const loads = (action) => isLoad(action) || (action.type === REHYDRATE && !isShared(action))
+
+  /** @param {string} name */
+  const warnOfReduxUndo = (name) =>
+    isDevelopment() &&
+    link.warn(
+      `redux-undo restores old copies of \`${name}\`, which erases other users' changes. Route its actions to the option \`undo\`, as the Redux guide shows`,
+      'redux-undo',
+    )
 
   /** @param {unknown} state */
   const checkRoot = (state) => {
@@ -196,6 +213,7 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
     if (injected.length > 0) {
       // A slice that is new in the root reducer gets its shared data before its first action.
       before = reducer(state, INIT)
+      if (!state._persist) link.connection.startsWith(readParts(injected, before))
       before = writeParts(injected, before, link.connection.current(readParts(injected, before)))
       before = withDerived(derive, link, before, before)
       after = reduce(before)
@@ -220,6 +238,9 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
   const share = (action, before, after) => {
     const { keys } = link.connection.model
     const changed = Object.keys(after).filter((name) => !Object.is(before[name], after[name]))
+    if (action.type === PERSIST) link.connection.ignoreInitial()
+    if (changed.length > 0 && String(action.type).startsWith('@@redux-undo/'))
+      warnOfReduxUndo(changed[0])
     if (isLogout(action)) link.logout()
     else if (loads(action)) {
       const source = action.type === REHYDRATE ? 'hydration' : 'load'
@@ -268,9 +289,14 @@ export const confluxEnhancer = (conflux, settings) => (createStore) => (rootRedu
       parent !== null &&
       !(isPlain(parent) && path[path.length - 1] in parent)
     if (isMissing) throw invalid(`\`sync\` has \`${name}\`, which is not in the initial state`)
+    if (!options.undo && isInReduxUndo(store.getState(), path)) warnOfReduxUndo(name)
   }
   // The first subscriber, so that an action is sent before any that other subscribers dispatch.
   store.subscribe(flush)
+  if (synced().length > 0)
+    link.connection.startsWith(
+      read(preloaded ? (rootReducer(undefined, INIT) ?? {}) : store.getState()),
+    )
   link.connection.hasRead('preload', preloaded && read(store.getState()))
   link.start()
   const checkInjections = watchInjections({

@@ -131,4 +131,5 @@ export const split = ({
 export const sharedOptions = ({ initialState = {}, derive: _, onUnshared: __, ...options }) =>
   nodeOptions(...split(/** @type {SharedOptions<any>} */ (options)), {
     defaults: () => initialState,
+    constants: initialState,
   })

@@ -7,6 +7,7 @@
  * @typedef {Omit<StoreApi<any>, 'setState'> & Partial<SharedApi<any, false>> & {
  *   setState(...args: unknown[]): unknown,
  *   persist?: any,
+ *   temporal?: any,
  * }} Api
  */
 

@@ -1,12 +1,14 @@
 // The entry `conflux-wasm/zustand`: a middleware that shares parts of a store.
 //
 // A subscriber sees every write, and `cause` tells it where the write comes from.
+import { isDevelopment } from '../../../common/development.js'
 import { fail } from '../../../common/errors.js'
 import { withDerived } from '../connection/derive.js'
 import { createLink } from '../connection/link.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { encode, getIn, isContainer, isPlain, pick } from '../data/values.js'
+import { bypassingZundo, watchZundo } from './zundo.js'
 import {
   createWatchingDevtools,
   extension,
@@ -229,7 +231,7 @@ export const shared =
       const outside = wrapping
       wrapping = why
       try {
-        return run()
+        return bypassingZundo(api, parts, run)
       } finally {
         wrapping = outside
       }
@@ -265,7 +267,8 @@ export const shared =
         ...parts.map(({ path }) => path[0]),
         ...Object.keys(derived).filter((key) => derived[key] !== next[key]),
       ]
-      sparingStorage(api, () => write(pick(derived, names), { kind: 'ignored' }, label))
+      const apply = () => write(pick(derived, names), { kind: 'ignored' }, label)
+      bypassingZundo(api, parts, () => sparingStorage(api, apply))
     }
     /** @param {Action} label */
     const update = (label) => show(writeParts(parts, get(), link.connection.take()), get(), label)
@@ -288,16 +291,19 @@ export const shared =
     )
     api.conflux = link.controls
     isCreated = true
+    link.connection.startsWith(readParts(parts, initial))
+    if (isDevelopment()) watchZundo(api, parts, link.warn)
     link.start()
     const created = state === initial ? state : withDerived(derive, link, state, initial)
     share({ kind: 'hydration' }, initial, state)
     // Later, because `persist` may be around this middleware.
     queueMicrotask(() => {
+      const saved = api.persist?.getOptions().partialize(get())
+      link.connection.ignoreInitial(parts.filter(({ path }) => getIn(saved, path) !== undefined))
       const hasRead = () => link.connection.hasRead('hydration')
       if (api.persist?.hasHydrated()) hasRead()
       else api.persist?.onFinishHydration(hasRead)
-      const persisted =
-        api.persist && keys.find((key) => key in api.persist.getOptions().partialize(get()))
+      const persisted = api.persist && keys.find((key) => key in saved)
       if (persisted && options.allowImport === undefined) {
         link.warn(
           `the shared state replaces the persisted \`${persisted}\`: use importState() or set \`allowImport: false\``,

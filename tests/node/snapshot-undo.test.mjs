@@ -1,0 +1,65 @@
+// zundo and redux-undo as an app has them before a port. redux-page.test.mjs routes them.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import { combineReducers, legacy_createStore } from 'redux'
+import undoable from 'redux-undo'
+import { temporal } from 'zundo'
+import { createStore } from 'zustand/vanilla'
+import {
+  edit,
+  inDevelopment,
+  members,
+  openRoom,
+  redux,
+  settle,
+  warnings,
+  zustand,
+} from './stores.mjs'
+import { imported as conflux } from './support.mjs'
+
+const withZundo = (t, { node }, settings) => {
+  const channel = { name: 'memory', room: node.room }
+  const creator = temporal(() => ({ tables: [], zoom: 1 }), settings)
+  const store = createStore(
+    zustand.shared(creator, { conflux, sync: ['tables'], merge: true, channel }),
+  )
+  t.after(() => store.conflux.node.close())
+  return Object.assign(store, { history: () => store.temporal.getState() })
+}
+
+it('zundo neither records nor reverts remote changes', async (t) => {
+  const { ann } = await openRoom(t, { tables: ['users'] }, { merge: true })
+  const [idle, early] = [withZundo(t, ann), withZundo(t, ann)]
+  // This snapshot has no tables.
+  early.setState({ zoom: 2 })
+  await settle(idle, early)
+  edit(ann, (d) => d.tables.push('orders'))
+  await settle(ann, idle, early)
+  early.setState(({ tables }) => ({ tables: [...tables, 'mine'] }))
+  await settle(early, idle)
+  assert.deepEqual(
+    [idle, early].map(({ history }) => history().pastStates.length),
+    [0, 2],
+  )
+  for (const { history } of [idle, early, early]) history().undo()
+  await settle(idle, early, ann)
+  const tables = ['users', 'orders']
+  assert.deepEqual([ann.get(), early.getState()], [{ tables }, { tables, zoom: 1 }])
+})
+
+it('in development, warns if either library records shared data', async (t) => {
+  inDevelopment(t)
+  const warned = warnings(t)
+  const { ann } = await openRoom(t, { tables: [] }, { merge: true })
+  withZundo(t, ann, { partialize: ({ zoom }) => ({ zoom }) }).setState({ zoom: 2 })
+  assert.deepEqual(warned, [])
+  withZundo(t, ann).setState({ zoom: 2 })
+  const reducer = combineReducers({ doc: undoable((state = []) => state) })
+  const options = { sync: ['doc.present'], merge: true, ...members(1)[0] }
+  const store = legacy_createStore(reducer, redux.confluxEnhancer(conflux, options))
+  t.after(() => store.node.close())
+  assert.deepEqual(
+    warned.map((text) => text.split(' ')[1]),
+    ['zundo', 'redux-undo'],
+  )
+})

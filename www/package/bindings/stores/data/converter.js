@@ -1,0 +1,161 @@
+// Converts between a store's `Date`, `Map` and `Set` values and the JSON that is shared, at the
+// paths that have such a rule. The JSON is stored, so it is a format:
+//
+// | kind   | JSON                                                                                 |
+// | ------ | ------------------------------------------------------------------------------------ |
+// | `date` | an ISO string                                                                        |
+// | `set`  | a list                                                                               |
+// | `map`  | an object. The number 5 is the key `#5`, and the string `#5` gets another `#` first. |
+//
+// A value that does not fit its rule stays as it is. If that is not JSON, sending it fails with its
+// path.
+import { readParts, writeParts } from './parts.js'
+import { enter, isId, kindOf } from './scope.js'
+import { isContainer, isPlain, map } from './values.js'
+
+/** @import { Part } from './parts.js' */
+/** @import { Id, Kind, Scope } from './scope.js' */
+/** @import { Slices } from './values.js' */
+
+/** @param {any} rule */
+const isConversion = (rule) => ['date', 'map', 'set'].includes(rule?.kind)
+
+/** @param {string} key */
+const isEscaped = (key) => {
+  const digits = key.replace(/^#+/, '')
+  return digits !== key && Number.isFinite(Number(digits)) && `${Number(digits)}` === digits
+}
+
+/** @param {Id} key */
+const encodeKey = (key) => (typeof key === 'number' || isEscaped(key) ? `#${key}` : key)
+
+/** @param {string} key */
+const decodeKey = (key) => {
+  if (!isEscaped(key)) return key
+  return key.startsWith('##') ? key.slice(1) : Number(key.slice(1))
+}
+
+/** @type {(value: unknown, kind?: Kind) => unknown} */
+const unwrap = (value, kind) => {
+  if (kind === 'date' && value instanceof Date) return value.toJSON() ?? value
+  if (kind === 'set' && value instanceof Set) return [...value]
+  if (kind === 'map' && value instanceof Map && [...value.keys()].every(isId))
+    return Object.fromEntries([...value].map(([key, part]) => [encodeKey(key), part]))
+  return value
+}
+
+/** @type {(json: unknown, kind?: Kind) => unknown} */
+const wrap = (json, kind) => {
+  if (kind === 'date' && typeof json === 'string' && /^[+-]?\d{4,6}-\d\d-\d\d/.test(json))
+    return Number.isNaN(Date.parse(json)) ? json : new Date(json)
+  if (kind === 'set' && Array.isArray(json)) return new Set(json)
+  if (kind === 'map' && isPlain(json))
+    return new Map(Object.entries(json).map(([key, part]) => [decodeKey(key), part]))
+  return json
+}
+
+/** Converts the values at one path. Whatever has not changed keeps its identity, on both sides. */
+class PathConverter {
+  #scope
+  #hasInner
+  /** @type {Map<string, PathConverter>} */
+  #children = new Map()
+  /** @type {WeakMap<object, unknown>} */
+  #jsonOf = new WeakMap()
+  /** @type {WeakMap<object, unknown>} */
+  #valueOf = new WeakMap()
+
+  /** @param {Scope} scope */
+  constructor(scope) {
+    this.#scope = scope
+    this.#hasInner = scope.rules.some(({ value }) => isConversion(value))
+    this.isNeeded = this.#hasInner || isConversion(scope.rule)
+  }
+
+  /** @type {(value: any) => unknown} */
+  toJson(value) {
+    if (!this.isNeeded) return value
+    if (this.#jsonOf.has(value)) return this.#jsonOf.get(value)
+    const json = this.#mapParts(unwrap(value, kindOf(this.#scope)), (child, part) =>
+      child.toJson(part),
+    )
+    this.#remember(value, json)
+    return json
+  }
+
+  /** @type {(json: any, previous?: unknown) => unknown} */
+  fromJson(json, previous) {
+    if (!this.isNeeded) return json
+    if (previous !== undefined && this.toJson(previous) === json) return previous
+    if (this.#valueOf.has(json)) return this.#valueOf.get(json)
+    const kind = kindOf(this.#scope)
+    const old = Object(unwrap(previous, kind))
+    const value = wrap(
+      this.#mapParts(json, (child, part, key) => child.fromJson(part, old[key])),
+      kind,
+    )
+    this.#remember(value, json)
+    return value
+  }
+
+  /** @type {(value: any, json: any) => void} */
+  #remember(value, json) {
+    if (Object(value) === value) this.#jsonOf.set(value, json)
+    if (isContainer(json)) this.#valueOf.set(json, value)
+  }
+
+  /** @type {(value: any, convert: (child: PathConverter, part: unknown, key: Id) => unknown) => unknown} */
+  #mapParts(value, convert) {
+    if (!this.#hasInner || !isContainer(value)) return value
+    const result = map(value, (part, key) => convert(this.#child(`${key}`), part, key))
+    return Object.isFrozen(value) ? Object.freeze(result) : result
+  }
+
+  /** @param {string} key */
+  #child(key) {
+    const name = this.#scope.rules.some(({ path }) => path[0] === key) ? key : '*'
+    const child = this.#children.get(name) ?? new PathConverter(enter(this.#scope, name))
+    this.#children.set(name, child)
+    return child
+  }
+}
+
+export class Converter {
+  #parts
+
+  /** @param {Part[]} parts */
+  constructor(parts) {
+    this.#parts = parts
+      .map((part) => ({ ...part, converter: new PathConverter(part.scope) }))
+      .filter(({ converter }) => converter.isNeeded)
+  }
+
+  /** @param {Slices} values Parts of a store, by name. */
+  toJson(values) {
+    const result = { ...values }
+    for (const { name, converter } of this.#parts)
+      if (name in values) result[name] = converter.toJson(values[name])
+    return result
+  }
+
+  /**
+   * @param {Slices} values
+   * @param {Slices} [shown] The store's parts, whose unchanged dates are reused.
+   */
+  fromJson(values, shown) {
+    const result = { ...values }
+    for (const { name, converter } of this.#parts)
+      if (name in values) result[name] = converter.fromJson(values[name], shown?.[name])
+    return result
+  }
+
+  /** @type {(state: Slices) => Slices} */
+  stateToJson(state) {
+    return writeParts(this.#parts, state, this.toJson(readParts(this.#parts, state)))
+  }
+
+  /** @type {(state: Slices) => Slices} */
+  stateFromJson(state) {
+    return writeParts(this.#parts, state, this.fromJson(readParts(this.#parts, state)))
+  }
+}

@@ -1,0 +1,84 @@
+// Decides what the judge reports of an edit. A removal wins silently only over an edit of an item
+// with an id. Without one, the page has inferred which item is which, and the "edit" may have been a
+// new item, or the "removal" a move.
+//
+// A page adds two hints to its edits, which the reducer and earlier releases ignore:
+// - `isInferred`: an item on the path has moved, and has no id. Its key does not tell. On a
+//   reorder, it also says that the item may be a new one.
+// - `seen`: the fingerprint of a value that the edit removes or overwrites, and that may live on
+//   elsewhere in the change. That copy lacks what others have done to the value since.
+import { idName, idOf, isEqual, isId } from '../data/scope.js'
+import { fingerprint, isHidden, isMoved, readable } from './identity.js'
+
+/** @import { Dropped } from '../data/change.js' */
+/** @import { Cell } from './cell.js' */
+/** @import { Draft } from './draft.js' */
+/** @import { Path } from './identity.js' */
+/** @import { Edit, Outcome } from './operations.js' */
+
+/**
+ * Whether a cell is, or is inside, an item without an id that has moved.
+ * @type {(cell: Cell) => boolean}
+ */
+export const needsInferredHint = (cell) => {
+  const { parent, key } = cell
+  if (!parent) return false
+  if (!parent.isList || !isMoved(key)) return needsInferredHint(parent)
+  const id = cell.isObject ? cell.field(idName(parent.scope)).value : idOf(cell.value, parent.scope)
+  return !isId(id) || needsInferredHint(parent)
+}
+
+/** @type {(edit: Edit) => Dropped} */
+const describe = (edit) => {
+  const path = readable(edit.path)
+  if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
+  if (edit.op === 'splice') return { path, value: edit.text, string: edit.path }
+  if (edit.op === 'delta') return { path, value: edit.delta, string: edit.path }
+  if (edit.op === 'count') return { path, value: edit.to ?? 0 }
+  return edit.op === 'order' || edit.value === undefined ? { path } : { path, value: edit.value }
+}
+
+/**
+ * Whether a path ends early at a removed item that had no id.
+ * @type {(path: Path, draft: Draft, isInferred?: boolean) => boolean}
+ */
+const endsAtInferredItem = (path, draft, isInferred = false) => {
+  const cells = path.map((_, i) => draft.find(path.slice(0, i + 1)))
+  const last = cells.findLastIndex(Boolean)
+  const [list, step] = [cells[last], path[last + 1]]
+  if (!list?.isList || !Array.isArray(step)) return false
+  return list.isPositional || (isMoved(step[0]) ? isInferred : isHidden(step[0]))
+}
+
+/** @type {(edit: Edit, draft: Draft) => boolean} */
+const missesInferredItem = (edit, draft) => {
+  if (edit.op === 'set' && edit.value === undefined) return false
+  if (edit.op === 'order' && !edit.isInferred) return false
+  if ((edit.op === 'set' && edit.seen) || (edit.op === 'move' && 'value' in edit)) return true
+  /** @type {Path[]} */
+  const paths =
+    edit.op === 'order'
+      ? edit.places.flatMap(({ ids }) => ids).map((key) => [...edit.path, [key]])
+      : [edit.path]
+  return paths.some((path) => endsAtInferredItem(path, draft, edit.isInferred))
+}
+
+/**
+ * What was lost by applying an edit, if that must be reported.
+ * @param {Edit} edit
+ * @param {Outcome} outcome
+ * @param {{ before: Draft, after: Draft }} drafts Before the whole change, and after this edit.
+ * @param {boolean} hasSameKeys The page has derived its keys from the same data. Otherwise a missing
+ *   item may never have existed.
+ * @returns {Dropped | undefined}
+ */
+export const conflictOf = (edit, outcome, { before, after }, hasSameKeys) => {
+  if (outcome === 'mismatch') return describe(edit)
+  if (outcome === 'removed')
+    return !hasSameKeys || missesInferredItem(edit, after) ? describe(edit) : undefined
+  if (edit.op !== 'set' || !edit.seen) return undefined
+  const value = before.find(edit.path)?.value
+  const isLost =
+    value !== undefined && fingerprint(value) !== edit.seen && !isEqual(value, edit.value)
+  return isLost ? { path: readable(edit.path), value } : undefined
+}
