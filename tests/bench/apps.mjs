@@ -10,7 +10,7 @@ import { inTurn } from './table.mjs'
 export const compares =
   'Production builds of app workloads in three Chromium windows. Inputs follow a schedule (a drag at 60 Hz, a key or a message every 60 ms, ' +
   'an import as 5,000 actions at once), and are timed from when they are due until a paint shows them. The view is ' +
-  'minimal, and the same for all. Conflux is optimistic and writes to IndexedDB. Toolkit is Redux Toolkit, with the enhancer; ' +
+  'minimal, and the same for all. Conflux is optimistic and writes to IndexedDB. Toolkit is Redux Toolkit, with the enhancer and `shared` or `merge`; ' +
   'the others use spread reducers or a collection, and Conflux its text add-on. Plain Redux shares nothing. Minimal replication is the floor ' +
   'for three durable replicas: each tab reduces each action once and writes it to IndexedDB, without acknowledgements, and with ' +
   'Conflux’s JSON checks of actions and states. Yjs sends each update by BroadcastChannel. A busy page skips moves of a drag. CPU time is ' +
@@ -28,6 +28,13 @@ const subjectsOf = ({ name, path: url, folder }) => [
     entries: ['browser', ...(existsSync(path.join(folder, 'text.js')) ? ['text'] : [])],
   },
   { who: `${name}, Toolkit`, store: 'enhancer', path: url, entries: ['browser', 'redux'] },
+  {
+    who: `${name}, \`merge\`, Toolkit`,
+    store: 'enhancer',
+    merge: true,
+    path: url,
+    entries: ['browser', 'redux'],
+  },
 ]
 
 const SUBJECTS = [
@@ -93,9 +100,9 @@ export default async (bench) => {
   let runs = 0
   for (const round of bench.rounds(bench.quick ? 1 : 5)) {
     for (const workloadName of [...WORKLOADS, ...COLLECTIONS]) {
-      const isWanted = ({ who }) =>
+      const isWanted = ({ who, merge }) =>
         only.test(`${workloadName}: ${who}`) &&
-        (!COLLECTIONS.includes(workloadName) || /^(Conflux(,|$)|Yjs)/.test(who))
+        (!COLLECTIONS.includes(workloadName) || (/^(Conflux(,|$)|Yjs)/.test(who) && !merge))
       for (const subject of inTurn(SUBJECTS, round).filter(isWanted)) {
         const name = `apps-${runs++}`
         await measure(bench, profile, {

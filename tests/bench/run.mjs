@@ -28,6 +28,7 @@ const CONTESTS = {
   services: [100, 10],
   wakeups: [300, 60],
   saving: [480, 240],
+  gestures: [900, 300],
   history: [90, 30],
   redux: [180, 40],
   editor: [900, 120],

@@ -35,9 +35,12 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    if ["editor", "history", "network", "relay", "rooms", "saving", "server", "services", "wakeups"]
-        .iter()
-        .any(|contest| needs(options, contest))
+    if [
+        "editor", "gestures", "history", "network", "relay", "rooms", "saving", "server",
+        "services", "wakeups",
+    ]
+    .iter()
+    .any(|contest| needs(options, contest))
     {
         // Optimized, because its own speed is measured as well.
         step("building the relay");

@@ -165,12 +165,13 @@ export const STORES = {
     return { ...ofState(workload, () => node.getProvisionalState(), perform), node }
   },
 
-  enhancer(workload, { conflux, redux, options }, changed) {
+  enhancer(workload, { conflux, redux, options, merge }, changed) {
     const reducer = toolkitReducerOf(workload)
+    const sharing = merge ? { sync: ['app'], merge } : { shared: { app: reducer } }
     return toolkitStore(
       workload,
       reducer,
-      [redux.confluxEnhancer(conflux, { ...options, shared: { app: reducer } })],
+      [redux.confluxEnhancer(conflux, { ...options, ...sharing })],
       changed,
     )
   },
