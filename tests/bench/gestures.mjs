@@ -37,7 +37,7 @@ const resize = async ({ own, offline, online, add }) => {
   await own.run('resize', { count: 360, isMarked: true })
   const { bytes, rejected } = await online()
   add('resize 15 KB of points 360 times offline: changes', 'KB', bytes / 1000)
-  add('resize 15 KB of points 360 times offline: rejected', 'moves', rejected)
+  add('resize 15 KB of points 360 times offline: accepted', 'moves', 360 - rejected)
 }
 
 const pen = async ({ own, link, add }) => {
@@ -93,7 +93,7 @@ const measure = async ({ profile, server, results }, build, [run, rules]) => {
     own,
     other,
     link,
-    add: (what, unit, value) => results.add(what, build.name, unit, value, BUILDS[1]?.name),
+    add: (what, unit, value) => results.add(what, build.name, unit, value),
     async cpuOf(work) {
       const before = await cpu()
       await work()

@@ -24,6 +24,18 @@ const distinct = new WeakSet()
 const areDistinct = (keys) =>
   distinct.has(keys) || (new Set(keys).size === keys.length && Boolean(distinct.add(keys)))
 
+/**
+ * The keys of edited lists in which each is the id of its item, with what that depends on. Reading
+ * all ids again would be half the cost of the next edit.
+ * @type {WeakMap<unknown[], Pick<Scope, 'key' | 'rule'> & { keys: Id[] }>}
+ */
+const idLists = new WeakMap()
+/** @type {(list: unknown[], scope: Scope) => Id[] | undefined} */
+const cachedIds = (list, { key, rule }) => {
+  const cached = idLists.get(list)
+  return cached?.key === key && cached.rule === rule ? cached.keys : undefined
+}
+
 export class Cell {
   /** @type {Cell | undefined} */ parent
   /** @type {Cell | undefined} */ previous
@@ -247,7 +259,7 @@ export class Cell {
     const { keys: stored, items: ids } = this.#ids ?? {}
     // Keys come from pages, and an operator may have edited an exported state by hand.
     const isValid = this.isKeyed && stored?.length === list.length && areDistinct(stored)
-    const keys = isValid ? stored : deriveKeys(list, this.scope)
+    const keys = isValid ? stored : (cachedIds(list, this.scope) ?? deriveKeys(list, this.scope))
     this.#hasFreeSlot = list.includes(null)
     return (this.#items = new ItemList(
       list.map((item, i) => new Cell(this, keys[i], item, ids?.[i])),
@@ -268,16 +280,22 @@ export class Cell {
 
   /** @param {readonly Cell[]} items */
   #refreshList(items) {
-    const { scope } = this
-    const hasKeys = this.isKeyed && items.some(({ key, value }) => key !== idKey(value, scope))
+    const { scope, isKeyed } = this
+    const [list, cached] = [this.#value, cachedIds(this.#value, scope)]
+    /** @type {(item: Cell, i: number) => boolean} */
+    const hasIdAsKey = ({ key, value }, i) =>
+      key === (cached && value === list[i] ? cached[i] : idKey(value, scope))
+    const hasKeys = isKeyed && !items.every(hasIdAsKey)
     const hasInner = items.some(({ ids }) => ids)
-    const old = this.#ids?.keys
+    const old = this.#ids?.keys ?? cached
     const isSame = old?.length === items.length && items.every(({ key }, i) => key === old[i])
+    const keys = isSame ? old : items.map(({ key }) => key)
     this.#value = items.map(({ value }) => value)
+    if (isKeyed && !hasKeys) idLists.set(this.#value, { key: scope.key, rule: scope.rule, keys })
     this.#ids =
       hasKeys || hasInner
         ? {
-            ...(hasKeys && { keys: isSame ? old : items.map(({ key }) => key) }),
+            ...(hasKeys && { keys }),
             ...(hasInner && { items: items.map(({ ids }) => ids ?? null) }),
           }
         : undefined

@@ -160,7 +160,8 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
     const name = `${edit.path[0]}`
-    const hasSameKeys = own(bases, name) === state[META].merge.bases[name]
+    // A page sends a delta only once it has caught up, or behind a whole value that is reported.
+    const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
     const conflict = conflictOf(edit, outcome, drafts, hasSameKeys)
     if (conflict) dropped.push(conflict)
     return edit

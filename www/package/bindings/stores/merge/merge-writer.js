@@ -214,7 +214,9 @@ export class MergeWriter {
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
-    return { names, fields: { edits: packed, bases: pick(this.#bases, names) }, onSettled }
+    const needsBases = packed.some(({ op }) => op !== 'delta')
+    const fields = { edits: packed, ...(needsBases && { bases: pick(this.#bases, names) }) }
+    return { names, fields, onSettled }
   }
 
   /** @type {(edit: Edit, cell: Cell, link: Link) => [Edit, (() => void)?]} */
