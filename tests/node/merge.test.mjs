@@ -380,6 +380,16 @@ it('sends the dispatches of a handler one by one if together they are too large'
   assert.deepEqual([bob.get().rows.length, ann.rejected], [5, []])
 })
 
+it('splits a large import into a few changes', async (t) => {
+  const { ann, bob } = await openRoom(t, { rows: [] }, { merge, maxActionBytes: 3000 })
+  let changes = 0
+  bob.node.on('commit', () => changes++)
+  const rows = Array.from({ length: 200 }, (_, id) => ({ id }))
+  edit(ann, ...rows.map((row) => (d) => d.rows.push(row)))
+  await settle(ann, bob)
+  assert.deepEqual([bob.get().rows, changes], [rows, 4])
+})
+
 it('sends a change before a later action or perform of the same handler', async (t) => {
   const log = (state = [], { type }) => (type === 'log/added' ? [...state, type] : state)
   const options = { ...members(1)[0], storage: disk(), merge, sync: ['rows'], shared: { log } }

@@ -154,19 +154,31 @@ export class SyncedPaths {
     else send()
   }
 
-  /** Sends the dispatches of a handler as one change, or one by one if that would be too large. */
+  /** Sends the dispatches of a handler as one change, or as several if that would be too large. */
   flush() {
     if (!this.#batch) return
     const { dispatches, later } = this.#batch
     this.#batch = undefined
-    const states = dispatches.map(({ after }) => after)
-    const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
-    if (!this.write(all, dispatches.length > 1)) {
+    if (!this.#writeTogether(dispatches)) {
       const end = this.#gesture ? undefined : this.#page.group()
-      for (const dispatch of dispatches) this.write(dispatch)
+      this.#writeHalves(dispatches)
       end?.()
     }
     for (const send of later) send()
+  }
+
+  /** @param {Dispatch[]} dispatches */
+  #writeTogether(dispatches) {
+    const states = dispatches.map(({ after }) => after)
+    const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
+    return this.write(all, dispatches.length > 1)
+  }
+
+  /** @param {Dispatch[]} dispatches */
+  #writeHalves(dispatches) {
+    const middle = Math.floor(dispatches.length / 2)
+    for (const half of [dispatches.slice(0, middle), dispatches.slice(middle)])
+      if (!this.#writeTogether(half)) this.#writeHalves(half)
   }
 
   /** @param {Dispatch} dispatch */
