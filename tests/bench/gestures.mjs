@@ -71,7 +71,6 @@ const CASES = [
   [pen, { 'items.*': { kind: 'whole' } }],
   [drawing, true],
   [removal(1), true],
-  [removal(10), true],
 ]
 let rooms = 0
 
@@ -123,6 +122,8 @@ export default async ({ results, rounds, quick }) => {
       for (const trial of CASES)
         for (const build of inTurn(BUILDS, round))
           await measure({ profile, server, results }, build, trial)
+      // A build with quadratic removals would need minutes.
+      await measure({ profile, server, results }, BUILDS[0], [removal(10), true])
     }
   } finally {
     for (const stop of stops) await stop()
