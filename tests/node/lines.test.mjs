@@ -163,6 +163,20 @@ describe('a line', () => {
       },
     )
 
+  it('on socket.io comes back after the device has slept', { timeout: 60_000 }, async (t) => {
+    const port = await freePort()
+    t.after(await startSocketIo(port))
+    const channel = { name: 'socket.io', channel: 'sleep', host: `http://127.0.0.1:${port}` }
+    const nodes = [...'ab'].map((id) => conflux({ id, clusterSize: 2, channel, methods, reduce }))
+    t.after(() => closeAll(nodes))
+    await nodes[0].perform('append', ['before'])
+    // The clock has passed the heartbeat's deadline, but its timer has not fired.
+    const { now } = Date
+    t.mock.method(Date, 'now', () => now() + 30_000)
+    await nodes[0].perform('append', ['after'])
+    assert.deepEqual(nodes[0].getState(), ['before', 'after'])
+  })
+
   it('that carries no message of more than 128 KB carries a state of 600 KB to a newcomer, and large actions', async () => {
     const proxy = await narrow(relay.port, 128_000)
     const join = (port) =>

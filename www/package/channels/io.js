@@ -51,7 +51,12 @@ export const socketIo = ({ host, io }, platform, report) => {
         down.ends()
         changed()
       })
-      socket.on('disconnect', changed)
+      socket.on('disconnect', () => {
+        // socket.io also queues frames while its heartbeat is overdue. It would send them before the
+        // next `conflux:join`, and the server would then disconnect this node for good.
+        socket.sendBuffer = []
+        changed()
+      })
       socket.on('connect_error', (error) => {
         down.begins(
           /** @type {Error & { description?: Error }} */ (error).description?.message ?? error,
