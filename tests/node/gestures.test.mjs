@@ -201,12 +201,15 @@ for (const [name, openPages] of Object.entries(PAGES)) {
     for (let i = 1; i < 500; i++) page.node.perform('add', [], { optimistic: true })
     page.node.getProvisionalState()
     predictions = 0
+    const begin = performance.now()
     for (let i = 0; i < 30; i++) {
       const arrived = new Promise((resolve) => page.node.on('commit', resolve))
       await Promise.all([other.node.perform('add', [], { optimistic: false }), arrived])
     }
     while (page.shown() < 530) await new Promise((resolve) => setTimeout(resolve))
-    assert.ok(predictions <= 10 * 500, `${predictions / 500} replays`)
+    // A store compares on a timer of its own as well.
+    const batches = Math.ceil((performance.now() - begin) / 1000)
+    assert.ok(predictions <= 500 * (2 + 2 * batches), `${predictions / 500} replays`)
     release(['add'])
     await settle(page, other)
     assert.deepEqual([page.shown(), other.shown()], [530, 530])
