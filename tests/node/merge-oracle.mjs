@@ -111,7 +111,9 @@ export const createInventor = (random) => {
     const hasId = id && places.filter((other) => other.item.fields?.id === id).length === 1
     if (!hasId && hasChanged) return undefined
     if (kind === 'reorder' && list.items.some((other) => hasTwin(other, list))) return undefined
-    if (kind === 'reorder') return claim(list) && { kind, number, index: to.index, isLast: !hasId }
+    const siblings = list.items.map(({ number }) => number)
+    if (kind === 'reorder')
+      return claim(list) && { kind, number, siblings, index: to.index, isLast: !hasId }
     const isInside = [...target.above, target.owner].includes(item)
     if (isInside || target.list === list || isString !== (target.list.kind === 'strings'))
       return undefined
@@ -177,8 +179,9 @@ export const reportFor = (root, { kind, value, chain }) => {
  * edits has placed them or reordered their list.
  */
 export const misplaced = (view, merged, edits) => {
-  const numbersOf = (kind) => edits.flatMap((edit) => (edit.kind === kind ? edit.number : []))
-  const [moved, reordered] = [numbersOf('move'), numbersOf('reorder')]
+  const moved = edits.flatMap(({ kind, number }) => (kind === 'move' ? number : []))
+  // A swap may be sent as a move of the other item, which applies even if this one is gone.
+  const reordered = edits.flatMap(({ siblings = [] }) => siblings)
   const now = new Map(placesOf(merged).map((place) => [place.item.number, place]))
   const lists = new Set(placesOf(view).flatMap(({ list }) => list ?? []))
   return [...lists].flatMap((list) => {
