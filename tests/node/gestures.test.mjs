@@ -113,7 +113,11 @@ it('gives a folded change one verdict, and one report', async (t) => {
   warnings(t)
   const seen = []
   const validate = (_action, _state, _performer, { x }) => seen.push(x) && x < 5
-  const { ann, bob } = await open(t, { x: 0, rows: [{ y: 0 }] }, { validate })
+  const { ann, bob } = await open(
+    t,
+    { x: 0, rows: [{ y: 0 }] },
+    { validate, merge: { rows: { kind: 'keyed' } } },
+  )
   await setOnline(ann, false)
   edit(bob, (d) => d.rows.pop())
   await settle(bob)

@@ -6,6 +6,7 @@ import {
   edit,
   inDevelopment,
   members,
+  missesOf,
   openRoom,
   openStore,
   race,
@@ -183,9 +184,22 @@ it('reports an edit of a removed item only if that had no id, also after it has 
   ]) {
     const { ann, bob } = await openRoom(t, { todo: [card], done: [] }, { merge: { '*': '_id' } })
     await race([ann, (d) => d.done.push(d.todo.pop())], [bob])
+    const misses = missesOf(bob)
     await race([ann, (d) => d.done.pop()], [bob, (d) => (d.done[0].note = '!')])
-    assert.deepEqual([bob.get().done, dropped(bob).length], [[], count])
+    assert.deepEqual([bob.get().done, misses.length, bob.rejected], [[], count, []])
   }
+})
+
+it('rejects such an edit under the rule `keyed`, which development suggests otherwise', async (t) => {
+  inDevelopment(t)
+  const warned = warnings(t)
+  const { ann, bob } = await open(t, { plain: [{ n: 0 }], ruled: [{ n: 0 }] }, { ruled: 'keyed' })
+  await race(
+    [ann, (d) => (d.plain = d.ruled = [])],
+    [bob, (d) => (d.plain[0].n = d.ruled[0].n = 1)],
+  )
+  assert.deepEqual(dropped(bob), [{ path: ['ruled', '*', 'n'], value: 1 }])
+  assert.match(warned.join(), /`plain.\*.n` did nothing.*kind: 'keyed'/)
 })
 
 const TYPES = { bills: 'map', 'bills.*.due': 'date', 'bills.*.tags': 'set', since: 'date' }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { produce } from 'immer'
-import { openRoom, settle, warnings } from './stores.mjs'
+import { missesOf, openRoom, settle, warnings } from './stores.mjs'
 
 const SEEDS = 5 * Number(process.env.CONFLUX_SEEDS ?? 8)
 const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
@@ -160,6 +160,7 @@ for (const [name, shape, merge = true] of SHAPES) {
   it(name, async (t) => {
     warnings(t)
     const { judge, ann, bob } = await openRoom(t, { list: null }, { merge })
+    const misses = missesOf(bob)
     const apply = (list, recipe) => produce(list, (draft) => void recipe(draft))
     for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
       const random = generator(Math.imul(seed, 0x9e3779b1))
@@ -176,7 +177,7 @@ for (const [name, shape, merge = true] of SHAPES) {
       await settle(ann, bob, judge)
       stop()
       assert.deepEqual([order[0], ann.get()], ['user 0', bob.get()], `seed ${seed}`)
-      const reports = [ann, bob].flatMap(({ rejected }) => rejected.splice(0))
+      const reports = [ann.rejected, bob.rejected, misses].flatMap((list) => list.splice(0))
       const isRight = reports.length > 0 ? mayReport : isDeepStrictEqual(bob.get().list, expected)
       assert.ok(
         isRight,

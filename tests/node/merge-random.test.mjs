@@ -15,7 +15,7 @@ import {
   takeOrder,
   unordered,
 } from './merge-oracle.mjs'
-import { openStore, redux, settle, undoEntry, warnings } from './stores.mjs'
+import { missesOf, openStore, redux, settle, undoEntry, warnings } from './stores.mjs'
 
 const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 8)
 const FIRST = Number(process.env.CONFLUX_SEED ?? 1)
@@ -33,7 +33,7 @@ const openPage = (t, random, room, data, options) => {
     ...options,
   })
   const show = (root, label) => store.set(() => render(root, cache), label)
-  return Object.assign(store, { show })
+  return Object.assign(store, { show, misses: missesOf(store) })
 }
 
 /** One synchronous handler with up to three edits, each in its own dispatch or in two. */
@@ -75,9 +75,15 @@ it('every change survives unless its item was removed, and what else is dropped 
           const report = reportFor(shared, edit)
           // A later edit of the same handler may take this one back.
           const isSure = report === 'must' && edits.length === 1
-          return applyEdit(shared, edit) || isSure ? 'must' : report ? 'may' : []
+          if (applyEdit(shared, edit)) return ['must', 'rejects']
+          return isSure ? 'must' : report ? 'may' : []
         })
-        return { label, must: each.includes('must'), may: each.length > 0 }
+        return {
+          label,
+          rejects: each.includes('rejects'),
+          must: each.includes('must'),
+          may: each.length > 0,
+        }
       })
       const edits = page.away.handlers.flatMap(({ edits }) => edits)
       page.away = undefined
@@ -91,7 +97,14 @@ it('every change survives unless its item was removed, and what else is dropped 
       assert.deepEqual(only(actual, wanted), only(wanted, actual), message)
       assert.equal(unordered(judge.get()), unordered(render(shared)), message)
       assert.deepEqual(page.get(), judge.get(), message)
-      const reported = page.rejected.splice(0).map(({ action }) => action.label)
+      const rejected = page.rejected.splice(0).map(({ action }) => action.label)
+      const labels = new Set([...rejected, ...page.misses.splice(0).map(({ label }) => label)])
+      const reported = [...labels].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
+      assert.deepEqual(
+        rejected,
+        reports.filter(({ rejects }) => rejects).map(({ label }) => label),
+        message,
+      )
       const expected = reports.filter(
         ({ label, must, may }) => must || (may && reported.includes(label)),
       )
@@ -100,7 +113,7 @@ it('every change survives unless its item was removed, and what else is dropped 
         expected.map(({ label }) => label),
         message,
       )
-      totals.reported += reported.length
+      totals.reported += rejected.length
       takeOrder(shared, judge.get())
       assert.deepEqual(misplaced(before, shared, edits), [], message)
     }

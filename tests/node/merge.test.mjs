@@ -6,6 +6,7 @@ import {
   disk,
   edit,
   members,
+  missesOf,
   openRoom,
   openStore,
   race,
@@ -20,11 +21,10 @@ const merge = true
 const texts = (list) => list.map((item) => item.text ?? item).join()
 
 /** The results of a race in which the other recipes edit an item that is removed. */
-const missed = (result, { id } = {}) => [id ? result : `${result} SYNC_CONFLICT`, result]
+const missed = (result, { id } = {}) => [id ? result : `${result} missed`, result]
 
 /** Runs each `[data, recipes, other recipes, result, result in the other order]`. */
 const races = async (t, describe, cases, options) => {
-  warnings(t)
   await Promise.all(
     cases.flatMap(([data, one, other, expected, reversed = expected]) =>
       [
@@ -32,11 +32,12 @@ const races = async (t, describe, cases, options) => {
         [other, one, reversed],
       ].map(async ([first, second, result]) => {
         const { ann, bob } = await openRoom(t, data, { merge, ...options })
+        const misses = missesOf(bob)
         await race([ann, ...[first].flat()], [bob, ...[second].flat()])
-        const reports = bob.rejected.map(({ error }) => ` ${error.code}`)
+        const reports = misses.map(() => ' missed')
         assert.deepEqual(
-          [describe(ann.get()) + reports, bob.get(), ann.rejected],
-          [result, ann.get(), []],
+          [describe(ann.get()) + reports, bob.get(), ann.rejected, bob.rejected],
+          [result, ann.get(), [], []],
           `${first} and then ${second}`,
         )
       }),
@@ -99,6 +100,13 @@ it('reports a reorder of a removed item only if that may be a new entry of a fee
     [data, append('x'), append('a'), ...missed('bcx')],
     [data, (d) => d.rows.splice(1, 1), (d) => (d.rows = [...'bac']), 'ac'],
   ])
+})
+
+it('follows a row that keeps its title while it is rewritten and reordered', async (t) => {
+  const data = { rows: [...'abc'].map((name) => ({ name: `The chat ${name}`, text: name })) }
+  const bump = (d) => d.rows.unshift({ ...d.rows.splice(1, 1)[0], text: 'new' })
+  const describe = ({ rows }) => `${rows.map(({ text, note = '' }) => text + note)}`
+  await races(t, describe, [[data, bump, (d) => (d.rows[1].note = '!'), 'new!,a,c']])
 })
 
 it('keeps two swaps of neighbors apart', async (t) => {

@@ -93,6 +93,13 @@ export const openStore = (t, library, initial, options) => {
   return Object.assign(store, { rejected, get: () => store.getState() })
 }
 
+/** Collects a store's committed changes in which an edit has missed an item without an id. */
+export const missesOf = ({ node }) => {
+  const misses = []
+  node.on('commit', ({ action, isOwn }) => isOwn && action?.missed && misses.push(action))
+  return misses
+}
+
 let rooms = 0
 
 /** A judge and two guests in a new room that has this data. The first guest has a Redux store. */

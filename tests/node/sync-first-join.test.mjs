@@ -63,6 +63,23 @@ it("asks nothing about the server's `initialState` in a room that began with a l
   assert.deepEqual([store.get().title, offer], ['Plan', undefined])
 })
 
+it("learns the server's `initialState` in an existing room with the next version", async (t) => {
+  warnings(t)
+  const { ann } = await openRoom(t, { rows: ['loaded'] }, { merge: true })
+  const initialState = { rows: ['example'] }
+  assert.deepEqual((await join(t, ann, 'redux', initialState)).offer.data, initialState)
+  const options = {
+    sync: ['rows'],
+    merge: true,
+    version: 2,
+    channel: { name: 'memory', room: ann.node.room },
+  }
+  const node = conflux(redux.sharedOptions({ ...options, initialState }))
+  t.after(() => node.close())
+  await settle({ node })
+  assert.equal((await join(t, ann, 'redux', initialState, options)).offer, undefined)
+})
+
 it('adds the slots of an initial state', async (t) => {
   const { ann } = await openRoom(t, { steps: [true, false, false] }, { merge: true })
   const { store, offer } = await join(t, ann, 'zustand', { steps: [false, true, false] })

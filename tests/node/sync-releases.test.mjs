@@ -6,7 +6,7 @@ import { it } from 'node:test'
 import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
 import { release } from '../releases.mjs'
-import { edit, openStore, race, settle, warnings } from './stores.mjs'
+import { edit, missesOf, openStore, race, settle, warnings } from './stores.mjs'
 import { startRelay } from './support.mjs'
 
 const [withPatches, withoutKinds] = ['d5a1734', '4dcc88e'].map(release)
@@ -100,6 +100,7 @@ for (const isJudgeOld of [true, false]) {
       const [old, page] = [openOld({ merge: true }), openNew({ merge: true })]
       await settle(old, page)
       page.node.simulate({ isolated: true })
+      const misses = missesOf(page)
       const end = page.gesture()
       for (const scale of [2, 3, 4]) await edit(page, (d) => (d.customer.points = points(scale)))
       const seats = [null, { id: 'a' }, { id: 'b', note: '!' }]
@@ -110,8 +111,8 @@ for (const isJudgeOld of [true, false]) {
       end()
       assert.deepEqual(old.node.getState(), page.node.getState())
       assert.deepEqual(
-        [old.get().customer, page.rejected.length],
-        [{ seats, points: points(4) }, +!isJudgeOld],
+        [old.get().customer, page.rejected, misses.length],
+        [{ seats, points: points(4) }, [], +!isJudgeOld],
       )
     },
   )

@@ -180,22 +180,6 @@ export const EXCEPTIONS = {
       ],
     },
     {
-      reason: 'corrected result',
-      why: 'An edit that misses an item without an id was lost silently, although it may be a new item. It is reported now. The tests still require the same data, and all their other reports.',
-      patch: [
-        [
-          'node/merge',
-          'ann.rejected, bob.rejected],',
-          `ann.rejected, bob.rejected.filter(({ action }) => !action.dropped?.every(({ path }) => path.includes('*')))],`,
-        ],
-        [
-          'node/merge-random',
-          'deepEqual(reported, expected',
-          'deepEqual(reported.filter((it) => expected.includes(it)), expected',
-        ],
-      ],
-    },
-    {
       reason: 'size',
       why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
       patch: [

@@ -298,6 +298,10 @@ export class SyncedPaths {
 
   /** @param {Action} change */
   #reportDropped(change) {
+    if (change.missed && isDevelopment())
+      this.#page.warn(
+        `an edit of \`${change.missed[0].path.join('.')}\` did nothing, because somebody has removed its item, which has no id. To get a rejection for that, give the list the rule \`{ kind: 'keyed' }\``,
+      )
     if (!change.dropped) return
     /** @type {Dropped[]} */
     const lost =

@@ -12,7 +12,7 @@
  * @param {ArrayLike<number>} numbers The old position of each item.
  * @returns {Uint8Array} 1 for each item that need not move.
  */
-export const longestIncreasing = (numbers) => {
+const longestIncreasing = (numbers) => {
   /**
    * For each length, the index at which the subsequence with the lowest end ends.
    * @type {number[]}

@@ -1,13 +1,15 @@
-// Decides what the judge reports of an edit. A removal wins silently only over an edit of an item
-// with an id. Without one, the page has inferred which item is which, and the "edit" may have been a
-// new item, or the "removal" a move.
+// Decides what the judge reports of an edit. A removal wins over an edit. But if the item had no id,
+// the page has inferred which item is which, and the "edit" may have been a new item, or the
+// "removal" a move. The judge lists such an edit in the change:
+// - under `dropped`, which rejects, if the list's rule has a kind;
+// - under `missed` otherwise, because apps without such a rule rely on getting no rejection.
 //
 // A page adds two hints to its edits, which the reducer and earlier releases ignore:
 // - `isInferred`: an item on the path has moved, and has no id. Its key does not tell. On a
 //   reorder, it also says that the item may be a new one.
 // - `seen`: the fingerprint of a value that the edit removes or overwrites, and that may live on
 //   elsewhere in the change. That copy lacks what others have done to the value since.
-import { idName, idOf, isEqual, isId } from '../data/scope.js'
+import { idName, idOf, isEqual, isId, kindOf } from '../data/scope.js'
 import { fingerprint, isHidden, isMoved, readable } from './identity.js'
 
 /** @import { Dropped } from '../data/change.js' */
@@ -39,28 +41,33 @@ const describe = (edit) => {
 }
 
 /**
- * Whether a path ends early at a removed item that had no id.
- * @type {(path: Path, draft: Draft, isInferred?: boolean) => boolean}
+ * The list at which a path ends early, if the removed item had no id.
+ * @type {(path: Path, draft: Draft, isInferred?: boolean) => Cell | undefined}
  */
-const endsAtInferredItem = (path, draft, isInferred = false) => {
+const listOfInferredItem = (path, draft, isInferred) => {
   const cells = path.map((_, i) => draft.find(path.slice(0, i + 1)))
   const last = cells.findLastIndex(Boolean)
   const [list, step] = [cells[last], path[last + 1]]
-  if (!list?.isList || !Array.isArray(step)) return false
-  return list.isPositional || (isMoved(step[0]) ? isInferred : isHidden(step[0]))
+  if (!list?.isList || !Array.isArray(step)) return undefined
+  const hadNoId = list.isPositional || (isMoved(step[0]) ? isInferred : isHidden(step[0]))
+  return hadNoId ? list : undefined
 }
 
-/** @type {(edit: Edit, draft: Draft) => boolean} */
-const missesInferredItem = (edit, draft) => {
-  if (edit.op === 'set' && edit.value === undefined) return false
-  if (edit.op === 'order' && !edit.isInferred) return false
-  if ((edit.op === 'set' && edit.seen) || (edit.op === 'move' && 'value' in edit)) return true
+/**
+ * Where an edit of something that was removed is listed, if anywhere.
+ * @type {(edit: Edit, draft: Draft) => 'dropped' | 'missed' | undefined}
+ */
+const reportOfMiss = (edit, draft) => {
+  if (edit.op === 'set' && edit.value === undefined) return undefined
+  if (edit.op === 'order' && !edit.isInferred) return undefined
+  if ((edit.op === 'set' && edit.seen) || (edit.op === 'move' && 'value' in edit)) return 'dropped'
   /** @type {Path[]} */
   const paths =
     edit.op === 'order'
       ? edit.places.flatMap(({ ids }) => ids).map((key) => [...edit.path, [key]])
       : [edit.path]
-  return paths.some((path) => endsAtInferredItem(path, draft, edit.isInferred))
+  const [list] = paths.flatMap((path) => listOfInferredItem(path, draft, edit.isInferred) ?? [])
+  return list && (kindOf(list.scope) ? 'dropped' : 'missed')
 }
 
 /**
@@ -70,15 +77,16 @@ const missesInferredItem = (edit, draft) => {
  * @param {{ before: Draft, after: Draft }} drafts Before the whole change, and after this edit.
  * @param {boolean} hasSameKeys The page has derived its keys from the same data. Otherwise a missing
  *   item may never have existed.
- * @returns {Dropped | undefined}
+ * @returns {['dropped' | 'missed', Dropped] | undefined}
  */
 export const conflictOf = (edit, outcome, { before, after }, hasSameKeys) => {
-  if (outcome === 'mismatch') return describe(edit)
-  if (outcome === 'removed')
-    return !hasSameKeys || missesInferredItem(edit, after) ? describe(edit) : undefined
+  if (outcome !== 'applied') {
+    const report = outcome === 'removed' && hasSameKeys ? reportOfMiss(edit, after) : 'dropped'
+    return report && [report, describe(edit)]
+  }
   if (edit.op !== 'set' || !edit.seen) return undefined
   const value = before.find(edit.path)?.value
   const isLost =
     value !== undefined && fingerprint(value) !== edit.seen && !isEqual(value, edit.value)
-  return isLost ? { path: readable(edit.path), value } : undefined
+  return isLost ? ['dropped', { path: readable(edit.path), value }] : undefined
 }

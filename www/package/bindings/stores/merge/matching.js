@@ -6,7 +6,7 @@ import { idOf, isEqualItem, toSharedItem } from '../data/scope.js'
 import { groupBy, isContainer, isEmpty, isPlain, map } from '../data/values.js'
 import { canonical } from './identity.js'
 import { isFlag } from './slots.js'
-import { pairByUniqueValue, pairShifted, valuesOf } from './unique-values.js'
+import { longestOf, pairByUniqueValue, pairShifted, valuesOf } from './unique-values.js'
 
 /** @import { Scope } from '../data/scope.js' */
 /**
@@ -167,13 +167,13 @@ class Matching {
     return (shifted ?? pairByUniqueValue(oldValues, newValues, others)).map(({ from, to }) => ({
       i: old[from],
       j: now[to],
-      keepsAll: [...oldValues[from]].every((value) => newValues[to].has(value)),
+      keepsTitle: type === 'string' && newValues[to].has(longestOf(oldValues[from])),
     }))
   }
 
   /**
-   * Tells which of several items between the same neighbors is which. An item can also move if all
-   * its text stays, but not from one end to the other, because that is how a capped feed changes.
+   * Tells which of several items between the same neighbors is which. An item can also move if its
+   * longest text stays, but not from one end to the other, which is how a capped feed changes.
    * @param {'string' | 'number'} type
    */
   byUniqueValue(type) {
@@ -181,13 +181,12 @@ class Matching {
     let [oldGap, newGap] = [NONE, NONE]
     const oldGaps = this.#before.map((_, i) => (oldGap = this.#isTaken[i] ? i : oldGap))
     const newGaps = this.sources.map((i) => (newGap = i === NONE ? newGap : i))
-    for (const { i, j, keepsAll } of this.#withUniqueValue(type)) {
+    for (const { i, j, keepsTitle } of this.#withUniqueValue(type)) {
       const id = idOf(this.#before[i], this.#scope)
       if (id !== undefined && id !== idOf(this.#after[j], this.#scope)) continue
       const [from, to] = [oldGaps[i], newGaps[j]]
-      const isSameText = keepsAll && type === 'string'
       const wraps = (from === NONE && to === newGap) || (from === oldGap && to === NONE)
-      const isSame = from === to ? isSameText || this.#traced[j] !== NONE : isSameText && !wraps
+      const isSame = from === to ? keepsTitle || this.#traced[j] !== NONE : keepsTitle && !wraps
       if (isSame) this.#pair(i, j)
     }
   }

@@ -12,7 +12,6 @@ import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
 
-/** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -151,8 +150,8 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
   const draft = new Draft(state, parts)
   const editor = new Editor(draft)
   const drafts = { before: new Draft(state, parts), after: draft }
-  /** @type {Dropped[]} */
-  const dropped = []
+  /** @type {Pick<Change, 'dropped' | 'missed'>} */
+  const reports = {}
   const unpacked = isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits)
   const judged = unpacked.map((edit) => {
     checkValues(edit, draft)
@@ -162,12 +161,11 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
     const name = `${edit.path[0]}`
     // A page sends a delta only once it has caught up, or behind a whole value that is reported.
     const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
-    const conflict = conflictOf(edit, outcome, drafts, hasSameKeys)
-    if (conflict) dropped.push(conflict)
+    const conflict = !isUndo && conflictOf(edit, outcome, drafts, hasSameKeys)
+    if (conflict) (reports[conflict[0]] ??= []).push(conflict[1])
     return edit
   })
   if (isUndo && !editor.hasChanged)
     throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
-  const isReported = dropped.length > 0 && !isUndo
-  return [{ type: CHANGE, label, edits: joinRuns(judged), ...(isReported && { dropped }) }, draft]
+  return [{ type: CHANGE, label, edits: joinRuns(judged), ...reports }, draft]
 }

@@ -22,6 +22,7 @@ import { joinRuns, splitRuns } from './runs.js'
  * @property {PackedEdit[]} edits
  * @property {Record<string, string>} [bases] Those of the state that the page has edited.
  * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
+ * @property {import('../data/change.js').Dropped[]} [missed] Likewise: see conflicts.js.
  */
 
 /**

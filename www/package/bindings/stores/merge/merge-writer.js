@@ -238,7 +238,7 @@ export class MergeWriter {
       op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
     )
     // Folding would lose the dropped parts without a report.
-    if (!judged[0].dropped) this.#predicted = { edits: change.edits, state }
+    if (!judged[0].dropped && !judged[0].missed) this.#predicted = { edits: change.edits, state }
     return judged
   }
 
