@@ -39,6 +39,7 @@ pub mod mistakes;
 pub mod node;
 pub mod order;
 pub mod presence;
+pub mod profile;
 pub mod raft;
 pub mod room;
 pub mod sorted;

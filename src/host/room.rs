@@ -7,6 +7,7 @@ use super::transport::{Address, Message};
 use super::types::{Effect, Notice, Role, Settings, Status};
 use crate::elastic::View;
 use crate::node::{Durability, Packet};
+use crate::profile::Profile;
 use crate::raft::{Blob, HardState, NodeId, Persist, Raft, Saved, Time};
 use crate::room::{Content, FromRelay, GuestId, Note, Stored};
 use crate::storage::file;
@@ -111,8 +112,11 @@ impl RoomCluster {
                 actions
             }
             FromRelay::Left { guest } => vec![Action::PeerDown(guest)],
-            FromRelay::Guest { id, ref name, .. } if Some(id) == self.guest && !name.is_empty() => {
-                vec![named((id, name.clone())), Action::Relay(message)]
+            FromRelay::Guest { id, ref name, ref claims } if Some(id) == self.guest => {
+                let name = (!name.is_empty()).then(|| named((id, name.clone())));
+                let json = Profile::read(claims.text()).map_or("", |it| it.json);
+                let profile = (!claims.is_empty()).then(|| profiled((id, json.into())));
+                name.into_iter().chain(profile).chain([Action::Relay(message)]).collect()
             }
             FromRelay::Records(_) => {
                 self.no_judge.take_if(|_| has_entries(&message));
@@ -126,6 +130,7 @@ impl RoomCluster {
     fn note(&mut self, note: Note) -> Vec<Action> {
         match note {
             Note::Names(names) => names.into_iter().map(named).collect(),
+            Note::Profiles(profiles) => profiles.into_iter().map(profiled).collect(),
             Note::NoJudge { code, message } => {
                 let failure = Failure { code, message };
                 let is_new = self.no_judge.replace(failure.clone()).as_ref() != Some(&failure);
@@ -155,6 +160,10 @@ fn name(guest: GuestId) -> String {
 
 fn named((guest, text): (GuestId, Blob)) -> Action {
     Action::Report(Notice::Named(name(guest), text))
+}
+
+fn profiled((guest, json): (GuestId, Blob)) -> Action {
+    Action::Report(Notice::Profile(name(guest), json))
 }
 
 /// Whether a judge has worked, and was not only appointed.

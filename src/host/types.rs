@@ -213,6 +213,8 @@ pub enum Notice {
     },
     /// The relay vouches that the guest with this id has this name.
     Named(String, Blob),
+    /// The same for its public profile, as JSON; empty if it has none.
+    Profile(String, Blob),
     /// The node with this id has broadcast this JSON.
     Broadcast(String, Blob),
     /// The app's code has changed, or may have.

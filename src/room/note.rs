@@ -22,6 +22,8 @@ pub enum Note {
         /// The error's message.
         message: String,
     },
+    /// The [profiles](crate::profile) of guests that use presence, as JSON. Empty if one is withdrawn.
+    Profiles(Vec<(GuestId, Blob)>),
 }
 
 impl Note {

@@ -7,7 +7,7 @@ use super::release::{Relation, is_newer};
 use super::replica::{Meta, TailEntry};
 use super::sessions::{Command, Session, Sessions};
 use super::snapshot::{decode_snapshot, is_newer_snapshot};
-use super::{OngoingCall, Step, Store, UNKNOWN, exact};
+use super::{OngoingCall, Step, Store, Trailer, UNKNOWN};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
 use crate::raft::{Blob, Index, Payload, Position};
@@ -182,7 +182,7 @@ impl<S: Clone + PartialEq> Store<S> {
             if let Payload::Command(data) = &logged.payload {
                 match postcard::take_from_bytes::<Command>(data.as_slice()) {
                     Ok((command, rest)) => {
-                        is_exact = exact::is_marked(rest);
+                        is_exact = Trailer::read(rest).is_exact;
                         entry.has_effect = self.replica.tip_meta.apply(next, &command);
                         entry.command = Some(command);
                     }

@@ -74,7 +74,6 @@ mod check;
 mod config;
 mod display;
 mod divergence;
-mod exact;
 mod fetch;
 mod follow;
 mod judge;
@@ -96,6 +95,7 @@ mod rest;
 mod sessions;
 mod snapshot;
 mod standing;
+mod trailer;
 mod upgrade;
 
 use self::check::{Checks, LONGEST_SAVE, Rerun, Rest, Unsaved};
@@ -116,6 +116,7 @@ pub use self::sessions::{
 };
 pub use self::snapshot::encode_snapshot;
 pub use self::standing::Standing;
+pub use self::trailer::Trailer;
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
 use crate::raft::{Blob, Confirmed, Index, NodeId, Position, Snapshot, Time};
@@ -580,11 +581,11 @@ impl<S: Clone + PartialEq> Store<S> {
             (OngoingCall::Staging(job, ..), Return::State(Err(failure))) => {
                 self.add_verdict(order, &job, Verdict::Failed(failure));
             }
-            (OngoingCall::Staging(_, command, encoded), Return::State(Ok(state))) => {
-                self.stage_action(order, Staged { command, encoded, state });
+            (OngoingCall::Staging(job, command, encoded), Return::State(Ok(state))) => {
+                self.stage_action(order, &job, Staged { command, encoded, state }, false);
             }
-            (OngoingCall::Staging(_, command, encoded), Return::Exact(state)) => {
-                self.stage_action(order, Staged { command, encoded: exact::mark(&encoded), state });
+            (OngoingCall::Staging(job, command, encoded), Return::Exact(state)) => {
+                self.stage_action(order, &job, Staged { command, encoded, state }, true);
             }
             (OngoingCall::Founding, Return::Saved(result)) => {
                 return self.first_state_saved(order, result);

@@ -7,9 +7,12 @@ use super::message::{Body, Message, Request};
 use super::notice::Doubt;
 use super::release::Relation;
 use super::sessions::{Command, Session, SessionRef, Verdict, perform_id};
-use super::{CARETAKER, MAX_STAGING, MAX_STAGING_BEHIND, OngoingCall, Step, Store, encode, exact};
+use super::{
+    CARETAKER, MAX_STAGING, MAX_STAGING_BEHIND, OngoingCall, Step, Store, Trailer, encode,
+};
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
+use crate::profile::Profile;
 use crate::raft::{Blob, Index, NodeId, Payload, Position, Refused};
 
 impl<S: Clone + PartialEq> Store<S> {
@@ -256,7 +259,8 @@ impl<S: Clone + PartialEq> Store<S> {
         let version = self.config.version;
         let command = Command::Action { version, session, seq, ack, verdicts, action };
         let encoded = encode(&command);
-        let size = staged.bytes + Payload::Command(encoded.clone()).size() + exact::SIZE;
+        let trailer = Trailer::max_size(self.author(order, &job).as_slice());
+        let size = staged.bytes + Payload::Command(encoded.clone()).size() + trailer;
         let what = format_args!("the action of `{}` is", job.method());
         let refusal = if let Err(failure) = self.config.check_size(what, length) {
             failure
@@ -292,12 +296,28 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// Stages an action that the reducer has accepted. If the node was deposed meanwhile, nothing was
     /// proposed or sent, so nothing is lost: the client sends the perform to the next leader.
-    pub(super) fn stage_action(&mut self, order: &dyn Order, staged: Staged<S>) {
+    pub(super) fn stage_action(
+        &mut self,
+        order: &dyn Order,
+        job: &Job,
+        mut staged: Staged<S>,
+        is_exact: bool,
+    ) {
         if self.leader.is_some() {
+            let author = self.author(order, job);
+            staged.encoded =
+                Trailer { is_exact, author: author.as_slice() }.append_to(staged.encoded);
             let has_effect = self.replica.tip_meta.apply(self.next_index(order), &staged.command);
             debug_assert!(has_effect, "it was judged against these sessions");
             self.stage(staged);
         }
+    }
+
+    /// See [`Trailer::author`].
+    fn author(&self, order: &dyn Order, job: &Job) -> Blob {
+        let session = self.replica.tip_meta.sessions.get(job.session);
+        let claims = session.and_then(|it| order.claims(it.by().id));
+        claims.and_then(|it| Some(Profile::read(it.text())?.id.into())).unwrap_or_default()
     }
 
     fn stage(&mut self, staged: Staged<S>) {

@@ -30,11 +30,6 @@ impl Reader {
         &self.0.sessions
     }
 
-    /// Whether an action's result needs no normalizing. `rest` is what follows the command in its entry.
-    pub fn is_exact(rest: &[u8]) -> bool {
-        super::exact::is_marked(rest)
-    }
-
     /// Reads the next entry. Returns whether it has an effect.
     pub fn read(&mut self, index: Index, command: &Command) -> bool {
         self.0.apply(index, command)

@@ -73,7 +73,7 @@ impl Agents {
     }
 
     fn submit(&self, room: &str, access: Access, call: (Call, Caller)) {
-        let id = [room.into(), access.name.clone(), access.claims.clone()];
+        let id = [room.into(), access.name.clone(), access.claims_with_profile()];
         let mut inboxes = lock(&self.inboxes);
         if inboxes.get(&id).is_none_or(mpsc::UnboundedSender::is_closed) {
             let (sender, mut inbox) = mpsc::unbounded_channel();

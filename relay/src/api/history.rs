@@ -46,11 +46,16 @@ pub(super) struct Action {
 }
 
 impl From<Entry> for Action {
-    fn from(Entry { at, version, previous, performer, name, action, is_exact }: Entry) -> Self {
-        let mut performer = json!({ "id": format!("{performer:016x}") });
+    fn from(entry: Entry) -> Self {
+        let mut performer = json!({ "id": format!("{:016x}", entry.performer) });
+        let (name, profile_id) = entry.author();
         if !name.is_empty() {
-            performer["name"] = String::from_utf8_lossy(&name).into();
+            performer["name"] = String::from_utf8_lossy(name).into();
         }
+        if let Ok(id) = serde_json::from_slice::<String>(profile_id) {
+            performer["profile"] = json!({ "id": id });
+        }
+        let Entry { at, version, previous, action, is_exact, .. } = entry;
         Self { at, version, previous, performer, action: json(&action.into()), is_exact }
     }
 }

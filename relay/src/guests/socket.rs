@@ -304,7 +304,8 @@ impl Visit for Connection<'_> {
         // After a bad token the current one stays valid, and the client is asked again.
         let checked = authorize(self.relay, Some(token), Some(Scope::Room(self.room.into()))).await;
         let (Ok(grant), Some(_)) = (checked, &self.relay.tokens) else { return Ok(()) };
-        let Access { subject, role, name, claims, life, .. } = grant.access.clone();
+        let Access { subject, role, name, life, .. } = grant.access.clone();
+        let claims = grant.access.claims_with_profile();
         let old = self.grant.send_replace(grant).access;
         if subject != old.subject || role != old.role {
             return Err(CloseReason::AccessChanged);

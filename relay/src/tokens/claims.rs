@@ -3,12 +3,13 @@
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use conflux::profile::Profile;
 use conflux::raft::Blob;
 use conflux::room::GuestId;
 use conflux::room::service::{Visitor, connection_id};
 use serde_json::{Map, Value};
 
-use super::jwt::verified_claims;
+use super::jwt::{Token, verified};
 use super::keyring::Keyring;
 use crate::options::{Judges, Options};
 use crate::queue::CloseReason;
@@ -16,6 +17,8 @@ use crate::random;
 
 /// Connections with a token end at latest after this time. Timers are not made for centuries.
 const MAX_LIFE: Duration = Duration::from_secs(365 * 24 * 60 * 60);
+/// The largest profile, in bytes of JSON. Every guest of a room gets it.
+const MAX_PROFILE: usize = 1024;
 
 /// The rooms for which a token is valid. Neither kind has wildcards.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -35,6 +38,8 @@ pub(crate) struct Access {
     pub(crate) name: String,
     /// The subject and the claims that the relay does not know, as JSON.
     pub(crate) claims: String,
+    /// What the other guests may know besides the name; `null` if nothing.
+    pub(crate) profile: Value,
     pub(crate) role: Option<String>,
     pub(crate) may_write: bool,
     pub(crate) may_judge: bool,
@@ -94,6 +99,12 @@ impl Access {
         shared
     }
 
+    /// The claims as a room gets them.
+    pub(crate) fn claims_with_profile(&self) -> String {
+        let Some(id) = self.profile.get("id") else { return self.claims.clone() };
+        Profile { id: &id.to_string(), json: &self.profile.to_string() }.add_to(&self.claims)
+    }
+
     /// The guest with this id, who may do this.
     pub(crate) fn visitor(&self, guest: GuestId, is_for_requests: bool) -> Visitor {
         Visitor {
@@ -102,7 +113,7 @@ impl Access {
             may_write: self.may_write,
             may_judge: self.may_judge,
             name: Blob::from(self.name.as_str()),
-            claims: Blob::from(self.claims.as_str()),
+            claims: Blob::from(self.claims_with_profile().as_str()),
         }
     }
 }
@@ -122,9 +133,15 @@ impl Tokens {
         }))
     }
 
-    /// The claims of a token that is correctly signed and meant for this relay.
-    fn claims(&self, token: &str) -> Result<Map<String, Value>, String> {
-        let claims = verified_claims(token, &self.keyring)?;
+    /// A token that is correctly signed and meant for this relay.
+    fn read(&self, token: &str) -> Result<Token, String> {
+        let Token { claims, profile } = verified(token, &self.keyring)?;
+        let is_valid = profile["id"].is_string() && profile.to_string().len() <= MAX_PROFILE;
+        if !is_valid && !profile.is_null() {
+            return Err(format!(
+                "its profile must have a string `id`, and at most {MAX_PROFILE} bytes"
+            ));
+        }
         for (name, accepted) in [("aud", &self.audiences), ("iss", &self.issuers)] {
             let claim = claims.get(name).unwrap_or(&Value::Null);
             let matches = |wanted: &String| match claim {
@@ -135,16 +152,16 @@ impl Tokens {
                 return Err(format!("its `{name}` is {claim}, and must be one of {accepted:?}"));
             }
         }
-        Ok(claims)
+        Ok(Token { claims, profile })
     }
 
-    /// The claims of a token that counts now, and for how long it does.
-    fn current(&self, token: &str) -> Result<(Map<String, Value>, Duration), CloseReason> {
+    /// A token that counts now, and for how long it does.
+    fn current(&self, token: &str) -> Result<(Token, Duration), CloseReason> {
         let refused = |why: String| {
             tracing::info!("a token was refused: {why}");
             CloseReason::Unauthorized("the token is invalid: see the relay's log for the reason")
         };
-        let claims = self.claims(token).map_err(refused)?;
+        let Token { claims, profile } = self.read(token).map_err(refused)?;
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs_f64();
         let leeway = self.leeway.as_secs_f64();
         let time = |name| claims.get(name).map(|value| value.as_f64().map_or(f64::NAN, seconds));
@@ -158,14 +175,14 @@ impl Tokens {
             return Err(CloseReason::Expired);
         }
         let left = Duration::try_from_secs_f64(left).unwrap_or(MAX_LIFE).min(MAX_LIFE);
-        Ok((claims, left))
+        Ok((Token { claims, profile }, left))
     }
 
     /// The rooms that a token covers, and what its owner may do there.
     pub(crate) fn verify(&self, token: Option<&str>) -> Result<(Scope, Access), CloseReason> {
         let missing = "this relay needs a token: give the channel a `token`";
         let token = token.ok_or(CloseReason::Unauthorized(missing))?;
-        let (mut claims, life) = self.current(token)?;
+        let (Token { mut claims, profile }, life) = self.current(token)?;
         claims.remove("exp");
         let why = "the token's claim `room` or `roomPrefix` must be a string";
         let scope = Scope::take(&mut claims).ok_or_else(|| CloseReason::Forbidden(why.into()))?;
@@ -197,7 +214,10 @@ impl Tokens {
         }
         let claims = Value::Object(claims).to_string();
         let life = Some(life);
-        Ok((scope, Access { subject, name, claims, role, may_write, may_judge, life, issued }))
+        Ok((
+            scope,
+            Access { subject, name, claims, profile, role, may_write, may_judge, life, issued },
+        ))
     }
 }
 

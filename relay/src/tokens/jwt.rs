@@ -19,16 +19,23 @@ struct Header {
     kid: Value,
     /// Extensions that the reader must support. The relay supports none.
     crit: Option<Value>,
+    /// It is here because any claim may already mean something else to an app.
+    #[serde(default)]
+    conflux_profile: Value,
 }
 
-/// The claims of a token that one of the keys has signed, or why it is refused.
-pub(super) fn verified_claims(
-    token: &str,
-    keyring: &Keyring,
-) -> Result<Map<String, Value>, String> {
+/// What a token says.
+pub(super) struct Token {
+    pub(super) claims: Map<String, Value>,
+    /// The user's public profile; `null` without one.
+    pub(super) profile: Value,
+}
+
+/// A token that one of the keys has signed, or why it is refused.
+pub(super) fn verified(token: &str, keyring: &Keyring) -> Result<Token, String> {
     let (message, signature) = token.rsplit_once('.').ok_or("it is not a JWT")?;
     let (header, claims) = message.split_once('.').ok_or("it is not a JWT")?;
-    let Header { alg, kid, crit } =
+    let Header { alg, kid, crit, conflux_profile: profile } =
         decode(header).map_err(|why| format!("its header: {why:.200}"))?;
     if crit.is_some() {
         return Err("its header has `crit`, which is not supported".into());
@@ -45,7 +52,8 @@ pub(super) fn verified_claims(
     if !candidates.any(|key| key.has_signed(message, signature)) {
         return Err("it was signed with a different key".into());
     }
-    decode(claims).map_err(|why| format!("its claims: {why}"))
+    let claims = decode(claims).map_err(|why| format!("its claims: {why}"))?;
+    Ok(Token { claims, profile })
 }
 
 /// Tolerates half an emoji, which an app leaves when it shortens a name.

@@ -644,6 +644,7 @@ impl WebHost {
             Notice::Leader | Notice::Members | Notice::Status => {
                 self.hooks.notice("status", "", "")
             }
+            Notice::Profile(id, json) => self.hooks.notice("profile", &id, json.text()),
             Notice::Named(id, name) => self.hooks.notice("named", &id, name.text()),
             Notice::Broadcast(id, json) => self.hooks.notice("broadcast", &id, json.text()),
             Notice::State => self.hooks.notice("state", "", ""),

@@ -19,6 +19,12 @@ use crate::room::protocol::{
     ConnectionId, Content, FromRelay, GuestId, Index, Position, Stored, ToKeeper,
 };
 
+/// How to read something of a guest, and the note that carries it.
+type Attribute = (fn(&Visitor) -> Blob, fn(Vec<(GuestId, Blob)>) -> Note);
+/// All that guests learn of each other's tokens.
+const PUBLIC: [Attribute; 2] =
+    [(|it| it.name.clone(), Note::Names), (Visitor::profile, Note::Profiles)];
+
 /// How long a replay can delay a new snapshot, in ms.
 const MAX_REPLAY: Time = 5 * 60_000;
 /// A guest that lacks more recent records than this receives them merged.
@@ -225,18 +231,25 @@ impl Owner {
         let introduced = BTreeSet::new();
         let member = Member { visitor, relay, introduced, is_present, replay: None };
         self.members.insert(connection, member);
-        let present =
-            self.members.values().filter(|it| it.is_present && !it.visitor.name.is_empty());
-        let names: Vec<_> = present.map(|it| (it.visitor.guest, it.visitor.name.clone())).collect();
-        if !names.is_empty() {
-            self.notify(connection, Note::Names(names).into());
+        for (read, note) in PUBLIC {
+            let present = self.members.values().filter(|it| it.is_present);
+            let values = present.map(|it| (it.visitor.guest, read(&it.visitor)));
+            let values: Vec<_> = values.filter(|(_, value)| !value.is_empty()).collect();
+            if !values.is_empty() {
+                self.notify(connection, note(values).into());
+            }
         }
     }
 
-    /// Tells the others the name of a guest that uses presence. They learn none of its other claims.
-    fn publish_name(&mut self, Visitor { guest, connection, name, .. }: Visitor) {
-        let frame = self.frames.one(0, Note::Names(vec![(guest, name)]).into());
-        self.broadcast(ToBranch::Others { except: connection, frame });
+    /// Tells the others what is [`PUBLIC`] of a guest that uses presence, unless they know it.
+    fn publish_identity(&mut self, visitor: &Visitor, known: Option<&Visitor>) {
+        for (read, note) in PUBLIC {
+            let value = read(visitor);
+            if value != known.map(read).unwrap_or_default() {
+                let frame = self.frames.one(0, note(vec![(visitor.guest, value)]).into());
+                self.broadcast(ToBranch::Others { except: visitor.connection, frame });
+            }
+        }
     }
 
     /// A guest has new claims. The judge receives them before the guest's next frame.
@@ -246,10 +259,9 @@ impl Owner {
             member.introduced.remove(&visitor.connection);
         }
         let Some(member) = self.members.get_mut(&visitor.connection) else { return };
-        if mem::replace(&mut member.visitor, visitor.clone()).name != visitor.name
-            && member.is_present
-        {
-            self.publish_name(visitor);
+        let known = mem::replace(&mut member.visitor, visitor.clone());
+        if member.is_present {
+            self.publish_identity(&visitor, Some(&known));
         }
     }
 
@@ -304,9 +316,9 @@ impl Owner {
     fn forward(&mut self, from: ConnectionId, to: GuestId, frame: Blob) {
         let Some(sender) = self.members.get_mut(&from) else { return };
         if to == EVERYONE {
-            if !mem::replace(&mut sender.is_present, true) && !sender.visitor.name.is_empty() {
+            if !mem::replace(&mut sender.is_present, true) {
                 let visitor = sender.visitor.clone();
-                self.publish_name(visitor);
+                self.publish_identity(&visitor, None);
             }
             return self.broadcast(ToBranch::Others { except: from, frame });
         }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::profile::Profile;
 use crate::raft::Blob;
 use crate::room::protocol::{ConnectionId, FromRelay, GuestId};
 
@@ -40,6 +41,11 @@ impl Visitor {
     /// Whether this is a node of `serveRooms`.
     pub fn is_service(&self) -> bool {
         self.is_for_requests() && self.may_judge
+    }
+
+    /// Its public profile, as JSON; empty if it has none.
+    pub(super) fn profile(&self) -> Blob {
+        Profile::read(self.claims.text()).map(|it| it.json.into()).unwrap_or_default()
     }
 
     /// The answer when the guest enters.

@@ -143,8 +143,10 @@ export const notice = (context, kind, code, message, cause) => {
     const isInternal = context.builds?.handleBroadcast(code, message)
     return isInternal ? undefined : emitBroadcast(context, code, false, message)
   }
-  if (kind === 'named') {
-    const news = context.people.name(code, message)
+  if (kind === 'named' || kind === 'profile') {
+    const changes =
+      kind === 'named' ? { name: message } : { profile: JSON.parse(message || 'null') }
+    const news = context.people.verify(code, changes)
     return void (news && emit(context, 'presence', news))
   }
   if (kind === 'error') {

@@ -5,7 +5,8 @@ import { badArgument, describe } from '../common/options.js'
 
 /** @import * as api from '../types/index.js' */
 
-/** @typedef {{ id: string, value: any, isOwn: boolean, name?: string }} Person */
+/** @typedef {{ name?: string, profile?: api.Profile }} Verified */
+/** @typedef {{ id: string, value: any, isOwn: boolean } & Verified} Person */
 
 /** How much a node may say about itself, in characters of JSON. */
 const MAX_PRESENCE = 16384
@@ -19,10 +20,10 @@ export class Presence {
   /** @type {Person[]} */
   #everybody = []
   /**
-   * The names that a relay has verified, by id.
-   * @type {Map<string, string>}
+   * What a relay has verified, by id.
+   * @type {Map<string, Verified>}
    */
-  #names = new Map()
+  #verified = new Map()
   /**
    * What the next event tells.
    * @type {{ joined: Person[], changed: Person[], left: Person[] }}
@@ -59,19 +60,21 @@ export class Presence {
    * @type {(id: string, isOwn: boolean, json: string) => api.Broadcast}
    */
   broadcastOf(id, isOwn, json) {
-    const name = this.#names.get(id)
-    return { id, value: JSON.parse(json), isOwn, ...(name && { name }) }
+    return { id, value: JSON.parse(json), isOwn, ...this.#verified.get(id) }
   }
 
   /**
-   * A guest's token has this name. Returns what is new.
+   * A guest's token has this name or profile. Returns what is new.
    * @param {string} id
-   * @param {string} name
+   * @param {Verified} changes
    */
-  name(id, name) {
-    const isNew = (this.#names.get(id) ?? '') !== name
+  verify(id, changes) {
+    const known = this.#verified.get(id) ?? {}
+    const { name, profile } = { ...known, ...changes }
+    const verified = { ...(name && { name }), ...(profile && { profile }) }
+    const isNew = JSON.stringify(known) !== JSON.stringify(verified)
     const person = this.#people.get(id) ?? this.#people.get('')
-    this.#names.set(id, name)
+    this.#verified.set(id, verified)
     return isNew && person?.id === id
       ? this.hear(id, person.isOwn, JSON.stringify(person.value), false)
       : undefined
@@ -90,7 +93,7 @@ export class Presence {
     const before = this.#people.get(key)
     let person = before
     if (json) {
-      person = { id, value: null, isOwn, ...(this.#names.get(id) && { name: this.#names.get(id) }) }
+      person = { id, value: null, isOwn, ...this.#verified.get(id) }
       try {
         person.value = JSON.parse(json)
       } catch {

@@ -205,10 +205,11 @@ class Conflux {
     const performer = this.#context.core.performer?.()
     if (!performer) return null
     const [id, name, json] = performer
-    const claims = json && JSON.parse(json)
+    // See src/profile.rs.
+    const { name: [, profile] = [], ...claims } = JSON.parse(json || '{}')
     // For `serverOnly`. Not enumerable, because apps copy and compare the claims.
-    if (claims?.role) Object.defineProperty(claims, 'role', { enumerable: false })
-    return { id, ...(name && { name }), ...(claims && { claims }) }
+    if (claims.role) Object.defineProperty(claims, 'role', { enumerable: false })
+    return { id, ...(name && { name }), ...(profile && { profile }), ...(json && { claims }) }
   }
 
   get performId() {

@@ -85,7 +85,7 @@ const groupsOf = (entries, { nameOf, colorOf }) => {
   const [groups, open] = [[], new Map()]
   for (const [i, entry] of entries.entries()) {
     const name = nameOf?.(entry) ?? entry.performer?.name
-    const person = name ?? entry.performer?.id
+    const person = (!nameOf && entry.performer?.profile?.id) || (name ?? entry.performer?.id)
     let group = open.get(person)
     if (!group || entry.time - group.last.time > PAUSE) {
       groups.push(

@@ -15,6 +15,7 @@ const listOf = (isItem) => (/** @type {unknown} */ list) =>
 /** @type {Record<string, [string, (value: any) => boolean]>} */
 const OPTIONS = {
   authorize: ['a function', (value) => typeof value === 'function'],
+  profile: ['a function', (value) => typeof value === 'function'],
   middleware: ['a list of functions', listOf((item) => typeof item === 'function')],
   allowOrigins: ['a list of origins, such as "https://example.org"', listOf(isOrigin)],
   path: ['a path such as "/conflux"', (value) => /^(\/[\w.~-]+)+$/.test(value)],

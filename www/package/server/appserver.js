@@ -88,8 +88,11 @@ export class AppServer {
       ...options,
       allowsDevUsers,
       serves: (room) => room !== '' && options.services.some(({ rooms }) => covers(rooms, room)),
-      sign: ({ sub, name, role, claims }, room) =>
-        this.#sign({ sub, name: name ?? undefined, role, claims, room }),
+      sign: async (user, room) => {
+        const { sub, name, role, claims } = user
+        const profile = (await options.profile?.(user, room)) ?? undefined
+        return this.#sign({ sub, name: name ?? undefined, role, claims, profile, room })
+      },
       locate: (route) => this.#locate(route),
       report: throttle(reporter(options.onError)),
     })

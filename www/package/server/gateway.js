@@ -6,7 +6,7 @@ import { forwardRequest, forwardUpgrade, refuse, refuseUpgrade } from './forward
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Socket } from 'node:net' */
-/** @import { Authorize, Middleware, User } from '../types/server.js' */
+/** @import { Authorize, Middleware } from '../types/server.js' */
 /** @import { Report } from './reporting.js' */
 /**
  * @typedef {object} GatewaySettings
@@ -16,7 +16,7 @@ import { forwardRequest, forwardUpgrade, refuse, refuseUpgrade } from './forward
  * @property {string[]} allowOrigins
  * @property {boolean} allowsDevUsers
  * @property {(room: string) => boolean} serves
- * @property {(user: User, room: string) => string} sign
+ * @property {(user: any, room: string) => Promise<string>} sign
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
  * @property {Report} report
  */
@@ -174,7 +174,7 @@ export class Gateway {
     // A page with the role `judge` could replace the state.
     if (!['read', 'write'].includes(user.role))
       throw new Error(`\`role\` must be "read" or "write", and is ${describe(user.role)}`)
-    const token = sign(user, room)
+    const token = await sign(user, room)
     return void response.writeHead(200, { 'content-type': 'text/plain' }).end(token)
   }
 }

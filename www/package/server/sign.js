@@ -1,5 +1,6 @@
 // Signs room tokens (JWT).
 import { createHmac, sign } from 'node:crypto'
+import { toJson } from '../common/json.js'
 import { badArgument, describe, invalid } from '../common/options.js'
 import { readSigningKey } from './signingkey.js'
 
@@ -11,20 +12,23 @@ const isString = (value) => typeof value === 'string'
 const isName = (value) => isString(value) && value !== ''
 /** @param {unknown} value */
 const isObject = (value) => typeof value === 'object' && value !== null && !Array.isArray(value)
+/** @param {unknown} value */
+const isUserId = (value) => isName(value) || Number.isSafeInteger(value)
+
+/** The relay's limit, in bytes of JSON. */
+const MAX_PROFILE = 1024
 
 /**
  * What each option other than `key` must be.
  * @type {Record<string, [string, (value: any) => boolean]>}
  */
 const OPTIONS = {
-  sub: [
-    'a non-empty string or an integer',
-    (value) => isName(value) || Number.isSafeInteger(value),
-  ],
+  sub: ['a non-empty string or an integer', isUserId],
   role: ['"read", "write" or "judge"', (value) => ['read', 'write', 'judge'].includes(value)],
   room: ['a non-empty string', isName],
   roomPrefix: ['a string', isString],
   name: ['a string', isString],
+  profile: ['an object whose `id` is a string or an integer', (value) => isUserId(value?.id)],
   expiresIn: ['a positive number of seconds', (value) => Number.isFinite(value) && value > 0],
   kid: ['a non-empty string', isName],
   audience: ['a non-empty string or a list of them', (value) => [value].flat().every(isName)],
@@ -69,6 +73,17 @@ const check = (options) => {
   }
 }
 
+/** @param {api.PublicProfile} given */
+const toProfile = (given) => {
+  const profile = { ...given, id: String(given.id) }
+  const bytes = Buffer.byteLength(toJson(profile, '`profile`'))
+  if (bytes > MAX_PROFILE)
+    throw invalid(
+      `\`profile\` must be at most ${MAX_PROFILE} bytes of JSON, and has ${bytes}: give a picture as a URL`,
+    )
+  return profile
+}
+
 /** @param {object} part */
 const encode = (part) => Buffer.from(JSON.stringify(part)).toString('base64url')
 
@@ -81,6 +96,7 @@ export const signToken = (options) => {
     room,
     roomPrefix,
     name,
+    profile,
     expiresIn = 600,
     audience: aud,
     issuer: iss,
@@ -101,7 +117,9 @@ export const signToken = (options) => {
     iat,
     exp: iat + expiresIn,
   }
-  const message = `${encode({ alg, typ: 'JWT', kid })}.${encode(payload)}`
+  // Not a claim, because any claim may already mean something else to an app.
+  const header = { alg, typ: 'JWT', kid, conflux_profile: profile && toProfile(profile) }
+  const message = `${encode(header)}.${encode(payload)}`
   const signature =
     alg === 'HS256'
       ? createHmac('sha256', key).update(message).digest()

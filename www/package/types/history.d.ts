@@ -10,8 +10,8 @@ export interface Moment {
 
 /** A committed action. */
 export interface Entry<Action = any> extends Moment {
-  /** Who performed it. `name` comes from a room's token. */
-  performer: { id: string; name?: string } | null
+  /** Who performed it. `name` and `profile` come from a room's token. */
+  performer: { id: string; name?: string; profile?: { id: string } } | null
   action: Action
 }
 

@@ -488,12 +488,21 @@ export interface Status {
   }
 }
 
+/** A user's public profile, from the server's option `profile`. Users cannot fake it. */
+export interface Profile {
+  readonly id: string
+  readonly picture?: string
+  readonly [key: string]: Json | undefined
+}
+
 /** The caller of a method. */
 export interface Performer {
   /** The id of the node: the `nodeId` of the `commit` event. */
   id: string
   /** In a room: the name in the user's token, if it has one. */
   name?: string
+  /** In a method of a room: the user's profile, if the server supplies one. */
+  profile?: Profile
   /** In a room: the token's other claims. Only methods see them; they are not stored in the log. */
   claims?: { [claim: string]: Json }
 }
@@ -535,6 +544,8 @@ export interface Present<Value = any> {
   readonly isOwn: boolean
   /** In a room, the `name` in the guest's token, which the relay has verified. */
   readonly name?: string
+  /** In a room, the user's profile, if the server supplies one. */
+  readonly profile?: Profile
 }
 
 /** The payload of a `presence` event: the changes since the previous event. */
@@ -584,6 +595,8 @@ export interface Broadcast<Value = any> {
   readonly isOwn: boolean
   /** In a room, the `name` in the sender's token, which the relay has verified. */
   readonly name?: string
+  /** In a room, the sender's profile, if the server supplies one. */
+  readonly profile?: Profile
 }
 
 /** The payload of a `rejected` or `refused` event: a rejected or dropped perform. */

@@ -4,7 +4,7 @@
 //! notes its time.
 
 use conflux::room::{Content, Position, Stored};
-use conflux::store::{Command, Reader};
+use conflux::store::{Command, Reader, Trailer};
 
 use super::prune;
 use super::rows::{self, ENABLED, Entry, MAX, Moment};
@@ -165,15 +165,15 @@ impl Copy<'_> {
                         .map(|it| it.by().clone())
                         .unwrap_or_default();
                     let (previous, at) = (self.last.index, self.advance(index, first));
-                    let (name, action) = (by.name.as_slice().into(), action.as_slice().into());
+                    let Trailer { is_exact, author } = Trailer::read(rest);
                     self.entries.push(Entry {
                         at,
                         version: version.into(),
                         previous,
                         performer: by.id,
-                        name,
-                        action,
-                        is_exact: Reader::is_exact(rest),
+                        name: Entry::join_author(by.name.as_slice(), author),
+                        action: action.as_slice().into(),
+                        is_exact,
                     });
                 }
                 Command::Found { version, state } | Command::Upgrade { version, state } => {

@@ -82,12 +82,29 @@ pub struct Entry {
     pub previous: u64,
     /// The guest that performed it.
     pub performer: u64,
-    /// That guest's name, which may be empty.
+    /// That guest's name and profile id: see [`Entry::author`].
     pub name: Vec<u8>,
     /// The action's JSON.
     pub action: Vec<u8>,
     /// The judge found nothing to normalize in its result, so a replay need not look.
     pub is_exact: bool,
+}
+
+impl Entry {
+    /// Ends the name if an id follows. UTF-8 never has this byte, and a column for the id would need
+    /// a migration of the largest table.
+    const SEPARATOR: u8 = 0xff;
+
+    /// The value of `name`.
+    pub(super) fn join_author(name: &[u8], id: &[u8]) -> Vec<u8> {
+        if id.is_empty() { name.into() } else { [name, id].join(&Self::SEPARATOR) }
+    }
+
+    /// The performer's name, and the id in their profile as JSON. Each may be empty.
+    pub fn author(&self) -> (&[u8], &[u8]) {
+        let mut parts = self.name.splitn(2, |byte| *byte == Self::SEPARATOR);
+        (parts.next().unwrap_or_default(), parts.next().unwrap_or_default())
+    }
 }
 
 /// Which actions to read: the first ones after an index, or else the last ones.
