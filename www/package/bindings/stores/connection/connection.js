@@ -9,6 +9,7 @@ import { INTERRUPTIONS, call, fail } from '../../../common/errors.js'
 import { contextOf, finish, jobs } from '../../../common/finishing.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
+import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isEmpty, map, pick } from '../data/values.js'
@@ -36,6 +37,7 @@ import { UnsharedData } from './unshared.js'
  * @property {(commits: unknown[]) => void} changed The store should take over `take()`.
  * @property {(action: Action, error: any) => void} rejected The same, because this action was
  *   rejected.
+ * @property {() => void} [received] `freshness` may have changed.
  * @property {(message: string, topic?: string) => void} warn
  */
 /**
@@ -150,6 +152,7 @@ export class Connection {
       if (this.#freshness !== 'live') this.#freshness = freshness
       this.#isPreloaded = false
       this.update()
+      this.#host.received?.()
     }
     const page = {
       defaults: this.#host.defaults,
@@ -221,9 +224,10 @@ export class Connection {
   #compare(shown) {
     const node = this.closed ? undefined : this.node
     if (this.#isPreloaded || !(node || this.closed)) return [shown]
-    const [state, context] = [node && provisionalOf(node), contextOf(node)]
+    const [stored, context] = [node && provisionalOf(node), contextOf(node)]
     // A node that stops keeps showing this.
-    if (context) context.provisional = state
+    if (context) context.provisional = stored
+    const state = stored && withDefaults(stored, this.model.defaults)
     if (state && !this.#unshared.allows(state, shown, this.#hasState)) return [shown]
     const values = this.model.parts
       .filter(({ name }) => name in shown)
@@ -398,6 +402,7 @@ export class Connection {
     const { node, options } = this.#session ?? {}
     return {
       freshness: this.freshness,
+      committed: /** @type {Slices | undefined} */ (contextOf(node)?.state),
       isConnected: this.#freshness === 'live' && Boolean(node?.status().connected),
       maxBytes: Math.min(
         options?.maxActionBytes ?? MAX_ACTION_BYTES,
@@ -439,8 +444,6 @@ export class Connection {
   #reject(action, error) {
     this.#isPreloaded = false
     this.#onlyOwn = null
-    if (error.code !== 'REJECTED')
-      console.warn(`conflux: ${String(action.label ?? action.type)} failed:`, error)
     call(this.#host.rejected, action, error)
   }
 

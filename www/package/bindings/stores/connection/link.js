@@ -19,6 +19,18 @@ import { leaveRooms } from './store-record.js'
 const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
 
 /**
+ * Returns a function that logs a warning once for each `topic`.
+ * @returns {Host['warn']}
+ */
+export const warnOnce = () => {
+  const warned = new Set()
+  return (message, topic = message) => {
+    if (!warned.has(topic)) console.warn(`conflux: ${message}`)
+    warned.add(topic)
+  }
+}
+
+/**
  * Links a store to a cluster or room, and to others later. Call `start` once the store exists.
  * @param {Conflux} conflux
  * @param {StoreOptions & { autoConnect?: boolean }} options
@@ -29,16 +41,17 @@ const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => 
 export const createLink = (conflux, { autoConnect = true, ...options }, split, store) => {
   if (typeof conflux !== 'function')
     throw fail('INVALID_OPTIONS', 'Invalid options: `conflux` is required')
-  const warned = new Set()
-  /**
-   * Logs a warning once for each `topic`.
-   * @param {string} message
-   */
-  const warn = (message, topic = message) => {
-    if (!warned.has(topic)) console.warn(`conflux: ${message}`)
-    warned.add(topic)
+  const warn = warnOnce()
+  /** @type {Host} */
+  const host = {
+    ...store,
+    warn,
+    rejected(action, error) {
+      if (error.code !== 'REJECTED')
+        console.warn(`conflux: ${String(action.label ?? action.type)} failed:`, error)
+      store.rejected(action, error)
+    },
   }
-  const host = { ...store, warn }
   /**
    * The nodes that have not closed yet, and the latest one.
    * @type {Set<StoreNode<any>>}

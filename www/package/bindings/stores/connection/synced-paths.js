@@ -13,7 +13,7 @@ import { FirstValues } from './first-values.js'
 import { Gesture, watchForDrags } from './gestures.js'
 import { reconcile } from './reconcile.js'
 
-/** @import { Dispatch, Dropped, Freshness, Writer, Written } from '../data/change.js' */
+/** @import { Dispatch, Dropped, Link, Writer, Written } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
@@ -24,7 +24,7 @@ import { reconcile } from './reconcile.js'
  * @property {() => Slices} defaults
  * @property {(message: string, topic?: string) => void} warn
  * @property {(change: Action, error: Error) => void} reject
- * @property {() => { freshness: Freshness, isConnected: boolean, maxBytes: number }} status
+ * @property {() => Link & { maxBytes: number }} status
  * @property {() => (() => void) | undefined} group Starts an undo step, and returns its end.
  * @property {(values: Slices) => void} accepted These have become the first values of their paths.
  */
@@ -60,6 +60,7 @@ export class SyncedPaths {
   #outbox
   #page
   #isMerging
+  #sendsFirstValues
   /** @type {Writer} */
   writer
   /**
@@ -92,6 +93,7 @@ export class SyncedPaths {
     this.#outbox = outbox
     this.#page = page
     this.#isMerging = model.merge !== undefined
+    this.#sendsFirstValues = !model.defaults
     this.writer = this.#isMerging ? new MergeWriter(model, page.warn) : new PatchWriter(page.warn)
     this.#watchForDrags = isDevelopment() ? watchForDrags(page.warn) : undefined
   }
@@ -211,7 +213,8 @@ export class SyncedPaths {
     }
     if (!written || written.names.length === 0) return written && Promise.resolve()
     const { names } = written
-    if (!this.#outbox.isClosed && unwritten.some(({ name }) => names.includes(name))) {
+    const isFirst = this.#sendsFirstValues && unwritten.some(({ name }) => names.includes(name))
+    if (isFirst && !this.#outbox.isClosed) {
       // Preloaded paths may refer to each other, so they are sent together.
       const defaults = readParts(unwritten, this.#page.defaults())
       const first = unwritten.filter(

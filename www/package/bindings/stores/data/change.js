@@ -11,13 +11,12 @@
  *   one change of the previous one and this one. Call it before anything else is written or shown.
  */
 /**
- * @typedef {object} WriteOptions
+ * @typedef {object} Link What a page knows of its node when it makes a change.
  * @property {Freshness} freshness
- * @property {string[]} unwritten
  * @property {boolean} isConnected
- * @property {boolean} isGesture
- * @property {number} [maxLength]
+ * @property {Slices} [committed]
  */
+/** @typedef {Link & { unwritten: string[], isGesture: boolean, maxLength?: number }} WriteOptions */
 /**
  * @typedef {object} Writer Makes changes in one of the two formats.
  * @property {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined} write

@@ -131,6 +131,23 @@ const keepReferences = (edits, state) => {
 }
 
 /**
+ * The edits that store a page's defaults where the draft has no value. They are applied to it.
+ * @type {(defaults: unknown, draft: Draft, parts: Part[]) => Edit[]}
+ */
+const applyDefaults = (defaults, draft, parts) => {
+  if (!Array.isArray(defaults)) throw fail('REJECTED', 'a change has malformed `defaults`')
+  return defaults.flatMap((entry) => {
+    /** @type {Edit} */
+    const edit = { op: 'set', path: entry?.path, value: entry?.value, isDefault: true }
+    checkShape(edit, parts, false)
+    if (!draft.find(edit.path)?.isMissing) return []
+    checkValues(edit, draft)
+    new Editor(draft).apply(edit)
+    return edit
+  })
+}
+
+/**
  * Returns the change to commit, and the draft after it. Throws if the change reaches outside
  * `sync`, or is an undo that has nothing left to revert.
  * @param {Change} change
@@ -140,7 +157,7 @@ const keepReferences = (edits, state) => {
  *   fit.
  * @returns {[Change, Draft]}
  */
-export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
+export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, wholeOf) => {
   if (!Array.isArray(edits) || typeof label !== 'string')
     throw fail('REJECTED', 'a change needs a `label` and `edits`')
   const hasKinds = Object.values(state[META].merge.rules).some(isPlain)
@@ -149,6 +166,9 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
   const isUndo = label === UNDO
   const draft = new Draft(state, parts)
   const editor = new Editor(draft)
+  const first = applyDefaults(defaults, draft, parts)
+  // Otherwise the stored value may have begun as another page's default, with other items.
+  const hasSameDefaults = first.length === defaults.length
   const drafts = { before: new Draft(state, parts), after: draft }
   /** @type {Pick<Change, 'dropped' | 'missed'>} */
   const reports = {}
@@ -161,11 +181,11 @@ export const judgeEdits = ({ label, edits, bases }, state, parts, wholeOf) => {
     const name = `${edit.path[0]}`
     // A page sends a delta only once it has caught up, or behind a whole value that is reported.
     const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
-    const conflict = !isUndo && conflictOf(edit, outcome, drafts, hasSameKeys)
+    const conflict = !isUndo && conflictOf(edit, outcome, drafts, hasSameKeys && hasSameDefaults)
     if (conflict) (reports[conflict[0]] ??= []).push(conflict[1])
     return edit
   })
   if (isUndo && !editor.hasChanged)
     throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
-  return [{ type: CHANGE, label, edits: joinRuns(judged), ...reports }, draft]
+  return [{ type: CHANGE, label, edits: [...first, ...joinRuns(judged)], ...reports }, draft]
 }

@@ -21,6 +21,7 @@ import { joinRuns, splitRuns } from './runs.js'
  * @property {string} label The name of the page's first action in it.
  * @property {PackedEdit[]} edits
  * @property {Record<string, string>} [bases] Those of the state that the page has edited.
+ * @property {import('../data/defaults.js').Defaults} [defaults] The judge turns them into edits.
  * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
  * @property {import('../data/change.js').Dropped[]} [missed] Likewise: see conflicts.js.
  */
@@ -136,10 +137,15 @@ export const adopt = (slices, parts, rules, old) => {
 export const invertEdits = ({ edits }, before) => {
   /** @type {Edit[]} */
   const inverses = []
-  const editor = new Editor(new Draft(before), (inverse, cell) =>
+  const draft = new Draft(before)
+  const editor = new Editor(draft, (inverse, cell) =>
     inverses.push(cell ? shorten(inverse, cell) : inverse),
   )
-  for (const edit of splitRuns(edits)) editor.apply(edit)
+  for (const edit of splitRuns(edits)) {
+    // A stored default stays, because the pending edits of others may lead into it.
+    if ('isDefault' in edit) new Editor(draft).apply(edit)
+    else editor.apply(edit)
+  }
   return inverses.length > 0
     ? { type: CHANGE, label: UNDO, edits: joinRuns(inverses.reverse()) }
     : undefined

@@ -1,9 +1,10 @@
 // Makes a page's changes with the option `merge`. It keeps the keys of the items that the store
 // shows, because the store's state has none.
 import { isDevelopment } from '../../../common/development.js'
+import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
-import { META, isContainer, isSameKind, own, pick } from '../data/values.js'
+import { META, getIn, isContainer, isSameKind, own, pick } from '../data/values.js'
 import { compareParts } from './compare.js'
 import { needsInferredHint } from './conflicts.js'
 import { Draft } from './draft.js'
@@ -15,7 +16,8 @@ import { Editor, countEdit } from './operations.js'
 import { joinRuns } from './runs.js'
 import { suggestRule } from './suggestions.js'
 
-/** @import { Dropped, Freshness, WriteOptions, Writer, Written } from '../data/change.js' */
+/** @import { Dropped, Freshness, Link, Writer, Written } from '../data/change.js' */
+/** @import { Defaults } from '../data/defaults.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Rules, Scope } from '../data/scope.js' */
 /** @import { Action, Slices } from '../data/values.js' */
@@ -23,7 +25,6 @@ import { suggestRule } from './suggestions.js'
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
 /** @typedef {{ edits: PackedEdit[], state: Slices }} Applied A change, and the state before it. */
-/** @typedef {Pick<WriteOptions, 'freshness' | 'isConnected'>} Link */
 
 /** @param {Edit[]} edits */
 const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(joinRuns(edits))).length
@@ -47,8 +48,19 @@ const guarded = (edit, before, freshness) => {
   return isKnown ? edit : { ...edit, expects: fingerprint(before) }
 }
 
+/**
+ * The defaults that these paths lead into. Each change brings them until they are committed, because
+ * the one before it may be rejected.
+ * @type {(defaults: Defaults, paths: unknown[][], committed?: Slices) => Defaults}
+ */
+const neededDefaults = (defaults, paths, committed) => {
+  const keys = new Set(paths.map(([, key]) => key))
+  return defaults.filter(({ path }) => keys.has(path[1]) && getIn(committed, path) === undefined)
+}
+
 /** @implements {Writer} */
 export class MergeWriter {
+  #model
   #parts
   #rules
   #newKey = keySource([Math.random(), Math.random()])
@@ -81,10 +93,11 @@ export class MergeWriter {
   #settleNewest
 
   /**
-   * @param {{ parts: Part[], merge?: Rules }} model
+   * @param {{ parts: Part[], merge?: Rules, defaults?: Defaults }} model
    * @param {(message: string) => void} warn
    */
-  constructor({ parts, merge = {} }, warn) {
+  constructor(model, warn) {
+    const { parts, merge = {} } = (this.#model = model)
     this.#warn = isDevelopment() ? warn : undefined
     this.#parts = parts
     this.#rules = merge
@@ -215,7 +228,12 @@ export class MergeWriter {
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
     const needsBases = packed.some(({ op }) => op !== 'delta')
-    const fields = { edits: packed, ...(needsBases && { bases: pick(this.#bases, names) }) }
+    const defaults = neededDefaults(this.#model.defaults ?? [], paths, link.committed)
+    const fields = {
+      edits: packed,
+      ...(needsBases && { bases: pick(this.#bases, names) }),
+      ...(defaults.length > 0 && { defaults }),
+    }
     return { names, fields, onSettled }
   }
 
@@ -225,7 +243,12 @@ export class MergeWriter {
     if (isCounting(edit, cell)) return [countEdit(edit.path, cell.value, edit.value)]
     const suggestion = this.#warn && suggestRule(edit, cell)
     if (suggestion) this.#warn?.(suggestion)
-    return this.#longValues.prepare(guarded(edit, cell.value, freshness), cell, isConnected)
+    // A user who types into a field that shows its default has not seen what is stored there.
+    const isBlind = this.#model.defaults && freshness === 'early'
+    const safe = isBlind
+      ? { ...edit, expects: fingerprint(cell.value) }
+      : guarded(edit, cell.value, freshness)
+    return this.#longValues.prepare(safe, cell, isConnected)
   }
 
   /**
@@ -238,7 +261,8 @@ export class MergeWriter {
       op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
     )
     // Folding would lose the dropped parts without a report.
-    if (!judged[0].dropped && !judged[0].missed) this.#predicted = { edits: change.edits, state }
+    if (!judged[0].dropped && !judged[0].missed)
+      this.#predicted = { edits: change.edits, state: withDefaults(state, this.#model.defaults) }
     return judged
   }
 

@@ -25,10 +25,12 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   ids?: Ids,
  *   expects?: string,
  *   isNew?: true,
+ *   isDefault?: true,
  *   seen?: string,
  * }} SetEdit
  *   Without `value` it deletes. `expects` is the fingerprint of the value that it may overwrite.
  *   `isNew`: the page has created this list or object, and another page may have done so too.
+ *   `isDefault`: it stores what the page has shown in place of a missing value.
  *   `seen` is for the judge: see conflicts.js.
  */
 /**

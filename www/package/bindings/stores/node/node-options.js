@@ -43,6 +43,10 @@ import { createJudge } from './judge.js'
  * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of
  *   `missed` after an action.
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
+ * @property {import('../data/defaults.js').Defaults} [defaults] What the page shows for missing
+ *   values. Such a page sends no first values.
+ * @property {{ name: string, read(value: Slices): Slices }} [root] The app knows only what is inside
+ *   this path, which starts as an empty object. `read` adds the defaults.
  */
 
 /** @typedef {NodeOptions<any> & SharingOptions<any>} StoreOptions */
@@ -79,6 +83,7 @@ export const invertSync = (action, before) => {
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
   // The store shows `model.initial`, where the app could mutate it.
   const initial = clone(model.initial)
+  const { root } = model
   const keys = [...model.keys].sort()
   const synced = model.parts.filter(({ isSynced }) => isSynced)
   const sync = model.merge ? [] : synced.map(({ name }) => name).sort()
@@ -144,6 +149,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
    */
   const plain = ({ [META]: meta, ...json }) => {
     const slices = converter.stateFromJson(json)
+    if (root) return root.read(slices[root.name])
     const unwritten = synced.filter(({ name }) => meta?.unused.includes(name))
     const defaults = unwritten.length > 0 && page.defaults?.()
     return defaults ? writeParts(unwritten, slices, clone(readParts(unwritten, defaults))) : slices
@@ -165,7 +171,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
      * @param {Slices} state
      * @param {any} action
      */
-    reduce: (state, action) => (action ? apply(state, action) : complete({})),
+    reduce: (state, action) =>
+      action ? apply(state, action) : complete(root ? { [root.name]: {} } : {}),
     /**
      * @param {Slices} state
      * @param {number} from
@@ -181,9 +188,13 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       ready: page.ready,
       plain,
       /** @param {Slices} state */
-      mirror: (state) => setIn(state, [META, 'merge'], undefined),
+      mirror: (state) =>
+        root
+          ? converter.toJson({ [root.name]: plain(state) })[root.name]
+          : setIn(state, [META, 'merge'], undefined),
       /** @param {Slices} seed The app's data, or a state that was mirrored. */
       seed({ [META]: meta, ...slices }) {
+        if (root) return complete({ [root.name]: slices })
         const written = Object.keys(slices).filter(
           (key) => !(keys.includes(key) && meta?.unused?.includes(key)),
         )
