@@ -15,6 +15,8 @@ import * as node from '../www/package/entries/node.js'
 import * as react from '../www/package/bindings/react.js'
 import * as redux from '../www/package/bindings/stores/redux/redux.js'
 import * as server from '../www/package/entries/server.js'
+import * as shared from '../www/package/entries/shared.js'
+import * as sharedNode from '../www/package/entries/shared-node.js'
 import * as slim from '../www/package/entries/slim.js'
 import * as socketIo from '../www/package/addons/socket.io.js'
 import * as solid from '../www/package/bindings/solid.js'
@@ -37,6 +39,7 @@ import type * as methodsTypes from '../www/package/types/methods.js'
 import type * as reactTypes from '../www/package/types/react.js'
 import type * as reduxTypes from '../www/package/types/redux.js'
 import type * as serverTypes from '../www/package/types/server.js'
+import type * as sharedTypes from '../www/package/types/shared.js'
 import type * as slimTypes from '../www/package/types/slim.js'
 import type * as socketIoTypes from '../www/package/types/socket.io.js'
 import type * as solidTypes from '../www/package/types/solid.js'
@@ -81,6 +84,8 @@ redux satisfies Entry<
   Omit<ExceptResults<typeof reduxTypes, 'confluxEnhancer'>, Untyped> & Record<Untyped, Function>
 >
 server satisfies Entry<typeof server, typeof serverTypes>
+shared satisfies Entry<typeof shared, typeof sharedTypes>
+sharedNode satisfies Entry<typeof sharedNode, typeof sharedTypes>
 slim satisfies Entry<typeof slim, typeof slimTypes>
 socketIo satisfies Entry<typeof socketIo, typeof socketIoTypes>
 text satisfies Entry<typeof text, typeof textTypes>
@@ -94,7 +99,8 @@ zustand satisfies Entry<typeof zustand, ExceptResults<typeof zustandTypes, 'shar
 react satisfies Hooks<typeof react, typeof reactTypes>
 solid satisfies Hooks<typeof solid, typeof solidTypes>
 svelte satisfies Hooks<typeof svelte, typeof svelteTypes>
-vue satisfies Hooks<typeof vue, typeof vueTypes>
+type Components = 'Cursors' | 'Avatars'
+vue satisfies Hooks<Omit<typeof vue, Components>, Omit<typeof vueTypes, Components>>
 
 /** The methods that take no parameters although their last declared overload does. */
 type IgnoresArguments<Source, Declared> = {

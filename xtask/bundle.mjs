@@ -34,6 +34,7 @@ const STANDALONE = [
   'edge.js',
   'redux.js',
   'zustand.js',
+  'shared-engine.js',
   'undo.js',
   'text.js',
   'collection.js',
@@ -93,6 +94,12 @@ export const bundle = async (folder) => {
       plugins: [useShared],
     }),
     build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
+    build({
+      ...common,
+      entryPoints: ['shared.js', 'shared-node.js', 'react.js'],
+      outdir: '.',
+      external: ['./browser.js', './shared-engine.js', './bindings.js', 'react'],
+    }),
     build({
       ...common,
       entryPoints: ['server.js', 'vite.js'],

@@ -34,6 +34,7 @@ for (const name of [
   'react',
   'redux',
   'zustand',
+  'shared-node',
   'undo',
   'text',
   'collection',

@@ -36,7 +36,7 @@ runSuite({
       async open(settings) {
         const page = await openPage(context, origin)
         await page.evaluate(
-          async (settings) => void (globalThis.app = (await import('/app.js')).start(settings)),
+          async (settings) => (globalThis.app = (await import('/app.js')).start(settings)).started,
           { ...settings, offline: true },
         )
         return {

@@ -234,24 +234,6 @@ for (const [name, recipe] of Object.entries(RECIPES)) {
   })
 }
 
-it('live cursors: a cursor is shown once, also after a lost connection or a reload', async (t) => {
-  const [other, own, reload] = await openTabs(
-    t,
-    `${board}${withoutStore(await block('presence', 'pointermove'))}\nglobalThis.app = { node }`,
-  )
-  const shows = (x) =>
-    other.waitForFunction(
-      `String([...document.querySelectorAll('b')].map(({ style }) => style.left)) === '${x}px'`,
-    )
-  await isolate(own, true)
-  await own.mouse.move(10, 10)
-  await isolate(own, false)
-  await shows(10)
-  await reload(own)
-  await own.mouse.move(20, 10)
-  await shows(20)
-})
-
 it('a document inside the state: keeps what was typed offline or before a reload, and continues after a rejection', async (t) => {
   const article = (await block('editors', "cluster: 'article'")).replace(
     /cluster: .*\n.*/,

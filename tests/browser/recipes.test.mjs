@@ -37,9 +37,8 @@ it('the how-to pages have only code that is run by tests', () => {
     'Node ids',
     'Node ids, 2',
     'Deployments',
-    'Who is online',
-    'Live cursors',
-    'Live cursors, 2',
+    'Cursors and avatars', // people.test.mjs
+    'Profiles', // tests/relay/profiles.test.mjs
     'Selecting from presence',
     'Reactions and other events',
     'Releasing a new version',
@@ -153,36 +152,6 @@ describe('recipes for pages', () => {
   }
 
   it('so it does in React', async () => keepsTheList(await bundle('React', 'App')))
-
-  it('each tab shows the cursors of the others, also in React', async () => {
-    const name = 'Live cursors'
-    const script = '<script type="module" src="main.js"></script>'
-    const plain = await open({ 'index.html': script, 'store.js': store, 'main.js': recipe(name) })
-    const react = await open(await bundle(`${name}, 2`, 'Cursors'))
-    const other = await open({ 'index.html': script, 'store.js': store, 'main.js': recipe(name) })
-    const sees = (tab, places) =>
-      tab.waitForFunction(
-        (places) => [...document.querySelectorAll('b')].map(({ style }) => style.left + style.top).sort().join() === places,
-        places,
-      )
-    for (const [tab, place] of [[plain, [10, 20]], [other, [30, 40]]]) {
-      // The module listens for the pointer once it has made this. The page's `load` event may come earlier.
-      await tab.waitForSelector('div', { state: 'attached' })
-      await tab.mouse.move(...place)
-    }
-    await sees(plain, '30px40px')
-    await sees(react, '10px20px,30px40px')
-    await other.close()
-    await sees(react, '10px20px')
-  })
-
-  it('a user with two tabs is online once', async () => {
-    const files = await bundle('Who is online', 'Online')
-    const [tab] = [await open(files), await open(files)]
-    await tab.evaluate(async () => (globalThis.node = (await import('./store.js')).node))
-    await tab.waitForFunction('node.presence.all().length === 2')
-    assert.equal(await tab.textContent('p'), 'Online: Guest')
-  })
 
   it('a selector keeps a badge from rendering while a pointer moves', async () => {
     const files = await bundle('Selecting from presence', 'Editors', ['  return <small>', '  globalThis.renders = (globalThis.renders ?? 0) + 1\n  return <small>'])

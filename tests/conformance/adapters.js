@@ -2,10 +2,12 @@
 //
 // An adapter has:
 // - `mount(options, app)`, which returns `node`, `shown()`, `add(word)`, `remove(word)`, `remount()`
-//   and `unmount()`, and may return `logout()` and `isStopped()`. It passes errors to `app.tell`, and
+//   and `unmount()`, and may return `logout()`, `isStopped()` and `loaded()`.
+//   It passes errors to `app.tell`, and
 //   gives a new room `app.content` in the way that its docs teach.
 // - `read(state)`, the words in a state of a history or a mirror.
 // - `server` and `seed(words)` for `serveRooms`, or the reason why it has none.
+// - `storesContent: false`, if `app.content` is a default that only pages know.
 //
 // The judge refuses every word that begins with `bad`.
 import { configureStore, createSlice } from '@reduxjs/toolkit'
@@ -28,6 +30,7 @@ export const createAdapters = (lib) => ({
   'Zustand, actions': zustand(lib, false),
   'Zustand, sync': zustand(lib, true),
   Yjs: yjs(lib),
+  createShared: sharedDocument(lib),
 })
 
 /** An adapter for a plain node. `bind(node)` returns what differs from the methods `add` and `remove`. */
@@ -203,6 +206,44 @@ const zustand = ({ conflux, redux: { sharedOptions }, zustand: { shared } }, isS
     ? sharedOptions(SYNC)
     : 'operations are defined inside a store, so their judge is a store and not serveRooms'
   return { mount, ...storeState, server }
+}
+
+let pages = 0
+
+const sharedDocument = ({ conflux, shared: { createShared } }) => {
+  const mount = (options, { content = [], tell }) => {
+    // In Node.js, one process has all pages.
+    const address = { name: `page ${++pages}`, room: options.channel.room }
+    const initial = { items: itemsOf(content) }
+    const open = () =>
+      createShared({ conflux, ...address, initial, validate, onRejected: tell, ...options })
+    let list = open()
+    return {
+      get node() {
+        return list.node
+      },
+      loaded: () => list.loaded(),
+      shown: () => idsOf(list.get().items),
+      add: (id) => list.set('items', (items) => [...items, { id }]),
+      remove: (word) => list.set('items', (items) => items.filter(({ id }) => id !== word)),
+      async remount() {
+        // Opening it again at once would keep the node.
+        await new Promise((resolve) => {
+          list.subscribe(() => list.node ?? resolve())
+          list.close()
+        })
+        list = open()
+      },
+      unmount: () => list.close(),
+    }
+  }
+  return {
+    mount,
+    read: ({ items }) => idsOf(items),
+    seed: (words) => ({ items: itemsOf(words) }),
+    server: { methods: undefined, reduce: undefined, shared: { validate } },
+    storesContent: false,
+  }
 }
 
 const yjs = ({ conflux, yjs: { ConfluxProvider, fromDoc, toDoc, yjsOptions } }) => {

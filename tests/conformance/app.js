@@ -21,10 +21,11 @@ export class App {
       { channel: { ...channel, WebSocket: lib.WebSocket }, migrate: (state) => state, ...options },
       { content, tell: ({ code }) => this.#told.push(code) },
     )
-    this.#watch()
+    this.started = this.#watch()
   }
 
-  #watch() {
+  async #watch() {
+    if (this.#mounted.loaded) await this.#mounted.loaded()
     const { node } = this.#mounted
     this.#nodes.add(node)
     this.#files = this.#lib.files.openFiles(node)
@@ -79,9 +80,9 @@ export class App {
     for (const node of this.#nodes) node.reconnect()
   }
 
-  remount() {
-    this.#mounted.remount()
-    this.#watch()
+  async remount() {
+    await this.#mounted.remount()
+    await this.#watch()
   }
 
   async logout() {

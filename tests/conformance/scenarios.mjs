@@ -38,10 +38,11 @@ const rollBack = async (room, prepare) => {
 
 export const SCENARIOS = {
   'initial content': {
-    async run(room) {
+    async run(room, { storesContent = true }) {
       const content = ['first']
       const pages = await Promise.all(['ann', 'bob', 'cy'].map((it) => room.open(it, { content })))
-      await room.has(content, ...pages)
+      if (storesContent) await room.has(content, ...pages)
+      else for (const page of pages) await page.agrees(content)
       await pages[0].save('-first')
       await room.has([], ...pages)
       const count = await room.countActions()

@@ -18,6 +18,7 @@ export const ENTRIES = [
   'files',
   'history',
   'redux',
+  'shared',
   'text',
   'yjs',
   'zustand',
@@ -44,9 +45,10 @@ export const inNode = {
   relayArgs: [],
   concurrency: 12,
   device: (t) => ({
-    open(settings) {
+    async open(settings) {
       const app = new App(lib, settings)
       t.after(() => app.close())
+      await app.started
       return { call: async (method, ...args) => app[method](...args), close: () => app.close() }
     },
   }),

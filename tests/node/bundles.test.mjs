@@ -71,7 +71,7 @@ it('entries that create nodes share one copy of each module', () => {
 
 /** The folders that each source folder may import, besides itself, `common` and `types`. */
 const LAYERS = {
-  entries: ['api', 'browser', 'channels', 'server', 'storage'],
+  entries: ['addons', 'api', 'bindings', 'browser', 'channels', 'server', 'storage'],
   api: ['channels', 'storage'],
   browser: ['storage'],
   channels: [],
@@ -80,7 +80,7 @@ const LAYERS = {
   addons: [],
   history: ['storage'],
   files: ['api', 'channels', 'storage'],
-  server: [],
+  server: ['bindings'],
   common: [],
 }
 
@@ -130,22 +130,40 @@ it('only four source files use the IndexedDB API, apart from feature detection',
   )
 })
 
-it('each framework binding adds less than 3 KB to a bundle, and the larger add-ons stay within their limits', (t) => {
-  const limits = { text: 11_000, history: 11_000, files: 15_000 }
-  for (const name of ['react', 'vue', 'svelte', 'solid', 'undo', ...Object.keys(limits)]) {
-    const entryPoints = [path.join(packageDir, `${name}.js`)]
-    const bytes = gzipped(
-      buildSync({
-        entryPoints,
-        packages: 'external',
-        bundle: true,
-        minify: true,
-        format: 'esm',
-        write: false,
-      }).outputFiles[0].contents,
-    )
+/** The gzipped size of these exports in an app's bundle, without what they import on demand. */
+const sizeOf = (contents) =>
+  gzipped(
+    buildSync({
+      stdin: { contents, resolveDir: packageDir },
+      packages: 'external',
+      external: ['./browser.js', './shared-engine.js'],
+      bundle: true,
+      minify: true,
+      format: 'esm',
+      write: false,
+    }).outputFiles[0].contents,
+  )
+const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
+
+it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons stay within their limits", (t) => {
+  const limits = { undo: 3000, text: 11_000, history: 11_000, files: 15_000 }
+  const hooks =
+    '{ useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo }'
+  for (const name of [...FRAMEWORKS, ...Object.keys(limits)]) {
+    const bytes = sizeOf(`export ${name in limits ? '*' : hooks} from './${name}.js'`)
     t.diagnostic(`${name}: ${bytes} bytes`)
     assert.ok(bytes < (limits[name] ?? 3000), name)
+  }
+})
+
+it('createShared with its hooks, cursors and avatars is at most 10 KB before its engine', (t) => {
+  assert.doesNotMatch(read('shared.js'), /^(import|await) /m)
+  for (const name of FRAMEWORKS) {
+    const people = ['react', 'vue'].includes(name) ? 'Avatars, Cursors' : 'avatars, cursors'
+    const bytes = sizeOf(`export { createShared } from './shared.js'
+      export { ${people}, useDocument, useShared, useStatus } from './${name}.js'`)
+    t.diagnostic(`${name}: ${bytes} bytes`)
+    assert.ok(bytes <= 10_000, `${name}: ${bytes}`)
   }
 })
 

@@ -4,7 +4,13 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { it } from 'node:test'
 
 const root = new URL('../../www/package/bindings/stores/', import.meta.url)
-const LAYERS = [['data'], ['merge', 'patches'], ['node'], ['connection'], ['redux', 'zustand']]
+const LAYERS = [
+  ['data'],
+  ['merge', 'patches'],
+  ['node'],
+  ['connection'],
+  ['document', 'redux', 'zustand'],
+]
 
 it('each folder imports code and types only from the layers below it', () => {
   assert.deepEqual(readdirSync(root).sort(), LAYERS.flat().sort())

@@ -4,8 +4,9 @@ import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'
 import { SEEDS, appOf, liveThroughReleases } from '../app-life.mjs'
 import { closeAll, imported as conflux } from '../node/support.mjs'
-import { secured } from './backend.mjs'
-import { deploy, openPage } from './builds.mjs'
+import { entry } from './app-server.mjs'
+import { secured, sign } from './backend.mjs'
+import { deploy, openPage, processSockets } from './builds.mjs'
 import { folderWith, relay } from './support.mjs'
 
 const STOPS = ['close', 'close', 'kill', 'kill while saving']
@@ -76,6 +77,45 @@ const withPages = async (t, warnings) => {
   }
 }
 
+/** The page computes each change, and each release has other keys in `initial`. */
+const withDocument = async (t, warnings) => {
+  const [server, storage] = [await secured(t), folder()]
+  const { createShared } = await entry('shared.js')
+  let service, page, app, sockets
+  return {
+    stops: STOPS,
+    async start(build) {
+      app = appOf(build)
+      sockets = processSockets()
+      const added = Object.fromEntries(build.types.map((type) => [type, []]))
+      const shared = { ...app, initial: { ...app.reduce(), ...added } }
+      shared.methods = shared.reduce = undefined
+      const options = { shared, methods: undefined, reduce: undefined, seed: () => app.reduce() }
+      service = await deploy(t, server, build, options)
+      const token = sign({ room: 'doc-1', role: 'write' })
+      const channel = { name: 'websocket', url: server.url, token, WebSocket: sockets.Socket }
+      page = createShared({ ...shared, conflux, room: 'doc-1', channel, storage })
+      t.after(page.close)
+      await page.ready()
+    },
+    async perform(action) {
+      page.set((state) => app.reduce(state, action))
+      if (action.type !== 'add') page.set(action.type, (ids) => [...ids, { id: action.id }])
+      await page.node.settled()
+    },
+    async read() {
+      const { items, migrations } = page.get()
+      return { items, migrations }
+    },
+    async stop(how) {
+      await service.stop(how)
+      await sockets.stop(how, page.close)
+    },
+    // A replay of changes is exact, so nothing excuses another state after a kill.
+    takeReports: () => warnings.splice(0).filter((text) => !/were replayed/.test(text)),
+  }
+}
+
 const inFixedCluster = (t, reports) => {
   const folders = [folder(), folder(), folder()]
   let nodes = []
@@ -105,7 +145,12 @@ const inFixedCluster = (t, reports) => {
   }
 }
 
-for (const [where, create] of Object.entries({ withServer, withPages, inFixedCluster })) {
+for (const [where, create] of Object.entries({
+  withServer,
+  withPages,
+  withDocument,
+  inFixedCluster,
+})) {
   for (const seed of SEEDS) {
     it(
       `an app lives through its releases: ${where}, seed ${seed}`,

@@ -1,8 +1,13 @@
 // What the bindings for all frameworks share: what of a node they show, and how a selection stays
 // the same value.
 import { contextOf } from '../common/finishing.js'
+import { badArgument } from '../common/options.js'
+import { internalsOf, isShared, nodeOf, watchPresence } from './handle.js'
 
 export { acquire } from '../common/release.js'
+export { Mutable } from './mutable.js'
+export { avatars } from './people/avatars.js'
+export { cursors } from './people/cursors.js'
 
 /** @import { Conflux } from '../api/context.js' */
 /** @import { Node, Status } from '../types/index.js' */
@@ -18,9 +23,9 @@ export { acquire } from '../common/release.js'
  * `watch` passes `true` if the state is unchanged but bound fields must be rewritten, because their
  * input was rejected.
  * @typedef {{
- *   watch: (node: AnyNode, callback: (isRepeat?: unknown) => void) => () => void,
- *   read: (node: AnyNode) => any,
- *   first: (node: AnyNode) => any,
+ *   watch: (node: any, callback: (isRepeat?: unknown) => void) => () => void,
+ *   read: (node: any) => any,
+ *   first: (node: any) => any,
  * }} Source
  */
 
@@ -43,7 +48,7 @@ const provisional = rendered(
   'state',
   (node, callback) => {
     let last = node.getProvisionalState()
-    return node.on('provisional', (state) => {
+    return node.on('provisional', (/** @type {unknown} */ state) => {
       const isRepeat = state === last
       last = state
       callback(isRepeat)
@@ -66,7 +71,7 @@ const lastStatus = (node) => {
   }
   return /** @type {Status} */ (statuses.get(node))
 }
-const status = rendered(
+const nodeStatus = rendered(
   'status',
   (node, callback) => {
     lastStatus(node)
@@ -82,30 +87,73 @@ const status = rendered(
   lastStatus,
 )
 
+/**
+ * The status of an undo history, or of a document of `createShared`.
+ * @type {Source}
+ */
+const ownStatus = {
+  watch: (owner, callback) => owner.subscribe(callback),
+  read: (owner) => owner.status(),
+  first: (owner) => internalsOf(owner)?.first.status ?? owner.status(),
+}
+
+/** @param {unknown} source */
+const statusOf = (source) => (isShared(source) ? ownStatus : nodeStatus)
+/** @type {Source} */
+const status = {
+  watch: (source, callback) => statusOf(source).watch(source, callback),
+  read: (source) => statusOf(source).read(source),
+  first: (source) => statusOf(source).first(source),
+}
+
 /** @type {readonly any[]} */
 const nobody = []
 /** @type {Source} */
 const presence = {
-  watch: (node, callback) => node.on('presence', callback),
-  read: (node) => node.presence.all(),
+  watch: watchPresence,
+  read: (source) => nodeOf(source)?.presence.all() ?? nobody,
   first: () => nobody,
 }
 
 /** @type {Source} */
 const pending = {
-  watch: (node, callback) => node.on('pending', callback),
+  watch: (source, callback) =>
+    isShared(source) ? source.subscribe(callback) : source.on('pending', callback),
   read: (node) => node.status().pending,
   first: () => 0,
 }
 
 /**
- * Whether there is something to undo or to redo.
- * @type {Source}
+ * One key of a document.
+ * @type {(key: string) => Source}
  */
-const undoing = {
-  watch: (undo, callback) => undo.subscribe(callback),
-  read: (undo) => undo.status(),
-  first: (undo) => undo.status(),
+export const keyOf = (key) => {
+  if (typeof key !== 'string') throw badArgument('useShared', 'a key of `initial`', key)
+  /** @param {unknown} shared */
+  const checked = (shared) => {
+    if (isShared(shared)) return shared
+    throw badArgument('useShared', 'the result of createShared()', shared)
+  }
+  return {
+    watch(shared, callback) {
+      let last = shared.get()[key]
+      return shared.subscribe(() => Object.is(last, (last = shared.get()[key])) || callback())
+    },
+    read: (shared) => checked(shared).get()[key],
+    first: (shared) => Object(internalsOf(checked(shared))?.first.state)[key],
+  }
+}
+
+/**
+ * Creates a document without opening it, because a render may be discarded. `retain` opens it, and
+ * returns a function that releases it.
+ * @type {<Document>(create: () => Document) => { shared: Document, retain: () => () => void }}
+ */
+export const ownDocument = (create) => {
+  const shared = create()
+  const retain = internalsOf(shared)?.own()
+  if (!retain) throw badArgument('useDocument', 'a function that returns createShared(…)', shared)
+  return { shared, retain }
 }
 
 /**
@@ -153,7 +201,7 @@ export const hooksFor = (useSource) => ({
   usePresence: (node, selector, isEqual) =>
     useSource(node, presence, selector, isEqual, selector ? undefined : nobody),
   usePending: (node) => useSource(node, pending, undefined, undefined, 0),
-  useUndo: (undo) => useSource(undo, undoing),
+  useUndo: (undo) => useSource(undo, ownStatus),
   useConflux: (node, selector, isEqual) => useSource(node, committed, selector, isEqual),
   useProvisional: (node, selector, isEqual) => useSource(node, provisional, selector, isEqual),
 })

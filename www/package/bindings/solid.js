@@ -1,7 +1,17 @@
 // Solid primitives for nodes. They take a node, or a function that returns one.
 import { createEffect, createMemo, createSignal, on, onCleanup, sharedConfig } from 'solid-js'
-import { acquire, hooksFor, steady } from './bindings.js'
+import {
+  acquire,
+  avatars as showAvatars,
+  cursors as showCursors,
+  hooksFor,
+  keyOf,
+  ownDocument,
+  steady,
+} from './bindings.js'
 
+/** @import { Widget } from '../types/shared.js' */
+/** @import * as api from '../types/solid.js' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
 
@@ -61,3 +71,30 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
 
 export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
   hooksFor(useSource)
+
+/** @type {typeof api.useShared} */
+export const useShared = (shared, key) => [
+  /** @type {any} */ (useSource(/** @type {any} */ (shared), keyOf(key))),
+  (update) => (typeof shared === 'function' ? shared() : shared).set(key, update),
+]
+
+/** @type {typeof api.useDocument} */
+export const useDocument = (create) => {
+  const owned = createMemo(() => ownDocument(create))
+  createEffect(() => onCleanup(owned().retain()))
+  return () => owned().shared
+}
+
+/** @type {<Options>(widget: Widget<Options>, options: () => Options) => void} */
+const bindWidget = ({ update, destroy }, options) => {
+  createEffect(() => update(options()))
+  onCleanup(destroy)
+}
+
+/** @type {typeof api.cursors} */
+export const cursors = (options) => (element) =>
+  bindWidget(showCursors(element, options()), options)
+
+/** @type {typeof api.avatars} */
+export const avatars = (options) => (element) =>
+  bindWidget(showAvatars(element, options()), options)

@@ -3,8 +3,11 @@
 import { onMount, untrack } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
-import { acquire, hooksFor, steady } from './bindings.js'
+import { Mutable, acquire, hooksFor, keyOf, ownDocument, steady } from './bindings.js'
 
+export { avatars, cursors } from './bindings.js'
+
+/** @import * as api from '../types/svelte.js' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
 
@@ -83,3 +86,61 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
 
 export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
   hooksFor(useSource)
+
+/** @type {typeof api.useShared} */
+export const useShared = (shared, key) => {
+  const source = keyOf(key)
+  /**
+   * One for each document, so that an item that the app still holds never writes to the next one.
+   * @type {{ document: unknown, mutable: Mutable } | undefined}
+   */
+  let held
+  const mutable = () => {
+    const document = /** @type {any} */ (typeof shared === 'function' ? shared() : shared)
+    if (!held || held.document !== document) {
+      const shown = /** @type {api.Current<unknown>} */ (useSource(document, source))
+      held = {
+        document,
+        mutable: new Mutable(
+          () => shown.current,
+          (value) => document.set(key, value),
+        ),
+      }
+    }
+    return held.mutable
+  }
+  return {
+    get current() {
+      return mutable().value
+    },
+    set current(value) {
+      mutable().value = value
+    },
+  }
+}
+
+/** @type {typeof api.useDocument} */
+export const useDocument = (create, keys = () => undefined) => {
+  let held = { key: keys(), ...ownDocument(create) }
+  const owned = () => {
+    const key = keys()
+    if (!isSameKey(held.key, key)) held = { key, ...untrack(() => ownDocument(create)) }
+    return held
+  }
+  onMount(() => {
+    let release = () => {}
+    const unsubscribe = toStore(owned).subscribe(({ retain }) => {
+      release()
+      release = retain()
+    })
+    return () => {
+      unsubscribe()
+      release()
+    }
+  })
+  return {
+    get current() {
+      return owned().shared
+    },
+  }
+}

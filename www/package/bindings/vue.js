@@ -1,17 +1,31 @@
 // Vue composables for nodes. They take a node, or a ref or a function that has one.
 import {
   computed,
+  customRef,
   getCurrentInstance,
   getCurrentScope,
+  h,
+  onBeforeUnmount,
   onMounted,
   shallowRef,
   toValue,
   triggerRef,
   watch,
 } from 'vue'
-import { acquire, hooksFor, steady } from './bindings.js'
+import {
+  Mutable,
+  acquire,
+  avatars,
+  cursors,
+  hooksFor,
+  keyOf,
+  ownDocument,
+  steady,
+} from './bindings.js'
 
-/** @import { Ref, ShallowRef } from 'vue' */
+/** @import { Ref, SetupContext, ShallowRef } from 'vue' */
+/** @import { Widget } from '../types/shared.js' */
+/** @import * as api from '../types/vue.js' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /**
  * @typedef {AnyNode | null | undefined | Ref<AnyNode | null | undefined>
@@ -92,3 +106,63 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
 
 export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
   hooksFor(useSource)
+
+/** @type {typeof api.useShared} */
+export const useShared = (shared, key) => {
+  const source = keyOf(key)
+  const shown = /** @type {Ref} */ (useSource(/** @type {any} */ (shared), source))
+  let isHydrating = Boolean(getCurrentInstance()?.vnode.el)
+  whenThere(() => (isHydrating = false))
+  // One for each document, so that an item that the app still holds never writes to the next one.
+  const mutable = computed(() => {
+    const document = toValue(shared)
+    const read = () => {
+      // This is for tracking. It is up to date only while the component is mounted.
+      const tracked = shown.value
+      return isHydrating ? tracked : source.read(document)
+    }
+    return new Mutable(read, (value) => document.set(key, /** @type {any} */ (value)))
+  })
+  return customRef(() => ({
+    get: () => mutable.value.value,
+    set: (value) => (mutable.value.value = value),
+  }))
+}
+
+/** @type {typeof api.useDocument} */
+export const useDocument = (create) => {
+  const owned = computed(() => ownDocument(create))
+  whenThere(() =>
+    watch(owned, ({ retain }, _, onCleanup) => onCleanup(retain()), { immediate: true }),
+  )
+  return computed(() => owned.value.shared)
+}
+
+/** @type {(create: (element: HTMLElement, options: any) => Widget<any>, props: object, context: SetupContext) => unknown} */
+const setUpWidget = (create, props, { slots }) => {
+  const element = shallowRef()
+  /** @type {Widget<object> | undefined} */
+  let widget
+  onMounted(() => (widget = create(element.value, { ...props })))
+  // `view` may be a reactive object that changes in place.
+  watch(
+    () => ({ ...props, ...toValue(Object(props).view) }),
+    () => widget?.update({ ...props }),
+  )
+  onBeforeUnmount(() => widget?.destroy())
+  return () => h('div', { ref: element }, slots.default?.())
+}
+
+export const Cursors = {
+  name: 'Cursors',
+  props: ['of', 'view', 'area'],
+  /** @type {(props: object, context: SetupContext) => unknown} */
+  setup: (props, context) => setUpWidget(cursors, props, context),
+}
+
+export const Avatars = {
+  name: 'Avatars',
+  props: ['of'],
+  /** @type {(props: object, context: SetupContext) => unknown} */
+  setup: (props, context) => setUpWidget(avatars, props, context),
+}

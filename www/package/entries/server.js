@@ -4,7 +4,7 @@ import { Service } from '../server/service.js'
 import conflux from './node.cjs'
 
 /** @type {typeof import('../types/server.js').serveRooms} */
-export const serveRooms = (options) => new Service(conflux, options)
+export const serveRooms = (/** @type {any} */ options) => new Service(conflux, options)
 /** @param {any} options */
 export const createServer = (options) => AppServer.start(conflux, options)
 export { signToken } from '../server/sign.js'

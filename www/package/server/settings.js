@@ -1,5 +1,6 @@
 // Validates the options of `serveRooms`.
 import { randomUUID } from 'node:crypto'
+import { expandShared } from '../bindings/stores/node/document-model.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { reporter, throttle } from './reporting.js'
@@ -45,6 +46,7 @@ const KNOWN = [
   'audience',
   'issuer',
   'WebSocket',
+  'shared',
   ...NODE_OPTIONS,
   ...HOOKS,
   ...Object.keys(TIMES),
@@ -90,10 +92,11 @@ const check = (options, caller) => {
 
 /**
  * @param {Conflux} conflux
- * @param {ServeOptions} options
+ * @param {ServeOptions} given
  * @param {Caller} [caller]
  */
-export const readSettings = (conflux, options, caller = SERVE_ROOMS) => {
+export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
+  const options = expandShared(given)
   check(options, caller)
   const {
     rooms,

@@ -7,3 +7,7 @@ export declare const usePresence: typeof api.usePresence
 export declare const useProvisional: typeof api.useProvisional
 export declare const useStatus: typeof api.useStatus
 export declare const useUndo: typeof api.useUndo
+export declare const useShared: typeof api.useShared
+export declare const useDocument: typeof api.useDocument
+export declare const Cursors: typeof api.Cursors
+export declare const Avatars: typeof api.Avatars

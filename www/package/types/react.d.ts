@@ -1,4 +1,5 @@
 import type { Methods, Node, Present, Status } from './index.js'
+import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /**
@@ -21,6 +22,7 @@ export declare function useNode<N extends { close(): unknown }>(
  * log indexes, `pending` and frame counters.
  */
 export declare function useStatus<State, M extends Methods>(node: Node<State, M>): Status
+export declare function useStatus(shared: Shared<any>): SharedStatus
 export declare function useStatus<State, M extends Methods>(
   node: Node<State, M> | null | undefined,
 ): Status | undefined
@@ -30,25 +32,25 @@ export declare function useStatus<State, M extends Methods>(
  * Unchanged entries keep their identity, so `memo` components skip them.
  */
 export declare function usePresence<Value = any>(
-  node: Node<any, any> | null | undefined,
+  node: Shared<any> | Node<any, any> | null | undefined,
 ): readonly Present<Value>[]
 /**
  * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`.
  */
 export declare function usePresence<Selected, Value = any>(
-  node: Node<any, any>,
+  node: Shared<any> | Node<any, any>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Selected
 export declare function usePresence<Selected, Value = any>(
-  node: Node<any, any> | null | undefined,
+  node: Shared<any> | Node<any, any> | null | undefined,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Selected | undefined
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
-export declare function usePending(node: Node<any, any> | null | undefined): number
+export declare function usePending(node: Shared<any> | Node<any, any> | null | undefined): number
 
 /** Returns the committed state, or `undefined` without a node, and re-renders when it changes. */
 export declare function useConflux<State, M extends Methods>(node: Node<State, M>): State
@@ -77,5 +79,36 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: Undo<any>): UndoStatus
-export declare function useUndo(undo: Undo<any> | null | undefined): UndoStatus | undefined
+export declare function useUndo(undo: Shared<any> | Undo<any>): UndoStatus
+export declare function useUndo(
+  undo: Shared<any> | Undo<any> | null | undefined,
+): UndoStatus | undefined
+
+/** Like `useState`, for one key of a document. */
+export declare function useShared<State, Key extends keyof State & string>(
+  shared: Shared<State>,
+  key: Key,
+): [State[Key], (update: Update<State[Key]>) => void]
+
+/**
+ * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }), [room])`.
+ * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
+ */
+export declare function useDocument<State>(
+  create: () => Shared<State>,
+  keys?: readonly unknown[],
+): Shared<State>
+
+/** The attributes of a `div`. They are not React's own types, which an app need not have installed. */
+export interface DivProps {
+  children?: unknown
+  className?: string | undefined
+  style?: object | undefined
+  [attribute: string]: unknown
+}
+
+/** A `div` that shares the pointer, and shows those of other users over its children. */
+export declare function Cursors(props: CursorsOptions & DivProps): any
+
+/** A `div` with an avatar for each user who is present. */
+export declare function Avatars(props: AvatarsOptions & DivProps): any

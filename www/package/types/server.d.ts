@@ -10,6 +10,7 @@ import type {
   Options,
   Serving,
 } from './index.js'
+import type { Shared, SharedOptions } from './shared.js'
 
 /**
  * The contents of the relay's secret file (HS256), or a private key as PEM, JWK or `KeyObject`:
@@ -23,6 +24,15 @@ export type SigningKey =
   | { keys: object[] }
   | { readonly type: 'secret' | 'private' | 'public' }
 
+/** What all users of a room may know about a user: at most 1,024 bytes of JSON. */
+export interface PublicProfile {
+  /** Tells users apart, and is stored with their actions. A number is converted to a string. */
+  id: string | number
+  /** The URL of a picture, which avatars show. */
+  picture?: string | undefined
+  [key: string]: unknown
+}
+
 /** The options of `signToken`, apart from the rooms. */
 export interface TokenSettings {
   /** The key, which also determines the algorithm. */
@@ -33,6 +43,8 @@ export interface TokenSettings {
   role: 'read' | 'write' | 'judge'
   /** A display name, which all guests see. */
   name?: string
+  /** A profile, which all guests see. */
+  profile?: PublicProfile | undefined
   /** The token's lifetime in seconds. Default 600. */
   expiresIn?: number
   /** The key's id in the relay's JWKS. Defaults to the `kid` of a JWK. */
@@ -179,6 +191,10 @@ type InferredRules<State, M extends Methods, Declared, This> = {
   methods: InferredMethods<M, Serving<Inferred<any, This>>, Serving<any>>
 } & Pick<InferredOptions<State, M, Declared, This>, Rules>
 
+/** Serves the documents of `createShared` on a relay that you run yourself. */
+export declare function serveRooms<State = any>(
+  options: DocumentOptions<State> & ServiceOptions<State, any>,
+): Service
 /**
  * Runs the methods of rooms on a relay that you run yourself. An app whose backend is Node.js can use
  * `createServer` instead. The relay needs `--auth-key` and `--judges role`. Throws `INVALID_OPTIONS`
@@ -233,6 +249,14 @@ export type Middleware = {
 export interface ServerSettings {
   /** Decides who may enter a room. */
   authorize: Authorize
+  /**
+   * Returns the public profile of a user whom `authorize` has let in. Presence and broadcasts show it,
+   * and the history shows its `id`. Default: users see only each other's `name`.
+   */
+  profile?(
+    user: User & { sub: string | number },
+    room: string,
+  ): PublicProfile | null | undefined | Promise<PublicProfile | null | undefined>
   /** Runs before `authorize`, for example your session middleware. */
   middleware?: Middleware[]
   /** Other origins whose pages may connect with their user's cookies. Default: none. */
@@ -268,6 +292,12 @@ type Hooks<State, M extends Methods> = Omit<ServiceOptions<State, M>, 'url' | 'k
 export type RoomOptions<State = any, M extends Methods = any> = Hooks<State, M> &
   Pick<Options<State, M>, Rules> & { methods: M & ThisType<Serving<State>> }
 
+/** One kind of room, whose pages use `createShared`. */
+export interface DocumentOptions<State = any> extends Hooks<State, any> {
+  /** The result of `createShared`, or its options. `merge` and `version` must be those of the pages. */
+  shared: Shared<State> | SharedOptions<State>
+}
+
 /**
  * The options of `createServer`, for a module of their own:
  * `export default { … } satisfies ServerOptions<State, typeof methods>`.
@@ -277,6 +307,12 @@ export type ServerOptions<State = any, M extends Methods = any> = ServerSettings
     | (RoomOptions<State, M> & { rooms?: string })
     | (Hooks<State, M> & { rooms: Record<string, RoomOptions> })
   )
+
+/**
+ * The same for `createShared`: `export default { shared, authorize } satisfies SharedServerOptions`.
+ */
+export type SharedServerOptions<State = any> = ServerSettings &
+  DocumentOptions<State> & { rooms?: string }
 
 /** A running server. */
 export interface Server {
@@ -317,12 +353,17 @@ export declare function createServer<
     Hooks<Inferred<State, Declared>, M> &
     ServerSettings & { rooms?: string },
 ): Promise<Server>
+/** The same for the documents of `createShared`. */
+export declare function createServer<State = any>(
+  options: SharedServerOptions<State>,
+): Promise<Server>
 /**
  * The same for several kinds of rooms. Each key of `rooms` is a name, or a prefix followed by `*`.
  * Hooks beside `rooms` are the defaults for all of them.
  */
 export declare function createServer(
-  options: ServerSettings & Hooks<any, any> & { rooms: Record<string, RoomOptions> },
+  options: ServerSettings &
+    Hooks<any, any> & { rooms: Record<string, RoomOptions | DocumentOptions> },
 ): Promise<Server>
 
 export {}

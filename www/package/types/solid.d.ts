@@ -1,5 +1,6 @@
 import type { Accessor } from 'solid-js'
 import type { Methods, Node, Present, Status } from './index.js'
+import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 type MaybeAccessor<T> = T | Accessor<T>
@@ -24,32 +25,33 @@ export declare function useNode<N extends { close(): unknown }>(
 export declare function useStatus<State, M extends Methods>(
   node: MaybeAccessor<Node<State, M>>,
 ): Accessor<Status>
+export declare function useStatus(shared: MaybeAccessor<Shared<any>>): Accessor<SharedStatus>
 export declare function useStatus<State, M extends Methods>(
   node: MaybeAccessor<Node<State, M> | null | undefined>,
 ): Accessor<Status | undefined>
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(
-  node: MaybeAccessor<Node<any, any> | null | undefined>,
+  node: MaybeAccessor<Shared<any> | Node<any, any> | null | undefined>,
 ): Accessor<readonly Present<Value>[]>
 /**
  * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`.
  */
 export declare function usePresence<Selected, Value = any>(
-  node: MaybeAccessor<Node<any, any>>,
+  node: MaybeAccessor<Shared<any> | Node<any, any>>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Accessor<Selected>
 export declare function usePresence<Selected, Value = any>(
-  node: MaybeAccessor<Node<any, any> | null | undefined>,
+  node: MaybeAccessor<Shared<any> | Node<any, any> | null | undefined>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Accessor<Selected | undefined>
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
 export declare function usePending(
-  node: MaybeAccessor<Node<any, any> | null | undefined>,
+  node: MaybeAccessor<Shared<any> | Node<any, any> | null | undefined>,
 ): Accessor<number>
 
 /** The committed state, or `undefined` without a node. */
@@ -81,7 +83,25 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: MaybeAccessor<Undo<any>>): Accessor<UndoStatus>
+export declare function useUndo(undo: MaybeAccessor<Shared<any> | Undo<any>>): Accessor<UndoStatus>
 export declare function useUndo(
-  undo: MaybeAccessor<Undo<any> | null | undefined>,
+  undo: MaybeAccessor<Shared<any> | Undo<any> | null | undefined>,
 ): Accessor<UndoStatus | undefined>
+
+/** Like `createSignal`, for one key of a document. */
+export declare function useShared<State, Key extends keyof State & string>(
+  shared: MaybeAccessor<Shared<State>>,
+  key: Key,
+): [Accessor<State[Key]>, (update: Update<State[Key]>) => void]
+
+/**
+ * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }))`.
+ * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
+ */
+export declare function useDocument<State>(create: () => Shared<State>): Accessor<Shared<State>>
+
+/** Shows the pointers of other users: `<div ref={cursors(() => ({ of: board }))}>`. */
+export declare function cursors(options: Accessor<CursorsOptions>): (element: HTMLElement) => void
+
+/** Shows who is present: `<div ref={avatars(() => ({ of: board }))} />`. */
+export declare function avatars(options: Accessor<AvatarsOptions>): (element: HTMLElement) => void

@@ -1,4 +1,5 @@
 import type { Methods, Node, Present, Status } from './index.js'
+import type { Shared, SharedStatus } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 type MaybeGetter<T> = T | (() => T)
@@ -28,32 +29,33 @@ export declare function useNode<N extends { close(): unknown }>(
 export declare function useStatus<State, M extends Methods>(
   node: MaybeGetter<Node<State, M>>,
 ): Current<Status>
+export declare function useStatus(shared: MaybeGetter<Shared<any>>): Current<SharedStatus>
 export declare function useStatus<State, M extends Methods>(
   node: MaybeGetter<Node<State, M> | null | undefined>,
 ): Current<Status | undefined>
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(
-  node: MaybeGetter<Node<any, any> | null | undefined>,
+  node: MaybeGetter<Shared<any> | Node<any, any> | null | undefined>,
 ): Current<readonly Present<Value>[]>
 /**
  * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`.
  */
 export declare function usePresence<Selected, Value = any>(
-  node: MaybeGetter<Node<any, any>>,
+  node: MaybeGetter<Shared<any> | Node<any, any>>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Current<Selected>
 export declare function usePresence<Selected, Value = any>(
-  node: MaybeGetter<Node<any, any> | null | undefined>,
+  node: MaybeGetter<Shared<any> | Node<any, any> | null | undefined>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Current<Selected | undefined>
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
 export declare function usePending(
-  node: MaybeGetter<Node<any, any> | null | undefined>,
+  node: MaybeGetter<Shared<any> | Node<any, any> | null | undefined>,
 ): Current<number>
 
 /** The committed state, or `undefined` without a node. */
@@ -85,7 +87,24 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: MaybeGetter<Undo<any>>): Current<UndoStatus>
+export declare function useUndo(undo: MaybeGetter<Shared<any> | Undo<any>>): Current<UndoStatus>
 export declare function useUndo(
-  undo: MaybeGetter<Undo<any> | null | undefined>,
+  undo: MaybeGetter<Shared<any> | Undo<any> | null | undefined>,
 ): Current<UndoStatus | undefined>
+
+/** Like `$state`, for one key of a document. Assign `current`, mutate it, or bind to it. */
+export declare function useShared<State, Key extends keyof State & string>(
+  shared: MaybeGetter<Shared<State>>,
+  key: Key,
+): { current: State[Key] }
+
+/**
+ * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }), () => room)`.
+ * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
+ */
+export declare function useDocument<State>(
+  create: () => Shared<State>,
+  keys?: () => unknown,
+): Current<Shared<State>>
+
+export { avatars, cursors } from './shared.js'

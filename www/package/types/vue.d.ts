@@ -1,5 +1,6 @@
-import type { MaybeRefOrGetter, ShallowRef } from 'vue'
+import type { DefineComponent, MaybeRefOrGetter, Ref, ShallowRef } from 'vue'
 import type { Methods, Node, Present, Status } from './index.js'
+import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /**
@@ -22,32 +23,35 @@ export declare function useNode<N extends { close(): unknown }>(
 export declare function useStatus<State, M extends Methods>(
   node: MaybeRefOrGetter<Node<State, M>>,
 ): Readonly<ShallowRef<Status>>
+export declare function useStatus(
+  shared: MaybeRefOrGetter<Shared<any>>,
+): Readonly<ShallowRef<SharedStatus>>
 export declare function useStatus<State, M extends Methods>(
   node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
 ): Readonly<ShallowRef<Status | undefined>>
 
 /** The value of `node.presence.all()`. Unchanged entries keep their identity. */
 export declare function usePresence<Value = any>(
-  node: MaybeRefOrGetter<Node<any, any> | null | undefined>,
+  node: MaybeRefOrGetter<Shared<any> | Node<any, any> | null | undefined>,
 ): Readonly<ShallowRef<readonly Present<Value>[]>>
 /**
  * Selects from the presence list, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`.
  */
 export declare function usePresence<Selected, Value = any>(
-  node: MaybeRefOrGetter<Node<any, any>>,
+  node: MaybeRefOrGetter<Shared<any> | Node<any, any>>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected>>
 export declare function usePresence<Selected, Value = any>(
-  node: MaybeRefOrGetter<Node<any, any> | null | undefined>,
+  node: MaybeRefOrGetter<Shared<any> | Node<any, any> | null | undefined>,
   selector: (everybody: readonly Present<Value>[]) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected | undefined>>
 
 /** The number of pending performs (`status().pending`), or 0 without a node. */
 export declare function usePending(
-  node: MaybeRefOrGetter<Node<any, any> | null | undefined>,
+  node: MaybeRefOrGetter<Shared<any> | Node<any, any> | null | undefined>,
 ): Readonly<ShallowRef<number>>
 
 /** The committed state, or `undefined` without a node. */
@@ -79,7 +83,29 @@ export declare function useConflux<State, M extends Methods, Selected>(
 export declare const useProvisional: typeof useConflux
 
 /** Returns `undo.status()`: whether undo and redo are available. */
-export declare function useUndo(undo: MaybeRefOrGetter<Undo<any>>): Readonly<ShallowRef<UndoStatus>>
 export declare function useUndo(
-  undo: MaybeRefOrGetter<Undo<any> | null | undefined>,
+  undo: MaybeRefOrGetter<Shared<any> | Undo<any>>,
+): Readonly<ShallowRef<UndoStatus>>
+export declare function useUndo(
+  undo: MaybeRefOrGetter<Shared<any> | Undo<any> | null | undefined>,
 ): Readonly<ShallowRef<UndoStatus | undefined>>
+
+/** Like `ref`, for one key of a document. Assign it, mutate it, or use it with `v-model`. */
+export declare function useShared<State, Key extends keyof State & string>(
+  shared: MaybeRefOrGetter<Shared<State>>,
+  key: Key,
+): Ref<State[Key]>
+
+/**
+ * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }))`.
+ * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
+ */
+export declare function useDocument<State>(
+  create: () => Shared<State>,
+): Readonly<ShallowRef<Shared<State>>>
+
+/** A `div` that shares the pointer, and shows those of other users over its children. */
+export declare const Cursors: DefineComponent<CursorsOptions>
+
+/** A `div` with an avatar for each user who is present. */
+export declare const Avatars: DefineComponent<AvatarsOptions>

@@ -21,6 +21,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/browser/background.test.mjs",
     "tests/browser/cdn.test.mjs",
     "tests/browser/sync.test.mjs",
+    "tests/browser/people.test.mjs",
     "tests/browser/presence.test.mjs",
     // The core, and these lists.
     "tests/core/lib.rs",
@@ -47,6 +48,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/undo.test.mjs",
     "tests/node/methods.test.mjs",
     "tests/node/merge-format.test.mjs",
+    "tests/node/documents.test.mjs",
     "tests/node/gestures.test.mjs",
     // The package's layout, and the docs' links.
     "tests/node/bundles.test.mjs",

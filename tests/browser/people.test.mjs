@@ -1,0 +1,142 @@
+// Cursors and avatars in plain HTML with a plain node, under a Content Security Policy.
+import assert from 'node:assert/strict'
+import { after, it } from 'node:test'
+import { packageDir, snippets } from '../node/support.mjs'
+import { listening } from '../relay/app-server.mjs'
+import { serve } from './static.mjs'
+import { launch, openContext, openPage } from './support.mjs'
+
+const [[recipe], [restyled]] = await Promise.all(
+  ['js', 'css'].map((it) => snippets('docs/presence.md', it)),
+)
+const POLICY =
+  "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; connect-src http://127.0.0.1:* ws://127.0.0.1:*; " +
+  "trusted-types conflux; require-trusted-types-for 'script'"
+const as = (type, body) => (response) => response.setHeader('content-type', type) && body
+
+const origin = await serve({ after }, packageDir, {
+  '/': (response) =>
+    response.setHeader('content-security-policy', POLICY) &&
+    `<!doctype html><link rel="stylesheet" href="style.css"><script type="module" src="app.js"></script>
+    <header></header><main><p><b></b></p></main>`,
+  '/style.css': as(
+    'text/css',
+    `body { height: 2000px } header { height: 100px } main { height: 300px; overflow: auto; border: 7px solid }
+    p { margin: 0; padding: 500px 80px } b { display: block; width: 20px; height: 20px } ${restyled.code}`,
+  ),
+  '/1.svg': as('image/svg+xml', '<svg xmlns="http://www.w3.org/2000/svg"/>'),
+  '/store.js': `import conflux from './browser.js'
+    addEventListener('securitypolicyviolation', (event) => reportError(new Error(event.violatedDirective)))
+    const { url, user } = Object.fromEntries(new URLSearchParams(location.search))
+    const tabs = { cluster: 'c', channel: { name: 'broadcast' } }
+    const place = url ? { channel: { url, room: 'r', headers: { user } } } : tabs
+    export const node = (globalThis.node = conflux({ ...place, methods: {}, reduce: () => [] }))`,
+  '/app.js': recipe.code
+    .replace('conflux-wasm/shared', './shared.js')
+    .replace('\ncursors(', '\nglobalThis.widget = cursors('),
+})
+const browser = await launch()
+after(() => browser.close())
+
+const open = async (context, query = '') => {
+  const page = await openPage(context, `${origin}/?${query}`)
+  await page.waitForSelector('[part~=own]')
+  return page
+}
+const openTwo = async (t) => {
+  const context = await openContext(t, browser)
+  return [await open(context), await open(context)]
+}
+const boxOf = (page, selector) => page.locator(selector).boundingBox()
+
+/** Waits until the only cursor is so far from the top left of an element. */
+const pointsAt = async (page, selector, [dx, dy] = [0, 0]) => {
+  for (let tries = 0; ; tries++) {
+    const [tip, { x, y }] = [await boxOf(page, '[part=arrow]'), await boxOf(page, selector)]
+    if (Math.hypot(tip.x - x - dx, tip.y - y - dy) < 1) return
+    assert.ok(tries < 300, `the cursor is at ${tip.x - x}, ${tip.y - y}`)
+    await page.evaluate('new Promise(requestAnimationFrame)')
+  }
+}
+const noCursor = (page) => page.waitForSelector('[part=cursor]', { state: 'detached' })
+const avatarsIn = async (page, count) => {
+  const avatars = page.locator('[part~=avatar]')
+  await avatars.nth(count - 1).waitFor()
+  await avatars.nth(count).waitFor({ state: 'detached' })
+  return avatars.evaluateAll((all) =>
+    all.map((it) => `${it.title}: ${getComputedStyle(it).backgroundColor}`).sort(),
+  )
+}
+
+it('a cursor stays on its content through layout, scrolling and zoom, and leaves', async (t) => {
+  const [ann, bob] = await openTwo(t)
+  await ann.evaluate("scrollTo(0, 60); document.querySelector('main').scrollTop = 400")
+  await bob.evaluate(
+    "document.body.style.margin = '90px'; document.querySelector('main').scrollTop = 300",
+  )
+  const { x, y } = await boxOf(ann, 'b')
+  await ann.mouse.move(x, y)
+  await pointsAt(bob, 'b')
+  await ann.evaluate("document.querySelector('main').scrollTop += 30")
+  await pointsAt(bob, 'b', [0, 30])
+  await ann.evaluate('widget.update({ of: node, view: { x: 20, y: 30, zoom: 2 } })')
+  await bob.evaluate('widget.update({ of: node, view: () => ({ x: 5, zoom: 6 }) })')
+  await pointsAt(bob, 'p', [185, 1500])
+  assert.equal(await bob.evaluate("document.querySelector('main').scrollHeight"), 1020)
+
+  const duration = () => bob.$eval('[part=cursor]', (it) => getComputedStyle(it).transitionDuration)
+  assert.equal(await duration(), '0.08s')
+  await bob.emulateMedia({ reducedMotion: 'reduce' })
+  assert.equal(await duration(), '0s')
+  await ann.mouse.move(x, 5)
+  await noCursor(bob)
+  await ann.mouse.move(x, y)
+  await bob.waitForSelector('[part=cursor]', { state: 'attached' })
+  await ann.evaluate('widget.destroy()')
+  await noCursor(bob)
+})
+
+it('a guest keeps a generated name, a color and one cursor through an outage and a reload', async (t) => {
+  const [ann, bob] = await openTwo(t)
+  const before = await avatarsIn(bob, 2)
+  assert.match(before.join(), /^(\w+ \w+: oklch\(.*?\),?){2}$/)
+  const { x, y } = await boxOf(ann, 'p')
+  await ann.evaluate('node.simulate({ isolated: true })')
+  await ann.mouse.move(x + 10, y + 10)
+  await ann.evaluate('node.simulate({ isolated: false })')
+  await pointsAt(bob, 'p', [10, 10])
+  await ann.reload()
+  await noCursor(bob)
+  assert.deepEqual(await avatarsIn(ann, 2), before)
+  await ann.mouse.move(x + 20, y + 10)
+  await pointsAt(bob, 'p', [20, 10])
+
+  const name = '<img src=x onerror=alert(1)>'
+  await ann.evaluate(`node.presence.update({ name: '${name}', color: 'url(x)' })`)
+  await bob.getByText(name).waitFor()
+  assert.equal(await bob.$eval('[part~=own]', (it) => getComputedStyle(it).borderRadius), '8px')
+  await ann.evaluate("node.presence.set({ name: {}, color: [], 'conflux:cursor': 'xy' })")
+  await noCursor(bob)
+})
+
+it('two users with one name have two avatars, and a user with two tabs has one', async (t) => {
+  const { site } = await listening(t, {
+    allowOrigins: [origin],
+    authorize: ({ headers }) => ({ sub: headers.user, name: 'Alex', role: 'write' }),
+    profile: ({ sub }) => ({ id: sub, picture: `/${sub}.svg` }),
+  })
+  const context = await openContext(t, browser)
+  const [first, , other] = await Promise.all(
+    [1, 1, 2].map((id) => open(context, `url=${site}/conflux&user=${id}`)),
+  )
+  await first.evaluate("node.presence.update({ name: 'The boss' })")
+  await other.waitForFunction(() => {
+    const all = globalThis.node.presence.all().filter(({ profile }) => profile)
+    return all.length === 3 && all.some(({ value }) => value.name)
+  })
+  await other.locator('[part=avatar] img').waitFor()
+  const avatars = await avatarsIn(other, 2)
+  assert.equal(new Set(avatars).size, 2)
+  assert.ok(avatars.every((it) => it.startsWith('Alex: ')))
+  assert.ok(await other.isHidden('[part~=own] img'), 'a missing picture leaves the initials')
+})

@@ -1,0 +1,42 @@
+// Helpers for the tests of `createShared`.
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { settle } from './stores.mjs'
+import { imported as conflux, packageDir } from './support.mjs'
+
+export const entry = (name) => import(pathToFileURL(path.join(packageDir, `${name}.js`)).href)
+export const { createShared } = await entry('shared')
+
+let count = 0
+
+/** A new room with a judge. `create` and `open` each make another user's page. */
+export const openDocuments = async (t, common) => {
+  const room = `document-${++count}`
+  const create = (options) => {
+    const rejected = []
+    const channel = { name: 'memory', claims: { sub: `user ${++count}` } }
+    const onRejected = ({ code }, { dropped }) => rejected.push(dropped ? [code, dropped] : code)
+    const all = { conflux, room, channel, onRejected, ...common, ...options }
+    const page = createShared(all)
+    t.after(page.close)
+    return Object.assign(page, { rejected, options: all })
+  }
+  const open = async (options) => {
+    const page = create(options)
+    await page.ready()
+    return page
+  }
+  return { judge: await open(), ann: await open(), bob: await open(), create, open }
+}
+
+/** What `edit` does in `late` is committed after what it does in `early`, without having seen it. */
+export const concurrently = async (early, late, edit) => {
+  late.node.simulate({ isolated: true })
+  await edit()
+  await early.node.settled()
+  late.node.simulate({ isolated: false })
+  await settle(late, early)
+}
+
+export const add = (page, id) => page.set('cards', (cards) => [...cards, { id }])
+export const idsOf = (page) => page.get().cards.map(({ id }) => id)

@@ -1,0 +1,121 @@
+// Public profiles, from the server's option to presence, broadcasts, methods and the history.
+import assert from 'node:assert/strict'
+import { it } from 'node:test'
+import WebSocket from 'ws'
+import { reduce } from '../node/support.mjs'
+import { release } from '../releases.mjs'
+import { block, entry, listening, requestToken, visitor } from './app-server.mjs'
+import { secured } from './backend.mjs'
+import { eventually, join, secret as key } from './support.mjs'
+
+const [{ openHistory }, { signToken }] = await Promise.all(['history.js', 'server.js'].map(entry))
+const recipe = await block('presence', 'export const profile')
+const { profile } = await import(`data:text/javascript,${encodeURIComponent(recipe)}`)
+
+const secret = { id: 'secret' }
+const app = {
+  relayArgs: ['--history', '1'],
+  authorize: ({ headers }) => ({
+    sub: headers.cookie,
+    name: 'Alex',
+    role: 'write',
+    profile: secret,
+    claims: { history: true, profile: secret, conflux_profile: secret },
+  }),
+  methods: {
+    whoami() {
+      const { claims, profile = null } = this.performer
+      return { keys: Object.keys(claims).sort(), profile }
+    },
+  },
+}
+const keys = ['conflux_profile', 'history', 'iat', 'profile', 'sub']
+const seenBy = (node, value) => node.presence.all().find((it) => it.value === value)
+const authorsIn = async (node) =>
+  (await (await openHistory(node)).entries()).map(({ performer }) => [
+    performer.name,
+    performer.profile,
+  ])
+
+for (const isOn of [true, false]) {
+  it(
+    isOn ? 'a profile tells namesakes apart' : 'by default, only the name is public',
+    async (t) => {
+      const { site } = await listening(t, { ...app, ...(isOn && { profile }) })
+      const profileOf = (sub) => (isOn ? { id: sub, picture: `/pictures/${sub}.png` } : undefined)
+      const nodes = []
+      for (const sub of ['1', '2']) {
+        const node = visitor(t, site, sub)
+        nodes.push(node)
+        node.presence.set(sub)
+        assert.deepEqual(await node.perform('whoami'), { keys, profile: profileOf(sub) ?? null })
+      }
+      for (const node of nodes) {
+        await eventually(() => node.presence.all().length === 2)
+        for (const sub of ['1', '2']) assert.deepEqual(seenBy(node, sub).profile, profileOf(sub))
+      }
+      const heard = new Promise((resolve) => nodes[1].on('broadcast', resolve))
+      nodes[0].broadcast({ profile: 'fake' })
+      assert.deepEqual((await heard).profile, profileOf('1'))
+      assert.deepEqual(
+        await authorsIn(nodes[1]),
+        ['1', '2'].map((id) => ['Alex', isOn ? { id } : undefined]),
+      )
+    },
+  )
+}
+
+it('a profile without an id, or with too much, is reported to the server', async (t) => {
+  const profiles = [{ picture: '/a.png' }, { id: 1, picture: 'x'.repeat(2000) }]
+  const { site, errors } = await listening(t, { profile: async () => profiles.shift() })
+  for (const message of [/`profile` must be an object whose `id`/, /at most 1024 bytes/]) {
+    assert.equal((await requestToken(site, { cookie: 'ann' })).status, 500)
+    assert.match(errors.pop().message, message)
+  }
+})
+
+const tokenWith = (options) =>
+  signToken({
+    key,
+    room: 'r',
+    sub: 'a',
+    name: 'Alex',
+    role: 'judge',
+    claims: { history: true },
+    ...options,
+  })
+
+it('a renewed token changes or withdraws the profile', async (t) => {
+  const server = await secured(t, ['--leeway', '0'])
+  let profile = { id: '1' }
+  const ann = join(t, server, { token: () => tokenWith({ profile, expiresIn: 2 }) })
+  const bob = join(t, server, { token: tokenWith() })
+  ann.presence.set('ann')
+  for (profile of [{ id: '1' }, { id: '2' }, undefined])
+    await eventually(() =>
+      [ann, bob].every((node) => seenBy(node, 'ann')?.profile?.id === profile?.id),
+    )
+})
+
+const old = release('4dcc88e')
+it(`a page and a relay of ${old.name} read a log with profiles`, { skip: old.skip }, async (t) => {
+  const token = tokenWith({ profile: { id: 7 } })
+  const server = await secured(t, ['--history', '1'])
+  const page = join(t, server, { token })
+  page.presence.set('new')
+  await page.perform('append', ['one'])
+  const channel = { name: 'websocket', url: server.url, room: 'r', WebSocket, token }
+  const [oldPage, errors] = [old.conflux({ channel, methods: { append: (it) => it }, reduce }), []]
+  t.after(() => oldPage.close())
+  oldPage.on('error', (error) => errors.push(error))
+  await oldPage.perform('append', ['two'])
+  await eventually(() => seenBy(oldPage, 'new')?.name === 'Alex')
+  assert.deepEqual([oldPage.getState(), errors], [['one', 'two'], []])
+
+  await server.stop('SIGTERM')
+  const oldRelay = await secured(t, ['--history', '1'], { cwd: server.cwd, binary: old.relay })
+  const later = join(t, oldRelay, { token })
+  await later.perform('append', ['three'])
+  assert.deepEqual(later.getState(), ['one', 'two', 'three'])
+  assert.equal((await authorsIn(later)).length, 3)
+})

@@ -1,0 +1,66 @@
+// A document is typed from `initial`, in each framework and on the server.
+import { openFiles } from 'conflux-wasm/files'
+import { Avatars, Cursors, useDocument, usePending, useShared, useStatus } from 'conflux-wasm/react'
+import { type SharedServerOptions, createServer } from 'conflux-wasm/server'
+import { createShared } from 'conflux-wasm/shared'
+import * as solid from 'conflux-wasm/solid'
+import * as svelte from 'conflux-wasm/svelte'
+import * as vue from 'conflux-wasm/vue'
+import { create } from 'zustand'
+
+const board = createShared({
+  room: 'board',
+  channel: { url: 'https://example.org/conflux' },
+  initial: { title: '', likes: 0, isOpen: false, cards: [], tags: [] as string[] },
+  merge: { likes: { kind: 'counter' } },
+  validate: (_change, state, _user, next) => next.likes >= state.likes,
+})
+board.set('likes', (likes) => likes + 1)
+board.set(({ cards }) => ({ cards: [...cards, { id: 1 }], isOpen: true }))
+board.attach(
+  'mixer',
+  create(() => ({ volume: 1 })),
+  ['volume'],
+)
+board.loaded().then(openFiles)
+// @ts-expect-error
+board.set('tags', [1])
+// @ts-expect-error
+board.set('titel', '')
+// @ts-expect-error
+board.node.status()
+
+export function App() {
+  const [title, setTitle] = useShared(
+    useDocument(() => board),
+    'title',
+  )
+  const canUndo: boolean = useStatus(board).canUndo
+  // @ts-expect-error
+  setTitle(1)
+  return (
+    <Cursors of={board} view={{ zoom: 2 }} className="board">
+      <Avatars of={board.node} /> {title.length + usePending(board)} {canUndo}
+    </Cursors>
+  )
+}
+
+vue
+  .useShared(
+    vue.useDocument(() => board),
+    'tags',
+  )
+  .value.push('a')
+svelte.useShared(() => board, 'likes').current++
+const owned = solid.useDocument(() => board)
+solid.useShared(owned, 'title')[1]((title) => title.trim())
+// @ts-expect-error
+vue.useShared(board, 'likes').value = ''
+
+const options = {
+  shared: board,
+  authorize: () => ({ sub: 'guest', role: 'write' }),
+  profile: ({ sub }) => ({ id: sub }),
+} satisfies SharedServerOptions
+createServer({ ...options, mirror: ({ state }) => state.title.length })
+createServer({ authorize: options.authorize, rooms: { 'note-*': { shared: {} } } })

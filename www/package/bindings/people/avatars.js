@@ -1,0 +1,63 @@
+// Shows each user who is present once.
+import { PresenceView, createPart, personOf, setText } from './people.js'
+
+/** @import * as api from '../../types/shared.js' */
+/** @import { Person } from './people.js' */
+
+const STYLE = `
+  :host {
+    display: inline-flex; flex-wrap: wrap; vertical-align: middle; min-height: 2.5em;
+    gap: 0.25em; padding-block: 0.4em; font: 600 13px/1 system-ui, sans-serif;
+  }
+  [part~=avatar] {
+    position: relative; display: grid; place-items: center; width: 2.5em; height: 2.5em;
+    border-radius: 50%; overflow: hidden; cursor: default;
+    background-color: var(--color); color: white; user-select: none;
+  }
+  [part~=own] { order: -1; }
+  img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: cover; }`
+
+/** @param {string} name */
+const initialsOf = (name) =>
+  name
+    .normalize()
+    .split(/\s+/, 2)
+    .map(([first]) => first.toUpperCase())
+    .join('')
+
+const createAvatar = () => {
+  // The initials show until the picture has loaded, and if it fails.
+  const picture = Object.assign(createPart('img', 'picture'), {
+    hidden: true,
+    referrerPolicy: 'no-referrer',
+  })
+  picture.onload = () => (picture.hidden = false)
+  const avatar = createPart('span', 'avatar', createPart('span', 'initials'), picture)
+  return Object.assign(avatar, { role: 'img' })
+}
+
+/** @type {(avatar: HTMLElement, person: Person, isOwn: boolean) => void} */
+const drawAvatar = (avatar, { name, color, picture }, isOwn) => {
+  const [initials, image] = avatar.children
+  avatar.setAttribute('part', isOwn ? 'avatar own' : 'avatar')
+  avatar.title = avatar.ariaLabel = name
+  avatar.style.setProperty('--color', color)
+  setText(initials, initialsOf(name))
+  if ((image.getAttribute('src') ?? undefined) === picture) return
+  image.toggleAttribute('hidden', true)
+  if (picture) image.setAttribute('src', picture)
+  else image.removeAttribute('src')
+}
+
+/** @type {typeof api.avatars} */
+export const avatars = (element, options) => {
+  const view = new PresenceView('avatars', element, STYLE, (everybody) => {
+    const people = new Map(everybody.map(personOf).map((person) => [person.key, person]))
+    const [own] = everybody.filter(({ isOwn }) => isOwn).map(personOf)
+    const items = view.itemsFor([...people.keys()], createAvatar)
+    for (const [i, person] of [...people.values()].entries())
+      drawAvatar(items[i], person, person.key === own?.key)
+  })
+  view.follow(options)
+  return { update: (next) => view.follow(next), destroy: () => view.destroy() }
+}

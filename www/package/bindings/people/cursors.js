@@ -1,0 +1,154 @@
+// Shares the pointer's place in an element, and shows the pointers of the others there.
+//
+// A point is in CSS pixels from the top left of the element's content, so it does not depend on
+// where the element is, or on how far anything has scrolled. With `view`, it is a point of the canvas.
+import { listen } from '../../common/listen.js'
+import { PresenceView, createPart, personOf, publish, setText } from './people.js'
+
+/** @import { Present } from '../../types/index.js' */
+/** @import * as api from '../../types/shared.js' */
+
+const STYLE = `
+  :host {
+    position: absolute; left: 0; top: 0; width: 100%; height: 100%; margin: 0 !important; z-index: 5;
+    overflow: clip; pointer-events: none; user-select: none; font: 600 12px/20px system-ui, sans-serif;
+  }
+  [part] { position: absolute; left: 0; top: 0; }
+  [part=cursor] { filter: drop-shadow(0 0 0.5px white) drop-shadow(0 0 0.5px white); }
+  [part=arrow] {
+    width: 15px; height: 18px; background-color: var(--color);
+    clip-path: polygon(0 0, 100% 55%, 52% 63%, 22% 100%);
+  }
+  [part=name] {
+    max-width: 14em; padding: 0 8px; border-radius: 10px; background-color: var(--color); color: white;
+    white-space: nowrap; overflow: hidden; text-overflow: ellipsis;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    [part=cursor] { transition: translate 80ms linear; }
+  }`
+
+/** Where a name is, from the tip of its arrow, in px. */
+const [NAME_X, NAME_Y] = [11, 15]
+const CURSOR_HEIGHT = 40
+
+/** @param {api.CursorsOptions} options */
+const fieldOf = ({ area }) => (area ? `conflux:cursor:${area}` : 'conflux:cursor')
+
+/** @param {api.CursorsOptions} options */
+const viewOf = ({ view }) => {
+  const { x = 0, y = 0, zoom = 1 } = (typeof view === 'function' ? view() : view) ?? {}
+  return { x, y, zoom }
+}
+
+/** @type {(element: HTMLElement, pointer: PointerEvent, options: api.CursorsOptions) => number[] | null} */
+const pointIn = (element, { clientX, clientY }, options) => {
+  const { left, top, right, bottom, width } = element.getBoundingClientRect()
+  // A captured pointer does not leave.
+  if (clientX < left || clientX > right || clientY < top || clientY > bottom) return null
+  const [scale, { x, y, zoom }] = [width / element.offsetWidth, viewOf(options)]
+  const point = [
+    (clientX - left) / scale - element.clientLeft + element.scrollLeft - x,
+    (clientY - top) / scale - element.clientTop + element.scrollTop - y,
+  ].map((length) => Math.round((length / zoom) * 100) / 100)
+  return point.every(Number.isFinite) ? point : null
+}
+
+/**
+ * How far a cursor can reach below an element without making anything scroll further, in px.
+ * @param {HTMLElement} element
+ */
+const roomBelow = (element) => {
+  let outer = element
+  while (outer.parentElement && getComputedStyle(outer).overflowY === 'visible')
+    outer = outer.parentElement
+  const top = outer.getBoundingClientRect().top - (outer.parentElement ? outer.scrollTop : 0)
+  const bottom = element.getBoundingClientRect().top + element.clientTop + element.scrollHeight
+  return Math.max(0, Math.min(CURSOR_HEIGHT, Math.floor(top + outer.scrollHeight - bottom)))
+}
+
+const createCursor = () =>
+  createPart('div', 'cursor', createPart('div', 'arrow'), createPart('div', 'name'))
+
+/** @type {(layer: PresenceView, element: HTMLElement, everybody: readonly Present[], options: api.CursorsOptions) => void} */
+const draw = (layer, element, everybody, options) => {
+  const [field, view] = [fieldOf(options), viewOf(options)]
+  const others = everybody.filter(
+    ({ isOwn, value }) => !isOwn && [0, 1].every((i) => Number.isFinite(value?.[field]?.[i])),
+  )
+  const items = layer.itemsFor(
+    others.map(({ id }) => id),
+    createCursor,
+  )
+  if (getComputedStyle(element).position === 'static') element.style.position = 'relative'
+  Object.assign(layer.element.style, { width: '', height: '' })
+  const labels = others.map((other, i) => {
+    const { name, color } = personOf(other)
+    const point = other.value[field]
+    const [x, y] = [point[0] * view.zoom + view.x, point[1] * view.zoom + view.y]
+    const label = /** @type {HTMLElement} */ (items[i].lastChild)
+    items[i].style.translate = `${x}px ${y}px`
+    items[i].style.setProperty('--color', color)
+    setText(label, name)
+    return { label, x, y }
+  })
+  if (labels.length === 0) return
+
+  // The layer covers the content and clips, so that no cursor causes a scrollbar.
+  const [width, height] = [element.scrollWidth, element.scrollHeight + roomBelow(element)]
+  const offsets = labels.map(({ label, x, y }) => [
+    Math.min(NAME_X, Math.max(0, width - x) - label.offsetWidth),
+    Math.min(NAME_Y, Math.max(0, height - y) - label.offsetHeight),
+  ])
+  for (const [i, [x, y]] of offsets.entries()) labels[i].label.style.translate = `${x}px ${y}px`
+  if (width > element.clientWidth) layer.element.style.width = `${width}px`
+  if (height > element.clientHeight) layer.element.style.height = `${height}px`
+}
+
+/** @type {typeof api.cursors} */
+export const cursors = (element, options) => {
+  /** @type {PointerEvent | undefined} */
+  let pointer
+  let sent = 'null'
+  /** @type {PresenceView} */
+  const layer = new PresenceView('cursors', element, STYLE, (everybody) =>
+    draw(layer, element, everybody, options),
+  )
+  layer.element.ariaHidden = 'true'
+  layer.follow(options)
+
+  /** @param {PointerEvent} [latest] */
+  const send = (latest) => {
+    pointer = latest
+    const point = pointer ? pointIn(element, pointer, options) : null
+    if (!layer.node || `${point}` === sent) return
+    sent = `${point}`
+    publish(layer.node, { [fieldOf(options)]: point })
+  }
+  const unlisten = listen(
+    [
+      [element, 'pointermove', send],
+      [element, 'pointerdown', send],
+      [element, 'pointerleave', ({ target }) => target === element && send()],
+      [document, 'visibilitychange', () => send()],
+      // Other content is now under the pointer.
+      [document, 'scroll', () => send(pointer)],
+      [window, 'resize', layer.redraw],
+    ],
+    // Canvas libraries stop the propagation of their events, and `scroll` does not bubble.
+    { capture: true },
+  )
+  return {
+    update(next) {
+      const last = pointer
+      if (next.of !== options.of || next.area !== options.area) send()
+      options = next
+      layer.follow(next)
+      send(last)
+    },
+    destroy() {
+      send()
+      unlisten()
+      layer.destroy()
+    },
+  }
+}

@@ -1,0 +1,141 @@
+// `createShared`: the app's handle on a document. A page has one document for each name, room and
+// user, however many handles there are.
+import { fail } from '../../../common/errors.js'
+import { jobs } from '../../../common/finishing.js'
+import { badArgument, checkFunction, describe, invalid } from '../../../common/options.js'
+import { INTERNALS } from '../../handle.js'
+import { withoutViews } from '../../mutable.js'
+import { isPlain } from '../data/values.js'
+import { Attachment } from './attachment.js'
+import { FIRST_STATUS, SharedDocument } from './shared-document.js'
+
+/** @import { Shared, SharedOptions } from '../../../types/shared.js' */
+/** @import { Internals } from '../../handle.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { LoadEngine } from './shared-document.js' */
+
+/**
+ * Weak, because a render that React discards never releases its document.
+ * @type {Map<string, WeakRef<SharedDocument>>}
+ */
+const documents = new Map()
+
+/** @param {SharedOptions<any>} options */
+const check = (options) => {
+  if (!isPlain(options)) throw badArgument('createShared', 'an object of options', options)
+  // With `room: undefined`, all documents of a route that is still loading would be the same one.
+  const address = 'room' in options ? 'room' : 'name'
+  if (typeof options[address] !== 'string' || options[address] === '')
+    throw invalid(`\`${address}\` must be a non-empty string, and is ${describe(options[address])}`)
+  if (!isPlain(options.initial ?? {}))
+    throw invalid(`\`initial\` must be an object, and is ${describe(options.initial)}`)
+  for (const name of /** @type {const} */ (['validate', 'migrate', 'onRejected', 'conflux']))
+    if (options[name] !== undefined) checkFunction(name, options[name])
+}
+
+/** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => SharedDocument} */
+const findDocument = (options, loadEngine) => {
+  const { name, room, channel, offline, id } = options
+  const key = JSON.stringify([name, id, room && [room, channel, offline, jobs().logouts]])
+  const document = documents.get(key)?.deref() ?? new SharedDocument(options, loadEngine)
+  documents.set(key, new WeakRef(document))
+  return document
+}
+
+/** @type {(update: unknown, current: unknown) => any} */
+const resolve = (update, current) =>
+  withoutViews(typeof update === 'function' ? update(current) : update)
+
+/** @type {(state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
+const changesOf = (state, keyOrChanges, value) => {
+  if (typeof keyOrChanges === 'string')
+    return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
+  const changes = resolve(keyOrChanges, state)
+  if (isPlain(changes)) return changes
+  throw badArgument('set', 'a key and a value, or an object with the keys that change', changes)
+}
+
+const onServer = () =>
+  fail(
+    'UNSUPPORTED',
+    'a document has only its initial state outside a page: change it in an event handler or effect, or pass the option `conflux` in Node.js',
+  )
+
+/** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => Shared<any>} */
+export const createHandle = (options, loadEngine) => {
+  check(options)
+  // A server's modules are shared by the requests of all users.
+  const isOnServer = !globalThis.document && !options.conflux
+  const document = isOnServer
+    ? new SharedDocument(options, loadEngine)
+    : findDocument(options, loadEngine)
+  document.define(options)
+  /** @type {Set<Attachment>} */
+  const attachments = new Set()
+  /** @type {(() => Promise<void>) | undefined} */
+  let release
+  let opensItself = !isOnServer
+  const open = () => void (opensItself && (release ??= document.retain()))
+  queueMicrotask(open)
+
+  /** @type {Internals} */
+  const internals = {
+    options,
+    first: { state: options.initial ?? {}, status: FIRST_STATUS },
+    own() {
+      opensItself = false
+      return () => (isOnServer ? async () => {} : document.retain())
+    },
+  }
+  const collected = () => {
+    document.collect()
+    return document.link
+  }
+  const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
+  return {
+    // `__v_skip` keeps Vue from wrapping this in a `ref`.
+    ...{ [INTERNALS]: internals, __v_skip: true },
+    get: () => document.state,
+    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
+    set(keyOrChanges, value) {
+      if (isOnServer) throw onServer()
+      document.edit((state) => changesOf(state, keyOrChanges, value))
+    },
+    subscribe(callback) {
+      if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
+      const listener = () => callback()
+      document.listeners.add(listener)
+      return () => void document.listeners.delete(listener)
+    },
+    status: () => document.status,
+    undo: async () => collected()?.reverse('undo'),
+    redo: async () => collected()?.reverse('redo'),
+    gesture() {
+      const end = collected()?.gesture()
+      return () => {
+        document.collect()
+        end?.()
+      }
+    },
+    attach(name, store, keys) {
+      if (isOnServer) return () => {}
+      const attachment = new Attachment(document, name, store, keys)
+      attachments.add(attachment)
+      return () => {
+        attachments.delete(attachment)
+        attachment.detach()
+      }
+    },
+    get node() {
+      return document.link?.node
+    },
+    loaded,
+    ready: async () => (await loaded()).ready,
+    async close() {
+      for (const attachment of attachments) attachment.detach()
+      // Edits of this turn must still be sent.
+      open()
+      await release?.()
+    },
+  }
+}

@@ -1,0 +1,10 @@
+// The part of `conflux-wasm/shared` that a page loads on demand.
+import { createUndo } from '../addons/undo.js'
+import { DocumentLink } from '../bindings/stores/document/document-link.js'
+
+/** @import { Conflux } from '../api/context.js' */
+/** @import { Connect } from '../bindings/stores/document/shared-document.js' */
+
+/** @type {(conflux: Conflux) => Connect} */
+export const connector = (conflux) => (document) =>
+  new DocumentLink(document, { conflux, createUndo })

@@ -1,0 +1,16 @@
+// The entry `conflux-wasm/shared` for Node.js and edge runtimes. It never imports the WebAssembly
+// module, so a server's bundler needs no setting for it.
+import { createHandle } from '../bindings/stores/document/create-shared.js'
+import { connector } from './shared-engine.js'
+
+/** @import * as api from '../types/shared.js' */
+
+export { avatars } from '../bindings/people/avatars.js'
+export { cursors } from '../bindings/people/cursors.js'
+
+/**
+ * In a test with a simulated DOM and without the option `conflux`, edits stay in memory.
+ * @type {typeof api.createShared}
+ */
+export const createShared = (options) =>
+  createHandle(options, async ({ conflux }) => conflux && connector(conflux))
