@@ -3,6 +3,7 @@ import conflux from './conflux-wasm/browser.js'
 import { devtools } from './conflux-wasm/devtools.js'
 import { openFiles } from './conflux-wasm/files.js'
 import { recordHistory } from './conflux-wasm/history.js'
+import { avatars } from './conflux-wasm/shared.js'
 import { createUndo } from './conflux-wasm/undo.js'
 import { showBoard } from './board.js'
 import { $, make, tint } from './dom.js'
@@ -24,7 +25,7 @@ const ANIMALS = 'Badger Beaver Bison Crane Dormouse Falcon Gecko Heron Ibex Jack
 const [animal, hue] = crypto.getRandomValues(new Uint32Array(2))
 /** What this tab says about itself. A tab that is loaded again is the same person. */
 const me = {
-  name: `${ANIMALS[animal % ANIMALS.length]}`, hue: hue % 360, at: null, line: null,
+  name: `${ANIMALS[animal % ANIMALS.length]}`, hue: hue % 360, line: null,
   ...JSON.parse(sessionStorage.getItem('conflux-demo-me')),
 }
 const remember = () => sessionStorage.setItem('conflux-demo-me', JSON.stringify({ name: me.name, hue: me.hue }))
@@ -63,7 +64,7 @@ const say = (change) => node.presence.update(Object.assign(me, change))
 offerHistory({ node, undo, me, fail, show: showBoard({ node, undo, files, me, say, fail }) })
 offerReactions(node, me)
 node.on('rejected', ({ name, error }) => name === 'files.add' && fail(error))
-say({})
+say({ color: `oklch(0.55 0.16 ${me.hue})` })
 
 $('name').value = me.name
 tint(document.documentElement, me.hue)
@@ -91,12 +92,8 @@ showUndo()
 
 // ── Others ───────────────────────────────────────────────────────────────────────────────────────────
 
-const showPeople = () => {
-  const people = node.presence.all().filter(({ value }) => typeof value?.name === 'string')
-  const initial = ({ value, isOwn }) => tint(make('li', { textContent: value.name.slice(0, 1), title: isOwn ? `${value.name} (you)` : value.name }), value.hue)
-  $('people').replaceChildren(...people.map(initial))
-  $('open').classList.toggle('primary', people.length < 2)
-}
+avatars($('people'), { of: node })
+const showPeople = () => $('open').classList.toggle('primary', node.presence.all().length < 2)
 node.on('presence', showPeople)
 showPeople()
 

@@ -1,6 +1,7 @@
 // The board: what everybody has drawn and written, who points where, and what this user draws,
 // writes and moves.
 import { changes, empty, size, values } from './conflux-wasm/collection.js'
+import { cursors } from './conflux-wasm/shared.js'
 import { bindText } from './conflux-wasm/text.js'
 import { $, make, tint } from './dom.js'
 import { acceptPhotos, makePhoto } from './photos.js'
@@ -8,8 +9,8 @@ import { HEIGHT, WIDTH } from './shared.js'
 
 /** @import { Board, Note } from './shared.js' */
 /**
- * What somebody says about themselves: where they point, and the stroke that they are drawing.
- * @typedef {{ name: string, hue: number, at: [number, number] | null, line: number[] | null }} Me
+ * What somebody says about themselves: who they are, and the stroke that they are drawing.
+ * @typedef {{ name: string, hue: number, line: number[] | null }} Me
  */
 
 /** How far the pen moves between two points of a stroke. */
@@ -204,30 +205,12 @@ export const showBoard = ({ node, undo, files, me, say, fail }) => {
 
   // ── People
   // ───────────────────────────────────────────────────────────────────────────────────────
-  /** @type {Map<string, HTMLElement>} */
-  const cursors = new Map()
+  cursors(board, { of: node, view: () => ({ zoom: scale }) })
   const drawPeople = () => {
     live.clearRect(0, 0, WIDTH, HEIGHT)
     if (line) stroke(live, line, me.hue)
-    const others = source.presence
-      .all()
-      .filter(({ isOwn, value }) => !isOwn && typeof value?.name === 'string')
-    for (const { id, value } of others) {
-      if (value.line) stroke(live, value.line, value.hue)
-      const cursor = cursors.get(id) ?? make('div', { className: 'cursor' })
-      cursors.set(id, cursor)
-      cursor.hidden = !value.at
-      if (cursor.textContent !== value.name) cursor.textContent = value.name
-      if (value.at)
-        tint(cursor, value.hue).style.translate =
-          `${value.at[0] * scale}px ${value.at[1] * scale}px`
-      if (!cursor.isConnected) $('cursors').append(cursor)
-    }
-    for (const [id, cursor] of cursors) {
-      if (others.some((other) => other.id === id)) continue
-      cursor.remove()
-      cursors.delete(id)
-    }
+    for (const { isOwn, value } of source.presence.all())
+      if (!isOwn && value?.line) stroke(live, value.line, value.hue)
   }
 
   /** Draws once for all that happens before the next frame. */
@@ -268,13 +251,11 @@ export const showBoard = ({ node, undo, files, me, say, fail }) => {
     draw()
   }
   board.onpointermove = (event) => {
-    const at = place(event)
-    if (line) {
-      const [x, y] = line.slice(-2)
-      if (Math.hypot(at[0] - x, at[1] - y) < STEP) return
-      line.push(...at)
-    }
-    say({ at, line: line && line.slice(-SHOWN) })
+    if (!line) return
+    const [at, [x, y]] = [place(event), line.slice(-2)]
+    if (Math.hypot(at[0] - x, at[1] - y) < STEP) return
+    line.push(...at)
+    say({ line: line.slice(-SHOWN) })
     draw()
   }
   board.onpointerup = board.onpointercancel = () => {
@@ -288,7 +269,6 @@ export const showBoard = ({ node, undo, files, me, say, fail }) => {
     undo.perform('draw', [points, me.hue, me.name]).then(done, fail)
     draw()
   }
-  board.onpointerleave = () => say({ at: null })
 
   /** @type {(at: number[], image?: Note['image']) => void} */
   const put = ([x, y], image) => {

@@ -1,27 +1,11 @@
-import { usePending, useStatus, useUndo } from 'conflux-wasm/react'
+import { Avatars, usePending, useStatus, useUndo } from 'conflux-wasm/react'
 import { useEffect, useState } from 'react'
 import { toJson } from './board'
 import { Columns, type Filter } from './Columns'
 import { Editor } from './Editor'
 import { migrate } from './migrations'
 import { Labels } from './parts'
-import { announce, logOut, mayWrite, me, node, undo, useOthers } from './store'
-
-const People = () => {
-  // A user with two tabs is one person.
-  const people = new Map(
-    [me, ...useOthers(() => true).map(({ value }) => value)].map((person) => [person.user, person]),
-  )
-  return (
-    <ul className="people" aria-label="Who is here">
-      {[...people.values()].map(({ user, name, color }) => (
-        <li key={user} style={{ background: color }} title={name}>
-          {name[0]}
-        </li>
-      ))}
-    </ul>
-  )
-}
+import { announce, logOut, mayWrite, me, node, undo } from './store'
 
 const Connection = () => {
   const [{ connected, phase }, pending] = [useStatus(node), usePending(node)]
@@ -123,7 +107,7 @@ export default function App() {
           </>
         )}
         <button onClick={exportBoard}>Export</button>
-        <People />
+        <Avatars of={node} className="people" role="group" aria-label="Who is here" />
         <button onClick={logOut}>Log out</button>
       </header>
       <div className="body">

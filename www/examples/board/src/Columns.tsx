@@ -1,10 +1,10 @@
 import { DragDropContext, Draggable, Droppable, type DropResult } from '@hello-pangea/dnd'
-import { usePresence, useProvisional, useStatus } from 'conflux-wasm/react'
+import { Cursors, useProvisional, useStatus } from 'conflux-wasm/react'
 import { plainText } from 'conflux-wasm/text'
-import { memo, useState, type PointerEvent } from 'react'
+import { memo, useState } from 'react'
 import type { Board, Card as CardState, Label } from './board'
 import { Badges } from './parts'
-import { announce, mayWrite, me, node, undo, type Here } from './store'
+import { mayWrite, me, node, undo } from './store'
 
 export type Filter = { text: string; label: Label | null; mine: boolean }
 type Open = (id: string) => void
@@ -68,27 +68,6 @@ const Column = ({ id, title, cards, open }: Board['columns'][number] & { open: O
   </section>
 )
 
-const Cursors = () =>
-  usePresence<Here>(node).map(
-    ({ id, isOwn, value: { at, name, color } }) =>
-      !isOwn &&
-      at && (
-        <b key={id} className="cursor" style={{ translate: `${at.x}px ${at.y}px`, color }}>
-          <svg width="14" height="18">
-            <path d="M1 1v14l4-4h7z" fill="currentColor" stroke="white" />
-          </svg>
-          <span style={{ background: color }}>{name}</span>
-        </b>
-      ),
-  )
-
-const point = ({ clientX, clientY, currentTarget: main }: PointerEvent) => {
-  const { left, top } = main.getBoundingClientRect()
-  announce({
-    at: { x: Math.round(clientX - left + main.scrollLeft), y: Math.round(clientY - top) },
-  })
-}
-
 export const Columns = ({ filter, open }: { filter: Filter; open: Open }) => {
   const select = ({ columns, cards }: Board) =>
     columns.map((column) => ({
@@ -117,7 +96,7 @@ export const Columns = ({ filter, open }: { filter: Filter; open: Open }) => {
   if (!hasState)
     return <p className="loading">{connected ? 'Waiting for the board …' : 'Connecting …'}</p>
   return (
-    <main onPointerMove={point} onPointerLeave={() => announce({ at: null })}>
+    <Cursors of={node} role="main" className="columns">
       <DragDropContext onBeforeCapture={() => hold(current)} onDragEnd={drop}>
         {columns.map((column) => (
           <Column key={column.id} {...column} open={open} />
@@ -126,7 +105,6 @@ export const Columns = ({ filter, open }: { filter: Filter; open: Open }) => {
       {mayWrite && (
         <button onClick={() => undo.perform('addColumn', ['New column'])}>+ Column</button>
       )}
-      <Cursors />
-    </main>
+    </Cursors>
   )
 }

@@ -34,10 +34,9 @@ export const logOut = async () => {
 }
 
 /**
- * What the others see of a user: their pointer, their open card and the field that they type in.
+ * What the others see of a user: their open card and the field that they type in.
  */
 export type Here = User & {
-  at?: { x: number; y: number } | null
   card?: string | null
   field?: Field | null
 }
