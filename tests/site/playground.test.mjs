@@ -68,6 +68,25 @@ it('shares the state, continues without a crashed leader, and loses nothing when
   for (const id of 'AB') await shows(page, `#${id} pre`, '"bread", "milk", "<b>tea</b>"')
 })
 
+it('runs a document of createShared, with undo and validate', async (t) => {
+  const page = await open(t)
+  await formed(page)
+  await page.evaluate("document.querySelector('#shared').click()")
+  await shows(page, '#A pre', 'Picnic')
+  await formed(page)
+  await add(page, 'A', 'tea')
+  await shows(page, '#B pre', '"tea"')
+  await shot(page, 'playground-shared')
+  await page.evaluate("document.querySelector('#A form:last-child button').click()")
+  await shows(page, '#B pre', '"items": []')
+
+  const source = fromFragment(await page.evaluate('location.hash'))
+  await load(page, source.replace('Picnic', 'Locked').replace('merge:', "validate: () => 'No', $&"))
+  await shows(page, '#A pre', 'Locked')
+  await add(page, 'A', 'tea')
+  await shows(page, '#A output', 'No')
+})
+
 it('shows each kind of error at its line', async (t) => {
   const page = await open(t)
   await formed(page)

@@ -85,7 +85,7 @@ const demo = async () => {
 
 const playground = async () => {
   const outdir = path.join(site, 'playground')
-  copy(source('playground'), outdir, ['index.html', 'style.css', 'example.txt'])
+  copy(source('playground'), outdir, ['index.html', 'style.css', 'example.txt', 'shared.txt'])
   cpSync(source('../demo/style.css'), path.join(outdir, 'base.css'))
   await esbuild.build({ ...options, entryPoints: [source('playground/app.js')], outdir })
   // A classic script, because Chromium starts no module worker in a sandboxed frame. Only pages use
@@ -95,6 +95,8 @@ const playground = async () => {
     entryPoints: [source('playground/worker.js')],
     outdir,
     format: 'iife',
+    // `createShared` gets the inline engine, and never imports this one.
+    external: ['./browser.js'],
     target: 'es2022',
     define: { 'import.meta.url': '""' },
   })
@@ -122,7 +124,7 @@ for (const name of ['', 'demo/', 'examples/', 'playground/', 'lab/']) {
   writeFileSync(page, withHeader(readFileSync(page, 'utf8'), name, repository))
   freeze(
     folder,
-    readdirSync(folder).filter((name) => /\.(js|css|wasm)$|^example\.txt$/.test(name)),
+    readdirSync(folder).filter((name) => /\.(js|css|wasm)$|^(example|shared)\.txt$/.test(name)),
   )
 }
 listAssets(site)

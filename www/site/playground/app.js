@@ -93,6 +93,8 @@ const openFragment = () => {
 addEventListener('hashchange', openFragment)
 openFragment()
 
+// A new entry in the history, so that Back returns to the user's program.
+$('shared').onclick = async () => (location.hash = toFragment(await download('shared.txt')))
 $('reset').onclick = run
 $('copy').onclick = async () => {
   save()

@@ -62,12 +62,14 @@ export const compile = (source) => {
   // Scripts have a different grammar: `<!--` starts a comment, and `import.meta` and a top-level
   // `await` are errors.
   statementsOf(body, 'script')
-  const missing = ['methods', 'reduce'].find((name) => !declared.has(name))
+  const names =
+    declared.has('buttons') && !declared.has('methods') ? ['buttons'] : ['methods', 'reduce']
+  const missing = names.find((name) => !declared.has(name))
   if (missing) throw problem(`The program must declare \`${missing}\`.`)
   /** @type {any[]} */
-  const methods = declared.get('methods')?.properties ?? []
+  const methods = declared.get(names[0])?.properties ?? []
   return {
-    script: `self.program = () => { 'use strict'; ${body}\n; return { methods, reduce } };\n`,
+    script: `self.program = () => { 'use strict'; ${body}\n; return { ${names} } };\n`,
     lines: source.split('\n').length,
     parameters: new Map(
       methods
