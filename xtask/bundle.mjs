@@ -34,7 +34,7 @@ const STANDALONE = [
   'edge.js',
   'redux.js',
   'zustand.js',
-  'shared-engine.js',
+  'sharedengine.js',
   'undo.js',
   'text.js',
   'collection.js',
@@ -96,9 +96,9 @@ export const bundle = async (folder) => {
     build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
     build({
       ...common,
-      entryPoints: ['shared.js', 'shared-node.js', 'react.js'],
+      entryPoints: ['shared.js', 'sharednode.js', 'react.js'],
       outdir: '.',
-      external: ['./browser.js', './shared-engine.js', './bindings.js', 'react'],
+      external: ['./browser.js', './sharedengine.js', './bindings.js', 'react'],
     }),
     build({
       ...common,

@@ -34,7 +34,7 @@ for (const name of [
   'react',
   'redux',
   'zustand',
-  'shared-node',
+  'sharednode',
   'undo',
   'text',
   'collection',

@@ -136,7 +136,7 @@ const sizeOf = (contents) =>
     buildSync({
       stdin: { contents, resolveDir: packageDir },
       packages: 'external',
-      external: ['./browser.js', './shared-engine.js'],
+      external: ['./browser.js', './sharedengine.js'],
       bundle: true,
       minify: true,
       format: 'esm',

@@ -7,7 +7,7 @@ import * as vue from 'vue'
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
 import { concurrently, entry, idsOf, openDocuments } from './documents.mjs'
-import { settle } from './stores.mjs'
+import { settle, warnings } from './stores.mjs'
 import { snippets } from './support.mjs'
 
 const recipes = await snippets('docs/shared-state.md')
@@ -171,4 +171,80 @@ it('set takes views, and a held item follows a remote move to another list', asy
   held.text += '!'
   await settle(ann, bob)
   assert.deepEqual([idsOf(bob), bob.get().columns[1][0].text], [['b'], 'moved!'])
+})
+
+it('two mutable refs behave like two refs of Vue', async (t) => {
+  const initial = { a: [{ id: 1 }, { id: 2 }], b: [{ id: 3 }] }
+  const { ann, bob } = await openDocuments(t, { initial })
+  const shared = ['a', 'b'].map((key) => useShared(ann, key))
+  const native = Object.values(structuredClone(initial)).map(vue.ref)
+  for (const step of [
+    (a, b) => ([a.value, b.value] = [b.value, a.value]),
+    (a, b, card = b.value.pop()) => [a.value.push(card), (card.isDone = true)],
+    (a, b, old = a.value) => [(a.value = []), b.value.push(...old)],
+    (a, _, card = { id: 4 }) => [a.value.push(card), (card.text = 'late')],
+    (a) => ['x', 'y'].map((tag) => (a.value[0].tags ??= []).push(tag)),
+    (a) => (a.value[0].likes ??= []).push('Ann'),
+  ]) {
+    for (const refs of [shared, native]) await step(...refs)
+    await settle(ann, bob)
+    assert.deepEqual([bob.get().a, bob.get().b], json(native.map(vue.unref)), `${step}`)
+  }
+  const before = ann.get()
+  shared[0].value.sort()
+  assert.equal(ann.get(), before, 'a watcher that sorts would loop')
+
+  shared[0].value.push({ ...shared[0].value[0], id: 5 })
+  shared[0].value[1].tags.pop()
+  assert.deepEqual(
+    ann.get().a.map(({ tags }) => tags),
+    [['x', 'y'], ['x']],
+    'as in other pages',
+  )
+
+  const form = vue.reactive({ text: '' })
+  for (form.text of ['one', 'two']) await ann.set('form', form)
+  await settle(ann, bob)
+  assert.equal(bob.get().form.text, 'two')
+})
+
+it('a held item never writes to another one, and warns while it is gone', async (t) => {
+  const warned = warnings(t)
+  const initial = { rows: [{ n: 1 }, { n: 2 }], cards: [{ key: 'a' }, { key: 'b' }] }
+  const { ann, bob } = await openDocuments(t, { initial, merge: { cards: 'key' } })
+  const [[row], [card]] = ['rows', 'cards'].map((key) => useShared(ann, key).value)
+  const replaced = { rows: [{ n: 2 }, { n: 3 }], cards: [{ key: 'b' }, { key: 'c' }] }
+  bob.set(replaced)
+  await settle(bob, ann)
+  row.text = card.text = 'lost'
+  assert.deepEqual([ann.get(), warned.length], [replaced, 2])
+  await bob.undo()
+  await settle(bob, ann)
+  card.text = 'back'
+  assert.deepEqual(ann.get().cards, [{ key: 'a', text: 'back' }, { key: 'b' }])
+})
+
+it("Pinia: a duplicated item does not revert another user's edit of the original", async (t) => {
+  const { ann, bob } = await openDocuments(t)
+  const [mine, theirs] = [ann, bob].map(MUTABLE.Pinia)
+  await mine.value.push({ ...mine.value[0], id: 'copy' })
+  await settle(ann, bob)
+  await theirs.value[0].tags.push('x')
+  await settle(bob, ann)
+  assert.deepEqual(json([mine.value[0].tags, mine.value[2].tags]), [['x'], []])
+})
+
+it('a store that moves to another document takes no data with it, in either direction', async (t) => {
+  const pages = [(await openDocuments(t)).ann, (await openDocuments(t)).ann]
+  const store = defineStore('notes', { state: () => ({ notes: [] }) })(createPinia())
+  const [detachFirst] = pages.map((page, i) => {
+    const detach = page.attach('notes', run('Pinia', vue)(store))
+    store.notes.push(`note ${i}`)
+    return detach
+  })
+  await detachFirst()
+  assert.deepEqual(
+    pages.map((page) => page.get().notes.notes),
+    [['note 0'], ['note 1']],
+  )
 })

@@ -191,3 +191,16 @@ it('bad input has a code, and names what is wrong', async (t) => {
   await new Promise((resolve) => ann.subscribe(() => ann.get().title === '' && resolve()))
   assert.deepEqual(ann.rejected, ['NOT_JSON'])
 })
+
+it('development warns about a shared change before any user input', async (t) => {
+  inDevelopment(t)
+  const warned = warnings(t)
+  const navigator = (globalThis.navigator ??= {})
+  navigator.userActivation = { hasBeenActive: false }
+  t.after(() => delete navigator.userActivation)
+  const { ann } = await openDocuments(t, { ...board, local: ['cards.*.height'] })
+  ann.set('cards', ([card]) => [{ ...card, height: 20 }])
+  assert.deepEqual(warned, [])
+  ann.set('cards', [])
+  assert.match(warned.join(), /before any user input/)
+})

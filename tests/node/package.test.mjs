@@ -71,7 +71,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'collection.cjs', 'collection.d.cts', 'collection.d.ts', 'collection.js', 'collection.js.map',
         'files.d.cts', 'files.d.ts', 'files.js', 'files.js.map', 'openfiles.cjs',
         'methods.cjs', 'methods.d.cts', 'methods.d.ts', 'methods.js', 'methods.js.map', 'vite.d.ts', 'vite.js', 'vite.js.map',
-        'shared.d.cts', 'shared.d.ts', 'shared.js', 'shared.js.map', 'shared-engine.js', 'shared-engine.js.map', 'shared-node.cjs', 'shared-node.js', 'shared-node.js.map', 'react.js.map',
+        'shared.d.cts', 'shared.d.ts', 'shared.js', 'shared.js.map', 'sharedengine.js', 'sharedengine.js.map', 'sharednode.cjs', 'sharednode.js', 'sharednode.js.map', 'react.js.map',
         'history.d.ts', 'history.js', 'history.js.map',
         'yjs.cjs', 'yjs.d.cts', 'yjs.d.ts', 'yjs.js', 'yjs.js.map',
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
@@ -115,9 +115,9 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         const require = createRequire(import.meta.url)
         // A stub of React is enough, because the hook is not called.
         mkdirSync('node_modules/react', { recursive: true })
-        writeFileSync('node_modules/react/index.js', 'exports.useCallback = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
+        writeFileSync('node_modules/react/index.js', 'exports.createElement = exports.useCallback = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
         const stubs = {
-          vue: 'computed, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, triggerRef, watch',
+          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, triggerRef, watch',
           'solid-js': 'createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
           svelte: 'onMount, untrack',
           'svelte/store': 'toStore',

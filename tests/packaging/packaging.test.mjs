@@ -408,6 +408,8 @@ describe('Next.js', () => {
     assert.match(`${code} ${message}`, /^CANNOT_LOAD .*serverExternalPackages/)
     const shows = (page) => page.waitForFunction(() => document.querySelector('p').textContent === 'state 7', undefined, { timeout: 20_000 })
     const complaints = await visit(`http://127.0.0.1:${port}/`, shows)
+    assert.match(await (await fetch(`http://127.0.0.1:${port}/shared`)).text(), /from initial/)
+    complaints.push(...await visit(`http://127.0.0.1:${port}/shared`, (page) => page.waitForSelector('[part~=own]')))
     server.kill()
     await once(server, 'exit')
     assert.deepEqual(complaints.filter((text) => !text.includes('404')), [])
@@ -425,7 +427,7 @@ describe('package checkers', () => {
     const npm = path.dirname(process.env.CONFLUX_PACKAGE)
     const tarball = path.join(npm, (await readdir(npm)).find((name) => name.endsWith('.tgz')))
     const attw = (...args) => run(bin('attw'), [tarball, '--format', 'ascii', '--no-color', ...args]).catch((error) => assert.fail(error.stdout))
-    await attw('--entrypoints', '.', 'react', 'redux', 'zustand', 'background', 'server', 'undo', 'text', 'yjs', 'effects', 'methods', 'files', 'socket.io', '--profile', 'node16')
+    await attw('--entrypoints', '.', 'shared', 'react', 'redux', 'zustand', 'background', 'server', 'undo', 'text', 'yjs', 'effects', 'methods', 'files', 'socket.io', '--profile', 'node16')
     // These entries are for browsers and bundlers only.
     await attw('--entrypoints', 'inline', 'slim', 'vue', 'svelte', 'solid', 'devtools', '--profile', 'esm-only')
   })

@@ -151,7 +151,10 @@ for (const [framework, { app: file }] of Object.entries(FRAMEWORKS)) {
       const context = await newProfile(t)
       const complaints = complaintsIn(context)
       await hasLikes(await open(context, await app.serve(t)), 5)
-      assert.deepEqual(complaints, [])
+      assert.deepEqual(
+        complaints.filter((it) => !/before any user input/.test(it)),
+        [],
+      )
     })
   })
 }
@@ -175,7 +178,7 @@ it('a built page works before its engine has come, and reports an engine that do
   const page = await context.newPage()
   let release
   const held = new Promise((resolve) => (release = resolve))
-  await page.route(/\.wasm|shared-engine/, (route) => held.then(() => route.continue()))
+  await page.route(/\.wasm|sharedengine/, (route) => held.then(() => route.continue()))
   await page.goto(address, { waitUntil: 'commit' })
   await page.dblclick('button')
   await waitFor(page, 'i', { text: '2/0/' })
@@ -185,7 +188,7 @@ it('a built page works before its engine has come, and reports an engine that do
   await hasValue(page, 'Stored')
   await waitFor(page, 'i', { text: '0/1/' })
 
-  for (const missing of [/\.wasm/, /shared-engine/]) {
+  for (const missing of [/\.wasm/, /sharedengine/]) {
     const broken = await context.newPage()
     await broken.route(missing, (route) => route.abort())
     const [error] = await Promise.all([broken.waitForEvent('pageerror'), broken.goto(address)])

@@ -90,7 +90,13 @@ const withDocument = async (t, warnings) => {
       const added = Object.fromEntries(build.types.map((type) => [type, []]))
       const shared = { ...app, initial: { ...app.reduce(), ...added } }
       shared.methods = shared.reduce = undefined
-      const options = { shared, methods: undefined, reduce: undefined, seed: () => app.reduce() }
+      const options = {
+        shared,
+        methods: undefined,
+        reduce: undefined,
+        migrate: undefined,
+        seed: () => app.reduce(),
+      }
       service = await deploy(t, server, build, options)
       const token = sign({ room: 'doc-1', role: 'write' })
       const channel = { name: 'websocket', url: server.url, token, WebSocket: sockets.Socket }

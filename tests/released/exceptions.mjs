@@ -33,6 +33,38 @@ export const REASONS = [
 
 const IN_BOTH = [
   {
+    reason: 'a list has grown',
+    why: 'There is the entry `shared`. The bindings export more for it, and use more of their frameworks.',
+    patch: [
+      ['node/package', "'./openapi.json',", "'./openapi.json', './shared',"],
+      ['node/package', "'exports.useCallback =", "'exports.createElement = exports.useCallback ="],
+      ['node/package', "'computed, get", "'computed, customRef, h, onBeforeUnmount, get"],
+      ['node/package', "'useConflux', 'useNode',", "'useConflux', 'useDocument', 'useNode',"],
+      ['node/package', "'useProvisional', 'use", "'useProvisional', 'useShared', 'use"],
+      ...['react', 'vue'].map((it) => [
+        'node/package',
+        `/${it}': [`,
+        `/${it}': ['Avatars', 'Cursors', `,
+      ]),
+      ...['svelte', 'solid'].map((it) => [
+        'node/package',
+        `/${it}': [`,
+        `/${it}': ['avatars', 'cursors', `,
+      ]),
+      [
+        'node/package',
+        "'stores.d.ts',",
+        `'stores.d.ts', 'react.js.map', 'shared.d.cts', 'shared.d.ts', 'sharednode.cjs',
+        ...['', 'engine', 'node'].flatMap((it) => ['.js', '.js.map'].map((end) => 'shared' + it + end)),`,
+      ],
+    ],
+  },
+  {
+    reason: 'size',
+    why: 'It measures all exports of a binding, which now has cursors and avatars. The current test keeps the released exports below 3 KB.',
+    patch: [['node/bundles', '3000)', "(name === 'undo' ? 3000 : 7500))"]],
+  },
+  {
     reason: 'corrected result',
     why: 'They expect a new version to replay old actions after `close()`. It now gets their state, and replays only after a crash.',
     patch: [

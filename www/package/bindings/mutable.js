@@ -1,10 +1,21 @@
 // Mutable views of immutable data, so that `cards.push(card)`, `v-model="card.title"` and
-// `bind:value={card.title}` work. Each mutation writes a new root.
+// `bind:value={card.title}` work. Each mutation sets a new state.
 //
 // Components hold on to items, so a view follows its object through other users' edits and moves.
-import { isContainer, isPlain, isSameKind, map } from './stores/data/values.js'
+import { follow, recordsIn } from './follow.js'
+import { internalsOf } from './handle.js'
+import { isContainer, map } from './stores/data/values.js'
 
-/** @typedef {{ data: any, proxy?: any }} View */
+/** @import { Shared } from '../types/shared.js' */
+/**
+ * @typedef {object} View
+ * @property {any} data
+ * @property {any} [proxy]
+ * @property {string[]} [path] Where it was last read.
+ * @property {object} [assigned] What the running handler has assigned, of which `data` is a copy.
+ * @property {boolean} [isGone] Something other than a mutation has removed it.
+ * @property {unknown} [id] Finds it if it comes back.
+ */
 
 /** A view has a function under this key that returns its data. Vue would wrap the data itself. */
 const DATA = Symbol.for('conflux.data')
@@ -20,32 +31,22 @@ class SharedList extends Array {}
  */
 const checked = new WeakSet()
 
-/**
- * Like `map`, but returns the same value if no part changes.
- * @type {(value: any, change: (part: any) => unknown) => any}
- */
-const mapIfChanged = (value, change) => {
-  let result = value
-  for (const key of Object.keys(value)) {
-    const part = change(value[key])
-    if (Object.is(part, value[key])) continue
-    if (result === value) result = copyOf(value)
-    result[key] = part
-  }
-  return result
-}
-
 /** @type {(value: any) => any} */
 const copyOf = (value) => (Array.isArray(value) ? [...value] : { ...value })
 
-/** @type {(value: any) => any} */
+/**
+ * Replaces views, and Vue's reactive objects, with their current data.
+ * @type {(value: any) => any}
+ */
 export const withoutViews = (value) => {
-  if (value?.[DATA]) return value[DATA]()
+  if (value?.[DATA] || value?.__v_isReactive) return toData(value)
   if (!isContainer(value) || checked.has(value)) return value
   // First, so that a cycle ends here. The engine reports it.
   checked.add(value)
-  const result = mapIfChanged(value, withoutViews)
-  if (result !== value) checked.delete(value)
+  const parts = Object.values(value)
+  if (parts.every((part) => Object.is(withoutViews(part), part))) return value
+  const result = map(value, withoutViews)
+  checked.delete(value)
   return result
 }
 
@@ -59,109 +60,134 @@ const toData = (value, above = []) => {
   return map(value, (part) => toData(part, [...above, value]))
 }
 
-/**
- * Calls back for each part of an object or list that has changed, with what it has become.
- * @type {(before: any, after: any, visit: (old: any, next: any) => void) => void}
- */
-const pairParts = (before, after, visit) => {
-  if (!Array.isArray(before))
-    return Object.keys(before).forEach((key) => visit(before[key], after[key]))
-  const [old, next] = [before, after].map((list) => new Set(list))
-  const [gone, added] = [
-    [...old].filter((it) => !next.has(it)),
-    [...next].filter((it) => !old.has(it)),
-  ]
-  const byId = new Map(added.map((item) => [item?.id, item]))
-  for (const [i, item] of gone.entries()) {
-    if (item?.id !== undefined) visit(item, byId.get(item.id))
-    else visit(item, gone.length === added.length ? added[i] : undefined)
+/** @type {(a: any, b: any) => boolean} */
+const isShallowEqual = (a, b) =>
+  Object.keys({ ...a, ...b }).every((key) => Object.is(a[key], b[key]))
+
+/** @type {(wanted: object, value: any) => string[] | undefined} */
+const pathTo = (wanted, value) => {
+  if (value === wanted) return []
+  for (const key of isContainer(value) ? Object.keys(value) : []) {
+    const rest = pathTo(wanted, value[key])
+    if (rest) return [key, ...rest]
   }
+  return undefined
 }
 
-/**
- * The objects in a value that have an id, by that id. An id that repeats has none.
- * @type {(value: any, found?: Map<unknown, unknown>) => Map<unknown, unknown>}
- */
-const recordsIn = (value, found = new Map()) => {
-  if (isPlain(value) && value.id !== undefined)
-    found.set(value.id, found.has(value.id) ? undefined : value)
-  if (isContainer(value)) for (const part of Object.values(value)) recordsIn(part, found)
-  return found
-}
-
+/** One key of a document. Its views work on the whole state, because items move between keys. */
 export class Mutable {
-  #read
-  #write
-  /** @type {unknown} */ #root
+  #shared
+  #key
+  #track
+  /** @type {import('./follow.js').IdOf} */ #idOf
+  /** @type {any} */ #state
   /** @type {WeakMap<object, View>} */ #views = new WeakMap()
 
   /**
-   * @param {() => unknown} read Runs for each access, so that the framework tracks it.
-   * @param {(root: unknown) => void} write
+   * @param {Shared<any>} shared
+   * @param {string} key
+   * @param {() => unknown} track Runs for each access, so that the framework sees it.
    */
-  constructor(read, write) {
-    this.#read = read
-    this.#write = write
+  constructor(shared, key, track) {
+    const rules = Object.values(internalsOf(shared)?.options.merge ?? {})
+    const idNames = ['id', ...rules.filter((rule) => typeof rule === 'string')]
+    this.#shared = shared
+    this.#key = key
+    this.#track = track
+    this.#idOf = (item) => idNames.map((name) => item?.[name]).find((id) => id !== undefined)
   }
 
   get value() {
     this.#catchUp()
-    return this.#proxyOf(this.#root)
+    return this.#proxyOf(this.#state[this.#key], [this.#key])
   }
 
   set value(value) {
-    this.#write(toData(value))
+    const data = this.#take(value)
+    this.#catchUp(false)
+    this.#shared.set((this.#state = { ...this.#state, [this.#key]: data }))
   }
 
-  #catchUp() {
-    const [before, after] = [this.#root, this.#read()]
-    if (before === after) return
-    this.#root = after
-    /** @type {Map<unknown, unknown>[] | undefined} */
-    let records
-    /** @param {any} old */
-    const findMoved = (old) => {
-      records ??= [recordsIn(before), recordsIn(after)]
-      return records[0].get(old.id) && records[1].get(old.id)
-    }
-    /** @type {(old: any, next: any) => void} */
-    const follow = (old, next) => {
-      if (old === next || !this.#views.has(old)) return
-      if (old.id !== next?.id) next = findMoved(old)
-      if (!isSameKind(old, next) || this.#views.has(next)) return
-      this.#move(old, next)
-      pairParts(old, next, follow)
-    }
-    follow(before, after)
+  #catchUp(isRead = true) {
+    if (isRead) this.#track()
+    const [before = {}, after] = [this.#state, this.#shared.get()]
+    this.#state = after
+    if (before !== after) follow(before, after, this.#idOf, (...change) => this.#move(...change))
   }
 
-  /** @type {(old: object, next: object) => void} */
-  #move(old, next) {
+  /** @type {(old: object, next?: object, id?: unknown) => void} */
+  #move(old, next, id) {
     const view = this.#views.get(old)
+    if (!view || old === next) return
+    view.id = id
+    view.isGone = !next || this.#views.has(next)
+    if (!next || view.isGone) return
     this.#views.delete(old)
-    if (view) this.#views.set(next, Object.assign(view, { data: next }))
+    this.#views.set(next, Object.assign(view, { data: next }))
   }
 
-  /** @type {<T>(view: View, change: (copy: any) => T) => T} */
-  #mutate(view, change) {
-    const [old, next] = [this.#dataOf(view), copyOf(view.data)]
-    const result = change(next)
-    /** @type {(value: any) => unknown} */
-    const replace = (value) => {
-      if (value === old) return next
-      const replaced = isContainer(value) ? mapIfChanged(value, replace) : value
-      if (!Object.is(replaced, value)) this.#move(value, replaced)
-      return replaced
-    }
-    this.#move(old, next)
-    this.#write((this.#root = replace(this.#root)))
-    return result
+  /**
+   * Copies what the app assigns. Its handler may still fill that in, as in `(tags ??= []).push(tag)`.
+   * @param {any} value
+   */
+  #take(value) {
+    const data = toData(value)
+    if (!isContainer(value) || value[DATA]) return data
+    const view = { data, assigned: value }
+    this.#views.set(data, view)
+    queueMicrotask(() => this.#dataOf(view))
+    return data
   }
 
   /** @param {View} view */
   #dataOf(view) {
     this.#catchUp()
+    const { assigned, data } = view
+    view.assigned = undefined
+    if (assigned && JSON.stringify(assigned) !== JSON.stringify(data))
+      this.#replace(data, toData(assigned))
     return view.data
+  }
+
+  /** @type {<T>(view: View, change: (copy: any) => T) => T} */
+  #mutate(view, change) {
+    let old = this.#dataOf(view)
+    // An undo may have brought it back.
+    if (view.isGone) old = recordsIn(this.#state[this.#key], this.#idOf).get(view.id) ?? old
+    const next = copyOf(old)
+    const result = change(next)
+    if (isShallowEqual(old, next)) return result
+    if (!this.#replace(old, next) && view.isGone) {
+      console.warn(
+        `conflux: an edit of an item of \`${this.#key}\` was not saved: the item was removed, or has no \`id\` to find it by`,
+      )
+    }
+    view.data = next
+    return result
+  }
+
+  /**
+   * Returns whether the state had `old`.
+   * @type {(old: object, next: object) => boolean}
+   */
+  #replace(old, next) {
+    const view = this.#views.get(old)
+    // Searching each time would make a loop over a long list quadratic.
+    const isInPlace = view?.path?.reduce((value, key) => value?.[key], this.#state) === old
+    const path = isInPlace ? view?.path : pathTo(old, this.#state)
+    if (path || !view?.isGone) this.#move(old, next)
+    if (!path) return false
+    /** @type {(value: any, path: string[]) => object} */
+    const replaceAt = (value, [key, ...rest]) => {
+      const copy = copyOf(value)
+      copy[key] = rest.length > 0 ? replaceAt(value[key], rest) : next
+      this.#move(value, copy)
+      return copy
+    }
+    this.#state = replaceAt(this.#state, path)
+    checked.add(this.#state)
+    this.#shared.set(this.#state)
+    return true
   }
 
   /**
@@ -170,7 +196,7 @@ export class Mutable {
    */
   #callMutator(view, method, args) {
     return this.#mutate(view, (list) => {
-      const result = list[method](...args.map((arg) => toData(arg)))
+      const result = list[method](...args.map((arg) => this.#take(arg)))
       if (result === list) return view.proxy
       return method === 'splice'
         ? map(result, (item) => this.#proxyOf(item))
@@ -178,11 +204,12 @@ export class Mutable {
     })
   }
 
-  /** @type {(data: any) => any} */
-  #proxyOf(data) {
+  /** @type {(data: any, path?: string[]) => any} */
+  #proxyOf(data, path) {
     if (!isContainer(data)) return data
     const view = this.#views.get(data) ?? { data }
     this.#views.set(data, view)
+    view.path = path
     return (view.proxy ??= this.#createProxy(view, Array.isArray(data)))
   }
 
@@ -191,7 +218,8 @@ export class Mutable {
     const data = () => this.#dataOf(view)
     /** @type {(target: unknown, key: any) => unknown} */
     const get = (_, key) => {
-      if (Object.hasOwn(data(), key)) return this.#proxyOf(view.data[key])
+      if (Object.hasOwn(data(), key))
+        return this.#proxyOf(view.data[key], view.path && [...view.path, key])
       if (key === DATA || key === 'toJSON') return data
       if (!isList || !MUTATORS.includes(key)) return view.data[key]
       return (/** @type {unknown[]} */ ...args) => this.#callMutator(view, key, args)
@@ -206,8 +234,7 @@ export class Mutable {
         return { value: get(target, key), writable: true, enumerable: isItem, configurable: isItem }
       },
       set: (_, key, value) =>
-        Object.is(data()[key], toData(value)) ||
-        this.#mutate(view, (copy) => Reflect.set(copy, key, toData(value))),
+        this.#mutate(view, (copy) => Reflect.set(copy, key, this.#take(value))),
       deleteProperty: (_, key) => this.#mutate(view, (copy) => delete copy[key]),
     })
   }

@@ -99,13 +99,7 @@ export const useShared = (shared, key) => {
     const document = /** @type {any} */ (typeof shared === 'function' ? shared() : shared)
     if (!held || held.document !== document) {
       const shown = /** @type {api.Current<unknown>} */ (useSource(document, source))
-      held = {
-        document,
-        mutable: new Mutable(
-          () => shown.current,
-          (value) => document.set(key, value),
-        ),
-      }
+      held = { document, mutable: new Mutable(document, key, () => shown.current) }
     }
     return held.mutable
   }

@@ -109,22 +109,13 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {
-  const source = keyOf(key)
-  const shown = /** @type {Ref} */ (useSource(/** @type {any} */ (shared), source))
-  let isHydrating = Boolean(getCurrentInstance()?.vnode.el)
-  whenThere(() => (isHydrating = false))
+  const shown = /** @type {Ref} */ (useSource(/** @type {any} */ (shared), keyOf(key)))
+  const isHydrating = shallowRef(Boolean(getCurrentInstance()?.vnode.el))
+  whenThere(() => (isHydrating.value = false))
   // One for each document, so that an item that the app still holds never writes to the next one.
-  const mutable = computed(() => {
-    const document = toValue(shared)
-    const read = () => {
-      // This is for tracking. It is up to date only while the component is mounted.
-      const tracked = shown.value
-      return isHydrating ? tracked : source.read(document)
-    }
-    return new Mutable(read, (value) => document.set(key, /** @type {any} */ (value)))
-  })
+  const mutable = computed(() => new Mutable(toValue(shared), key, () => shown.value))
   return customRef(() => ({
-    get: () => mutable.value.value,
+    get: () => (isHydrating.value ? shown.value : mutable.value.value),
     set: (value) => (mutable.value.value = value),
   }))
 }

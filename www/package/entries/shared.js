@@ -19,7 +19,7 @@ let core
 const loadEngine = async (options) => {
   try {
     const [{ connector }, conflux] = await Promise.all([
-      import('./shared-engine.js'),
+      import('./sharedengine.js'),
       options.conflux ?? (core ??= import('./browser.js')).then(({ conflux }) => conflux),
     ])
     return connector(conflux)

@@ -293,7 +293,8 @@ export type RoomOptions<State = any, M extends Methods = any> = Hooks<State, M> 
   Pick<Options<State, M>, Rules> & { methods: M & ThisType<Serving<State>> }
 
 /** One kind of room, whose pages use `createShared`. */
-export interface DocumentOptions<State = any> extends Hooks<State, any> {
+export interface DocumentOptions<State = any>
+  extends Hooks<State, any>, Pick<SharedOptions<State>, 'validate'> {
   /** The result of `createShared`, or its options. `merge` and `version` must be those of the pages. */
   shared: Shared<State> | SharedOptions<State>
 }

@@ -76,6 +76,8 @@ export interface AttachableStore<State> {
   /** Replaces these top-level keys at once. */
   setState(changes: any): unknown
   subscribe(listener: () => void): () => void
+  /** The real store, if this is a wrapper. Attaching it to another document then detaches it first. */
+  source?: object
 }
 
 /** A shared document. Its functions need no `this`. */

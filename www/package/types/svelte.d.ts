@@ -1,5 +1,5 @@
 import type { Methods, Node, Present, Status } from './index.js'
-import type { Shared, SharedStatus } from './shared.js'
+import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Widget } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 type MaybeGetter<T> = T | (() => T)
@@ -107,4 +107,14 @@ export declare function useDocument<State>(
   keys?: () => unknown,
 ): Current<Shared<State>>
 
-export { avatars, cursors } from './shared.js'
+/** An action that shows the pointers of other users: `<div use:cursors={{ of: board }}>`. */
+export declare function cursors(
+  element: HTMLElement,
+  options: CursorsOptions,
+): Widget<CursorsOptions>
+
+/** An action that shows who is present: `<div use:avatars={{ of: board }}>`. */
+export declare function avatars(
+  element: HTMLElement,
+  options: AvatarsOptions,
+): Widget<AvatarsOptions>

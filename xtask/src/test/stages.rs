@@ -74,6 +74,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/unsent.",
     "browser/background.",
     "browser/users.",
+    "browser/documents.",
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",

@@ -14,7 +14,7 @@ const STYLE = `
     border-radius: 50%; overflow: hidden; cursor: default;
     background-color: var(--color); color: white; user-select: none;
   }
-  [part~=own] { order: -1; }
+  [part~=own] { order: -1; outline: 1px solid Canvas; outline-offset: -3px; }
   img { position: absolute; inset: 0; width: 100%; height: 100%; object-fit: cover; }`
 
 /** @param {string} name */

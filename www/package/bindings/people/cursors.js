@@ -96,8 +96,8 @@ const draw = (layer, element, everybody, options) => {
   // The layer covers the content and clips, so that no cursor causes a scrollbar.
   const [width, height] = [element.scrollWidth, element.scrollHeight + roomBelow(element)]
   const offsets = labels.map(({ label, x, y }) => [
-    Math.min(NAME_X, Math.max(0, width - x) - label.offsetWidth),
-    Math.min(NAME_Y, Math.max(0, height - y) - label.offsetHeight),
+    x > width ? NAME_X : Math.min(NAME_X, width - x - label.offsetWidth),
+    y > height ? NAME_Y : Math.min(NAME_Y, height - y - label.offsetHeight),
   ])
   for (const [i, [x, y]] of offsets.entries()) labels[i].label.style.translate = `${x}px ${y}px`
   if (width > element.clientWidth) layer.element.style.width = `${width}px`

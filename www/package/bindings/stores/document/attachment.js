@@ -32,6 +32,12 @@ const checkedKeys = (name, store, keys) => {
   return shared
 }
 
+/**
+ * The latest attachment of each store, by name.
+ * @type {WeakMap<object, Map<string, Attachment>>}
+ */
+const attached = new WeakMap()
+
 export class Attachment {
   #document
   #name
@@ -53,6 +59,11 @@ export class Attachment {
     this.#keys = checkedKeys(name, store, keys)
     // Hot reloading attaches a new store under the same name.
     document.attachments.get(name)?.detach()
+    // A store in two documents would copy the data of each into the other.
+    const { source = store } = store
+    const byName = attached.get(source) ?? new Map()
+    byName.get(name)?.detach()
+    attached.set(source, byName.set(name, this))
     this.#document = document
     this.#name = name
     this.#store = store

@@ -1,8 +1,9 @@
 // Connects a document to the engine. A page loads this file, and all that it imports, on demand.
+import { isDevelopment } from '../../../common/development.js'
 import { Connection } from '../connection/connection.js'
 import { warnOnce } from '../connection/link.js'
 import { Converter } from '../data/converter.js'
-import { toShared } from '../data/scope.js'
+import { isEqual, toShared } from '../data/scope.js'
 import { getIn, setIn } from '../data/values.js'
 import { documentModel } from '../node/document-model.js'
 import { invertSync } from '../node/node-options.js'
@@ -28,6 +29,7 @@ const nodeOptionsOf = ({ name, room, channel, ...options }) => {
 export class DocumentLink {
   #document
   #connection
+  #warn = warnOnce()
   /** @type {SharedStatus['error']} */ #error = null
 
   /**
@@ -39,7 +41,7 @@ export class DocumentLink {
       () => document.options,
       () => document.defaults,
     )
-    const [warn, notify] = [warnOnce(), () => document.notify()]
+    const notify = () => document.notify()
     this.#document = document
     this.#connection = new Connection(
       model,
@@ -49,7 +51,7 @@ export class DocumentLink {
         changed: () => this.#show(),
         received: notify,
         rejected: (change, error) => this.#reject(change, error),
-        warn: (message, topic) => warn(withAppPaths(message), topic),
+        warn: (message, topic) => this.#warn(withAppPaths(message), topic),
       },
       false,
     )
@@ -85,6 +87,12 @@ export class DocumentLink {
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
     this.#connection.edit({ doc: before }, { doc: after }, 'set')
+    const isOnStartup =
+      isDevelopment() && globalThis.navigator?.userActivation?.hasBeenActive === false
+    if (isOnStartup && !isEqual(before, after, this.#connection.model.parts[0].scope))
+      this.#warn(
+        "the page has changed a shared document before any user input, so every page that opens will overwrite everybody's data. Put starting values into `initial`, or into a store before you attach it",
+      )
   }
 
   updateDefaults() {

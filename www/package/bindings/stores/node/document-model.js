@@ -73,9 +73,14 @@ export const expandShared = (options) => {
     )
   if (rest.methods || rest.reduce)
     throw invalid('`shared` replaces `methods` and `reduce`: remove those')
+  const twice = ['validate', 'migrate'].find(
+    (name) => rest[name] && shared[name] && rest[name] !== shared[name],
+  )
+  if (twice) throw invalid(`\`${twice}\` is both in \`shared\` and beside it: keep one`)
+  const { validate = shared.validate, migrate = shared.migrate } = rest
   const { initial = {}, version, maxActionBytes } = shared
   const [model, rules] = documentModel(
-    () => ({ ...shared, migrate: rest.migrate ?? shared.migrate }),
+    () => ({ ...shared, validate, migrate }),
     () => defaultsOf(initial),
   )
   const all = /** @type {StoreOptions} */ ({ version, maxActionBytes, ...rest, ...rules })
