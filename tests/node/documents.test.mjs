@@ -39,6 +39,7 @@ describe('defaults', () => {
     await settle(newer, ann)
     await ann.undo()
     await settle(ann, newer)
+    assert.deepEqual(Object.keys(newer.get()), ['title', 'color', 'size'])
     assert.deepEqual(newer.get(), { title: '', color: 'blue', size: 2 })
   })
 

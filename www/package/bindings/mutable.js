@@ -185,8 +185,8 @@ export class Mutable {
       return copy
     }
     this.#state = replaceAt(this.#state, path)
-    checked.add(this.#state)
-    this.#shared.set(this.#state)
+    // As a view, so that `set` does not search it for views.
+    this.#shared.set({ [DATA]: () => this.#state })
     return true
   }
 

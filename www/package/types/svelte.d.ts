@@ -107,13 +107,13 @@ export declare function useDocument<State>(
   keys?: () => unknown,
 ): Current<Shared<State>>
 
-/** An action that shows the pointers of other users: `<div use:cursors={{ of: board }}>`. */
+/** For `use:cursors`: shares the pointer, and shows those of other users. */
 export declare function cursors(
   element: HTMLElement,
   options: CursorsOptions,
 ): Widget<CursorsOptions>
 
-/** An action that shows who is present: `<div use:avatars={{ of: board }}>`. */
+/** For `use:avatars`: shows who is present. */
 export declare function avatars(
   element: HTMLElement,
   options: AvatarsOptions,

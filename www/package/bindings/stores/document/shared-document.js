@@ -244,7 +244,8 @@ export class SharedDocument {
   /** @param {() => Slices} take Returns the node's data. */
   show(take) {
     this.collect()
-    this.state = withDefaults(take(), this.defaults)
+    // The node has its keys in the order of their first edits, and the app expects that of `initial`.
+    this.state = withDefaults({ ...withDefaults({}, this.defaults), ...take() }, this.defaults)
     this.notify()
   }
 
