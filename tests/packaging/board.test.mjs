@@ -108,7 +108,7 @@ it('two users edit 240 cards on a slow connection, while a third reads', async (
   await ben.mouse.move(450, 300)
   await Promise.all(
     [
-      '[part=cursor]:has-text("Ben")',
+      '[part=name]:has-text("Ben")',
       'text=Ben is typing',
       `${card('Design part 0')} >> text=Ben is here`,
     ].map((one) => ann.waitForSelector(one)),

@@ -5,7 +5,7 @@ import { Columns, type Filter } from './Columns'
 import { Editor } from './Editor'
 import { migrate } from './migrations'
 import { Labels } from './parts'
-import { announce, logOut, mayWrite, me, node, undo } from './store'
+import { announce, logOut, mayWrite, node, undo } from './store'
 
 const Connection = () => {
   const [{ connected, phase }, pending] = [useStatus(node), usePending(node)]
