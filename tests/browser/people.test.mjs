@@ -45,7 +45,15 @@ const open = async (context, query = '') => {
 }
 const openTwo = async (t) => {
   const context = await openContext(t, browser)
-  return [await open(context), await open(context)]
+  const first = await open(context)
+  // Like a duplicated tab, it starts with the first one's sessionStorage.
+  const [second] = await Promise.all([
+    context.waitForEvent('page'),
+    first.evaluate('void open(location)'),
+  ])
+  second.on('pageerror', assert.fail)
+  await second.waitForSelector('[part~=own]')
+  return [first, second]
 }
 const boxOf = (page, selector) => page.locator(selector).boundingBox()
 

@@ -44,14 +44,17 @@ export const personOf = ({ id, name, profile, value }) => {
   }
 }
 
-/** Lasts as long as the tab. */
-const guestId = () => {
-  const id = Math.random().toString(36).slice(2, 10)
+/** The id is in storage only between two pages, because a duplicated tab gets a copy of the storage. */
+const takeGuestId = () => {
+  let id = Math.random().toString(36).slice(2, 10)
   try {
-    return (sessionStorage[GUEST] ??= id)
+    id = sessionStorage[GUEST] ?? id
+    delete sessionStorage[GUEST]
+    addEventListener('pagehide', () => (sessionStorage[GUEST] = id))
   } catch {
-    return id
+    // The guest gets another name after a reload.
   }
+  return id
 }
 
 /**
@@ -59,8 +62,9 @@ const guestId = () => {
  * @type {(node: AnyNode, fields?: object) => void}
  */
 export const publish = ({ presence }, fields) => {
-  const known = presence.all().find(({ isOwn }) => isOwn)?.value?.[GUEST]
-  presence.update({ [GUEST]: known ?? guestId(), ...fields })
+  // Global, because each entry bundles its own copy of this file.
+  const id = (Object(globalThis)[Symbol.for(GUEST)] ??= takeGuestId())
+  presence.update({ [GUEST]: id, ...fields })
 }
 
 /** @type {(tag: string, part: string, ...children: Node[]) => HTMLElement} */
