@@ -203,7 +203,7 @@ describe('the demo', () => {
     const square = await bob.screenshot({ clip: { x: 0, y: 0, width: 200, height: 200 } })
     await bob.setInputFiles('#chooser', { name: 'camera.png', mimeType: 'image/png', buffer: square })
     await showsPhotos([ann, bob], `200,${widths}`)
-    await react(ann, 'Star', [bob])
+    await react(ann, 'Party', [bob])
     assert.equal(await overflows(bob), false)
     await shot(bob, 'photos on a phone')
     await bob.setInputFiles('#chooser', { name: 'notes.txt', mimeType: 'text/plain', buffer: square })

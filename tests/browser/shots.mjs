@@ -88,7 +88,7 @@ const film = async (colorScheme) => {
     await stage.keyboard.type(letter)
     await shoot()
   }
-  for (const name of ['Heart', 'Star', 'Heart']) {
+  for (const name of ['Heart', 'Party', 'Heart']) {
     await ann.getByRole('button', { name }).click()
     await shoot(2)
   }

@@ -33,6 +33,14 @@ export const REASONS = [
 
 const IN_BOTH = [
   {
+    reason: 'internals',
+    why: "It selects the demo's own elements for cursors and avatars, which are now the package's.",
+    patch: [
+      ['browser/demo', "'.cursor", "'[part=name]"],
+      ['browser/demo', '#people li[', '#people ['],
+    ],
+  },
+  {
     reason: 'a list has grown',
     why: 'There is the entry `shared`. The bindings export more for it, and use more of their frameworks.',
     patch: [
@@ -62,7 +70,7 @@ const IN_BOTH = [
   {
     reason: 'size',
     why: 'It measures all exports of a binding, which now has cursors and avatars. The current test keeps the released exports below 3 KB.',
-    patch: [['node/bundles', '3000)', "(name === 'undo' ? 3000 : 7500))"]],
+    patch: [['node/bundles', '3000)', "(name === 'undo' ? 3000 : 8500))"]],
   },
   {
     reason: 'corrected result',
