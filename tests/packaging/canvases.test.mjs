@@ -114,6 +114,13 @@ it('Excalidraw shares concurrent and offline shapes, images, its own undo and cu
   assert.ok(await ann.evaluate('board.status().pending < 8'))
   await ann.evaluate('board.node.simulate({ isolated: false })')
   await bothShow('diamond80', 'ellipse100', 'freedraw200', 'rectangle120')
+  // Both new shapes have one index. A page that shared its fix could overwrite a later edit.
+  for (const page of [ann, bob]) {
+    const indexes = await page.evaluate(
+      'Object.values(board.get().scene.shapes).map((it) => it.index)',
+    )
+    assert.equal(new Set(indexes).size, 3)
+  }
   await bob.keyboard.press('Control+z')
   await bothShow('ellipse100', 'freedraw200', 'rectangle120')
 
