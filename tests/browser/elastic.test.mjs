@@ -133,7 +133,7 @@ describe('a cluster of tabs', () => {
 
   it('keeps what a page performs while it is left', async () => {
     const page = await open()
-    for (const event of ['pagehide', 'visibilitychange']) {
+    for (const event of ['pagehide', ...Array(8).fill('visibilitychange')]) {
       await page.evaluate('tab.first()')
       // The window hears the document's events, too.
       await page.evaluate((name) => addEventListener(name, () => void tab.node.perform('append', [name])), event)

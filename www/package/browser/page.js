@@ -42,8 +42,11 @@ export const watchPage = (core, suspends) => {
   if (typeof document === 'undefined') return { wake() {}, end() {} }
   const id = ++nextPage
   timers.set(id, () => core.turn(true))
+  let isLeaving = false
   /** @type {Listeners} */
-  const listeners = [[document, 'visibilitychange', () => core.visible(!document.hidden)]]
+  const listeners = [
+    [document, 'visibilitychange', () => isLeaving || core.visible(!document.hidden)],
+  ]
   // A room writes its copy at once when the page is hidden.
   const writeCopy = () => {
     core.visible(false)
@@ -53,11 +56,21 @@ export const watchPage = (core, suspends) => {
     const suspend = () => core.suspend()
     // After `pagehide` a visible page is told that it is hidden, and applications save their work
     // in both events. Only then everything is released.
-    const leave = () =>
-      document.hidden ? suspend() : addEventListener('visibilitychange', suspend, { once: true })
+    const leave = () => {
+      isLeaving = !document.hidden
+      if (isLeaving) addEventListener('visibilitychange', hideLast, { once: true })
+      else suspend()
+    }
+    // A hidden node starts to save its state. There may be time for one write, and that is the app's.
+    const hideLast = () => {
+      isLeaving = false
+      core.visible(!document.hidden)
+      suspend()
+    }
     /** @param {PageTransitionEvent} event */
     const comeBack = (event) => {
-      removeEventListener('visibilitychange', suspend)
+      isLeaving = false
+      removeEventListener('visibilitychange', hideLast)
       if (event.persisted) core.resume()
     }
     listeners.push(
