@@ -177,7 +177,7 @@ export const openInsecure = async (t, origin) => {
     webkit: () => launchWebKit([`--proxy=${origin}`]),
   }[engine]()
   t.after(() => browser.close())
-  return openPage(await browser.newContext(), `${origin.replace('127.0.0.1', 'app.test')}/blank.html`)
+  return openPage(await browser.newContext(VISIBLE), `${origin.replace('127.0.0.1', 'app.test')}/blank.html`)
 }
 
 /** Opens one tab of an elastic cluster. `id` becomes part of the values that the tab performs. */
