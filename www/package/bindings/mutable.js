@@ -186,7 +186,7 @@ export class Mutable {
     }
     this.#state = replaceAt(this.#state, path)
     // As a view, so that `set` does not search it for views.
-    this.#shared.set({ [DATA]: () => this.#state })
+    this.#shared.set(/** @type {object} */ ({ [DATA]: () => this.#state }))
     return true
   }
 
