@@ -18,21 +18,35 @@ use syn::{Item, UseTree};
 const NOT_PURE: [&str; 2] = ["src/host/web/", "src/js/"];
 
 /// The folders and what each may import, besides itself.
-const LAYERS: [(&str, &[&str]); 20] = [
+const LAYERS: [(&str, &[&str]); 21] = [
     ("lib", &[]),
     ("mistakes", &[]),
     ("encode", &[]),
     ("sorted", &[]),
+    ("profile", &[]),
     ("wire", &["encode"]),
     ("raft", &["wire", "mistakes", "sorted", "encode"]),
     ("order", &["raft"]),
-    ("store", &["order", "raft", "wire", "mistakes", "sorted", "encode"]),
+    ("store", &["order", "profile", "raft", "wire", "mistakes", "sorted", "encode"]),
     ("client", &["encode", "store", "order", "raft", "mistakes", "sorted"]),
     ("node", &["client", "room", "store", "order", "raft"]),
     ("storage", &["raft", "wire", "mistakes", "sorted", "encode"]),
     ("formation", &["raft", "wire", "mistakes", "sorted", "encode"]),
     ("elastic", &["raft", "mistakes", "sorted", "encode"]),
-    ("room", &["broadcast", "presence", "wire", "order", "raft", "mistakes", "sorted", "encode"]),
+    (
+        "room",
+        &[
+            "broadcast",
+            "presence",
+            "profile",
+            "wire",
+            "order",
+            "raft",
+            "mistakes",
+            "sorted",
+            "encode",
+        ],
+    ),
     ("presence", &["raft", "sorted"]),
     ("broadcast", &["raft"]),
     ("flow", &["presence", "wire", "raft", "encode"]),
@@ -41,6 +55,7 @@ const LAYERS: [(&str, &[&str]); 20] = [
         "host",
         &[
             "flow",
+            "profile",
             "order",
             "room",
             "presence",
