@@ -205,3 +205,14 @@ it('development warns about a shared change before any user input', async (t) =>
   ann.set('cards', [])
   assert.match(warned.join(), /before any user input/)
 })
+
+it('with a simulated DOM and no engine, edits stay in memory', async (t) => {
+  const inNode = await entry('sharednode')
+  globalThis.document = {}
+  t.after(() => delete globalThis.document)
+  const page = inNode.createShared({ name: 'simulated', ...board })
+  like(page)
+  await new Promise(setImmediate)
+  like(page)
+  assert.deepEqual([page.get().likes, page.status().error, page.node], [12, null, undefined])
+})

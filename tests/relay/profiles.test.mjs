@@ -112,10 +112,30 @@ it(`a page and a relay of ${old.name} read a log with profiles`, { skip: old.ski
   await eventually(() => seenBy(oldPage, 'new')?.name === 'Alex')
   assert.deepEqual([oldPage.getState(), errors], [['one', 'two'], []])
 
+  // Reading the history makes this relay store its rows.
+  await authorsIn(page)
   await server.stop('SIGTERM')
   const oldRelay = await secured(t, ['--history', '1'], { cwd: server.cwd, binary: old.relay })
   const later = join(t, oldRelay, { token })
   await later.perform('append', ['three'])
   assert.deepEqual(later.getState(), ['one', 'two', 'three'])
-  assert.equal((await authorsIn(later)).length, 3)
+  const names = (await authorsIn(later)).map(([name]) => name)
+  assert.deepEqual(names, ['Alex\ufffd"7"', 'Alex\ufffd"7"', 'Alex'])
+})
+
+it(`a judge of ${old.name} still gets the claims`, { skip: old.skip }, async (t) => {
+  const [{ url }, token] = [await secured(t), tokenWith({ profile: { id: 7 } })]
+  const methods = {
+    whoami() {
+      return this.performer
+    },
+  }
+  const judge = old.conflux({
+    channel: { name: 'websocket', url, room: 'r', WebSocket, token },
+    methods,
+    reduce,
+  })
+  t.after(() => judge.close())
+  const { name, claims } = await judge.perform('whoami')
+  assert.deepEqual([name, claims.sub, claims.name], ['Alex', 'a', ['7', { id: '7' }]])
 })
