@@ -248,3 +248,15 @@ it('a store that moves to another document takes no data with it, in either dire
     [['note 0'], ['note 1']],
   )
 })
+
+it('a mutable ref stores only its own key, also if the defaults change meanwhile', async (t) => {
+  const { ann, create } = await openDocuments(t, {
+    initial: { cards: [], title: '', color: 'red' },
+  })
+  const page = create()
+  useShared(page, 'cards').value.push({ id: 1 })
+  useShared(page, 'title').value = 'Plan'
+  await create({ ...page.options, initial: { color: 'blue' } }).ready()
+  await settle(page, ann)
+  assert.deepEqual(ann.node.getState().doc, { cards: [{ id: 1 }], title: 'Plan' })
+})

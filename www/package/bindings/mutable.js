@@ -105,7 +105,15 @@ export class Mutable {
   set value(value) {
     const data = this.#take(value)
     this.#catchUp(false)
-    this.#shared.set((this.#state = { ...this.#state, [this.#key]: data }))
+    this.#state = { ...this.#state, [this.#key]: data }
+    this.#write(this.#key)
+  }
+
+  /** @param {string} key */
+  #write(key) {
+    const data = this.#state[key]
+    // As a view, so that `set` does not search it for views.
+    this.#shared.set(key, { [DATA]: () => data })
   }
 
   #catchUp(isRead = true) {
@@ -185,8 +193,7 @@ export class Mutable {
       return copy
     }
     this.#state = replaceAt(this.#state, path)
-    // As a view, so that `set` does not search it for views.
-    this.#shared.set(/** @type {object} */ ({ [DATA]: () => this.#state }))
+    this.#write(path[0])
     return true
   }
 
