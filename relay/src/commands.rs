@@ -10,8 +10,9 @@ use conflux_relay::log::{
     now_ms,
 };
 
-use crate::folder::{FILE, has_logs, open_logs};
+use crate::folder::{FILE, check_current, has_logs, open_logs};
 use crate::options::{Command, Options, RoomCommand};
+use crate::recent::recent_actions;
 
 /// How far the clock that has produced a time may be ahead, in ms.
 const CLOCK_SKEW: u64 = 60_000;
@@ -31,6 +32,7 @@ pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
     let log = open_logs(data, SqliteLog::open_shared).map_err(Error::msg)?;
     match command {
         Command::Backup { folder } => {
+            check_current(data).map_err(Error::msg)?;
             let file = folder.join(FILE);
             // SQLite would apply the WAL of an earlier database to the copy.
             let wal = fs::metadata(folder.join(format!("{FILE}-wal")));
@@ -40,6 +42,10 @@ pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
             log.copy(&file).map_err(Error::msg)
         }
         Command::Room(command) => {
+            // Moving the rooms to the database needs these commands.
+            if let Err(why) = check_current(data) {
+                tracing::warn!("{why}");
+            }
             room(&log, command)?;
             if matches!(command, RoomCommand::Delete { .. } | RoomCommand::Import { .. }) {
                 log.shrink().map_err(Error::msg)?;
@@ -55,6 +61,11 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
             for room in log.rooms()? {
                 let name = escaped(&room.name);
                 println!("{}\t{}\t{}\t{name}", room.end.index, room.snapshot, room.bytes);
+            }
+        }
+        RoomCommand::Log { room, limit } => {
+            for columns in recent_actions(log, room, *limit)? {
+                println!("{}", columns.map(|it| escaped(&it)).join("\t"));
             }
         }
         RoomCommand::Export { room, file, at, copy } => {
@@ -98,7 +109,7 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
     Ok(())
 }
 
-/// Users choose the names of rooms, and must not be able to add lines or control a terminal.
+/// Users choose names and actions, and must not be able to add lines or control a terminal.
 fn escaped(name: &str) -> String {
     let escape = |it: char| if it.is_control() { it.escape_debug().to_string() } else { it.into() };
     name.chars().map(escape).collect()

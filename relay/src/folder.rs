@@ -13,6 +13,40 @@ pub(crate) const FILE: &str = "rooms.sqlite";
 pub(crate) const OLD_FILE: &str = "rooms.redb";
 /// The relay that uses the folder holds a lock on this file.
 pub(crate) const LOCK: &str = "relay.lock";
+/// This file says that the last relay with this folder has used PostgreSQL instead.
+const MOVED: &str = "rooms.moved";
+
+/// Notes that the folder's rooms are no longer updated. The `backup` command does not know the relay's
+/// options, and would go on copying them.
+pub(crate) fn mark_stale(folder: &Path) {
+    let note = "The rooms are in PostgreSQL now. Those in this folder are no longer updated.\n";
+    if has_logs(folder) == Ok(true)
+        && let Err(why) = fs::write(folder.join(MOVED), note)
+    {
+        tracing::warn!("{} has old rooms, and cannot be marked as stale: {why}", folder.display());
+    }
+}
+
+/// Reverses [`mark_stale`].
+pub(crate) fn mark_current(folder: &Path) {
+    // There usually is no such file.
+    let _ = fs::remove_file(folder.join(MOVED));
+}
+
+/// Fails if the folder is marked as stale, unless another relay is still using it.
+pub(crate) fn check_current(folder: &Path) -> Result<(), String> {
+    let is_locked = |file: File| matches!(file.try_lock(), Err(TryLockError::WouldBlock));
+    let mark = folder.join(MOVED);
+    if !mark.exists() || File::open(folder.join(LOCK)).is_ok_and(is_locked) {
+        return Ok(());
+    }
+    Err(format!(
+        "the rooms in {} are stale, because the relay has moved to PostgreSQL: back that up with \
+         pg_dump, and set CONFLUX_DATABASE for `room` commands. If you mean the old rooms, delete {}",
+        folder.display(),
+        mark.display()
+    ))
+}
 
 /// Whether the folder has a database.
 pub(crate) fn has_logs(folder: &Path) -> Result<bool, String> {

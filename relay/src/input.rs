@@ -1,15 +1,11 @@
 //! Parses the values of flags and environment variables as people type them.
 
 use std::net::IpAddr;
-use std::time::Duration;
 
 use ipnet::IpNet;
 use time::OffsetDateTime;
 use time::format_description::parse_owned;
 use time::format_description::well_known::{Rfc2822, Rfc3339};
-
-/// Longer times are shortened to this, so that adding them to the current time cannot overflow.
-const MAX_SECONDS: f64 = 365.0 * 24.0 * 60.0 * 60.0;
 
 /// How `date -I`, psql, `git log` and `date` write times.
 const LAYOUTS: [&str; 4] = [
@@ -34,12 +30,6 @@ pub(crate) fn at_least<T: TryFrom<u64>, const MIN: u64>(text: &str) -> Result<T,
     let number = unwrap(text).parse::<u64>().ok().filter(|number| *number >= MIN);
     let number = number.and_then(|number| number.try_into().ok());
     number.ok_or_else(|| format!("expected a whole number of at least {MIN}, without a unit"))
-}
-
-pub(crate) fn seconds(text: &str) -> Result<Duration, &'static str> {
-    let seconds = unwrap(text).parse::<f64>().ok().filter(|it| it.is_finite() && *it > 0.0);
-    let seconds = seconds.ok_or("expected a number of seconds above 0, such as 45 or 0.5")?;
-    Ok(Duration::from_secs_f64(seconds.clamp(0.01, MAX_SECONDS)))
 }
 
 /// In ms since 1970. The offset is required, because the server's time zone may not be the operator's.

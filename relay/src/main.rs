@@ -28,12 +28,14 @@ mod options;
 mod origin;
 mod queue;
 mod rates;
+mod recent;
 mod room;
 mod rooms;
 mod services;
 mod site;
 mod socket;
 mod tokens;
+mod units;
 
 use std::io::IsTerminal as _;
 use std::net::SocketAddr;
@@ -211,6 +213,7 @@ impl Relay {
             Some(address) => Storage::Database {
                 address: address.clone(),
                 connections: options.database_connections,
+                folder: options.data.clone(),
                 exports: options.archive.clone().unwrap_or_else(|| options.data.clone()),
             },
             None => {

@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use anyhow::{Error, ensure};
 use clap::builder::NonEmptyStringValueParser;
-use clap::{Args, Parser, Subcommand, ValueEnum, value_parser};
+use clap::{Args, Parser, Subcommand, ValueEnum};
 use conflux_relay::log::{PostgresLog, Quota, Retention};
 use ipnet::IpNet;
 
-use crate::folder;
 use crate::input::{self, at_least};
 use crate::origin::Allowed;
+use crate::{folder, units};
 
 /// The Conflux relay: a WebSocket server for rooms and fixed clusters.
 ///
@@ -21,6 +21,8 @@ use crate::origin::Allowed;
 ///
 /// Cluster nodes connect to ws://HOST:PORT/ws?room=NAME&id=ID. The relay forwards their messages
 /// without storing them.
+///
+/// Sizes and durations may have a unit, such as 5GB, 25MiB, 30d or 500ms.
 #[derive(Clone, Debug, Parser)]
 // A container's arguments follow those of its entry point, and may replace them.
 #[command(version, args_override_self = true)]
@@ -79,7 +81,7 @@ pub(crate) struct Options {
     )]
     pub(crate) bus: Option<String>,
     /// Delete rooms that nobody has joined for this many days. By default, rooms never expire.
-    #[arg(long, help_heading = "Rooms", value_name = "DAYS", value_parser = value_parser!(u32).range(1..))]
+    #[arg(long, help_heading = "Rooms", value_name = "DAYS", value_parser = units::days)]
     pub(crate) forget_after: Option<u32>,
     /// Export expired rooms to this folder before deleting them. Restore them with `room import`.
     #[arg(
@@ -93,24 +95,24 @@ pub(crate) struct Options {
 
     /// Keep each room's actions, with their authors and times, for this many days.
     #[arg(long, help_heading = "Rooms", value_name = "DAYS", conflicts_with = "memory")]
-    #[arg(value_parser = at_least::<u32, 1>)]
+    #[arg(value_parser = units::days)]
     history: Option<u32>,
     /// Maximum size of a room's history. Beyond it, the oldest part is deleted.
     #[arg(long, help_heading = "Rooms", value_name = "BYTES", default_value_t = 256 << 20)]
-    #[arg(value_parser = at_least::<u64, 1>)]
+    #[arg(value_parser = units::bytes::<u64, 1>)]
     max_history: u64,
 
     /// Store users' files, up to this size for all rooms together. Without it, uploads are refused.
     #[arg(long, help_heading = "Rooms", value_name = "BYTES", conflicts_with = "memory")]
-    #[arg(value_parser = at_least::<u64, 1>)]
+    #[arg(value_parser = units::bytes::<u64, 1>)]
     files: Option<u64>,
     /// Maximum size of a room's files.
     #[arg(long, help_heading = "Rooms", value_name = "BYTES", default_value_t = 1 << 30)]
-    #[arg(value_parser = at_least::<u64, 1>)]
+    #[arg(value_parser = units::bytes::<u64, 1>)]
     max_room_files: u64,
     /// Maximum size of one file.
     #[arg(long, help_heading = "Rooms", value_name = "BYTES", default_value_t = 25 << 20)]
-    #[arg(value_parser = at_least::<u32, 1>)]
+    #[arg(value_parser = units::bytes::<u32, 1>)]
     max_file: u32,
 
     /// Allow pages from this origin, such as https://example.org, in addition to the relay's own.
@@ -136,6 +138,7 @@ pub(crate) struct Options {
     pub(crate) auth_issuer: Vec<String>,
     /// Allowed clock skew: accept tokens this long before `nbf` and after `exp`.
     #[arg(long, help_heading = "Access", value_name = "SECONDS", default_value_t = 60)]
+    #[arg(value_parser = units::whole_seconds)]
     pub(crate) leeway: u32,
     /// Which guests may become the judge, which runs a room's methods.
     #[arg(long, help_heading = "Access", value_enum, ignore_case = true, default_value = "all")]
@@ -186,11 +189,11 @@ pub(crate) struct Options {
     pub(crate) max_per_address: usize,
     /// The interval between WebSocket pings.
     #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value = "15")]
-    #[arg(value_parser = input::seconds)]
+    #[arg(value_parser = units::seconds)]
     pub(crate) ping_interval: Duration,
     /// Disconnect a socket that sends nothing, not even a pong, for this long.
     #[arg(long, help_heading = "Limits", value_name = "SECONDS", default_value = "45")]
-    #[arg(value_parser = input::seconds)]
+    #[arg(value_parser = units::seconds)]
     pub(crate) idle_timeout: Duration,
 }
 
@@ -263,7 +266,7 @@ pub(crate) enum LogFormat {
 /// What the program does instead of serving.
 #[derive(Clone, Debug, Subcommand)]
 pub(crate) enum Command {
-    /// List, export, import or delete rooms. Works while the relay is running.
+    /// List, inspect, export, import or delete rooms. Works while the relay is running.
     #[command(subcommand)]
     Room(RoomCommand),
     /// Write a consistent copy of --data to a new folder. Works while the relay is running.
@@ -278,6 +281,14 @@ pub(crate) enum Command {
 pub(crate) enum RoomCommand {
     /// Print each room's last entry index, latest snapshot index, size in bytes and name.
     List,
+    /// Print a room's recent actions: index, time (with a history), user and action.
+    Log {
+        /// The room's name.
+        room: String,
+        /// Print at most this many.
+        #[arg(long, value_name = "COUNT", default_value_t = 20, value_parser = at_least::<u32, 1>)]
+        limit: u32,
+    },
     /// Export a room to a new file.
     Export {
         /// The room's name.
@@ -340,22 +351,23 @@ pub(crate) struct Limits {
     pub(crate) is_seeded: bool,
     /// Maximum size of a guest's message or an HTTP request body, except for files.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
-    #[arg(value_parser = at_least::<usize, 16>)]
+    #[arg(value_parser = units::bytes::<usize, 16>)]
     pub(crate) max_message: usize,
     /// Maximum size of a socket's send queue. Slower clients are disconnected.
     #[arg(long, value_name = "BYTES", default_value_t = 8 << 20)]
-    #[arg(value_parser = at_least::<usize, 1>)]
+    #[arg(value_parser = units::bytes::<usize, 1>)]
     pub(crate) max_queue: usize,
     /// Maximum size of a room's entries waiting to be stored. A judge that exceeds it is
     /// disconnected; judges throttle themselves at 16 MiB.
     #[arg(long, value_name = "BYTES", default_value_t = 32 << 20)]
-    #[arg(value_parser = at_least::<usize, 1>)]
+    #[arg(value_parser = units::bytes::<usize, 1>)]
     pub(crate) max_ahead: usize,
     /// Maximum messages per second from one guest. Excess messages are delayed.
     #[arg(long, value_name = "COUNT", default_value = "5000")]
     pub(crate) message_rate: NonZeroU32,
     /// Maximum bytes per second from one guest. Excess messages are delayed.
     #[arg(long, value_name = "BYTES", default_value = "33554432")]
+    #[arg(value_parser = units::byte_rate)]
     pub(crate) byte_rate: NonZeroU32,
     /// Maximum number of guests per room.
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]
@@ -364,7 +376,7 @@ pub(crate) struct Limits {
     /// Maximum stored size of a room: its recent actions and two snapshots. A larger room stops
     /// until you raise the limit.
     #[arg(long, value_name = "BYTES", default_value_t = 1 << 30)]
-    #[arg(value_parser = at_least::<u64, 1>)]
+    #[arg(value_parser = units::bytes::<u64, 1>)]
     pub(crate) max_room: u64,
     /// Maximum number of active rooms.
     #[arg(long, value_name = "COUNT", default_value_t = 1000)]

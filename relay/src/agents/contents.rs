@@ -3,7 +3,7 @@
 use conflux::raft::Blob;
 use conflux::room::service::SHORT_LOG;
 use conflux::room::{Content, Position, Stored};
-use conflux::store::{Command, Reader, Session, SessionRef};
+use conflux::store::{Command, Performer, Reader, Session, SessionRef};
 use conflux_relay::log::{Error, Log};
 use serde::Serialize;
 use serde_json::value::{RawValue, to_raw_value};
@@ -23,7 +23,11 @@ pub(crate) struct State {
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct Action {
     pub(crate) at: String,
-    action: Box<RawValue>,
+    pub(crate) action: Box<RawValue>,
+    #[serde(skip)]
+    pub(crate) index: u64,
+    #[serde(skip)]
+    pub(crate) by: Performer,
 }
 
 /// What a record says.
@@ -117,9 +121,11 @@ impl Follower {
                 self.closed = before;
             }
             match command {
-                Command::Action { action, .. } => {
+                Command::Action { action, session, .. } => {
                     let at = cursor(Position::new(index, stored.end.epoch));
-                    Some(News::Action(Action { at, action: json(&action) }))
+                    let by = self.reader.sessions().get(session).map(Session::by);
+                    let by = by.cloned().unwrap_or_default();
+                    Some(News::Action(Action { at, action: json(&action), index, by }))
                 }
                 Command::Found { version, state } | Command::Upgrade { version, state } => {
                     self.state_index = index;
@@ -137,6 +143,11 @@ impl Follower {
         let mut follower = Self { reads_all: !latest && is_short(log, room)?, ..Self::default() };
         let contents = follower.catch_up(log, room)?;
         Ok((follower, contents))
+    }
+
+    /// The actions that a room's log still has.
+    pub(crate) fn all_actions(log: &dyn Log, room: &str) -> Result<Vec<Action>, Error> {
+        Ok(Self { reads_all: true, ..Self::default() }.catch_up(log, room)?.actions)
     }
 
     /// Reads what came after this position; or, if that is not known any more, the room's state.

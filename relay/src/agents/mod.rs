@@ -20,7 +20,7 @@ mod recovery;
 pub(crate) use self::agent::Agents;
 pub(crate) use self::answers::{Answer, Key, Progress};
 pub(crate) use self::calls::Call;
-pub(crate) use self::contents::{Follower, News, cursor, json};
+pub(crate) use self::contents::{Action, Follower, News, cursor, json};
 pub(crate) use self::link::Link;
 pub(crate) use self::listen::listen;
 pub(crate) use self::probe::{Current, Probe};

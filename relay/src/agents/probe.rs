@@ -37,6 +37,7 @@ pub(crate) struct Current {
 pub(crate) struct Probe {
     registry: Arc<Registry>,
     room: String,
+    creates: bool,
     link: Link,
     /// The end of the log when the probe joined.
     pub(crate) end: Position,
@@ -51,18 +52,22 @@ fn cannot_join(reason: CloseReason) -> Answer {
 }
 
 impl Probe {
-    /// Joins a room if it exists.
-    pub(crate) async fn open(registry: &Arc<Registry>, room: &str) -> Result<Self, Answer> {
+    /// Joins a room if it exists, or if the probe `creates` it: a service then seeds it.
+    pub(crate) async fn open(
+        registry: &Arc<Registry>,
+        room: &str,
+        creates: bool,
+    ) -> Result<Self, Answer> {
         let name = room.to_string();
         let end =
             registry.with_log(move |it| it.end(&name)).await.map_err(Answer::storage_failed)?;
-        if end.index == 0 {
+        if end.index == 0 && !creates {
             return Err(Answer::error(404, "ROOM_NOT_FOUND", format!("there is no room {room:?}")));
         }
         let link = Link::open(registry, room, (&Access::open(), random()), MAX_QUEUE);
         let link = link.map_err(cannot_join)?;
         link.send_to_relay(vec![ToRelay::Enter { from: end }]);
-        Ok(Self { registry: registry.clone(), room: room.into(), link, end, judge: None })
+        Ok(Self { registry: registry.clone(), room: room.into(), creates, link, end, judge: None })
     }
 
     /// Waits until the room has a judge.
@@ -118,7 +123,7 @@ impl Probe {
             // The room was created, replaced or moved to another relay. Pages reconnect too.
             Err(CloseReason::Reopened) => {
                 sleep(REJOIN_AFTER).await;
-                *self = Self::open(&self.registry, &self.room).await?;
+                *self = Self::open(&self.registry, &self.room, self.creates).await?;
                 return Ok(None);
             }
             received => received.map_err(cannot_join)?,

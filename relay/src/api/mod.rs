@@ -1,6 +1,7 @@
 //! Rooms for programs in any language, by HTTP: read a room, perform in it, and hear of each action.
 
 mod body;
+mod drain;
 mod extract;
 mod files;
 mod history;
@@ -19,6 +20,7 @@ use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, Request, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderValue, Method, Uri};
+use axum::middleware::map_request;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get, post};
@@ -91,7 +93,7 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
         ("rooms/{room}/history/state", get(history::state).put(history::put_state)),
         ("rooms/{room}/perform", post(perform)),
     ] {
-        let route = route.fallback(wrong_method);
+        let route = route.fallback(wrong_method).layer(map_request(drain::drain_on_drop));
         for slash in ["", "/"] {
             router = router.route(&format!("/api/{path}{slash}"), route.clone());
         }

@@ -9,7 +9,7 @@ use axum::extract::{Query, State};
 use serde::Deserialize;
 use tokio::time::sleep;
 
-use super::extract::{Admitted, invalid};
+use super::extract::{Admitted, check_may_write, invalid};
 use super::lifecycle::check_not_deleted;
 use crate::Relay;
 use crate::agents::{Answer, Current, Probe};
@@ -18,32 +18,38 @@ use crate::random;
 /// The default and the longest timeout, in ms.
 const TIMEOUTS: (u64, u64) = (10_000, 60_000);
 const NO_JUDGE: &str = "no judge has sent the room's state in time: run `serveRooms` for this room, \
-                        or open a page of the application";
+                        or open a page of the application. If your server is running, see its log";
 
 #[derive(Deserialize)]
-pub(super) struct Patience {
+pub(super) struct Parameters {
+    #[serde(default)]
+    create: bool,
     timeout: Option<u64>,
 }
 
 pub(super) async fn state(
     State(relay): State<Arc<Relay>>,
     Admitted(room, grant): Admitted,
-    query: Result<Query<Patience>, QueryRejection>,
+    query: Result<Query<Parameters>, QueryRejection>,
 ) -> Result<Json<Current>, Answer> {
-    let timeout = query.map_err(invalid)?.timeout.unwrap_or(TIMEOUTS.0).min(TIMEOUTS.1);
+    let Parameters { create, timeout } = query.map_err(invalid)?.0;
+    if create {
+        check_may_write(&grant)?;
+    }
+    let timeout = timeout.unwrap_or(TIMEOUTS.0).min(TIMEOUTS.1);
     tokio::select! {
         biased;
         reason = grant.revoked() => Err(reason.into()),
-        current = fetch(&relay, &room) => current.map(Json),
+        current = fetch(&relay, &room, create) => current.map(Json),
         () = sleep(Duration::from_millis(timeout)) => Err(Answer::error(503, "NO_JUDGE", NO_JUDGE)),
     }
 }
 
-async fn fetch(relay: &Relay, room: &str) -> Result<Current, Answer> {
+async fn fetch(relay: &Relay, room: &str, create: bool) -> Result<Current, Answer> {
     check_not_deleted(relay, room).await?;
     // A judge keeps one serialized state at a time.
     let _turn = relay.state_turns.take(room, 1).await;
-    let mut probe = Probe::open(&relay.registry, room).await?;
+    let mut probe = Probe::open(&relay.registry, room, create).await?;
     let mut pause = 10;
     loop {
         if let Some(current) = probe.fetch().await? {

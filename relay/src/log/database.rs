@@ -13,8 +13,8 @@ use super::lifecycle::{self, Ending, now_ms};
 use super::sql::{Database, Problem};
 use super::values::seal_chunk;
 use super::{
-    Append, ArchiveError, Duty, Error, Log, Reading, Report, Snapshot, Status, Swap, copies,
-    deletion, files, requests, revocations, snapshots, tables,
+    Append, ArchiveError, Duty, Error, Log, Overview, Reading, Report, Snapshot, Status, Swap,
+    copies, deletion, files, requests, revocations, snapshots, tables,
 };
 use crate::repeats;
 
@@ -119,6 +119,15 @@ impl<D: Database> Log for DatabaseLog<D> {
 
     fn end(&self, room: &str) -> Result<Position, Error> {
         self.read_room(room, |sql| Ok(tables::load(sql, room)?.end))
+    }
+
+    fn overview(&self, room: &str) -> Result<Overview, Error> {
+        self.read_room(room, |sql| {
+            let tables::Room { end, mut snapshots, .. } = tables::load(sql, room)?;
+            let life = lifecycle::life(sql, room, end)?;
+            let life = Life { is_deleted: end == Life::TOMBSTONE, ..life };
+            Ok(Overview { life, size: tables::size(sql, room)?, end, newest: snapshots.pop() })
+        })
     }
 
     fn start(&self, room: &str) -> Result<Position, Error> {

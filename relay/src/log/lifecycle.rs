@@ -61,7 +61,7 @@ pub(super) fn due(
     read_list(notes, "due", from, until.saturating_add(1), limit)
 }
 
-fn life(notes: &mut impl Notes, room: &str, end: Position) -> Result<Life, Problem> {
+pub(super) fn life(notes: &mut impl Notes, room: &str, end: Position) -> Result<Life, Problem> {
     // Most rooms have had one log only.
     let Some(offset) = notes.get_note(&format!("offset {room}"))? else {
         return Ok(Life::default());

@@ -78,5 +78,5 @@ pub use self::postgres::PostgresLog;
 pub use self::requests::RUNNING;
 pub use self::sql::Database;
 pub use self::sqlite::SqliteLog;
-pub use self::types::{Append, ArchiveError, Error, Log, Snapshot, Swap};
+pub use self::types::{Append, ArchiveError, Error, Log, Overview, Snapshot, Swap};
 pub use self::uploads::{FileError, Files, Quota, Seen};

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use conflux::room::service::Life;
 pub use conflux::room::service::Snapshot;
 use conflux::room::{Outcome, Position, Record, Stored};
 
@@ -101,6 +102,18 @@ pub enum ArchiveError {
     Exists(String),
 }
 
+/// See [`Log::overview`].
+pub struct Overview {
+    /// What the room's earlier logs have left.
+    pub life: Life,
+    /// See [`Log::size`].
+    pub size: u64,
+    /// The end of the log.
+    pub end: Position,
+    /// The newest snapshot.
+    pub newest: Option<Snapshot>,
+}
+
 /// The logs of all rooms, and their snapshots. A room without records has an empty log.
 ///
 /// An error concerns the room that the call names and no other. The caller stops that room. Whether
@@ -143,6 +156,17 @@ pub trait Log: Send + Sync {
     /// # Errors
     /// As for [`Log::append`].
     fn size(&self, room: &str) -> Result<u64, Error>;
+
+    /// What opening a room needs. A database reads it in one transaction.
+    ///
+    /// # Errors
+    /// When the room is damaged or the storage has failed.
+    fn overview(&self, room: &str) -> Result<Overview, Error> {
+        let (life, end) = (self.status(room)?.life, self.end(room)?);
+        // A deletion in between must not let a judge write behind the tombstone.
+        let life = Life { is_deleted: end == Life::TOMBSTONE, ..life };
+        Ok(Overview { life, size: self.size(room)?, end, newest: self.snapshot(room)? })
+    }
 
     /// The records with entries behind `from`, in order. They have `max_bytes` at most, but there
     /// is always at least one if the log goes on. `from` can be a position inside of a record. Then

@@ -18,7 +18,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use crate::bus::{Bus, Content};
-use crate::folder::{FILE, check_writable, has_logs, lock, open_logs};
+use crate::folder::{FILE, check_writable, has_logs, lock, mark_current, mark_stale, open_logs};
 use crate::health::Health;
 
 /// How often a relay says that it lives.
@@ -36,6 +36,8 @@ pub(crate) enum Storage {
     Database {
         address: String,
         connections: usize,
+        /// The data folder, which may have rooms from before the database.
+        folder: PathBuf,
         /// Where a repair exports the second history of a room.
         exports: PathBuf,
     },
@@ -98,6 +100,7 @@ impl Opened {
     fn in_folder(folder: &Path, lock: Option<File>, extras: Extras) -> Result<Self, String> {
         let log = Arc::new(open_logs(folder, SqliteLog::open)?.with_history(extras.history)?);
         let opened = Self::with_extras(&log, extras)?;
+        mark_current(folder);
         tracing::info!("the rooms are in {}", folder.join(FILE).display());
         Ok(Self { _lock: lock, ..opened })
     }
@@ -221,11 +224,12 @@ impl Logs {
             let opened = spawn_blocking(move || match storage {
                 Storage::Memory => Ok(Opened::new(Arc::new(MemoryLog::default()))),
                 Storage::Folder(folder, _) => Opened::in_folder(&folder, lock, extras),
-                Storage::Database { address, connections, exports } => {
+                Storage::Database { address, connections, folder, exports } => {
                     let log = PostgresLog::connect_with(&address, connections);
                     let log = log.and_then(|log| log.migrate(&exports).map(|()| log));
                     let name = |why| format!("cannot use the database (CONFLUX_DATABASE): {why}");
                     Opened::in_database(log.map_err(name)?, extras, id, bus, health)
+                        .inspect(|_| mark_stale(&folder))
                 }
             });
             match opened.await {

@@ -6,11 +6,10 @@ use std::time::Duration;
 
 use conflux::flow::{Frame, Side};
 use conflux::room::service::{
-    Config, Effect, Input, Life, Reader as _, RelayId, Replay, Request, Response, Service,
-    SocketId, StopReason,
+    Config, Effect, Input, Life, RelayId, Replay, Request, Response, Service, SocketId, StopReason,
 };
 use conflux::room::{Outcome, Position, Record};
-use conflux_relay::log::{Append, Error};
+use conflux_relay::log::{Append, Error, Overview};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until};
@@ -84,7 +83,6 @@ impl Room {
     ) -> Result<Self, Error> {
         let log = RoomLog { log: logs.log.clone(), room };
         let config = Config {
-            life: log.call(|it| it.log.status(&it.room)).await?.life,
             replaces_slow_judge: true,
             max_guests: limits.max_guests,
             max_ahead: limits.max_ahead,
@@ -96,16 +94,16 @@ impl Room {
             ..Config::default()
         };
         let own = move |it: &RoomLog| {
-            let (size, end, newest) =
-                (it.log.size(&it.room)?, it.log.end(&it.room)?, it.snapshot()?);
-            // A deletion in between must not let a judge write behind the tombstone.
-            let life = Life { is_deleted: end == Life::TOMBSTONE, ..config.life };
+            let Overview { life, size, end, newest } = it.log.overview(&it.room)?;
             let config = Config { life, ..config };
             let service = Service::owning(&it.room, config, end, newest.map(|it| it.at), random());
             Ok((size, life, service))
         };
         let (size, life, service) = match owner {
-            Some(owner) => (0, config.life, Service::branch_of(&log.room, config, owner, random())),
+            Some(owner) => {
+                let life = log.call(|it| it.log.status(&it.room)).await?.life;
+                (0, life, Service::branch_of(&log.room, Config { life, ..config }, owner, random()))
+            }
             None => log.call(own).await?,
         };
         let now = Instant::now();

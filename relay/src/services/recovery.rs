@@ -62,7 +62,7 @@ async fn check(registry: &Arc<Registry>, offer: &Offer, duty: Duty) -> Result<()
 }
 
 async fn visit(registry: &Arc<Registry>, room: &str) -> Option<()> {
-    let mut probe = Probe::open(registry, room).await.ok()?;
+    let mut probe = Probe::open(registry, room, false).await.ok()?;
     let (epoch, _) = probe.judge().await.ok()?;
     if epoch != probe.end.epoch {
         sleep(PACE).await;

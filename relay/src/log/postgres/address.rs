@@ -15,14 +15,19 @@ use super::tls;
 
 /// How long it may take to connect, or to notice that the database's machine is gone.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// Parameters that configure the connection pools of other clients.
-const IGNORED: [&str; 6] = [
+/// Parameters that configure other clients, such as Prisma and node-postgres.
+const IGNORED: [&str; 11] = [
     "connection_limit",
+    "idle_in_transaction_session_timeout",
+    "lock_timeout",
     "pgbouncer",
     "pool_timeout",
+    "query_timeout",
     "socket_timeout",
     "statement_cache_size",
+    "statement_timeout",
     "supa",
+    "uselibpqcompat",
 ];
 const EXAMPLE: &str = "postgres://user:password@host/name";
 
