@@ -148,6 +148,10 @@ impl Client {
             sender.inspect(|at| self.take_bodies(*at, now, again, &mut bodies));
         } else {
             self.end_backoff(now);
+            // The next perform starts the timer, because a service may send no receipt that does.
+            if order.vouches_for_senders() && self.config.sends_early {
+                self.retry_at = 0;
+            }
         }
         let message = |body| (leader, Message { term: order.term(), body });
         bodies.into_iter().map(message).collect()

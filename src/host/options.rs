@@ -141,7 +141,7 @@ fn common(
         retry: election_timeout.0,
         version: version as u32,
         waits_for_copy: matches!(kind, Kind::Room { .. }),
-        has_display: !is_service,
+        is_service,
         can_reload: !is_service && !matches!(kind, Kind::Fixed { .. }),
         ..store::Config::default()
     };

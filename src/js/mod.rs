@@ -6,6 +6,7 @@ mod journals;
 #[cfg(feature = "memory-room")]
 pub mod memory_room;
 mod node;
+mod status;
 
 pub use self::connection::CoreConnection;
 pub use self::node::CoreNode;

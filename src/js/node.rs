@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use wasm_bindgen::prelude::*;
 
-use super::CoreConnection;
+use super::{CoreConnection, status};
 use crate::client::Perform;
 use crate::host::options::{self, Value};
-use crate::host::types::{Input, Phase, Role};
+use crate::host::types::Input;
 use crate::host::web::{Channel, Hooks, Performing, WebHost, error, read_last_saved};
 use crate::store::Failure;
 
@@ -247,66 +247,14 @@ impl CoreNode {
     }
 
     /// The status, as `www/package` documents it.
-    pub fn status(&self) -> js_sys::Object {
-        let core = self.0.core();
-        let status = core.status();
-        let object = js_sys::Object::new();
-        let phase = match status.phase {
-            Phase::Forming => "forming",
-            Phase::Member => "member",
-            Phase::Outdated => "outdated",
-            Phase::Refused => "refused",
-            Phase::Closing => "closing",
-            Phase::Closed => "closed",
-        };
-        let role = match status.role {
-            Role::Leader => "leader",
-            Role::Candidate => "candidate",
-            Role::Learner => "learner",
-            Role::Follower => "follower",
-            Role::Judge => "judge",
-            Role::Guest => "guest",
-        };
-        let (paused, isolated) = self.0.faults();
-        set(&object, "id", core.id());
-        set(&object, "phase", phase);
-        set(&object, "role", role);
-        set(&object, "term", status.term as f64);
-        set(&object, "leaderId", status.leader.as_deref().map_or(JsValue::NULL, JsValue::from));
-        set(&object, "commitIndex", status.commit as f64);
-        set(&object, "lastApplied", status.applied as f64);
-        set(&object, "lastIndex", status.last as f64);
-        set(&object, "snapshotIndex", status.snapshot as f64);
-        for (key, ids) in [
-            ("members", &status.members),
-            ("learners", &status.learners),
-            ("adopted", &status.adopted),
-            ("hidden", &status.hidden),
-            ("running", &status.running),
-        ] {
-            set(&object, key, ids.iter().map(JsValue::from).collect::<js_sys::Array>());
-        }
-        set(&object, "clusterSize", status.size as f64);
-        set(&object, "present", status.present as f64);
-        set(&object, "pending", status.waiting as f64);
-        set(&object, "connected", self.0.is_connected() && !core.is_cut_off());
-        set(&object, "hasState", core.has_state());
-        set(&object, "migrationError", core.migration_error().map_or(JsValue::NULL, JsValue::from));
-        set(&object, "paused", paused);
-        set(&object, "isolated", isolated);
-        let matched = js_sys::Object::new();
-        for (id, index) in &status.matched {
-            set(&matched, id, *index as f64);
-        }
-        set(&object, "matchIndex", matched);
-        let counters = js_sys::Object::new();
-        set(&counters, "framesSent", status.counters.sent as f64);
-        set(&counters, "framesReceived", status.counters.received as f64);
-        set(&counters, "badFrames", status.counters.bad_frames as f64);
-        set(&counters, "foreignFrames", status.counters.foreign_frames as f64);
-        set(&counters, "invalidMessages", status.counters.invalid_messages as f64);
-        set(&object, "counters", counters);
-        object
+    pub fn status(&self) -> JsValue {
+        js_sys::JSON::parse(&self.status_json()).unwrap_or_default()
+    }
+
+    /// The same as JSON.
+    #[wasm_bindgen(js_name = statusJson)]
+    pub fn status_json(&self) -> String {
+        status::to_json(&self.0)
     }
 }
 
@@ -331,9 +279,4 @@ fn plain(value: &JsValue, depth: u8) -> Value {
         let entries = js_sys::Object::entries(value.unchecked_ref());
         Value::Object(entries.iter().filter_map(entry).collect())
     }
-}
-
-fn set(object: &js_sys::Object, key: &str, value: impl Into<JsValue>) {
-    // This fails only on frozen objects and proxies, and the object is new.
-    let _ = js_sys::Reflect::set(object, &key.into(), &value.into());
 }

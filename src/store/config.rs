@@ -29,8 +29,9 @@ pub struct Config {
     pub waits_for_copy: bool,
     /// The node may be a page that stays open while the app changes ([`super::Notice::OtherBuild`]).
     pub can_reload: bool,
-    /// Somebody sees the state, so a guest migrates it for display until the judge has.
-    pub has_display: bool,
+    /// The node is a server's. It reports its verdicts, sends fewer receipts, and migrates no state
+    /// just to display it.
+    pub is_service: bool,
     /// The log is compacted when it has grown by this many bytes, or by the size of the last
     /// snapshot if that is more.
     pub compact_bytes: usize,
@@ -42,8 +43,8 @@ pub struct Config {
     /// How many sessions may be open. It must be the same on every node of a cluster, because
     /// opening one more closes another, and every node must close the same one.
     pub max_sessions: usize,
-    /// Whether the first performs are sent right behind `Open`. Simulators turn it off to behave
-    /// like older clients.
+    /// Whether the first performs are sent right behind `Open`, and an idle guest stops its retry
+    /// timer. Simulators turn it off to behave like older clients.
     pub sends_early: bool,
 }
 
@@ -59,7 +60,7 @@ impl Default for Config {
             rest_after: Some(750),
             waits_for_copy: false,
             can_reload: false,
-            has_display: true,
+            is_service: false,
             compact_bytes: 256 << 10,
             max_tail_bytes: 256 << 20,
             version: 1,

@@ -13,6 +13,7 @@
 use std::collections::VecDeque;
 use std::ops::RangeInclusive;
 
+use super::config::Config;
 use super::machine::Failure;
 use super::message::{Body, Request};
 use super::sessions::{MAX_SEQ, Seq, Session, SessionId, SessionRef, Sessions, Verdict};
@@ -29,6 +30,9 @@ pub(crate) const LONGEST_ABSENCE: Time = 10 * 60 * 1_000;
 /// The same for a guest whose performs outlive its page.
 const LONGEST_RETURN: Time = 7 * 24 * 60 * 60 * 1_000;
 
+/// Arguments of up to so many bytes cost little if a new connection has to send them again.
+const SMALL_REQUEST: usize = 4 << 10;
+
 /// A perform that is next in its session.
 #[derive(Debug)]
 pub(super) struct Job {
@@ -41,7 +45,7 @@ impl Job {
     /// The name of the perform's method, for messages.
     pub(super) fn method(&self) -> &str {
         match &self.task {
-            Task::Request(Request { method: Some(method), .. }) => method,
+            Task::Request(Request { method: Some(method), .. }) | Task::Refuse(method, _) => method,
             _ => "",
         }
     }
@@ -52,8 +56,8 @@ impl Job {
 pub(super) enum Task {
     /// Run the method of this request.
     Request(Request),
-    /// Refuse the perform without running its method.
-    Refuse(Failure),
+    /// Refuse the perform without running this method.
+    Refuse(String, Failure),
 }
 
 /// A verdict that the client has not acknowledged.
@@ -168,11 +172,13 @@ pub(super) struct Judge {
     /// Messages to send, each with the receiver.
     out: Vec<(NodeId, Body)>,
     max_message_bytes: usize,
+    is_service: bool,
 }
 
 impl Judge {
-    pub(super) fn new(max_message_bytes: usize) -> Self {
-        Self { max_message_bytes, ..Self::default() }
+    pub(super) fn new(config: &Config) -> Self {
+        let (max_message_bytes, is_service) = (config.message_bytes(), config.is_service);
+        Self { max_message_bytes, is_service, ..Self::default() }
     }
 
     pub(super) fn take_messages(&mut self) -> Vec<(NodeId, Body)> {
@@ -262,6 +268,10 @@ impl Judge {
             0 => 0..=Seq::MAX,
             count => first..=first + count - 1,
         };
+        // The outcome of a client's only perform follows at once, and says more than a receipt, which
+        // would be a third of a server's socket writes. If the outcome is late, the client asks.
+        let is_alone = matches!(&requests[..], [only] if only.args.len() <= SMALL_REQUEST);
+        let needs_receipt = !(self.is_service && is_alone && (first, first) == (ack, active.next));
         for (seq, request) in (first..).zip(requests) {
             if seq == active.next {
                 active.next += 1;
@@ -278,7 +288,9 @@ impl Judge {
         if let Some(idle) = idle {
             self.active_sessions.1.insert(session, idle.next());
         }
-        self.answer(session, asked);
+        if needs_receipt {
+            self.answer(session, asked);
+        }
     }
 
     /// A chunk of a large request arrived. Arguments of more than `max` bytes are refused.
@@ -299,7 +311,7 @@ impl Judge {
             active.partial = None;
             let message =
                 format!("the arguments are {} bytes, and the leader's limit is {max}", chunk.total);
-            let task = Task::Refuse(Failure::new("TOO_LARGE", message));
+            let task = Task::Refuse(chunk.method, Failure::new("TOO_LARGE", message));
             self.queue.push_back(Job { session, seq: chunk.seq, task });
         } else if chunk.seq == active.next {
             let mut partial = match active.partial.take() {

@@ -2,6 +2,7 @@
 //! knew may be out of date, and dropped as a whole.
 
 use super::check::Poll;
+use super::config::Config;
 use super::judge::Judge;
 use super::openings::Openings;
 use super::sessions::{Command, SessionRef};
@@ -32,11 +33,10 @@ pub(super) struct Leader<S> {
 }
 
 impl<S> Leader<S> {
-    /// `max_message`: how many bytes go into one message.
-    pub(super) fn new(term: Term, max_message: usize) -> Self {
+    pub(super) fn new(term: Term, config: &Config) -> Self {
         Self {
             term,
-            judge: Judge::new(max_message),
+            judge: Judge::new(config),
             staged: Staging { commands: Vec::new(), bytes: 0, since: 0 },
             open_requests: Vec::new(),
             openings: Openings::default(),

@@ -442,10 +442,9 @@ impl<S: Clone + PartialEq> Store<S> {
     /// The term or its leader changed.
     pub fn handle_leader(&mut self, order: &dyn Order) {
         self.unstage();
-        let max = self.config.message_bytes();
         // A leader that was busy for so long that it is replaced still shows that no method hangs it.
         self.take_answers();
-        self.leader = order.is_leader().then(|| Leader::new(order.term(), max));
+        self.leader = order.is_leader().then(|| Leader::new(order.term(), &self.config));
         if order.is_leader() && made(Mistake::SessionsLostWithJudge) {
             let sessions = Sessions::with_limit(self.config.max_sessions);
             (self.replica.meta.sessions, self.replica.tip_meta.sessions) =

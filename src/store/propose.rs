@@ -4,7 +4,7 @@ use super::judge::{Job, Task};
 use super::leader::{Leader, Staged};
 use super::machine::{Call, Failure, Performer, User};
 use super::message::{Body, Message, Request};
-use super::notice::Doubt;
+use super::notice::{Doubt, Notice};
 use super::release::Relation;
 use super::sessions::{Command, Session, SessionRef, Verdict, perform_id};
 use super::{
@@ -49,12 +49,13 @@ impl<S: Clone + PartialEq> Store<S> {
         let (may_judge, max_tail) = (self.may_judge(), self.max_tail());
         // The next judge may run another build, so nothing must follow the last snapshot.
         let is_leaving = self.rest.is_closing && order.vouches_for_senders();
-        let Some(Leader { judge, staged, .. }) = &mut self.leader else { return Step::Idle };
+        let Some(Leader { staged, .. }) = &self.leader else { return Step::Idle };
         if order.takes_proposals() {
             let limit = if self.replica.tail_len() == 0 { MAX_STAGING } else { MAX_STAGING_BEHIND };
             let is_late = staged.age(self.now) >= limit;
             while !is_late
                 && !is_leaving
+                && let Some(Leader { judge, staged, .. }) = &mut self.leader
                 && self.replica.tail_len() + staged.len() < max_tail
                 && let Some(job) = if may_judge { judge.take_job() } else { judge.take_skip() }
             {
@@ -63,22 +64,15 @@ impl<S: Clone + PartialEq> Store<S> {
                     None if !made(Mistake::ExpiredSessionRuns) => continue,
                     _ => {}
                 }
-                let index = staged.len() as Index + order.log().last().index;
                 match &job.task {
-                    Task::Refuse(failure) => {
-                        let verdict = Verdict::Failed(failure.clone());
-                        judge.add_verdict(job.session, job.seq, verdict, index);
+                    Task::Refuse(_, failure) => {
+                        self.add_verdict(order, &job, Verdict::Failed(failure.clone()));
                     }
                     Task::Request(Request { method: None, .. }) => {
-                        judge.add_verdict(job.session, job.seq, Verdict::Skipped, index);
+                        self.add_verdict(order, &job, Verdict::Skipped);
                     }
                     Task::Request(Request { method: Some(method), args }) => {
-                        let session = self.replica.tip_meta.sessions.get(job.session);
-                        let node = session.map(Session::by).cloned().unwrap_or_default();
-                        let by = User { claims: order.claims(node.id), node };
-                        let reference = self.replica.tip_meta.sessions.reference(job.session);
-                        let nonce = reference.map_or(0, |reference| reference.nonce);
-                        let id = perform_id(nonce, job.seq);
+                        let (by, id) = self.identify(order, &job);
                         let (method, args) = (method.clone(), args.clone());
                         let call = Call::Judge { method, args, by, id };
                         self.ongoing = OngoingCall::Judging(job);
@@ -288,6 +282,11 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// Adds a verdict that was judged against the log and everything that is staged.
     pub(super) fn add_verdict(&mut self, order: &dyn Order, job: &Job, verdict: Verdict) {
+        match &verdict {
+            Verdict::Nothing => self.report(order, job, None),
+            Verdict::Failed(failure) => self.report(order, job, Some(failure)),
+            Verdict::Skipped => {}
+        }
         let last = order.log().last().index;
         if let Some(Leader { judge, staged, .. }) = &mut self.leader {
             judge.add_verdict(job.session, job.seq, verdict, last + staged.len() as Index);
@@ -310,6 +309,23 @@ impl<S: Clone + PartialEq> Store<S> {
             let has_effect = self.replica.tip_meta.apply(self.next_index(order), &staged.command);
             debug_assert!(has_effect, "it was judged against these sessions");
             self.stage(staged);
+            self.report(order, job, None);
+        }
+    }
+
+    /// Who performs, and the perform's id.
+    fn identify(&self, order: &dyn Order, job: &Job) -> (User, u64) {
+        let sessions = &self.replica.tip_meta.sessions;
+        let node = sessions.get(job.session).map(Session::by).cloned().unwrap_or_default();
+        let nonce = sessions.reference(job.session).map_or(0, |reference| reference.nonce);
+        (User { claims: order.claims(node.id), node }, perform_id(nonce, job.seq))
+    }
+
+    fn report(&mut self, order: &dyn Order, job: &Job, failure: Option<&Failure>) {
+        if self.config.is_service {
+            let (by, id) = self.identify(order, job);
+            let (method, claims) = (job.method().into(), by.claims.unwrap_or_default());
+            self.notices.push(Notice::Judged { method, claims, id, failure: failure.cloned() });
         }
     }
 

@@ -39,6 +39,10 @@ impl Guest {
     /// The same, with a seed of its own for the client.
     fn of_user(version: u32, seed: u64) -> Self {
         let config = store::Config { version, compact_bytes: 100, ..store::Config::default() };
+        Self::with(config, seed)
+    }
+
+    fn with(config: store::Config, seed: u64) -> Self {
         let mut guest = Self {
             node: Node::new(config, Rc::new(0), Durability::Volatile, 1),
             client: Client::new(config, seed),
@@ -295,6 +299,34 @@ fn nobody_performs_in_the_session_of_another_guest() {
     };
     assert!(!performs(8), "it knows the session's number and nonce from the log");
     assert!(performs(9));
+}
+
+#[test]
+fn a_service_omits_only_the_receipt_of_a_single_small_perform() {
+    let receipts = |is_service, bytes, numbers: [u64; 2]| {
+        let config = store::Config { version: 1, is_service, ..store::Config::default() };
+        let mut judge = Guest::with(config, 2);
+        judge.begin(1, true);
+        let [found, _] = founded();
+        let by = Performer { id: 9, name: Blob::default() };
+        judge.append([found, encode(&Command::Open { nonce: 5, by })]);
+        numbers.map(|first| {
+            judge.sent.clear();
+            let args = "x".repeat(bytes).as_str().into();
+            let requests = vec![store::Request { method: Some("add".into()), args }];
+            let session = store::SessionRef { id: 3, nonce: 5 };
+            let body = store::Body::Perform { session, ack: 1, first, requests };
+            let packet = Packet::Store(store::Message { term: 1, body });
+            judge.handle(Input::Receive { from: 9, packet });
+            judge.sent.iter().any(|(_, packet)| {
+                matches!(packet, Packet::Store(it) if matches!(it.body, store::Body::Received { .. }))
+            })
+        })
+    };
+    assert_eq!(receipts(true, 1, [1, 1]), [false, true], "a repeat");
+    assert_eq!(receipts(true, 1, [1, 2]), [false, true], "two in flight");
+    assert_eq!(receipts(true, 5_000, [1, 2]), [true, true], "large arguments");
+    assert_eq!(receipts(false, 1, [1, 2]), [true, true], "a page judges");
 }
 
 /// What a page has stored that has sent a perform, and the nonce of its session.

@@ -73,6 +73,7 @@ impl World {
             sends_early: self.plan.has_current_clients(),
             rest_after: self.plan.rest_after(),
             can_reload: self.plan.has_current_clients(),
+            is_service: self.plan.has_current_clients() && self.plan.seed.is_multiple_of(4),
             ..store::Config::default()
         }
     }
@@ -440,6 +441,7 @@ impl World {
                 note!(self, "page {page} is outdated: the state is of version {release}");
                 Ok(())
             }
+            node::Event::Store(store::Notice::Judged { .. }) => Ok(()),
             node::Event::Store(notice) => {
                 note!(self, "page {page} reports {notice:?}");
                 let is_harmless =

@@ -39,6 +39,15 @@ extern "C" {
     /// See [`crate::store::Notice::OtherBuild`].
     #[wasm_bindgen(method, catch, js_name = otherBuild)]
     pub fn other_build(this: &Hooks) -> Result<(), JsValue>;
+    /// See [`crate::store::Notice::Judged`].
+    #[wasm_bindgen(method, catch)]
+    pub fn judged(
+        this: &Hooks,
+        method: &str,
+        claims: &str,
+        id: &str,
+        error: &JsValue,
+    ) -> Result<(), JsValue>;
     /// Whether an action may be reduced twice: the reducer is not known to mutate.
     #[wasm_bindgen(method, catch, js_name = mayRepeat)]
     pub fn may_repeat(this: &Hooks) -> Result<bool, JsValue>;

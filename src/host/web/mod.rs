@@ -655,6 +655,10 @@ impl WebHost {
                 let action = action.map(|action| action.text().into());
                 self.hooks.diverged(index as f64, action, &failure.code, &failure.message)
             }
+            Notice::Store(store::Notice::Judged { method, claims, id, failure }) => {
+                let error = failure.as_ref().map_or(JsValue::UNDEFINED, error);
+                self.hooks.judged(&method, claims.text(), &format!("{id:016x}"), &error)
+            }
             Notice::Store(store::Notice::OtherBuild) => self.hooks.other_build(),
             Notice::Store(store::Notice::Replayed(doubt)) => match doubt {
                 Doubt::Unverified => self.hooks.replayed("unverified", 0),

@@ -50,6 +50,14 @@ impl Replay {
         let from_start = Stage::Records(Position::default());
         self.stage = match self.stage {
             Stage::Welcome(from) => {
+                // A new guest has no position to check, and a room with a snapshot is not deleted.
+                if from == Position::default()
+                    && let Some(snapshot) = log.snapshot()?
+                {
+                    self.send(self.visitor.welcome(false));
+                    self.send(self.visitor.introduction());
+                    return Ok(Self { stage: Stage::Chunk(snapshot, 0), ..self });
+                }
                 let is_known = log.read(from, 1)?.is_some();
                 if !is_known && log.start()? == Life::TOMBSTONE {
                     return Ok(Self { stage: Stage::Restored, ..self });
@@ -72,6 +80,8 @@ impl Replay {
                 // The snapshot was deleted while a slow guest was reading it.
                 None => snapshot_or(from_start)?,
             },
+            // The last step has found this position in the log, and nothing later may be sent.
+            Stage::Records(at) if at.index == self.known && at.index > 0 => Stage::CaughtUp(at),
             Stage::Records(at) => match log.read(at, self.max_bytes)? {
                 Some(mut records) => {
                     // The log may hold a record whose append has an unknown outcome. A guest must

@@ -204,6 +204,11 @@ export class Context {
    * @type {number | undefined}
    */
   methodTime
+  /**
+   * The core's `performer()` for that method, so that its getters need not enter the core.
+   * @type {ReturnType<CoreNode['performer']>}
+   */
+  performing
   now = () => this.channel?.now?.() ?? Date.now()
   destroying = false
   isEmitting = false
@@ -233,6 +238,26 @@ export class Context {
     this.load = load
     this.platform = platform
     this.handles = handles
+  }
+
+  performer() {
+    return this.performing ?? this.core.performer?.()
+  }
+
+  /**
+   * Adds what only JavaScript knows. It does not enter the core.
+   * @param {ReturnType<CoreNode['status']>} core
+   * @returns {Status}
+   */
+  completeStatus(core) {
+    const reason = core.connected ? null : (this.channel?.reason ?? null)
+    const status = { ...core, access: this.access, reason }
+    status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
+    for (const ticket of this.ownReads)
+      if (status.pending > 0 && this.tickets.waits(ticket)) status.pending -= 1
+    const uploads = this.attached?.uploads
+    if (uploads && !this.closing) status.pending += uploads.size
+    return status
   }
 
   /** A read that does not count as pending, because the user has not asked for it. */

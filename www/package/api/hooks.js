@@ -32,10 +32,15 @@ export const createHooks = (context) => {
   return {
     judge: (name, args) => {
       context.methodTime = undefined
-      if (context.node.optimistic) context.pacer.predictions++
-      const run = context.localRun ?? {}
-      if (context.localRun) run.before = context.node.getProvisionalState()
-      return (run.action = machine.judge(context.node, name, args))
+      context.performing = context.core.performer?.()
+      try {
+        if (context.node.optimistic) context.pacer.predictions++
+        const run = context.localRun ?? {}
+        if (context.localRun) run.before = context.node.getProvisionalState()
+        return (run.action = machine.judge(context.node, name, args))
+      } finally {
+        context.performing = undefined
+      }
     },
     reduce: (state, action, isExact) =>
       context.tickets.performs.size > LONG_QUEUE && context.node.optimistic
@@ -46,6 +51,7 @@ export const createHooks = (context) => {
     isChange: (action) => Boolean(machine.hooks.isChange?.(JSON.parse(action))),
     replayed: (doubt, from) => context.replays?.handle(doubt, from),
     otherBuild: () => context.builds?.handleDifference(),
+    judged: (method, claims, id, error) => machine.hooks.judged?.(method, claims, id, error),
     mayRepeat: () => !machine.mutates,
     check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
     save: machine.saver.next,

@@ -61,8 +61,9 @@ export class Machine {
    * state, a call of a method or an older version's action. A store's `flush` performs what it
    * has held back, `ready` delays the node's promise, and `plain` turns a state into the app's.
    * `isChange` says that an action needs none of the app's code.
-   * A service's `onError` gets the errors of effects. `cannotCopy` stops it instead of a replay that
-   * cannot be undone, and `patience` is how long `close()` waits for each answer, in ms.
+   * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
+   * it instead of a replay that cannot be undone, and `patience` is how long `close()` waits for each
+   * answer, in ms.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
@@ -71,6 +72,7 @@ export class Machine {
    *   plain?(state: unknown): unknown,
    *   greeted?(greeting: Greeting): void,
    *   onError?(error: Error): void,
+   *   judged?(method: string, claims: string, performId: string, error?: Error): void,
    *   isService?: boolean,
    *   cannotCopy?(why: string): void,
    *   patience?(): number,

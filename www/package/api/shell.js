@@ -202,7 +202,7 @@ class Conflux {
   }
 
   get performer() {
-    const performer = this.#context.core.performer?.()
+    const performer = this.#context.performer()
     if (!performer) return null
     const [id, name, json] = performer
     // See src/profile.rs.
@@ -213,7 +213,7 @@ class Conflux {
   }
 
   get performId() {
-    return this.#context.core.performer?.()?.[3] ?? null
+    return this.#context.performer()?.[3] ?? null
   }
 
   /** A method's `this` is the node, so one getter serves `this.now` and `node.now()`. */
@@ -224,7 +224,7 @@ class Conflux {
   }
 
   get optimistic() {
-    return this.#context.core.performer?.()?.[4] ?? false
+    return this.#context.performer()?.[4] ?? false
   }
 
   get presence() {
@@ -278,17 +278,7 @@ class Conflux {
    * Returns the same object until something changes, because React and others compare references.
    */
   status() {
-    const core = this.#context.core.status()
-    const status = {
-      ...core,
-      access: this.#context.access,
-      reason: core.connected ? null : (this.#context.channel?.reason ?? null),
-    }
-    status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
-    for (const ticket of this.#context.ownReads)
-      if (status.pending > 0 && this.#context.tickets.waits(ticket)) status.pending -= 1
-    const uploads = this.#context.attached?.uploads
-    if (uploads && !this.#context.closing) status.pending += uploads.size
+    const status = this.#context.completeStatus(this.#context.core.status())
     this.#context.shownPending = Math.max(this.#context.shownPending, status.pending)
     if (JSON.stringify(status) !== JSON.stringify(this.#context.status))
       this.#context.status = status
