@@ -15,6 +15,7 @@ import * as node from '../www/package/entries/node.js'
 import * as react from '../www/package/bindings/react.js'
 import * as redux from '../www/package/bindings/stores/redux/redux.js'
 import * as server from '../www/package/entries/server.js'
+import * as backend from '../www/package/entries/backend.js'
 import * as shared from '../www/package/entries/shared.js'
 import * as sharedNode from '../www/package/entries/sharednode.js'
 import * as slim from '../www/package/entries/slim.js'
@@ -39,6 +40,7 @@ import type * as methodsTypes from '../www/package/types/methods.js'
 import type * as reactTypes from '../www/package/types/react.js'
 import type * as reduxTypes from '../www/package/types/redux.js'
 import type * as serverTypes from '../www/package/types/server.js'
+import type * as backendTypes from '../www/package/types/backend.js'
 import type * as sharedTypes from '../www/package/types/shared.js'
 import type * as slimTypes from '../www/package/types/slim.js'
 import type * as socketIoTypes from '../www/package/types/socket.io.js'
@@ -83,6 +85,7 @@ redux satisfies Entry<
   typeof redux,
   Omit<ExceptResults<typeof reduxTypes, 'confluxEnhancer'>, Untyped> & Record<Untyped, Function>
 >
+backend satisfies Entry<typeof backend, typeof backendTypes>
 server satisfies Entry<typeof server, typeof serverTypes>
 shared satisfies Entry<typeof shared, typeof sharedTypes>
 sharedNode satisfies Entry<typeof sharedNode, typeof sharedTypes>

@@ -102,10 +102,10 @@ export const bundle = async (folder) => {
     }),
     build({
       ...common,
-      entryPoints: ['server.js', 'vite.js'],
+      entryPoints: ['server.js', 'backend.js', 'vite.js'],
       outdir: '.',
       platform: 'node',
-      external: ['./node.cjs', 'vite'],
+      external: ['./node.cjs', './relaysocket.cjs', 'vite'],
     }),
   ])
   const inputs = results

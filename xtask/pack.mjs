@@ -24,7 +24,14 @@ const linked = minifyLinkNames(
   readFileSync(inside('conflux.js'), 'utf8'),
 )
 writeFileSync(inside('conflux_bg.wasm'), linked.wasm)
-writeFileSync(inside('conflux.js'), linked.script)
+// inline.js can start the module while browser.js is still downloading it. A second instance would
+// take the memory away from the running nodes.
+const script = linked.script.replace(
+  /function __wbg_finalize_init\(.*\{/,
+  '$& if (wasm) return wasm;',
+)
+if (script === linked.script) throw new Error("wasm-bindgen's output has changed: update pack.mjs")
+writeFileSync(inside('conflux.js'), script)
 // `require` gets these as one file each, because it cannot load modules in every Node.js 20.
 for (const name of [
   'shell',
@@ -43,6 +50,7 @@ for (const name of [
   'files',
   'yjs',
   'server',
+  'backend',
 ]) {
   buildSync({
     entryPoints: [inside(`${name}.js`)],
@@ -51,10 +59,21 @@ for (const name of [
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    external: ['react', 'yjs', 'y-protocols', './node.cjs'],
+    external: ['react', 'yjs', 'y-protocols', './node.cjs', './relaysocket.cjs'],
     nodePaths: [NODE_MODULES],
   })
 }
+buildSync({
+  entryPoints: [inside('relaysocket.cjs')],
+  outfile: inside('relaysocket.cjs'),
+  allowOverwrite: true,
+  bundle: true,
+  platform: 'node',
+  nodePaths: [NODE_MODULES],
+  // Removes the optional native add-ons of `ws`, which an app's bundler would look for.
+  define: { 'process.env.WS_NO_BUFFER_UTIL': 'true', 'process.env.WS_NO_UTF_8_VALIDATE': 'true' },
+  minifySyntax: true,
+})
 // Timers must neither keep a test runner waiting nor stand still when a test replaces the global
 // ones.
 for (const name of ['conflux.cjs', 'shell.cjs', 'redis.cjs', 'memoryroom.cjs']) {
@@ -72,7 +91,7 @@ buildSync({
   loader: { '.wasm': 'binary' },
 })
 /** The libraries that are bundled into entries. */
-const BUNDLED = { text: 'diff', files: '@noble/hashes' }
+const BUNDLED = { text: 'diff', files: '@noble/hashes', server: 'ws' }
 const licenseOf = (/** @type {string} */ place) => readFileSync(path.join(place, 'LICENSE'), 'utf8')
 const notices = Object.entries(BUNDLED).map(
   ([entry, name]) =>

@@ -141,3 +141,23 @@ it('docs/history.md is right that the server can delete the past, and a user can
   assert.equal(deleted.status, 200)
   assert.deepEqual(await actions(), ['later'])
 })
+
+it('docs/backend.md publishes once, and only for a user whom the database allows', async (t) => {
+  const cwd = project({
+    'a.js': await recipe('backend', '// publishing.ts'),
+    'accounts.js': `export const userOf = ({ headers }) => ({ sub: headers.cookie })
+      export const mayPublish = async ({ sub }) => sub === 'ann'`,
+  })
+  const publish = (await entry('methods.js')).serverOnly(function () {
+    return this.performer.claims.sub
+  })
+  const [server, port] = [await listening(t, { methods: { publish } }), await freePort()]
+  const web = (await load(cwd, 'a.js')).publishing(server).listen(port, '127.0.0.1')
+  t.after(() => web.close().closeAllConnections())
+  const url = `http://127.0.0.1:${port}/api/documents/r/publish`
+  await answers(url)
+  const post = async (cookie) =>
+    (await fetch(url, { method: 'POST', headers: { cookie, 'idempotency-key': 'a' } })).status
+  assert.deepEqual([await post('bob'), await post('ann'), await post('ann')], [403, 204, 204])
+  assert.deepEqual((await server.read('r')).state, ['ann'])
+})

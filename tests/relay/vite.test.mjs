@@ -168,3 +168,16 @@ describe('the Vite plugin', { skip: needsUnix, timeout: 180_000 }, () => {
     await eventually(() => relaysOf(vite.data).length === 0)
   })
 })
+
+it("answers an allowed origin's preflight before Vite does", { skip: needsUnix }, async (t) => {
+  const origin = 'http://localhost:1234'
+  const code = SERVER.replace("data: 'stored'", `allowOrigins: ['${origin}']`)
+  const { site } = await startVite(t, 'dev', { 'server.js': code })
+  await requestToken(site)
+  const request = {
+    method: 'OPTIONS',
+    headers: { origin, 'access-control-request-method': 'POST' },
+  }
+  const { headers } = await fetch(`${site}/conflux/token?room=r`, request)
+  assert.equal(headers.get('access-control-allow-credentials'), 'true')
+})

@@ -69,6 +69,19 @@ const IN_BOTH = [
   },
   {
     reason: 'a list has grown',
+    why: 'There is the entry `backend`, the bindings export `withFirstView`, and the server includes `ws`.',
+    patch: [
+      ['node/package', "'./openapi.json',", "'./openapi.json', './backend',"],
+      ['node/package', "'useUndo']", "'useUndo', 'withFirstView']"],
+      [
+        'node/package',
+        "'stores.d.ts',",
+        "'stores.d.ts', 'relaysocket.cjs', ...['cjs', 'd.cts', 'd.ts', 'js', 'js.map'].map((end) => 'backend.' + end),",
+      ],
+    ],
+  },
+  {
+    reason: 'a list has grown',
     why: 'It measures all exports of a binding. Its limit stays, for the exports that it knew.',
     patch: [
       [

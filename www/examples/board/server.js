@@ -23,13 +23,13 @@ const session = cookieSession({ secret: readFileSync(secretFile, 'utf8'), sameSi
 export default {
   ...rules,
   rooms: 'board',
-  middleware: [session],
   authorize: ({ session: { user } }) => users.has(user) && { sub: user, ...users.get(user) },
 }
 
-export const routes = () =>
+export const routes = (server) =>
   express()
-    .use('/api', session, express.json())
+    .use(session, server.express())
+    .use('/api', express.json())
     .post('/api/login', ({ body: { user, password } = {}, session }, response) => {
       if (!users.has(user) || password !== user)
         return response.status(403).send('Wrong name or password')

@@ -23,13 +23,13 @@ const onOpen = ({ node }) =>
 
 const server = await createServer({
   rooms: { 'game/lobby': lobby, 'game/table/*': { ...table, onOpen } },
-  middleware: [session],
   authorize: (request) => ({ sub: request.session.user, role: 'write' }),
 })
 
 const app = express()
+  .use(session, server.express())
   // Replace the random user with your own login.
-  .post('/login', session, (request, response) =>
+  .post('/login', (request, response) =>
     response.json({ user: (request.session.user ??= randomUUID()) }),
   )
   .use(express.static('public'))

@@ -6,7 +6,8 @@ import { titles } from './src/titles.js'
 export default {
   rooms: { 'workspace-list': titles, 'workspace-document-*': yjsOptions() },
   authorize: () => ({ sub: 'anybody', role: 'write', claims: { history: true } }),
-  relayArgs: ['--history', '30', '--files', '1000000000'],
+  history: '30d',
+  files: '1GB',
 }
 
 /** `DELETE /documents/ID` deletes a document's room. */

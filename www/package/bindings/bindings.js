@@ -5,6 +5,7 @@ import { badArgument } from '../common/options.js'
 import { internalsOf, isShared, nodeOf, watchPresence } from './handle.js'
 
 export { acquire } from '../common/release.js'
+export { withFirstView } from './first-view.js'
 export { Mutable } from './mutable.js'
 export { avatars } from './people/avatars.js'
 export { cursors } from './people/cursors.js'

@@ -3,10 +3,13 @@
 /** @import { Node } from '../types/index.js' */
 /** @import { Shared, SharedOptions, SharedStatus } from '../types/shared.js' */
 /** @typedef {Node<any, any>} AnyNode */
+/** @typedef {{ state: object, end(): void }} EditedView */
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
+ * @property {(keyOrChanges: unknown, value: unknown, view?: EditedView) => void} set Like the handle's,
+ *   for an edit of a state that is shown in place of the document's.
  * @property {() => () => () => unknown} own Keeps a new handle from opening its document. Returns a
  *   function that opens it, which returns one that releases it.
  */

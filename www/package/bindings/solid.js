@@ -10,6 +10,8 @@ import {
   steady,
 } from './bindings.js'
 
+export { withFirstView } from './bindings.js'
+
 /** @import { Widget } from '../types/shared.js' */
 /** @import * as api from '../types/solid.js' */
 /** @import { AnyNode, UseSource } from './bindings.js' */

@@ -5,7 +5,7 @@ import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
 import { Mutable, acquire, hooksFor, keyOf, ownDocument, steady } from './bindings.js'
 
-export { avatars, cursors } from './bindings.js'
+export { avatars, cursors, withFirstView } from './bindings.js'
 
 /** @import * as api from '../types/svelte.js' */
 /** @import { AnyNode, UseSource } from './bindings.js' */

@@ -23,6 +23,8 @@ import {
   steady,
 } from './bindings.js'
 
+export { withFirstView } from './bindings.js'
+
 /** @import { Ref, SetupContext, ShallowRef } from 'vue' */
 /** @import { Widget } from '../types/shared.js' */
 /** @import * as api from '../types/vue.js' */

@@ -2,6 +2,7 @@
 // this file has the socket, the timer and the words for the user. What the relay says in text is
 // described in relay/src/socket.rs.
 import { GATE, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
+import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
@@ -139,7 +140,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
    * Why there is no connection.
    * @type {string | undefined}
    */
-  let reason = 'the connection is not open yet'
+  let reason = CONNECTING
   /**
    * What has been reported during this outage.
    * @type {Set<string>}

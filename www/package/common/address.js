@@ -2,6 +2,7 @@
 // server (server/gateway.js).
 import { isDevelopment } from './development.js'
 import { describe, invalid } from './options.js'
+import { TOKEN_HEADER } from './relayhttp.js'
 
 /** @import { ServerChannel } from '../types/index.js' */
 
@@ -9,6 +10,15 @@ import { describe, invalid } from './options.js'
 const DEV_USER = 'conflux-user'
 /** What a proxy answers while the server behind it restarts. */
 const OUTAGES = [502, 503, 504]
+/**
+ * For responses of the app's own code.
+ * @type {Record<number, string>}
+ */
+const HINTS = {
+  401: 'log in first',
+  403: 'access was denied',
+  404: 'is `createServer` attached there?',
+}
 
 /** @param {unknown} url */
 const isRelative = (url) => typeof url === 'string' && /^\.{0,2}\//.test(url)
@@ -20,11 +30,13 @@ const isRelative = (url) => typeof url === 'string' && /^\.{0,2}\//.test(url)
 export const socketUrl = (url) => (isRelative(url) ? absolute(url).replace(/^http/, 'ws') : url)
 
 /** @param {string} url */
-const absolute = (url) => {
+const absolute = (url, option = 'url') => {
   try {
     return new URL(url, globalThis.location?.href).href
   } catch {
-    throw invalid(`\`channel.url\` must be a full URL outside a page, and is ${describe(url)}`)
+    throw invalid(
+      `\`channel.${option}\` must be a full URL outside a page, and is ${describe(url)}`,
+    )
   }
 }
 
@@ -41,23 +53,37 @@ const devUser = () => {
 
 /**
  * Rejects with `isOutage` if the server cannot be reached.
- * @param {string} base
+ * @param {string} route
  * @param {ServerChannel} channel
  */
-const fetchToken = async (base, { room, headers }) => {
+const fetchToken = async (route, { room, headers }) => {
   const user = isDevelopment() && devUser()
-  const url = `${base}/token?${new URLSearchParams({ room, ...(user && { user }) })}`
+  const query = new URLSearchParams({ room, ...(user && { user }) })
+  const url = `${route}${route.includes('?') ? '&' : '?'}${query}`
   const sent = await (typeof headers === 'function' ? headers() : headers)
   const request = new Request(url, { method: 'POST', credentials: 'include', headers: sent })
   const response = await fetch(request).catch((cause) => {
-    throw Object.assign(new Error(`${base} cannot be reached`, { cause }), { isOutage: true })
+    throw Object.assign(new Error(`${route} cannot be reached`, { cause }), { isOutage: true })
   })
   const { ok, status } = response
   const text = await response.text()
-  if (ok) return text
-  const why = /^conflux: (.*)/.exec(text)?.[1] ?? 'is `createServer` attached there?'
-  const error = new Error(`${base} responded with ${status}: ${why}`)
+  if (ok) return { text, hasOwnHeader: response.headers.has(TOKEN_HEADER) }
+  const why = /^conflux: (.*)/.exec(text)?.[1] ?? HINTS[status] ?? "see the server's log"
+  const error = new Error(`${route} responded with ${status}: ${why}`)
   throw Object.assign(error, { status, isOutage: OUTAGES.includes(status) })
+}
+
+/**
+ * A channel's token function. It notes what the server has announced, for relayhttp.js.
+ * @type {(route: string, channel: ServerChannel) => () => Promise<string>}
+ */
+const tokenFrom = (route, channel) => {
+  const token = async () => {
+    const { text, hasOwnHeader } = await fetchToken(route, channel)
+    Object.assign(token, { hasOwnHeader })
+    return text
+  }
+  return token
 }
 
 /**
@@ -75,7 +101,8 @@ export const expandChannel = (options) => {
   // With a relay's URL, the name has been forgotten, which the core reports.
   if (!isRelative(url) && !/^https?:/.test(url)) return options
   const base = absolute(url).replace(/\/$/, '')
-  const { token = () => fetchToken(base, channel) } = channel
+  const { tokenUrl = `${base}/token`, ...rest } = channel
+  const { token = tokenFrom(absolute(tokenUrl, 'tokenUrl'), channel) } = channel
   const socket = `${base.replace(/^http/, 'ws')}/ws`
-  return { ...options, channel: { ...channel, name: 'websocket', url: socket, token } }
+  return { ...options, channel: { ...rest, name: 'websocket', url: socket, token } }
 }

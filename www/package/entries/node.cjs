@@ -21,14 +21,15 @@ const load = () => {
   try {
     return require('./conflux.cjs')
   } catch (error) {
-    const hint = 'if a bundler has moved the package, mark conflux-wasm as external (in Next.js: `serverExternalPackages`; in SvelteKit: `ssr.external`)'
+    const hint = 'if a bundler has moved the package, mark conflux-wasm as external (in Next.js: use conflux-wasm/backend, because `serverExternalPackages` breaks the hooks; in SvelteKit: `ssr.external`)'
     const message = `the WebAssembly module cannot be loaded: ${error.message}; ${hint}`
     throw Object.assign(new Error(message, { cause: error }), { code: 'CANNOT_LOAD' })
   }
 }
 
 const conflux = createConflux(() => load().CoreNode, {
-  require,
+  // Turbopack miscompiles the shorthand.
+  require: require,
   channels: { redis },
   memoryRoom: (options, _platform, _report, _isRoom, core) => memoryRoom(options, load().CoreRoom, core),
   missing: () => 'a browser, but this is Node.js',

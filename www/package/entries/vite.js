@@ -45,7 +45,7 @@ const dependsOn = (file, modules) => {
  */
 const inProject = (module, { root, publicDir, build }) => {
   const options = module.default
-  if (!options?.authorize || options.url !== undefined) return module
+  if (!(options?.authorize || options?.allowBackend) || options.url !== undefined) return module
   const data = path.resolve(root, options.data ?? 'conflux-data')
   for (const folder of [publicDir, build.outDir].filter(Boolean)) {
     if (`${data}${path.sep}`.startsWith(`${path.resolve(root, folder)}${path.sep}`))
@@ -106,7 +106,7 @@ export const conflux = (options) => {
       served?.started.then((options) => {
         const [url] = vite.resolvedUrls?.local ?? []
         // Only an `authorize` with its third parameter knows made-up users.
-        if (!url || vite.config.isProduction || !(options?.authorize.length > 2)) return
+        if (!url || vite.config.isProduction || !(options?.authorize?.length > 2)) return
         const links = ['ann', 'bob'].map((user) => `${url}?conflux-user=${user}`)
         vite.config.logger.info(`  ➜  Users:   ${links.join('  ')}`)
       })

@@ -3,6 +3,7 @@ import { notice } from '../api/events.js'
 import { Tokens } from '../channels/tokens.js'
 import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
+import { apiUrl, fetchApi } from '../common/relayhttp.js'
 import { onAbort, orAbort, pause } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
@@ -147,10 +148,8 @@ export class RelayFiles {
 
   /** @type {(id: string, seen?: Call['seen']) => URL} */
   #address(id, { epoch, resume } = {}) {
-    const { url, room = '', WebSocket } = this.#channel
-    // The relay of `createServer` changes its port when it restarts.
-    const socket = Object(WebSocket).locate?.(url) ?? url
-    const address = new URL(`api/rooms/-/files/${id}`, socket.replace(/^ws/, 'http'))
+    const { room = '' } = this.#channel
+    const address = apiUrl(this.#channel, `rooms/-/files/${id}`)
     for (const [name, value] of Object.entries({ name: room, epoch, resume }))
       if (value !== undefined) address.searchParams.set(name, String(value))
     return address
@@ -193,9 +192,9 @@ export class RelayFiles {
     let timer = setTimeout(silent, patience)
     try {
       const token = await orAbort(this.#currentToken(), request.signal)
-      const response = await fetch(address, {
+      const response = await fetchApi(this.#channel, address, token, {
         method,
-        headers: { ...headers, ...(token && { authorization: `Bearer ${token}` }) },
+        headers,
         body: /** @type {BodyInit | undefined} */ (body),
         signal: request.signal,
         // The browser's cache would keep a download after a logout. For a piece, this would also

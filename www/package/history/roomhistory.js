@@ -1,5 +1,6 @@
 // Reads a room's history from its relay's HTTP API.
 import { fail } from '../common/errors.js'
+import { apiUrl, fetchApi } from '../common/relayhttp.js'
 
 /** @import { Machine } from '../api/machine.js' */
 /** @import { Place } from './replay.js' */
@@ -33,11 +34,8 @@ export class RoomHistory {
    * ) => Promise<string | undefined>}
    */
   async #request(path, query, method = 'get', body = undefined) {
-    const { url, room, token } = this.#channel
-    const address = new URL(
-      `api/rooms/-/history${path}`,
-      new URL(url, globalThis.location?.href).href.replace(/^ws/, 'http'),
-    )
+    const { room, token } = this.#channel
+    const address = apiUrl(this.#channel, `rooms/-/history${path}`)
     const numbers = Object.entries(query)
       .filter(([, value]) => Number.isFinite(value))
       .map(([name, value]) => [name, String(Math.max(0, Number(value)))])
@@ -46,10 +44,9 @@ export class RoomHistory {
       const bearer = await (this.#token ??= Promise.resolve(
         typeof token === 'function' ? token() : token,
       ))
-      const response = await fetch(address, {
+      const response = await fetchApi(this.#channel, address, bearer, {
         method,
         body,
-        headers: bearer ? { authorization: `Bearer ${bearer}` } : {},
         signal: AbortSignal.timeout(TIMEOUT),
       })
       if (response.status === 401) this.#token = undefined

@@ -1,6 +1,7 @@
 // Validates the options that `createServer` adds to those of `serveRooms`.
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { DEFAULT_PATH } from './gateway.js'
+import { TIMES } from './settings.js'
 
 /** @import { ServerOptions } from '../types/server.js' */
 
@@ -8,24 +9,71 @@ import { DEFAULT_PATH } from './gateway.js'
 const isText = (value) => typeof value === 'string' && value !== ''
 /** @param {any} value */
 const isOrigin = (value) => /^[a-z][\w+.-]*:\/\/[^/*\sA-Z]+$/.test(value)
-/** @param {(item: unknown) => boolean} isItem */
-const listOf = (isItem) => (/** @type {unknown} */ list) =>
-  Array.isArray(list) && list.every(isItem)
+/** @param {unknown} value */
+const isFunction = (value) => typeof value === 'function'
+/**
+ * The relay reads the unit.
+ * @param {any} value
+ */
+const isAmount = (value) =>
+  (Number.isSafeInteger(value) && value > 0) || (isText(value) && /^\d/.test(value))
 
 /** @type {Record<string, [string, (value: any) => boolean]>} */
 const OPTIONS = {
-  authorize: ['a function', (value) => typeof value === 'function'],
-  profile: ['a function', (value) => typeof value === 'function'],
-  middleware: ['a list of functions', listOf((item) => typeof item === 'function')],
-  allowOrigins: ['a list of origins, such as "https://example.org"', listOf(isOrigin)],
+  authorize: ['a function', isFunction],
+  profile: ['a function', isFunction],
+  allowBackend: ['true or false', (value) => typeof value === 'boolean'],
   path: ['a path such as "/conflux"', (value) => /^(\/[\w.~-]+)+$/.test(value)],
   data: ['the path of a folder', isText],
   waitForData: ['a whole number of milliseconds', (ms) => Number.isSafeInteger(ms) && ms > 0],
-  relayArgs: ['a list of strings, such as ["--history", "30"]', listOf(isText)],
+  files: ['a number of bytes, or a size such as "5GB"', isAmount],
+  // A number would be days for the relay, and ms beside the other options.
+  history: ['a duration with a unit, such as "30d"', (value) => /^\d.*[a-z]$/i.test(value)],
   database: ['a PostgreSQL connection string', isText],
   bus: ['a Redis connection string', isText],
 }
-export const OWN_OPTIONS = Object.keys(OPTIONS)
+/**
+ * The same for the items of lists.
+ * @type {typeof OPTIONS}
+ */
+const LISTS = {
+  middleware: ['functions', isFunction],
+  allowOrigins: ['origins such as "https://example.org", without a final slash', isOrigin],
+  relayArgs: [
+    'flags and values, such as ["--max-file", "50MB"]',
+    (it) => isText(it) || Number.isFinite(it),
+  ],
+}
+/** These configure the server's own relay. */
+const RELAY_OPTIONS = ['data', 'waitForData', 'files', 'history', 'relayArgs', 'database', 'bus']
+/** @type {Record<string, number>} */
+const MS = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 }
+
+export const OWN_OPTIONS = Object.keys({ ...OPTIONS, ...LISTS })
+
+/**
+ * An origin as browsers send it: without a default port, and with its host in Punycode.
+ * @param {string} origin
+ */
+const normalized = (origin) =>
+  /^https?:/.test(origin) && URL.canParse(origin) ? new URL(origin).origin : origin
+
+/**
+ * Converts the timeouts that have a unit to ms.
+ * @type {<Options extends Record<string, any>>(options: Options) => Options}
+ */
+const withMs = (options) => {
+  const names = ['waitForData', ...Object.keys(TIMES)]
+  const converted = names
+    .filter((name) => typeof options[name] === 'string')
+    .map((name) => {
+      const [, number, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|m|h|d)$/.exec(options[name]) ?? []
+      if (unit) return [name, Math.ceil(Number(number) * MS[unit])]
+      const expected = 'a number of milliseconds, or a duration such as "30s"'
+      throw invalid(`\`${name}\` must be ${expected}, and is ${describe(options[name])}`)
+    })
+  return { ...options, ...Object.fromEntries(converted) }
+}
 
 /**
  * Whether a value of `rooms` covers a room.
@@ -39,9 +87,7 @@ export const covers = (pattern, room) =>
 const checkRelay = (options) => {
   const { url, key, bus = process.env.CONFLUX_BUS } = options
   if (url !== undefined) {
-    const unused = ['data', 'waitForData', 'relayArgs', 'database', 'bus'].find(
-      (name) => options[name],
-    )
+    const unused = RELAY_OPTIONS.find((name) => options[name])
     if (unused) throw invalid(`\`${unused}\` is for the server's own relay, which \`url\` replaces`)
   } else if (key !== undefined && typeof key !== 'string' && !(key instanceof Uint8Array)) {
     throw invalid(
@@ -49,6 +95,8 @@ const checkRelay = (options) => {
     )
   } else if (bus && key === undefined) {
     throw invalid('`bus` needs `key`, because all servers must accept the same tokens')
+  } else if (options.allowBackend && key === undefined) {
+    throw invalid('`allowBackend` needs `key`, because the backend signs its tokens with it')
   }
 }
 
@@ -72,18 +120,33 @@ const servicesOf = ({ rooms = '*', ...common }) => {
   return patterns.map((pattern) => ({ ...common, ...rooms[pattern], rooms: pattern }))
 }
 
-/** @param {ServerOptions} options */
-export const readOptions = (options) => {
-  if (isMissing(options?.authorize)) throw invalid('`authorize` is required')
+/** @param {ServerOptions} given */
+export const readOptions = (given) => {
+  if (isMissing(given?.authorize) && !given?.allowBackend) throw invalid('`authorize` is required')
+  const options = withMs(given)
   for (const [name, [expected, isValid]] of Object.entries(OPTIONS)) {
     const value = Reflect.get(options, name)
     if (value !== undefined && !isValid(value))
       throw invalid(`\`${name}\` must be ${expected}, and is ${describe(value)}`)
   }
+  for (const [name, [items, isValid]] of Object.entries(LISTS)) {
+    const { [name]: list = [] } = Object(options)
+    const expected = `\`${name}\` must be a list of ${items}`
+    if (!Array.isArray(list)) throw invalid(`${expected}, and is ${describe(list)}`)
+    for (const item of list)
+      if (!isValid(item)) throw invalid(`${expected}, and has ${describe(item)}`)
+  }
   if (options.onError !== undefined) checkFunction('onError', options.onError)
   checkRelay(options)
-  const { middleware = [], allowOrigins = [], path = DEFAULT_PATH } = options
-  const { data = 'conflux-data', relayArgs = [] } = options
-  const services = servicesOf(options)
+  const { middleware = [], path = DEFAULT_PATH, data = 'conflux-data' } = options
+  const flags = {
+    '--files': options.files,
+    '--history': options.history,
+    '--wait-for-data': options.waitForData,
+  }
+  const ownArgs = Object.entries(flags).filter(([, value]) => value !== undefined)
+  const relayArgs = [...(options.relayArgs ?? []), ...ownArgs.flat()].map(String)
+  const allowOrigins = options.allowOrigins?.map(normalized) ?? []
+  const services = servicesOf(options).map(withMs)
   return { ...options, middleware, allowOrigins, path, data, relayArgs, services }
 }

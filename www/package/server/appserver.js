@@ -7,31 +7,31 @@ import path from 'node:path'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
 import { OWN_OPTIONS, covers, readOptions } from './appoptions.js'
+import { toAppState } from './appstate.js'
 import { attach } from './attach.js'
 import { ChildRelay, storeKey } from './childrelay.js'
+import { createClient } from './client.js'
 import { Gateway } from './gateway.js'
+import { fetchDirectly, socketClassFor } from './loopback.js'
+import { forExpress, forFastify } from './mount.js'
 import { reporter, throttle } from './reporting.js'
+import { lendRoots } from './roots.js'
 import { Service } from './service.js'
 import { readSettings } from './settings.js'
-import { signToken } from './sign.js'
+import { signerFor } from './sign.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { Server, ServerOptions, SigningKey, TokenOptions } from '../types/server.js' */
+/** @import { Server, ServerOptions, SigningKey } from '../types/server.js' */
 /** @import { ServeOptions } from './settings.js' */
 
 const CALLER = { name: 'createServer', options: OWN_OPTIONS, hidesBugs: true }
 
-/**
- * Loads an optional peer dependency.
- * @param {Conflux} conflux
- * @param {string} name
- * @param {string} needed What needs it.
- */
-const requirePeer = (conflux, name, needed) => {
+/** @param {Conflux} conflux */
+const packagedRelay = (conflux) => {
   try {
-    return Reflect.get(conflux, Symbol.for('conflux.platform')).require(name)
+    return Reflect.get(conflux, Symbol.for('conflux.platform')).require('conflux-relay')
   } catch (cause) {
-    const message = `${needed} needs the npm package ${name}: npm install ${name}`
+    const message = 'createServer() needs the npm package conflux-relay: npm install conflux-relay'
     throw Object.assign(fail('MISSING_PEER', message), { cause })
   }
 }
@@ -49,6 +49,8 @@ export class AppServer {
   #listeners = []
   /** @type {Promise<void> | undefined} */ #closing
   /** @type {Promise<void> | undefined} */ #started
+  /** Unlike `#closing`, this is set only after the last hooks have run. */
+  #isClosed = false
 
   /**
    * @param {Conflux} conflux
@@ -84,15 +86,28 @@ export class AppServer {
   constructor(given, allowsDevUsers) {
     const options = (this.#options = readOptions(given))
     this.#key = options.key
+    /** @param {string} room */
+    const serviceOf = (room) => options.services.find(({ rooms }) => covers(rooms, room))
+    /** @param {string} room */
+    const serves = (room) => room !== '' && serviceOf(room) !== undefined
+    const client = createClient({
+      serves,
+      fetch: (route, init) => {
+        if (this.#isClosed) throw fail('CLOSED', 'the server is closed')
+        return this.fetch(route, init)
+      },
+      sign: (claims) => this.#sign(claims),
+      profile: (user, room) => options.profile?.(user, room),
+      toState: (json, room) => toAppState(json, serviceOf(room) ?? {}),
+    })
+    this.token = client.token
+    this.read = client.read
+    this.perform = client.perform
     this.gateway = new Gateway({
       ...options,
       allowsDevUsers,
-      serves: (room) => room !== '' && options.services.some(({ rooms }) => covers(rooms, room)),
-      sign: async (user, room) => {
-        const { sub, name, role, claims } = user
-        const profile = (await options.profile?.(user, room)) ?? undefined
-        return this.#sign({ sub, name: name ?? undefined, role, claims, profile, room })
-      },
+      serves,
+      sign: client.token,
       locate: (route) => this.#locate(route),
       report: throttle(reporter(options.onError)),
     })
@@ -108,9 +123,19 @@ export class AppServer {
     attach(server, this.gateway)
   }
 
+  express() {
+    return forExpress(this.gateway)
+  }
+
+  fastify() {
+    return forFastify(this.gateway, this.#options.path)
+  }
+
   /** @param {number} port */
   async listen(port, host = '127.0.0.1') {
-    const server = http.createServer((_, response) => response.writeHead(404).end())
+    const server = http.createServer(
+      (request, response) => this.gateway.serve(request, response) || response.writeHead(404).end(),
+    )
     this.attach(server)
     await once(server.listen(port, host), 'listening')
     this.#listeners.push(server)
@@ -125,14 +150,14 @@ export class AppServer {
     if (typeof route !== 'string' || !route.startsWith('/'))
       throw badArgument('fetch', 'a path of the HTTP API, such as "/api/rooms"', route)
     const headers = new Headers(init?.headers)
-    const token = this.#sign({
+    const claims = {
       sub: 'conflux-service',
       role: 'judge',
       roomPrefix: '',
       claims: { history: true },
-    })
-    if (!headers.has('authorization')) headers.set('authorization', `Bearer ${token}`)
-    return fetch(this.#locate(route), { ...init, headers })
+    }
+    if (!headers.has('authorization')) headers.set('authorization', `Bearer ${this.#sign(claims)}`)
+    return (this.#relay ? fetchDirectly : fetch)(this.#locate(route), { ...init, headers })
   }
 
   async saveRooms() {
@@ -149,6 +174,7 @@ export class AppServer {
     this.gateway.close()
     for (const server of this.#listeners) server.close().closeAllConnections()
     await Promise.all(this.#services.map((service) => service.close()))
+    this.#isClosed = true
     await this.#relay?.stop()
   }
 
@@ -156,7 +182,7 @@ export class AppServer {
   async #start(conflux, onWait) {
     if (this.#options.url === undefined) await this.#startRelay(conflux, onWait)
     if (this.#closing) return
-    for (const options of this.#serviceOptions(conflux))
+    for (const options of this.#serviceOptions())
       this.#services.push(new Service(conflux, options, CALLER))
     await Promise.all(this.#services.map((service) => service.ready))
   }
@@ -166,20 +192,20 @@ export class AppServer {
    * @param {Conflux} conflux
    */
   #checkServices(conflux) {
-    for (const options of this.#serviceOptions(conflux)) readSettings(conflux, options, CALLER)
+    for (const options of this.#serviceOptions()) readSettings(conflux, options, CALLER)
   }
 
   /** @type {(conflux: Conflux, onWait: () => void) => Promise<void>} */
   async #startRelay(conflux, onWait) {
-    const { waitForData, relayArgs, database, bus, onError, key } = this.#options
+    const { relayArgs, database, bus, onError, key } = this.#options
     const data = path.resolve(this.#options.data)
-    const program =
-      process.env.CONFLUX_RELAY || requirePeer(conflux, 'conflux-relay', 'createServer()').program()
+    const program = process.env.CONFLUX_RELAY || packagedRelay(conflux).program()
     const keyFile = storeKey(data, /** @type {string | Uint8Array | undefined} */ (key))
     this.#key = readFileSync(keyFile)
     // Other users of the machine can read a process's arguments, and these have passwords.
     const env = {
       ...process.env,
+      ...lendRoots(data),
       ...(database && { CONFLUX_DATABASE: database }),
       ...(bus && { CONFLUX_BUS: bus }),
     }
@@ -187,7 +213,7 @@ export class AppServer {
       program,
       data,
       keyFile,
-      args: [...relayArgs, ...(waitForData ? ['--wait-for-data', `${waitForData}`] : [])],
+      args: relayArgs,
       onWait,
       env,
       report: reporter(onError),
@@ -195,41 +221,27 @@ export class AppServer {
     this.#relay = relay
     await relay.start()
     // This opens the storage, which may be locked or unreachable.
-    const answer = await this.fetch('/api/rooms?limit=1').catch(async () => {
-      throw await relay.exited
+    const answer = await this.fetch('/api/rooms?limit=1').catch(async ({ cause }) => {
+      // Usually the relay is exiting, and prints why.
+      await relay.stop()
+      const exit = await relay.exited
+      throw Object.assign(fail('RELAY', `${exit.message} (it did not answer: ${cause})`), { cause })
     })
     const { error } = await answer.json()
     if (error) throw fail('RELAY', `the relay cannot open its rooms: ${error.message}`)
     relay.keepRunning()
   }
 
-  /** @param {Conflux} conflux */
-  #serviceOptions(conflux) {
+  #serviceOptions() {
     const relay = this.#relay
-    const Socket =
-      this.#options.WebSocket ??
-      globalThis.WebSocket ??
-      requirePeer(conflux, 'ws', 'before Node.js 22, createServer()')
-    /** @param {string} url */
-    const locate = (url) => (relay ? url.replace(/:\d+/, `:${new URL(relay.url).port}`) : url)
-    /** Connects to the relay's current port. */
-    class WebSocket extends Socket {
-      /** @param {string} url */
-      constructor(url) {
-        super(locate(url))
-      }
-    }
-    // `openFiles` needs that port too.
-    Object.assign(WebSocket, { locate })
+    const WebSocket = socketClassFor(relay, this.#options.WebSocket)
     const common = { url: relay?.url ?? this.#options.url, key: this.#key, WebSocket }
     return this.#options.services.map((own) => /** @type {ServeOptions} */ ({ ...own, ...common }))
   }
 
   /** @param {object} claims */
   #sign(claims) {
-    const { kid, audience, issuer } = this.#options
-    const key = typeof this.#key === 'function' ? this.#key() : this.#key
-    return signToken(/** @type {TokenOptions} */ ({ ...claims, key, kid, audience, issuer }))
+    return signerFor({ ...this.#options, key: this.#key })(claims)
   }
 
   /**

@@ -11,12 +11,13 @@ import { Server as TlsServer } from 'node:tls'
  * @typedef {object} Handlers
  * @property {(request: IncomingMessage, response: ServerResponse) => boolean} [handleRequest]
  * @property {(request: IncomingMessage, socket: Socket, head: Buffer) => boolean} handleUpgrade
+ * @property {(request: IncomingMessage) => boolean} isSocket
  */
 
 /**
  * Without an `upgrade` listener, Node.js handles an upgrade as a plain request. Some HTTP clients
- * depend on that: they offer HTTP/2 in this way. So the server reads the request again, without the
- * header.
+ * depend on that: they offer HTTP/2 in this way. So where `shouldUpgradeCallback` is missing (before
+ * Node.js 22.21 and 24.9), the server reads the request again, without the header.
  * @this {Server}
  * @param {IncomingMessage} request
  * @param {Socket} socket
@@ -34,6 +35,24 @@ function ignoreUpgrade(request, socket, head) {
 }
 
 /**
+ * Decides about upgrades as the server would without Conflux, apart from Conflux's own.
+ * @type {(server: Server, handlers: Handlers) => void}
+ */
+const claimUpgrades = (server, handlers) => {
+  const shouldUpgrade = Reflect.get(server, 'shouldUpgradeCallback')
+  if (!shouldUpgrade) return
+  Reflect.set(server, 'shouldUpgradeCallback', (/** @type {IncomingMessage} */ request) => {
+    // The default callback counts the listeners.
+    server.off('upgrade', ignoreUpgrade)
+    try {
+      return handlers.isSocket(request) || shouldUpgrade.call(server, request)
+    } finally {
+      server.off('upgrade', ignoreUpgrade).on('upgrade', ignoreUpgrade)
+    }
+  })
+}
+
+/**
  * @param {Server} server
  * @param {Handlers} handlers
  */
@@ -45,5 +64,6 @@ export const attach = (server, handlers) => {
     (event === 'upgrade' && handlers.handleUpgrade(args[0], args[1], args[2])) ||
     emit(event, ...args)
   server.emit = intercept
+  claimUpgrades(server, handlers)
   server.off('upgrade', ignoreUpgrade).on('upgrade', ignoreUpgrade)
 }

@@ -88,10 +88,23 @@ export class DevServer {
     const [route, query] = String(request.url).split('?')
     if (this.#server && this.#host.allowsDevUsers && route === `${this.#path}/start-over`)
       await startOver(this.#server, request, response, new URLSearchParams(query))
-    else if (routeOf(request, this.#path))
+    else if (!this.#server && routeOf(request, this.#path))
       refuse(response, 503, "the server has failed: see Vite's output")
     else if (this.#routes) await this.#routes(request, response, next)
     else next()
+  }
+
+  /**
+   * Vite would answer a preflight request first, and without allowing credentials.
+   * @type {(request: IncomingMessage, response: ServerResponse) => boolean}
+   */
+  handleRequest(request, response) {
+    return request.method === 'OPTIONS' && Boolean(this.#server?.gateway.serve(request, response))
+  }
+
+  /** @param {IncomingMessage} request */
+  isSocket(request) {
+    return routeOf(request, this.#path)?.route === '/ws'
   }
 
   /**
@@ -100,7 +113,7 @@ export class DevServer {
    * @param {Buffer} head
    */
   handleUpgrade(request, socket, head) {
-    if (routeOf(request, this.#path)?.route !== '/ws') return false
+    if (!this.isSocket(request)) return false
     socket.on('error', () => {})
     this.#turn.then(
       () =>

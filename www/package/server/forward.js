@@ -3,6 +3,7 @@
 import http from 'node:http'
 import https from 'node:https'
 import { pipeline } from 'node:stream'
+import { TOKEN_HEADER } from '../common/relayhttp.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Socket } from 'node:net' */
@@ -13,8 +14,11 @@ import { pipeline } from 'node:stream'
  */
 const STALLED = 120_000
 
+export const TEXT = 'text/plain; charset=utf-8'
+
 /** The headers that a request keeps, and those that its response keeps. */
-const REQUEST_HEADERS = /^(authorization|range|upload-offset|upload-length|content-length)$/
+const REQUEST_HEADERS =
+  /^(authorization|idempotency-key|range|upload-offset|upload-length|content-length)$/
 const RESPONSE_HEADERS = /^content-(type|length|range|disposition|security-policy)$/
 
 /**
@@ -25,6 +29,13 @@ const headersOf = (message, passed) =>
   Object.fromEntries(Object.entries(message.headers).filter(([name]) => passed.test(name)))
 
 /**
+ * What the relay gets as `Authorization`.
+ * @param {IncomingMessage} request
+ */
+export const authorizationOf = ({ headers }) =>
+  `${headers[TOKEN_HEADER] ?? headers.authorization ?? ''}`
+
+/**
  * The relay gets no cookies and no origin: only the token admits a user.
  * @param {URL} target
  * @param {IncomingMessage} request
@@ -32,6 +43,8 @@ const headersOf = (message, passed) =>
  */
 const open = (target, request, passed) => {
   const headers = headersOf(request, passed)
+  const authorization = authorizationOf(request)
+  if (authorization && passed.test('authorization')) headers.authorization = authorization
   // The relay reads this list from its end, so a user cannot forge their address.
   headers['x-forwarded-for'] = [request.headers['x-forwarded-for'], request.socket.remoteAddress]
     .filter(Boolean)
@@ -50,7 +63,7 @@ const open = (target, request, passed) => {
  */
 export const refuse = (response, status, why) => {
   if (response.headersSent) return void response.destroy()
-  response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' })
+  response.writeHead(status, { 'content-type': TEXT })
   response.end(`conflux: ${why}\n`)
 }
 
@@ -69,8 +82,8 @@ export const refuseUpgrade = (socket, status) => {
  * @param {ServerResponse} response
  */
 export const forwardRequest = (target, request, response) => {
-  // Only a PUT passes its body on, so only that may announce one.
-  const hasBody = request.method === 'PUT'
+  // Only a request that passes its body on may announce one.
+  const hasBody = request.method === 'PUT' || request.method === 'POST'
   if (!hasBody) delete request.headers['content-length']
   const outgoing = open(target, request, REQUEST_HEADERS)
   // The relay refuses an upload without reading it, so sending may fail after its response.

@@ -1,24 +1,31 @@
-// The routes of `createServer` on the app's port: tokens, the room socket, files and reading a history.
-// The relay's other routes are not reachable from here.
+// The routes of `createServer` on the app's port: tokens, the room socket, files, reading a history,
+// and on request those of `connectServer`. The relay's other routes are not reachable from here.
 import { fail } from '../common/errors.js'
-import { describe } from '../common/options.js'
-import { forwardRequest, forwardUpgrade, refuse, refuseUpgrade } from './forward.js'
+import { TOKEN_HEADER } from '../common/relayhttp.js'
+import {
+  TEXT,
+  authorizationOf,
+  forwardRequest,
+  forwardUpgrade,
+  refuse,
+  refuseUpgrade,
+} from './forward.js'
+import { NOT_SERVED, answerToken } from './tokenroute.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Socket } from 'node:net' */
-/** @import { Authorize, Middleware } from '../types/server.js' */
-/** @import { Report } from './reporting.js' */
+/** @import { TokenSettings } from './tokenroute.js' */
 /**
  * @typedef {object} GatewaySettings
  * @property {string} path
- * @property {Authorize} authorize
- * @property {Middleware[]} middleware
  * @property {string[]} allowOrigins
- * @property {boolean} allowsDevUsers
- * @property {(room: string) => boolean} serves
- * @property {(user: any, room: string) => Promise<string>} sign
+ * @property {boolean} [allowBackend]
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
- * @property {Report} report
+ */
+/** @typedef {{ route: string, query: URLSearchParams }} Found */
+/**
+ * A framework's own request, and its way to respond.
+ * @typedef {{ request: unknown, send(status: number, text: string): void }} Framework
  */
 
 export const DEFAULT_PATH = '/conflux'
@@ -32,19 +39,39 @@ const ROUTES = new Map([
   [`${HISTORY}/actions`, ['GET']],
   [`${HISTORY}/state`, ['GET']],
 ])
+const BACKEND_ROUTES = new Map([
+  ['/api/rooms/-/state', ['GET']],
+  ['/api/rooms/-/perform', ['POST']],
+])
 
 /** @param {string} route */
-const methodsOf = (route) => (FILE.test(route) ? ['GET', 'PUT', 'DELETE'] : ROUTES.get(route))
+const methodsOf = (route) =>
+  FILE.test(route) ? ['GET', 'PUT', 'DELETE'] : (ROUTES.get(route) ?? BACKEND_ROUTES.get(route))
 
 /**
  * The route and the query of a request for a gateway at this path, or nothing for any other.
  * @param {IncomingMessage} request
  * @param {string} path
  */
-export const routeOf = ({ url = '' }, path) => {
-  if (!url.startsWith(path)) return undefined
+export const routeOf = (request, path) => {
+  // Express shortens `url` by the path at which a middleware is mounted.
+  const url = [request.url, Reflect.get(request, 'originalUrl')].find((it) => it?.startsWith(path))
+  if (!url) return undefined
   const [route, query] = url.slice(path.length).split(/\?(.*)/s)
   return methodsOf(route) ? { route, query: new URLSearchParams(query) } : undefined
+}
+
+/**
+ * Whether the request's token has the server's role. The relay then verifies that same token.
+ * @param {IncomingMessage} request
+ */
+const claimsToBeServer = (request) => {
+  const [, payload = ''] = /^Bearer [\w-]+\.([\w-]+)\.[\w-]+$/.exec(authorizationOf(request)) ?? []
+  try {
+    return JSON.parse(Buffer.from(payload, 'base64url').toString()).role === 'judge'
+  } catch {
+    return false
+  }
 }
 
 /**
@@ -63,21 +90,40 @@ export class Gateway {
   /** @type {Set<Socket>} */
   #sockets = new Set()
   #isOpen = true
+  /** The app passes token requests to `serve`, after its own middleware. */
+  isMounted = false
 
-  /** @param {GatewaySettings} settings */
+  /** @param {GatewaySettings & TokenSettings} settings */
   constructor(settings) {
     this.#settings = settings
   }
 
   /**
-   * Returns whether the request is for one of these routes.
-   * @param {IncomingMessage} request
-   * @param {ServerResponse} response
+   * Gets each request before the app does. Returns whether it has taken it.
+   * @type {(request: IncomingMessage, response: ServerResponse) => boolean}
    */
   handleRequest(request, response) {
-    const found = routeOf(request, this.#settings.path)
-    if (found) this.#respond(request, response, found)
-    return Boolean(found)
+    const found = this.#find(request)
+    // With the CORS headers set here, a page on another origin can also read a middleware's 401.
+    if (this.isMounted && found?.route === '/token') return !this.#admit(request, response, found)
+    return Boolean(found) && this.serve(request, response)
+  }
+
+  /**
+   * Returns whether the request is for one of these routes.
+   * @type {(request: IncomingMessage, response: ServerResponse, framework?: Framework) => boolean}
+   */
+  serve(request, response, framework) {
+    const found = this.#find(request)
+    if (!found || !this.#admit(request, response, found)) return Boolean(found)
+    if (found.route === '/token') this.#sendToken(request, response, found, framework)
+    else forwardRequest(this.#target(found), request, response)
+    return true
+  }
+
+  /** @param {IncomingMessage} request */
+  isSocket(request) {
+    return this.#find(request)?.route === '/ws'
   }
 
   /**
@@ -88,7 +134,7 @@ export class Gateway {
    * @param {Buffer} head
    */
   handleUpgrade(request, socket, head) {
-    const found = routeOf(request, this.#settings.path)
+    const found = this.#find(request)
     if (found?.route !== '/ws') return false
     if (socket.destroyed) return true
     this.#sockets.add(socket)
@@ -104,7 +150,15 @@ export class Gateway {
     for (const socket of this.#sockets) socket.destroy()
   }
 
-  /** @param {{ route: string, query: URLSearchParams }} found */
+  /** @param {IncomingMessage} request */
+  #find(request) {
+    const found = routeOf(request, this.#settings.path)
+    return found && BACKEND_ROUTES.has(found.route) && !this.#settings.allowBackend
+      ? undefined
+      : found
+  }
+
+  /** @param {Found} found */
   #target({ route, query }) {
     const target = this.#settings.locate(route)
     // The socket's other parameters are for cluster nodes and services.
@@ -114,67 +168,58 @@ export class Gateway {
   }
 
   /**
-   * @param {IncomingMessage} request
-   * @param {ServerResponse} response
-   * @param {{ route: string, query: URLSearchParams }} found
+   * Sets the headers of every response. Returns `false` if it has answered the request.
+   * @type {(request: IncomingMessage, response: ServerResponse, found: Found) => boolean}
    */
-  #respond(request, response, found) {
+  #admit(request, response, { route, query }) {
     const { origin = '', 'access-control-request-headers': wanted = '' } = request.headers
-    const methods = methodsOf(found.route) ?? []
+    const methods = methodsOf(route) ?? []
+    /** @type {(status: number, why: string) => false} */
+    const deny = (status, why) => {
+      refuse(response, status, why)
+      return false
+    }
     response.setHeader('cache-control', 'no-store')
     response.setHeader('x-content-type-options', 'nosniff')
     if (this.#settings.allowOrigins.includes(origin)) {
       response.setHeader('access-control-allow-origin', origin)
       response.setHeader('access-control-allow-credentials', 'true')
-      const allowed = {
-        'access-control-allow-headers': wanted,
-        'access-control-allow-methods': methods.join(', '),
-        'access-control-max-age': '600',
+      if (request.method === 'OPTIONS') {
+        const allowed = {
+          'access-control-allow-headers': wanted,
+          'access-control-allow-methods': methods.join(', '),
+          'access-control-max-age': '600',
+        }
+        response.writeHead(204, allowed).end()
+        return false
       }
-      if (request.method === 'OPTIONS') return void response.writeHead(204, allowed).end()
     } else if (!isSameOrigin(request)) {
       // A page of another origin asks at the socket's address why it cannot connect.
-      if (found.route === '/ws') response.setHeader('access-control-allow-origin', '*')
-      return refuse(response, 403, 'this origin is not allowed: add it to `allowOrigins`')
+      if (route === '/ws') response.setHeader('access-control-allow-origin', '*')
+      return deny(403, 'this origin is not allowed: add it to `allowOrigins`')
     }
     if (!methods.includes(request.method ?? ''))
-      return refuse(response, 405, `this route supports only ${methods.join(', ')}`)
-    if (!this.#isOpen) return refuse(response, 503, 'the server is shutting down')
-    if (found.route !== '/token') return forwardRequest(this.#target(found), request, response)
-    const room = found.query.get('room') ?? ''
-    return void this.#sendToken(request, response, room, found.query.get('user')).catch((cause) => {
-      const why = cause instanceof Error ? cause.message : describe(cause)
-      const error = fail('HOOK_FAILED', `\`authorize\` failed: ${why}`)
-      this.#settings.report(Object.assign(error, { cause }), room)
-      refuse(response, 500, "`authorize` failed: see the server's log")
-    })
+      return deny(405, `this route supports only ${methods.join(', ')}`)
+    if (!this.#isOpen) return deny(503, 'the server is shutting down')
+    if (!BACKEND_ROUTES.has(route)) return true
+    if (!claimsToBeServer(request)) return deny(403, "this route needs a server's token")
+    return this.#settings.serves(query.get('name') ?? '') || deny(404, NOT_SERVED)
   }
 
-  /**
-   * @param {IncomingMessage} request
-   * @param {ServerResponse} response
-   * @param {string} room
-   * @param {string | null} devUser
-   */
-  async #sendToken(request, response, room, devUser) {
-    const { authorize, middleware, allowsDevUsers, serves, sign } = this.#settings
-    if (devUser !== null && !allowsDevUsers)
-      return refuse(response, 403, 'development users work only under `vite dev`')
-    if (!serves(room)) return refuse(response, 404, 'this room is not in the option `rooms`')
-    for (const step of middleware) {
-      await new Promise((resolve, reject) => {
-        /** @param {unknown} [error] */
-        const next = (error) => (error ? reject(error) : resolve(undefined))
-        Promise.resolve(step(request, response, next)).catch(reject)
-      })
+  /** @type {(request: IncomingMessage, response: ServerResponse, found: Found, framework?: Framework) => Promise<void>} */
+  async #sendToken(request, response, { query }, framework) {
+    response.setHeader(TOKEN_HEADER, 'accepted')
+    const forApp = framework?.request ?? request
+    const [status, text] = await answerToken(this.#settings, { request, response, forApp, query })
+    const body = status === 200 ? text : `conflux: ${text}\n`
+    try {
+      if (framework) framework.send(status, body)
+      else response.writeHead(status, { 'content-type': TEXT }).end(body)
+    } catch (/** @type {any} */ cause) {
+      // A middleware has responded already, or its hook for the headers has thrown.
+      const error = fail('HOOK_FAILED', `the token cannot be sent: ${cause?.message}`)
+      this.#settings.report(Object.assign(error, { cause }), query.get('room') ?? '')
+      if (!response.writableEnded) response.destroy()
     }
-    const user = await authorize(request, room, devUser || undefined)
-    if (!user || (!user.sub && user.sub !== 0)) return refuse(response, 401, 'log in first')
-    if (!user.role) return refuse(response, 403, 'this user has no access to this room')
-    // A page with the role `judge` could replace the state.
-    if (!['read', 'write'].includes(user.role))
-      throw new Error(`\`role\` must be "read" or "write", and is ${describe(user.role)}`)
-    const token = await sign(user, room)
-    return void response.writeHead(200, { 'content-type': 'text/plain' }).end(token)
   }
 }

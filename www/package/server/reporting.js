@@ -20,7 +20,9 @@ const escapeControls = (text) =>
 const log = (error, room) => {
   const title = `conflux${room === undefined ? '' : ` in ${JSON.stringify(room)}`}: ${error.message}`
   const cause = error.cause === undefined ? [] : inspect(error.cause).split('\n')
-  console.error('%s', [title, ...cause].map(escapeControls).join('\n  '))
+  const { method, user, performId } = Object(error)
+  const perform = performId ? [JSON.stringify({ method, user, performId })] : []
+  console.error('%s', [title, ...perform, ...cause].map(escapeControls).join('\n  '))
 }
 
 /**

@@ -1,6 +1,7 @@
 // `saveRooms`: stores the state of each room that still ends with actions, which the next build would
 // have to replay.
 import { fail } from '../common/errors.js'
+import { apiUrl, fetchApi } from '../common/relayhttp.js'
 
 /** @import { SavedRooms } from '../types/server.js' */
 /** @import { Settings } from './settings.js' */
@@ -10,10 +11,9 @@ const CONCURRENCY = 8
 
 /** @type {(settings: Settings, route: string) => Promise<any>} */
 const get = async ({ url, token, WebSocket, hookTimeout }, route) => {
-  const socket = Reflect.get(WebSocket, 'locate')?.(url) ?? url
-  const address = new URL(`api/${route}`, socket.replace(/^ws/, 'http'))
-  const headers = { authorization: `Bearer ${token()}` }
-  const body = await fetch(address, { headers, signal: AbortSignal.timeout(hookTimeout) })
+  const relay = { url, WebSocket }
+  const address = apiUrl(relay, route)
+  const body = await fetchApi(relay, address, token(), { signal: AbortSignal.timeout(hookTimeout) })
     .then((response) => response.json())
     .catch((cause) => {
       const message = `saveRooms() cannot read ${address.pathname} from the relay: ${cause.message}`

@@ -4,7 +4,8 @@ import { expandShared } from '../bindings/stores/node/document-model.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { reporter, throttle } from './reporting.js'
-import { signToken } from './sign.js'
+import { signerFor } from './sign.js'
+import { watchVerdicts } from './verdicts.js'
 import { Watchdog } from './watchdog.js'
 
 /** @import { AppOptions } from '../common/options.js' */
@@ -28,9 +29,9 @@ const NODE_OPTIONS = /** @type {const} */ ([
   'maxActionBytes',
   'productionGuards',
 ])
-const HOOKS = ['seed', 'mirror', 'onOpen', 'onDelete', 'onError']
+const HOOKS = ['seed', 'mirror', 'onOpen', 'onDelete', 'onPerform', 'onError']
 /** Defaults, in ms. */
-const TIMES = {
+export const TIMES = {
   idleTimeout: 10_000,
   debounce: 2_000,
   maxDebounce: 10_000,
@@ -100,14 +101,11 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   check(options, caller)
   const {
     rooms,
-    key,
-    kid,
-    audience,
-    issuer,
     seed,
     mirror,
     onOpen,
     onDelete,
+    onPerform,
     onError,
     WebSocket = globalThis.WebSocket,
   } = options
@@ -129,17 +127,9 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   times.effectTimeout = options.effectTimeout ?? Math.max(times.effectTimeout, times.hookTimeout)
   const prefix = rooms.endsWith('*') ? rooms.slice(0, -1) : undefined
   const scope = prefix === undefined ? { room: rooms } : { roomPrefix: prefix }
+  const sign = signerFor(options)
   const token = () =>
-    signToken({
-      key: typeof key === 'function' ? key() : key,
-      kid,
-      audience,
-      issuer,
-      sub: 'conflux-service',
-      role: 'judge',
-      claims: { history: true },
-      ...scope,
-    })
+    sign({ sub: 'conflux-service', role: 'judge', claims: { history: true }, ...scope })
   /**
    * What `sharedOptions` adds for a store. `seed` and `mirror` convert from and to the app's state.
    * @type {Partial<Record<'seed' | 'mirror', (state: unknown) => unknown>>}
@@ -184,13 +174,14 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
      *   hooks: Machine['hooks'] & { found(): unknown, taint(error?: Error): void },
      * ) => AnyNode}
      */
-    join: (room, { taint, found, ...hooks }) =>
-      conflux({
+    join: (room, { taint, found, ...hooks }) => {
+      const { takeThrown, ...guarded } = watchdog.wrap(app, {
+        taint,
+        report: (error) => queueMicrotask(() => reportBug(error, room)),
+      })
+      return conflux({
         ...app,
-        ...watchdog.wrap(app, {
-          taint,
-          report: (error) => queueMicrotask(() => reportBug(error, room)),
-        }),
+        ...guarded,
         channel: {
           name: 'websocket',
           url: url.href,
@@ -202,12 +193,14 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
           ...storeHooks,
           ...hooks,
           isService: true,
+          judged: watchVerdicts(room, { onPerform, report: reportBug, takeThrown }),
           onError: (/** @type {Error} */ error) => reportEffect(error, room),
           found() {
             const state = found()
             return state && storeHooks.seed ? storeHooks.seed(state) : state
           },
         },
-      }),
+      })
+    },
   }
 }

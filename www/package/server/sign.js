@@ -129,3 +129,15 @@ export const signToken = (options) => {
         })
   return `${message}.${signature.toString('base64url')}`
 }
+
+/**
+ * Returns a function that signs with a server's options.
+ * @param {Pick<api.TokenSettings, 'kid' | 'audience' | 'issuer'> & Pick<api.ServerSettings, 'key'>} options
+ * @returns {(claims: object) => string}
+ */
+export const signerFor =
+  ({ key, kid, audience, issuer }) =>
+  (claims) => {
+    const settings = { key: typeof key === 'function' ? key() : key, kid, audience, issuer }
+    return signToken(/** @type {api.TokenOptions} */ ({ ...claims, ...settings }))
+  }

@@ -5,10 +5,12 @@
 // So nothing in the guard may enter WebAssembly: a method gets its values up front. That also keeps
 // a stack overflow in JavaScript, where it only fails its perform.
 import { AssertionError } from 'node:assert'
-import vm from 'node:vm'
 import { fail } from '../common/errors.js'
+import { contextOf } from '../common/finishing.js'
+import { runLimited } from './timelimit.js'
 
-/** @import { Judge } from '../api/context.js' */
+/** @import { Context, Judge } from '../api/context.js' */
+/** @import { Status } from '../types/index.js' */
 
 /** Errors that come from a bug. Methods throw others to reject a perform. */
 const BUGS = [
@@ -25,12 +27,16 @@ const MAX_REMEMBERED = 1_000
 /** The node's functions that only add or remove a listener, or read what JavaScript has. */
 const SAFE = ['on', 'subscribe']
 
-const sandbox = vm.createContext({})
-const script = new vm.Script('run()')
+/** @type {(error: unknown, code: string) => boolean} */
+const isBug = (error, code) =>
+  !(error instanceof Error) ||
+  BUGS.some((kind) => error instanceof kind) ||
+  'syscall' in error ||
+  (code === 'REDUCER_FAILED' && !('code' in error))
 
 /**
  * @typedef {object} Listener
- * @property {(error: Error) => void} report
+ * @property {(error: Error) => void} report Gets the bugs that belong to no perform.
  * @property {(error?: Error) => void} taint The reducer was interrupted, and may have left its
  *   state half changed. Gets the error if the action is committed, so that reloading the room does
  *   not help.
@@ -56,7 +62,8 @@ export class Watchdog {
   }
 
   /**
-   * The `methods` and `reduce` of one room's node.
+   * The `methods` and `reduce` of one room's node. `takeThrown` ends a perform, and returns
+   * whether one of them has thrown, and the bug if it was one.
    * @param {{ methods: Record<string, Function>, reduce: Function }} app
    * @param {Listener} listener
    */
@@ -66,40 +73,35 @@ export class Watchdog {
      * @type {string | undefined}
      */
     let judged
+    /** @type {{ bug?: Error } | undefined} */
+    let thrown
     /**
      * @type {(what: string, code: string, id: string | undefined, run: () => unknown) => unknown}
      */
     const guarded = (what, code, id, run) => {
-      if (id && this.#interrupted.has(id)) throw this.#interrupted.get(id)
-      try {
-        if (this.#timeout === 0) return run()
-        sandbox.run = run
-        return script.runInContext(sandbox, { timeout: this.#timeout, displayErrors: false })
-      } catch (/** @type {any} */ error) {
-        if (error?.code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') {
-          const isBug =
-            !(error instanceof Error) ||
-            BUGS.some((kind) => error instanceof kind) ||
-            'syscall' in error ||
-            (code === 'REDUCER_FAILED' && !('code' in error))
-          if (!isBug) throw error
-          const bug = fail(code, `${what} threw: ${error?.message ?? error}`)
-          report(Object.assign(bug, { cause: error }))
-          throw this.#hidesBugs ? fail(code, `${what} failed on the server: see its log`) : error
-        }
-        const timedOut = fail(
-          code,
-          `${what} did not return within ${this.#timeout} ms: see \`methodTimeout\``,
-        )
-        if (id) {
-          this.#remember(id, timedOut)
-          report(timedOut)
-        }
-        if (code === 'REDUCER_FAILED') taint(id ? undefined : timedOut)
-        throw timedOut
-      } finally {
-        sandbox.run = undefined
+      const earlier = id && this.#interrupted.get(id)
+      const result = earlier ? { error: earlier } : runLimited(run, this.#timeout)
+      if (result && 'value' in result) return result.value
+      if (result) {
+        const { error } = result
+        const message = `${what} threw: ${error?.message ?? error}`
+        const bug = isBug(error, code)
+          ? Object.assign(fail(code, message), { cause: error })
+          : undefined
+        if (id) thrown = { bug }
+        else if (bug) report(bug)
+        throw bug && this.#hidesBugs
+          ? fail(code, `${what} failed on the server: see its log`)
+          : error
       }
+      const message = `${what} did not return within ${this.#timeout} ms: see \`methodTimeout\``
+      const timedOut = fail(code, message)
+      if (id) {
+        this.#remember(id, timedOut)
+        thrown = { bug: fail(code, message) }
+      }
+      if (code === 'REDUCER_FAILED') taint(id ? undefined : timedOut)
+      throw timedOut
     }
     /** @param {[string, Function]} entry */
     const wrapMethod = ([name, method]) => [
@@ -110,7 +112,7 @@ export class Watchdog {
        */
       function (...args) {
         const self = isolate(this)
-        judged = undefined
+        judged = thrown = undefined
         const action = guarded(`the method \`${name}\``, 'METHOD_FAILED', self.performId, () =>
           method.apply(self, args),
         )
@@ -120,6 +122,11 @@ export class Watchdog {
       },
     ]
     return {
+      takeThrown() {
+        const taken = thrown
+        judged = thrown = undefined
+        return taken
+      },
       methods: Object.fromEntries(Object.entries(methods).map(wrapMethod)),
       /**
        * @param {unknown} state
@@ -150,7 +157,12 @@ export class Watchdog {
  */
 const isolate = (node) => {
   const { performer, performId, now } = node
-  const [state, provisional, status] = [node.getState(), node.getProvisionalState(), node.status()]
+  const [state, provisional] = [node.getState(), node.getProvisionalState()]
+  const context = /** @type {Context} */ (contextOf(node))
+  // Few methods read the status, so it is parsed on demand.
+  const json = String(context.core.statusJson?.())
+  /** @type {Status | undefined} */
+  let status
   const values = {
     performer,
     performId,
@@ -158,7 +170,7 @@ const isolate = (node) => {
     optimistic: false,
     getState: () => state,
     getProvisionalState: () => provisional,
-    status: () => status,
+    status: () => (status ??= context.completeStatus(JSON.parse(json))),
     [Symbol.for('conflux.context')]: undefined,
   }
   /** @param {string | symbol} name */

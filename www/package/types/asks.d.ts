@@ -105,6 +105,7 @@ export interface Core {
   mustRestart(): boolean
   discard(journal: number): void
   status(): Omit<Status, 'access' | 'reason'>
+  statusJson(): string
   hold(isHeld: boolean): void
   nextJournal(): number
   connectAs(journal: number): void

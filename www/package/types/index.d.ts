@@ -132,7 +132,12 @@ export interface ServerChannel {
    * The server's `path`, or a URL such as `https://api.example.org/conflux`. Default `/conflux`.
    * Outside a page, it must be a full URL.
    */
-  url?: string
+  url?: string | undefined
+  /**
+   * Your own route that issues tokens, such as `/api/token`, in place of the server's `authorize`. It
+   * gets a POST with `?room=NAME`, and responds with the token as text, or with 401 or 403.
+   */
+  tokenUrl?: string
   /**
    * Headers for the server's `authorize`, such as `Authorization`. A function is called for each
    * token. Cookies are always sent.
@@ -142,6 +147,20 @@ export interface ServerChannel {
   /** A WebSocket class, such as that of the npm package `ws`. Required in Node.js 20. */
   WebSocket?: new (url: string) => object
 }
+
+/** A room's state as a backend has read it. Pass it to `withFirstView` in the page. */
+export interface FirstView<State> {
+  /** The committed state. */
+  state: State
+  /** Its position in the room's log. */
+  index: number
+  /** The app version that has produced it. */
+  version: number
+}
+
+/** What `useConflux` and `useProvisional` read: a node, or the result of `withFirstView`. */
+export type StateSource<State, M extends Methods = any> =
+  Node<State, M> | { getState(): State; getProvisionalState(): State }
 
 /** Connects Node.js processes through a Redis server. Requires the npm package `redis`. */
 export interface RedisChannel {

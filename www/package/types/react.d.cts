@@ -11,3 +11,4 @@ export declare const useShared: typeof api.useShared
 export declare const useDocument: typeof api.useDocument
 export declare const Cursors: typeof api.Cursors
 export declare const Avatars: typeof api.Avatars
+export declare const withFirstView: typeof api.withFirstView

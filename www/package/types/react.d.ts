@@ -1,4 +1,4 @@
-import type { Methods, Node, Present, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -53,21 +53,21 @@ export declare function usePresence<Selected, Value = any>(
 export declare function usePending(node: Shared<any> | Node<any, any> | null | undefined): number
 
 /** Returns the committed state, or `undefined` without a node, and re-renders when it changes. */
-export declare function useConflux<State, M extends Methods>(node: Node<State, M>): State
+export declare function useConflux<State, M extends Methods>(node: StateSource<State, M>): State
 export declare function useConflux<State, M extends Methods>(
-  node: Node<State, M> | null | undefined,
+  node: StateSource<State, M> | null | undefined,
 ): State | undefined
 /**
  * Selects from the committed state, and re-renders only when the selection changes. `isEqual`
  * defaults to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: Node<State, M>,
+  node: StateSource<State, M>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Selected
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: Node<State, M> | null | undefined,
+  node: StateSource<State, M> | null | undefined,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Selected | undefined
@@ -112,3 +112,17 @@ export declare function Cursors(props: CursorsOptions & DivProps): any
 
 /** A `div` with an avatar for each user who is present. */
 export declare function Avatars(props: AvatarsOptions & DivProps): any
+
+/**
+ * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has
+ * a state and has caught up, is offline or has pending performs. It is never stored or sent.
+ */
+export declare function withFirstView<State>(
+  node: Node<State, any> | null | undefined,
+  first: FirstView<State>,
+): StateSource<State>
+/** The same for `useShared`. */
+export declare function withFirstView<State>(
+  shared: Shared<State>,
+  first: FirstView<Partial<State>>,
+): Shared<State>

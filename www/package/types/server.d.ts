@@ -1,5 +1,6 @@
 // @ts-ignore: `signToken` and `serveRooms` work without the types of Node.js.
 import type { IncomingMessage, Server as HttpServer, ServerResponse } from 'node:http'
+import type { Rooms } from './backend.js'
 import type {
   ConfluxError,
   Inferred,
@@ -78,6 +79,24 @@ export interface HookContext {
   signal: AbortSignal
 }
 
+/** Which perform a verdict or an error belongs to. Its arguments are left out: they may be private. */
+export interface PerformDetails {
+  /** The room's name. */
+  room: string
+  /** The user's id (`sub`). The server's own is `conflux-service`. */
+  user: string
+  /** The method's name, as the caller has sent it. */
+  method: string
+  /** What the method reads as `this.performId`. */
+  performId: string
+}
+
+/** What `onPerform` receives. */
+export interface Verdict extends PerformDetails {
+  /** Why the perform was rejected, or `undefined` if it was accepted. */
+  error: (Error & { code: string }) | undefined
+}
+
 /**
  * The options of `serveRooms`, apart from those that it passes to each room's node. `createServer`
  * takes the same hooks and timeouts.
@@ -121,15 +140,21 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
    */
   onDelete?(context: HookContext & { index: number }): unknown
   /**
+   * Called for each perform that the server has accepted or rejected, for your logs and metrics. Its
+   * action is not stored yet: after a crash, the perform is judged again with the same id.
+   */
+  onPerform?(verdict: Verdict): unknown
+  /**
    * Receives the errors of hooks, effects, rooms and the connection to the relay. Default:
    * `console.error`.
    *
    * It also receives bugs in methods and the reducer, with the original error as `cause`, and at most
    * 20 of them in 10 s. These count as bugs: a `TypeError`, `ReferenceError`, `RangeError`,
    * `SyntaxError` or `URIError`, a failed assertion or system call, a thrown value that is not an
-   * Error, and an error from the reducer that has no `code`. Other errors only reject their perform.
+   * Error, an error from the reducer that has no `code`, and a result that is a Promise or not JSON.
+   * Such an error has the details of its perform. Other errors only reject their perform.
    */
-  onError?(error: ConfluxError, room?: string): void
+  onError?(error: ConfluxError & Partial<PerformDetails>, room?: string): void
   /** How long the service stays in a room without users, in ms. Default 10,000. */
   idleTimeout?: number
   /** `mirror` runs when the state has not changed for this long, in ms. Default 2,000. */
@@ -231,10 +256,10 @@ type MaybeUser = User | false | null | undefined
  * that. Under `vite dev`, `devUser` is the development user of a window that was opened with
  * `?conflux-user=NAME`. Anywhere else it is `undefined`.
  */
-export type Authorize = {
+export type Authorize<Request = IncomingMessage> = {
   // With method syntax, `request` can be annotated with the type of your framework.
   authorize(
-    request: IncomingMessage,
+    request: Request,
     room: string,
     devUser: string | undefined,
   ): MaybeUser | Promise<MaybeUser>
@@ -245,10 +270,15 @@ export type Middleware = {
   handle(request: IncomingMessage, response: ServerResponse, next: (error?: any) => void): unknown
 }['handle']
 
+/** Milliseconds, or a text with one of the units `ms`, `s`, `m`, `h` and `d`, such as `'30s'`. */
+export type Duration = number | string
+
 /** The options that `createServer` adds to those of `serveRooms`. */
 export interface ServerSettings {
-  /** Decides who may enter a room. */
+  /** Decides who may enter a room. Leave it out if only your backend issues tokens. */
   authorize: Authorize
+  /** Accepts the requests of `connectServer` from another process. Needs `key`. Default `false`. */
+  allowBackend?: boolean
   /**
    * Returns the public profile of a user whom `authorize` has let in. Presence and broadcasts show it,
    * and the history shows its `id`. Default: users see only each other's `name`.
@@ -257,7 +287,10 @@ export interface ServerSettings {
     user: User & { sub: string | number },
     room: string,
   ): PublicProfile | null | undefined | Promise<PublicProfile | null | undefined>
-  /** Runs before `authorize`, for example your session middleware. */
+  /**
+   * Runs before `authorize`, with Node's own request and response.
+   * @deprecated Mount `server.express()` after your middleware, so that both get Express's.
+   */
   middleware?: Middleware[]
   /** Other origins whose pages may connect with their user's cookies. Default: none. */
   allowOrigins?: string[]
@@ -271,7 +304,11 @@ export interface ServerSettings {
    * ms, `onError` gets `RELAY` and the server closes. By default, it rejects after six seconds.
    */
   waitForData?: number | undefined
-  /** More flags for the relay, such as `['--history', '30']` or `['--files', '5000000000']`. */
+  /** Stores users' files, up to this size for all rooms: bytes, or a text such as `'5GB'`. */
+  files?: number | string | undefined
+  /** Keeps each room's history for so many days, such as `'30d'`. */
+  history?: string | undefined
+  /** More flags for the relay, such as `['--max-file', '50MB']`. */
   relayArgs?: string[]
   /** A PostgreSQL connection string. The rooms are then stored there instead of in `data`. */
   database?: string | undefined
@@ -287,6 +324,18 @@ export interface ServerSettings {
 }
 
 type Hooks<State, M extends Methods> = Omit<ServiceOptions<State, M>, 'url' | 'key' | 'rooms'>
+type Timeouts = 'debounce' | 'maxDebounce' | `${'idle' | 'hook' | 'effect' | 'method'}Timeout`
+/** `createServer` also takes its timeouts with a unit. */
+type ServerHooks<State, M extends Methods> = Omit<Hooks<State, M>, Timeouts> &
+  Partial<Record<Timeouts, Duration>>
+type RoomKind<State = any, M extends Methods = any> = ServerHooks<State, M> &
+  Pick<Options<State, M>, Rules> & { methods: M & ThisType<Serving<State>> }
+type DocumentKind<State = any> = ServerHooks<State, any> &
+  Pick<DocumentOptions<State>, 'shared' | 'validate'>
+type AnySettings<Request> = Omit<ServerSettings, 'authorize' | 'waitForData'> & {
+  waitForData?: Duration | undefined
+  authorize?: Authorize<Request>
+} & ({ authorize: unknown } | { allowBackend: true })
 
 /** The methods, the reducer and the hooks of one kind of room. */
 export type RoomOptions<State = any, M extends Methods = any> = Hooks<State, M> &
@@ -315,8 +364,29 @@ export type ServerOptions<State = any, M extends Methods = any> = ServerSettings
 export type SharedServerOptions<State = any> = ServerSettings &
   DocumentOptions<State> & { rooms?: string }
 
+/**
+ * Like `ServerOptions`, and also allows timeouts with a unit, the `Request` of Fastify, and
+ * `allowBackend` in place of `authorize`.
+ */
+export type ServerConfig<
+  State = any,
+  M extends Methods = any,
+  Request = IncomingMessage,
+> = AnySettings<Request> &
+  (
+    | ((RoomKind<State, M> | DocumentKind<State>) & { rooms?: string })
+    | (ServerHooks<State, M> & { rooms: Record<string, RoomKind | DocumentKind> })
+  )
+
 /** A running server. */
-export interface Server {
+export interface Server<State = any, M extends Methods = any> extends Rooms<State, M> {
+  /**
+   * An Express middleware for the route that calls `authorize`. Add it after your login's middleware.
+   * The other routes check a token, so `attach` still serves them before Express does.
+   */
+  express(): Middleware
+  /** The same as a Fastify plugin, which also calls `attach`. `authorize` gets Fastify's request. */
+  fastify(): (app: any) => Promise<void>
   /**
    * Serves Conflux's routes, under `path`, on your HTTP or HTTPS server. Your own handlers still get
    * all other requests and WebSockets.
@@ -349,19 +419,25 @@ export declare function createServer<
   M extends Methods = {},
   Declared = State,
   This = Declared,
+  Request = IncomingMessage,
 >(
   options: InferredRules<State, M, Declared, This> &
-    Hooks<Inferred<State, Declared>, M> &
-    ServerSettings & { rooms?: string },
-): Promise<Server>
+    ServerHooks<Inferred<State, Declared>, M> &
+    AnySettings<Request> & { rooms?: string },
+): Promise<Server<Inferred<State, Declared>, M>>
 /** The same for the documents of `createShared`. */
-export declare function createServer<State = any>(
-  options: SharedServerOptions<State>,
-): Promise<Server>
+export declare function createServer<State = any, Request = IncomingMessage>(
+  options: AnySettings<Request> & DocumentKind<State> & { rooms?: string },
+): Promise<Server<State>>
 /**
  * The same for several kinds of rooms. Each key of `rooms` is a name, or a prefix followed by `*`.
  * Hooks beside `rooms` are the defaults for all of them.
  */
+export declare function createServer<Request = IncomingMessage>(
+  options: AnySettings<Request> &
+    ServerHooks<any, any> & { rooms: Record<string, RoomKind | DocumentKind> },
+): Promise<Server>
+/** The signature that `Parameters<typeof createServer>` refers to. */
 export declare function createServer(
   options: ServerSettings &
     Hooks<any, any> & { rooms: Record<string, RoomOptions | DocumentOptions> },

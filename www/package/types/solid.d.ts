@@ -1,5 +1,5 @@
 import type { Accessor } from 'solid-js'
-import type { Methods, Node, Present, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -56,22 +56,22 @@ export declare function usePending(
 
 /** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeAccessor<Node<State, M>>,
+  node: MaybeAccessor<StateSource<State, M>>,
 ): Accessor<State>
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeAccessor<Node<State, M> | null | undefined>,
+  node: MaybeAccessor<StateSource<State, M> | null | undefined>,
 ): Accessor<State | undefined>
 /**
  * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeAccessor<Node<State, M>>,
+  node: MaybeAccessor<StateSource<State, M>>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Accessor<Selected>
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeAccessor<Node<State, M> | null | undefined>,
+  node: MaybeAccessor<StateSource<State, M> | null | undefined>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Accessor<Selected | undefined>
@@ -105,3 +105,17 @@ export declare function cursors(options: Accessor<CursorsOptions>): (element: HT
 
 /** Shows who is present: `<div ref={avatars(() => ({ of: board }))} />`. */
 export declare function avatars(options: Accessor<AvatarsOptions>): (element: HTMLElement) => void
+
+/**
+ * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has
+ * a state and has caught up, is offline or has pending performs. It is never stored or sent.
+ */
+export declare function withFirstView<State>(
+  node: Node<State, any> | null | undefined,
+  first: FirstView<State>,
+): StateSource<State>
+/** The same for `useShared`. */
+export declare function withFirstView<State>(
+  shared: Shared<State>,
+  first: FirstView<Partial<State>>,
+): Shared<State>

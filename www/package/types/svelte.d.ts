@@ -1,4 +1,4 @@
-import type { Methods, Node, Present, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Widget } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -60,22 +60,22 @@ export declare function usePending(
 
 /** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeGetter<Node<State, M>>,
+  node: MaybeGetter<StateSource<State, M>>,
 ): Current<State>
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeGetter<Node<State, M> | null | undefined>,
+  node: MaybeGetter<StateSource<State, M> | null | undefined>,
 ): Current<State | undefined>
 /**
  * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeGetter<Node<State, M>>,
+  node: MaybeGetter<StateSource<State, M>>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Current<Selected>
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeGetter<Node<State, M> | null | undefined>,
+  node: MaybeGetter<StateSource<State, M> | null | undefined>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Current<Selected | undefined>
@@ -118,3 +118,17 @@ export declare function avatars(
   element: HTMLElement,
   options: AvatarsOptions,
 ): Widget<AvatarsOptions>
+
+/**
+ * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has
+ * a state and has caught up, is offline or has pending performs. It is never stored or sent.
+ */
+export declare function withFirstView<State>(
+  node: Node<State, any> | null | undefined,
+  first: FirstView<State>,
+): StateSource<State>
+/** The same for `useShared`. */
+export declare function withFirstView<State>(
+  shared: Shared<State>,
+  first: FirstView<Partial<State>>,
+): Shared<State>

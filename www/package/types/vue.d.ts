@@ -1,5 +1,5 @@
 import type { DefineComponent, MaybeRefOrGetter, Ref, ShallowRef } from 'vue'
-import type { Methods, Node, Present, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -56,22 +56,22 @@ export declare function usePending(
 
 /** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeRefOrGetter<Node<State, M>>,
+  node: MaybeRefOrGetter<StateSource<State, M>>,
 ): Readonly<ShallowRef<State>>
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
+  node: MaybeRefOrGetter<StateSource<State, M> | null | undefined>,
 ): Readonly<ShallowRef<State | undefined>>
 /**
  * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeRefOrGetter<Node<State, M>>,
+  node: MaybeRefOrGetter<StateSource<State, M>>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected>>
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeRefOrGetter<Node<State, M> | null | undefined>,
+  node: MaybeRefOrGetter<StateSource<State, M> | null | undefined>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected | undefined>>
@@ -109,3 +109,17 @@ export declare const Cursors: DefineComponent<CursorsOptions>
 
 /** A `div` with an avatar for each user who is present. */
 export declare const Avatars: DefineComponent<AvatarsOptions>
+
+/**
+ * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has
+ * a state and has caught up, is offline or has pending performs. It is never stored or sent.
+ */
+export declare function withFirstView<State>(
+  node: Node<State, any> | null | undefined,
+  first: FirstView<State>,
+): StateSource<State>
+/** The same for `useShared`. */
+export declare function withFirstView<State>(
+  shared: Shared<State>,
+  first: FirstView<Partial<State>>,
+): Shared<State>

@@ -29,6 +29,7 @@ pub(super) const FILES: &[&str] = &[
     "xtask/src/main.rs",
     // The relay, its command line, and each HTTP route with each kind of token.
     "tests/relay/access.test.mjs",
+    "tests/relay/backend-client.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
     "relay/src/lib.rs",

@@ -82,6 +82,10 @@ export const createHandle = (options, loadEngine) => {
   const internals = {
     options,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
+    set(keyOrChanges, value, view) {
+      if (isOnServer) throw onServer()
+      document.edit((state) => changesOf(state, keyOrChanges, value), view)
+    },
     own() {
       opensItself = false
       return () => (isOnServer ? async () => {} : document.retain())
@@ -97,10 +101,7 @@ export const createHandle = (options, loadEngine) => {
     ...{ [INTERNALS]: internals, __v_skip: true },
     get: () => document.state,
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
-    set(keyOrChanges, value) {
-      if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(state, keyOrChanges, value))
-    },
+    set: (keyOrChanges, value) => internals.set(keyOrChanges, value),
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
       const listener = () => callback()

@@ -31,6 +31,8 @@ export class DocumentLink {
   #connection
   #warn = warnOnce()
   /** @type {SharedStatus['error']} */ #error = null
+  /** Changes when the node has caught up or is offline, which ends a first view. */
+  progress = ''
 
   /**
    * @param {SharedDocument} document
@@ -66,7 +68,8 @@ export class DocumentLink {
       notify()
     }
     this.node.ready.catch(stop)
-    this.node.on('status', ({ phase }) => {
+    this.node.on('status', ({ phase, reason }) => {
+      this.progress = `${phase} ${reason}`
       // A read rejects with the reason. An `error` listener would silence the node's warnings.
       if (phase === 'refused' && !this.#error) this.node.read().catch(stop)
       notify()
@@ -76,11 +79,11 @@ export class DocumentLink {
   }
 
   /**
-   * Sends the edits that have led from the defaults to the document's state.
-   * @param {Slices} defaults
+   * Sends the edits that have led to the document's state.
+   * @param {Slices} before The defaults, or a first view.
    */
-  start(defaults) {
-    this.edit(defaults, this.#document.state)
+  start(before) {
+    this.edit(before, this.#document.state)
     this.#connection.flush()
   }
 
@@ -145,6 +148,8 @@ export class DocumentLink {
   }
 
   #show() {
+    if (this.#document.hasEditedView && !this.node?.status().hasState) return
+    this.#document.hasEditedView = false
     if (!this.#connection.closed) this.#document.show(() => this.#connection.take().doc)
   }
 
@@ -153,6 +158,7 @@ export class DocumentLink {
     /** @type {Dropped[] | undefined} */
     const dropped = change.dropped
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
+    this.#document.hasEditedView = false
     this.#show()
     this.#document.reject(error, {
       ...change,

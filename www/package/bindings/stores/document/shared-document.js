@@ -12,6 +12,7 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
 /** @import { RejectedChange, SharedOptions, SharedStatus } from '../../../types/shared.js' */
+/** @import { EditedView } from '../../handle.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
@@ -57,13 +58,15 @@ export class SharedDocument {
   /** @type {SharedStatus['error']} */ #error = null
   /**
    * The edits that wait for the engine.
-   * @type {{ values: Slices, count: number, logouts?: number } | undefined}
+   * @type {{ shown?: Slices, values: Slices, count: number, logouts?: number } | undefined}
    */
   #early
   /** The link has not seen the latest options or defaults. */
   #isRedefined = false
   /** @type {Defaults} */ defaults = []
   /** @type {Slices} */ state = {}
+  /** The state has begun as a first view. It is then better than a node's that has none yet. */
+  hasEditedView = false
   status = FIRST_STATUS
   /** @type {Map<string, Attachment>} */ attachments = new Map()
   /** @type {Set<() => void>} */ listeners = new Set()
@@ -99,7 +102,10 @@ export class SharedDocument {
       [...this.defaults, ...defaults].map((it) => [JSON.stringify(it.path), it]),
     )
     this.defaults = [...byPath.values()]
-    this.state = withDefaults(this.link ? this.state : (this.#early?.values ?? {}), this.defaults)
+    this.state = withDefaults(
+      this.link ? this.state : { ...this.#early?.shown, ...this.#early?.values },
+      this.defaults,
+    )
     this.#isRedefined = true
     queueMicrotask(() => this.#applyDefinition())
   }
@@ -143,8 +149,9 @@ export class SharedDocument {
     this.link = this.#connect?.(this)
     this.#phase = 'open'
     this.#format = formatOf(this.options)
+    const before = withDefaults(this.#early?.shown ?? {}, this.defaults)
     this.#early = undefined
-    this.link?.start(withDefaults({}, this.defaults))
+    this.link?.start(before)
   }
 
   async #release() {
@@ -162,6 +169,7 @@ export class SharedDocument {
   #unlink() {
     const closing = this.link?.close()
     this.link = undefined
+    this.hasEditedView = false
     this.state = withDefaults({}, this.defaults)
     return closing
   }
@@ -218,18 +226,24 @@ export class SharedDocument {
     })
   }
 
-  /** @param {(state: Slices) => Slices} getChanges Returns top-level keys. */
-  edit(getChanges) {
+  /**
+   * @param {(state: Slices) => Slices} getChanges Returns top-level keys.
+   * @param {EditedView} [view] A first view that the user has edited. Only the difference is sent.
+   */
+  edit(getChanges, view) {
     this.#applyDefinition()
-    const changes = getChanges(this.state)
-    const before = this.state
+    const shown = /** @type {Slices | undefined} */ (view?.state)
+    const changes = getChanges(shown ?? this.state)
+    const before = shown ?? this.state
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
     if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
+    view?.end()
+    this.hasEditedView ||= Boolean(view)
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
     if (this.link) {
       this.link.edit(before, this.state)
     } else {
-      this.#early ??= { values: {}, count: 0, logouts: jobs().logouts }
+      this.#early ??= { shown, values: {}, count: 0, logouts: jobs().logouts }
       this.#early.values = { ...this.#early.values, ...changes }
       this.#early.count++
     }
@@ -258,7 +272,14 @@ export class SharedDocument {
     }
     const isNew = Object.entries(status).some(([key, it]) => it !== Reflect.get(this.status, key))
     if (isNew) this.status = status
-    const now = [this.state, this.status, this.link, this.#phase, this.defaults]
+    const now = [
+      this.state,
+      this.status,
+      this.link,
+      this.#phase,
+      this.defaults,
+      this.link?.progress,
+    ]
     if (now.every((value, i) => value === this.#notified[i])) return
     this.#notified = now
     for (const listener of [...this.listeners]) if (this.listeners.has(listener)) call(listener)

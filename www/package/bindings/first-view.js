@@ -1,0 +1,89 @@
+// Shows a state that a server has rendered, until the page's own node has a better one. The node
+// never sees that state, so it cannot store or send it.
+import { CONNECTING } from '../common/connecting.js'
+import { badArgument } from '../common/options.js'
+import { INTERNALS, internalsOf, isShared, nodeOf } from './handle.js'
+
+/** @import { FirstView } from '../types/index.js' */
+/** @import { Shared } from '../types/shared.js' */
+/** @import { AnyNode, Internals } from './handle.js' */
+
+/**
+ * The nodes and documents that have shown their own state. They never go back.
+ * @type {WeakSet<object>}
+ */
+const live = /* @__PURE__ */ new WeakSet()
+/**
+ * Hooks subscribe again whenever they get another object.
+ * @type {WeakMap<FirstView<unknown>, WeakMap<object, object>>}
+ */
+const views = /* @__PURE__ */ new WeakMap()
+
+/** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
+const hasBetterState = (source, { index }) => {
+  const { hasState, pending } = source.status()
+  const { phase, lastApplied = 0, reason } = nodeOf(source)?.status() ?? {}
+  // After the Back button, the cached copy is often newer than the rendered state.
+  const hasCaughtUp = phase !== 'forming' || lastApplied >= index
+  const isOffline = reason !== null && reason !== CONNECTING
+  return hasState && (hasCaughtUp || isOffline || pending > 0)
+}
+
+/** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
+const isLive = (source, first) => {
+  if (!live.has(source) && hasBetterState(source, first)) live.add(source)
+  return live.has(source)
+}
+
+/** @type {(node: AnyNode | undefined, first: FirstView<unknown>) => object} */
+const ofNode = (node, first) => {
+  /** @type {(callback: () => void, stop?: () => void) => () => void} */
+  const alsoWhenLive = (callback, stop) => {
+    if (!node) return () => {}
+    const check = () => {
+      if (!isLive(node, first)) return
+      for (const stopChecking of stops) stopChecking()
+      callback()
+    }
+    const stops = live.has(node) ? [] : [node.on('status', check), node.on('pending', check)]
+    return () => [stop, ...stops].forEach((it) => it?.())
+  }
+  return {
+    [Symbol.for('conflux.context')]: { rendered: first },
+    getState: () => (node && isLive(node, first) ? node.getState() : first.state),
+    getProvisionalState: () =>
+      node && isLive(node, first) ? node.getProvisionalState() : first.state,
+    /** @param {() => void} callback */
+    subscribe: (callback) => alsoWhenLive(callback, node?.subscribe(callback)),
+    /** @type {(event: 'provisional', callback: (state?: unknown) => void) => () => void} */
+    on: (event, callback) => alsoWhenLive(callback, node?.on(event, callback)),
+  }
+}
+
+/** @type {(shared: Shared<any>, first: FirstView<any>) => object} */
+const ofDocument = (shared, first) => {
+  const internals = /** @type {Internals} */ (internalsOf(shared))
+  const state = { ...internals.first.state, ...first.state }
+  return Object.assign(Object.create(shared), {
+    [INTERNALS]: { ...internals, first: { ...internals.first, state } },
+    get: () => (isLive(shared, first) ? shared.get() : state),
+    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
+    set(keyOrChanges, value) {
+      // The edit is pending work, although the status says so only after this turn.
+      const view = { state, end: () => live.add(shared) }
+      internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : view)
+    },
+  })
+}
+
+/** @type {(source: any, first: FirstView<any>) => any} */
+export const withFirstView = (source, first) => {
+  if (typeof first?.index !== 'number' || !('state' in first))
+    throw badArgument('withFirstView', "the result of the server's read()", first)
+  const known = views.get(first) ?? new WeakMap()
+  const key = source ?? first
+  if (!known.has(key))
+    known.set(key, isShared(source) ? ofDocument(source, first) : ofNode(source, first))
+  views.set(first, known)
+  return known.get(key)
+}

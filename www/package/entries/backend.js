@@ -1,0 +1,27 @@
+// The entry for a backend in another process than its room server. It loads no WebAssembly.
+import { describe, invalid } from '../common/options.js'
+import { toAppState } from '../server/appstate.js'
+import { createClient } from '../server/client.js'
+import { signerFor } from '../server/sign.js'
+
+/** @import * as api from '../types/backend.js' */
+
+const OPTIONS = ['url', 'key', 'kid', 'audience', 'issuer', 'profile', 'shared', 'deserialize']
+
+/** @type {typeof api.connectServer} */
+export const connectServer = (options) => {
+  const { url = '' } = options ?? {}
+  if (!/^https?:[^?#@]+$/.test(url) || !URL.canParse(url)) {
+    const given = describe(options?.url).replace(/\/\/.*@/, '//…@')
+    throw invalid(`\`url\` must look like https://rooms.example.org/conflux, and is ${given}`)
+  }
+  const odd = Object.keys(options).find((name) => !OPTIONS.includes(name))
+  if (odd) throw invalid(`connectServer() has no option \`${odd}\`; it has ${OPTIONS.join(', ')}`)
+  const base = url.trim().replace(/\/+$/, '')
+  return createClient({
+    fetch: (route, init) => fetch(base + route, { ...init, redirect: 'manual' }),
+    sign: signerFor(options),
+    profile: (user, room) => options.profile?.(user, room),
+    toState: (json) => toAppState(json, options),
+  })
+}

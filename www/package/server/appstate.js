@@ -1,0 +1,19 @@
+// Turns the JSON of a room's state into the state that the app's pages show.
+import { internalsOf } from '../bindings/handle.js'
+import { Converter } from '../bindings/stores/data/converter.js'
+import { defaultsOf, withDefaults } from '../bindings/stores/data/defaults.js'
+import { partsOf } from '../bindings/stores/data/parts.js'
+import { META } from '../bindings/stores/data/values.js'
+
+/** @type {(json: any, options: Record<string, any>) => unknown} */
+export const toAppState = (json, { shared, deserialize }) => {
+  const state = deserialize ? deserialize(json) : json
+  if (!json?.[META]) return state
+  const { [META]: _, ...slices } = state
+  const { paths, rules } = json[META].merge ?? {}
+  const converted = new Converter(partsOf([], paths, [], rules)).stateFromJson(slices)
+  // See document-model.js.
+  if (rules?.doc !== META) return converted
+  const { initial = {} } = internalsOf(shared)?.options ?? shared ?? {}
+  return withDefaults(converted.doc, defaultsOf(initial))
+}

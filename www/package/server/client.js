@@ -1,0 +1,157 @@
+// `token`, `read` and `perform` for the app's backend: in the server's process, or in another one.
+import { setTimeout as sleep } from 'node:timers/promises'
+import { fail, withApplied } from '../common/errors.js'
+import { toJson } from '../common/json.js'
+import { badArgument } from '../common/options.js'
+
+/** @import * as api from '../types/backend.js' */
+/**
+ * @typedef {object} Backend
+ * @property {(route: string, init: RequestInit) => Promise<Response>} fetch
+ * @property {(claims: object) => string} sign
+ * @property {(room: string) => boolean} [serves]
+ * @property {(user: any, room: string) => unknown} profile
+ * @property {(json: any, room: string) => unknown} toState
+ */
+
+/** The default and the relay's limit, in ms. */
+const [TIMEOUT, MAX_TIMEOUT] = [10_000, 60_000]
+/** The relay answers when the time is up, and its answer says more than an abort. In ms. */
+const GRACE = 2_000
+/** After these errors, the same request may succeed. The first one may have had an effect. */
+const TRANSIENT = ['RELAY', 'RUNNING', 'STORAGE_FAILED']
+const SERVICE = { sub: 'conflux-service' }
+
+/** @param {Response} response */
+const readAnswer = async (response) => {
+  const { ok, status, url } = response
+  const text = await response.text()
+  if (ok && /^\{("state"|"action"|\})/.test(text)) return JSON.parse(text)
+  if (text.startsWith('{"error":{"code"')) {
+    const { code, message } = JSON.parse(text).error
+    const isVerdict = status === 422
+    return {
+      error: fail(code, message),
+      isVerdict,
+      isTransient: !isVerdict && TRANSIENT.includes(code),
+    }
+  }
+  const why = /^conflux: (.*)/.exec(text)?.[1] ?? "check `url`, and the server's `allowBackend`"
+  const error = fail('RELAY', `${url.split('?')[0]} responded with ${status}: ${why}`)
+  return { error, isTransient: status >= 500 }
+}
+
+/** @param {any} cause */
+const unreachable = (cause) => {
+  const why = cause.cause?.message || cause.cause?.code || cause.message
+  const error = Object.assign(fail('RELAY', `the room server cannot be reached: ${why}`), { cause })
+  return { error, isTransient: true }
+}
+
+/**
+ * HTTP cannot tell `undefined` from `null`, which a schema may turn into a wrong value.
+ * @param {unknown} args
+ */
+const encodeArgs = (args) => {
+  if (!Array.isArray(args)) throw badArgument('perform', 'a list of arguments', args)
+  const given = args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1)
+  if (given.includes(undefined))
+    throw fail('INVALID_ARGUMENT', 'only the last arguments may be undefined: pass null instead')
+  return toJson(given, 'args')
+}
+
+/** @type {(caller: string, timeout: unknown, unknown: object) => void} */
+const checkOptions = (caller, timeout, unknown) => {
+  const [odd] = Object.keys(unknown)
+  if (odd) throw fail('INVALID_ARGUMENT', `${caller}() has no option \`${odd}\``)
+  if (typeof timeout !== 'number' || !(timeout > 0 && timeout <= MAX_TIMEOUT))
+    throw badArgument(caller, `a \`timeout\` of 1 to ${MAX_TIMEOUT} ms`, timeout)
+}
+
+/**
+ * Sends a request until it is answered or its time is up, so that a restart of the server goes
+ * unnoticed.
+ * @param {(left: number, signal: AbortSignal) => Promise<Response>} send
+ * @param {number} timeout
+ * @param {boolean} mayRepeat
+ */
+const request = async (send, timeout, mayRepeat) => {
+  const deadline = performance.now() + timeout
+  let mayHaveApplied = false
+  for (let pause = 50; ; pause = Math.min(2 * pause, 1_000)) {
+    const left = Math.max(1, Math.ceil(deadline - performance.now()))
+    const sent = send(left, AbortSignal.timeout(left + GRACE))
+    const { error, isTransient, isVerdict, ...answer } = await sent
+      .then(readAnswer)
+      .catch(unreachable)
+    if (!error) return answer
+    mayHaveApplied ||= isTransient
+    if (!isTransient || !mayRepeat || performance.now() + pause > deadline)
+      throw withApplied(error, mayHaveApplied && !isVerdict)
+    await sleep(pause)
+  }
+}
+
+/** @type {(backend: Backend) => api.Rooms<any, any>} */
+export const createClient = (backend) => {
+  /** @type {(caller: string, room: unknown) => void} */
+  const checkRoom = (caller, room) => {
+    if (typeof room !== 'string' || room === '') throw badArgument(caller, "a room's name", room)
+    if (backend.serves?.(room) === false) throw badArgument(caller, 'one of its `rooms`', room)
+  }
+  /** @type {(room: string, user: api.Identity, role: string) => Promise<string>} */
+  const sign = async (room, user, role) => {
+    const { sub, name, claims } = user
+    const profile = user === SERVICE ? undefined : await backend.profile(user, room)
+    const identity = { sub, name: name ?? undefined, claims, profile: profile ?? undefined }
+    return backend.sign({ ...identity, role, room })
+  }
+  /** @type {(room: string, route: string) => string} */
+  const address = (room, route) => `/api/rooms/-/${route}?${new URLSearchParams({ name: room })}`
+
+  return {
+    async token(room, user) {
+      checkRoom('token', room)
+      // A page with the role `judge` could replace the state.
+      if (!['read', 'write'].includes(user?.role))
+        throw badArgument('token', '`role` to be "read" or "write"', user?.role)
+      return sign(room, user, user.role)
+    },
+
+    async read(room, { timeout = TIMEOUT, ...unknown } = {}) {
+      checkRoom('read', room)
+      checkOptions('read', timeout, unknown)
+      const headers = { authorization: `Bearer ${await sign(room, SERVICE, 'judge')}` }
+      const route = `${address(room, 'state')}&create=true`
+      const { state, index, version } = await request(
+        (left, signal) => backend.fetch(`${route}&timeout=${left}`, { headers, signal }),
+        timeout,
+        true,
+      )
+      return { state: backend.toState(state, room), index, version }
+    },
+
+    /** @type {(room: string, method: string, args?: any, options?: api.BackendPerformOptions) => Promise<any>} */
+    async perform(room, method, args = [], options = {}) {
+      const { as, idempotencyKey: key, timeout = TIMEOUT, ...unknown } = options
+      checkRoom('perform', room)
+      checkOptions('perform', timeout, unknown)
+      if (typeof method !== 'string') throw badArgument('perform', "a method's name", method)
+      // A route whose user is missing must not act as the server.
+      if ('as' in options && !as) throw badArgument('perform', '`as` to be a user', as)
+      if (key !== undefined && (typeof key !== 'string' || key === ''))
+        throw badArgument('perform', '`idempotencyKey` to be a non-empty string', key)
+      const fields = `"method":${JSON.stringify(method)},"args":${encodeArgs(args)}`
+      const headers = {
+        authorization: `Bearer ${await sign(room, as ?? SERVICE, 'judge')}`,
+        ...(key && { 'idempotency-key': new URLSearchParams({ key }).toString() }),
+      }
+      /** @type {Parameters<typeof request>[0]} */
+      const send = (left, signal) => {
+        const body = `{${fields},"timeout":${left}}`
+        return backend.fetch(address(room, 'perform'), { method: 'POST', headers, body, signal })
+      }
+      return (await request(send, timeout, key !== undefined)).action
+    },
+  }
+}

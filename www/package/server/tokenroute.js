@@ -1,0 +1,55 @@
+// The route at which a page gets its token: asks the app's `authorize`, and signs its answer.
+import { fail } from '../common/errors.js'
+import { describe } from '../common/options.js'
+import { runMiddleware } from './middleware.js'
+
+/** @import { IncomingMessage, ServerResponse } from 'node:http' */
+/** @import { Authorize, Middleware } from '../types/server.js' */
+/** @import { Report } from './reporting.js' */
+/**
+ * @typedef {object} TokenSettings
+ * @property {Authorize<any>} [authorize]
+ * @property {Middleware[]} middleware
+ * @property {boolean} allowsDevUsers
+ * @property {(room: string) => boolean} serves
+ * @property {(room: string, user: any) => Promise<string>} sign
+ * @property {Report} report
+ */
+/**
+ * @typedef {object} TokenRequest
+ * @property {IncomingMessage} request
+ * @property {ServerResponse} response
+ * @property {unknown} forApp What `authorize` gets as the request.
+ * @property {URLSearchParams} query
+ */
+/** @typedef {[status: number, text: string]} Answer A token, or why there is none. */
+
+export const NOT_SERVED = 'this room is not in the option `rooms`'
+const REFUSALS = { 401: 'log in first', 403: 'this user has no access to this room' }
+
+/** @type {(settings: TokenSettings, asked: TokenRequest, room: string) => Promise<Answer>} */
+const decide = async (settings, { request, response, forApp, query }, room) => {
+  const { authorize, middleware, allowsDevUsers, serves, sign } = settings
+  const devUser = query.get('user')
+  if (!authorize) return [404, 'this server has no `authorize`: give the channel a `tokenUrl`']
+  if (devUser !== null && !allowsDevUsers)
+    return [403, 'development users work only under `vite dev`']
+  if (!serves(room)) return [404, NOT_SERVED]
+  const refused = await runMiddleware(middleware, request, response)
+  if (refused) return [refused, REFUSALS[refused]]
+  const user = await authorize(forApp, room, devUser || undefined)
+  if (!user || (!user.sub && user.sub !== 0)) return [401, REFUSALS[401]]
+  if (!user.role) return [403, REFUSALS[403]]
+  return [200, await sign(room, user)]
+}
+
+/** @type {(settings: TokenSettings, asked: TokenRequest) => Promise<Answer>} */
+export const answerToken = (settings, asked) => {
+  const room = asked.query.get('room') ?? ''
+  return decide(settings, asked, room).catch((cause) => {
+    const why = cause instanceof Error ? cause.message : describe(cause)
+    const error = fail('HOOK_FAILED', `\`authorize\` failed: ${why}`)
+    settings.report(Object.assign(error, { cause }), room)
+    return [500, "`authorize` failed: see the server's log"]
+  })
+}

@@ -1,0 +1,87 @@
+import type { FirstView, Methods } from './index.js'
+import type { PublicProfile, SigningKey, TokenSettings } from './server.js'
+import type { Shared, SharedOptions } from './shared.js'
+
+/** A user of your app. Other properties are ignored. */
+export interface Identity {
+  /** The user's id, which methods read as `this.performer.claims.sub`. */
+  sub: string | number
+  /** A display name, which presence and the history show. */
+  name?: string | null | undefined
+  /** Your own claims for methods. */
+  claims?: Record<string, unknown> | undefined
+}
+
+/** The options of a backend's `perform`. */
+export interface BackendPerformOptions {
+  /**
+   * The user whom the method and the history see. The call still has the server's rights, so never
+   * let a request choose the method.
+   */
+  as?: Identity
+  /**
+   * A repeated call with the same key, room and user returns the first outcome, for seven days. With
+   * a key, `perform` also retries during an outage.
+   */
+  idempotencyKey?: string | undefined
+  /** In ms. Default 10,000, at most 60,000. */
+  timeout?: number | undefined
+}
+
+type Args<F> = F extends (...args: infer A) => unknown ? A : never
+type Result<F> = F extends (...args: never[]) => infer R
+  ? Exclude<R, Error | null | void> | undefined
+  : never
+
+/** What a backend can do with rooms. It has full access, so check the user's permissions first. */
+export interface Rooms<State = any, M extends Methods = any> {
+  /** A token that lets a user's page into one room for ten minutes. Pages renew it by themselves. */
+  token(room: string, user: Identity & { role: 'read' | 'write' }): Promise<string>
+  /**
+   * The state, with every action that was committed before the call. A new room is created and
+   * seeded first. During an outage, it retries for `timeout` ms (default 10,000).
+   */
+  read(room: string, options?: { timeout?: number | undefined }): Promise<FirstView<State>>
+  /**
+   * Calls a method, which may be `serverOnly`. Resolves with its action once that is committed, and
+   * rejects with a `ConfluxError`.
+   */
+  perform<K extends keyof M & string>(
+    room: string,
+    method: K,
+    ...rest: [] extends Args<M[K]>
+      ? [args?: Args<M[K]>, options?: BackendPerformOptions]
+      : [args: Args<M[K]>, options?: BackendPerformOptions]
+  ): Promise<Result<M[K]>>
+}
+
+/** The options of `connectServer`. `url` and `key` are required, and may come from `process.env`. */
+export interface ConnectOptions<State = any> extends Pick<
+  TokenSettings,
+  'kid' | 'audience' | 'issuer'
+> {
+  /** The server's address with its `path`, such as `https://rooms.example.org/conflux`. */
+  url: string | undefined
+  /** The server's `key`. It is first needed by a call, so a build can run without it. */
+  key: SigningKey | (() => SigningKey) | undefined
+  /** Like the server's option, for the users of `token` and `as`. */
+  profile?(
+    user: Identity,
+    room: string,
+  ): PublicProfile | null | undefined | Promise<PublicProfile | null | undefined>
+  /** For documents of `createShared`: `read` takes the type and the `initial` values from it. */
+  shared?: Shared<State> | SharedOptions<State>
+  /** The app's `deserialize`, if it has one. */
+  deserialize?(json: any): State
+}
+
+/**
+ * A client for a `createServer` with `allowBackend` in another process:
+ * `connectServer<State, typeof methods>({ url, key })`. Each call is one HTTP request, so there is
+ * nothing to close. It needs Node.js, but no WebAssembly.
+ */
+export declare function connectServer<State = any, M extends Methods = any>(
+  options: ConnectOptions<State>,
+): Rooms<State, M>
+
+export {}
