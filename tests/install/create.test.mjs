@@ -9,6 +9,7 @@ import { after, it } from 'node:test'
 import { launch, openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, run, start } from '../relay/support.mjs'
+import { usesNextTemplate } from './next-app.mjs'
 import { FRAMEWORKS, addTodo, hasTwoUsers, npm, serving, sharesTodos } from './project.mjs'
 import { startRegistry } from './registry.mjs'
 
@@ -65,6 +66,16 @@ for (const framework of FRAMEWORKS) {
     })
   }
 }
+
+it('Next.js: installs, and works in development and production', async (t) => {
+  await npm(['create', 'conflux@latest', 'notes', '--', '--framework', 'next'], {
+    cwd: folder,
+    env,
+  })
+  const options = { cwd: path.join(folder, 'notes'), env }
+  await npm(['install'], options)
+  await usesNextTemplate(t, browser, options)
+})
 
 /** The processes whose command line names a file in this folder, as a relay's does. */
 const processesIn = async (cwd) =>

@@ -141,3 +141,16 @@ it('explains bad arguments', (t) => {
     assert.match(create(...args).stderr, message)
   assert.deepEqual(readdirSync(cwd), [])
 })
+
+it('docs/nextjs.md shows the code of the Next.js template', (t) => {
+  const { read, create } = sandbox(t)
+  assert.match(create('app', '--framework', 'next', '--share', 'tabs').stderr, /^INVALID_ARGUMENT/)
+  create('app', '--framework', 'next')
+  const blocks = [
+    ...readFileSync('docs/nextjs.md', 'utf8').matchAll(/```tsx?\n\/\/ (.*)\n([^]*?)```/g),
+  ]
+  const flat = (code) => code.replace(/^ +/gm, '')
+  assert.equal(blocks.length, 6)
+  for (const [, name, code] of blocks)
+    assert.ok(flat(read(`app/${name}`)).includes(flat(code)), name)
+})

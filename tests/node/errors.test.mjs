@@ -16,7 +16,7 @@ const NO_CODES = [
   // Parts of a token, and a tag name.
   'ES256', 'HS256', 'JWT', 'RS256', 'INPUT',
   // HTTP methods, and a signal.
-  'DELETE', 'GET', 'OPTIONS', 'POST', 'PUT', 'SIGKILL',
+  'DELETE', 'GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'SIGKILL',
   // Of the HTTP API. An app waits instead.
   'FILE_NOT_FOUND',
   // Redis commands.

@@ -57,6 +57,11 @@ describe('the guide', () => {
     await node.close()
   })
 
+  it('shows how to test a method that reads its user', async () => {
+    await writeFile(path.join(folder, 'users.js'), app.replace('add: (x) => x', 'add(x) { console.log(this.performer.claims.sub); return x }'))
+    assert.equal(await run('user.mjs', snippet('Methods and reducers').replace('app.js', 'users.js')), 'ann')
+  })
+
   it('shows how to test a room', async () => {
     assert.equal(await run('room.mjs', snippet('Rooms')), '')
   })

@@ -52,3 +52,18 @@ it("stays true when the room's migration replaces a local one", async (t) => {
   await reader.read()
   assert.deepEqual([reader.getState(), [...seen]], [['a', 'b', 'c'], [true]])
 })
+
+it('the status keeps any character of an id', async (t) => {
+  const id = 'a "b" \\ \t ü 😀'
+  const node = conflux({
+    id,
+    clusterSize: 1,
+    channel: { name: 'memory', channel: 'ids' },
+    methods: {},
+    reduce: () => 0,
+  })
+  t.after(() => node.close())
+  await node.ready
+  const { leaderId, members } = node.status()
+  assert.deepEqual([leaderId, members], [id, [id]])
+})

@@ -164,6 +164,8 @@ it('finds and repairs a node without guards whose app has mutated the state', as
   await run('bread')
   own.getState().sort()
   assert.deepEqual(own.getState(), ['bread', 'milk'])
+  // The check for the last action may be over already, and only an action causes another.
+  await run({})
   await until([own], () => own.getState()[0] === 'milk', 'the repair')
   await run('apples')
   for (const node of nodes) assert.deepEqual(node.getState(), ['milk', 'bread', 'apples'])

@@ -8,10 +8,13 @@ import { fail, projectFiles, writeProject } from './project.js'
 const QUESTIONS = {
   framework: {
     message: 'Framework',
-    options: ['React', 'Vue', 'Svelte', 'Solid', 'None'].map((label) => ({
-      value: label.toLowerCase(),
-      label,
-    })),
+    options: [
+      ...['React', 'Vue', 'Svelte', 'Solid', 'None'].map((label) => ({
+        value: label.toLowerCase(),
+        label,
+      })),
+      { value: 'next', label: 'Next.js', hint: 'with a login and a room server' },
+    ],
   },
   share: {
     message: 'Share the state between',
@@ -100,7 +103,9 @@ const main = async () => {
       prompts.text({ message: 'Project name', placeholder: 'my-app', defaultValue: 'my-app' }),
     ))
   const framework = await choose('framework', given.framework)
-  const share = await choose('share', given.share)
+  const share = await choose('share', given.share ?? (framework === 'next' ? 'devices' : undefined))
+  if (framework === 'next' && share !== 'devices')
+    throw fail('INVALID_ARGUMENT', 'The Next.js template shares between devices: remove --share.')
   const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'))
   writeProject(folder, projectFiles({ folder, framework, share, version }))
   const manager = /^(pnpm|yarn|bun)\//.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? 'npm'

@@ -1,5 +1,5 @@
 // A project is three templates on top of each other: the shared files, a framework, and a way to
-// share the state.
+// share the state. The one for Next.js stands alone, because it does not use Vite.
 import { lstatSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -63,7 +63,8 @@ export const projectFiles = ({ folder, framework, share, version }) => {
   /** @type {Map<string, string>} */
   const files = new Map()
   const entry = `main.${['react', 'solid'].includes(framework) ? 'tsx' : 'ts'}`
-  for (const template of ['shared', framework, share].map((name) => path.join(templates, name))) {
+  const layers = framework === 'next' ? [framework] : ['shared', framework, share]
+  for (const template of layers.map((name) => path.join(templates, name))) {
     for (const file of readdirSync(template, { recursive: true, encoding: 'utf8' })) {
       if (statSync(path.join(template, file)).isDirectory()) continue
       // npm leaves .gitignore out of packages.

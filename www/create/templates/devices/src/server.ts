@@ -1,4 +1,5 @@
-import type { Authorize } from 'conflux-wasm/server'
+import type { Authorize, Server } from 'conflux-wasm/server'
+import express from 'express'
 import { methods } from './methods'
 import { reduce } from './reducer'
 
@@ -7,3 +8,11 @@ import { reduce } from './reducer'
 const authorize: Authorize = (req, room, devUser) => ({ sub: devUser ?? 'guest', role: 'write' })
 
 export default { rooms: '__NAME__', methods, reduce, authorize }
+
+// Your own HTTP routes, in development and in production.
+export function routes(server: Server) {
+  const app = express()
+  // Add your login's middleware here, so that `authorize` sees its result.
+  app.use(server.express())
+  return app
+}

@@ -1,0 +1,147 @@
+// Uses the Next.js template as its README describes, in development and in production.
+import assert from 'node:assert/strict'
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { hasCachedCopy } from '../browser/cached-copy.mjs'
+import { openPage } from '../browser/support.mjs'
+import { freePort } from '../node/support.mjs'
+import { eventually, run, secret, start } from '../relay/support.mjs'
+import { shot } from '../site/host.mjs'
+import { npm } from './project.mjs'
+
+/** Runs npm in a process group, and ends it as Ctrl-C does. */
+export const startNpm = (t, args, options) => {
+  const it = start({ after() {} }, 'npm', args, { ...options, detached: true })
+  const stop = async () => {
+    if (!it.hasExited) process.kill(-it.child.pid, 'SIGINT')
+    await eventually(() => it.hasExited)
+  }
+  t.after(stop)
+  return Object.assign(it, { stop })
+}
+
+export const edit = (cwd, name, from, to) => {
+  const code = readFileSync(path.join(cwd, name), 'utf8')
+  assert.ok(code.includes(from), from)
+  writeFileSync(path.join(cwd, name), code.replace(from, to))
+}
+
+const EDITOR = '.tiptap[contenteditable=true]'
+const hasTitle = (page, title) =>
+  page.waitForFunction((title) => document.querySelector('.title')?.value === title, title)
+
+const logIn = async (t, browser, address, name) => {
+  const context = await browser.newContext()
+  t.after(() => context.close())
+  // Next.js compiles each page when it is first opened.
+  context.setDefaultTimeout(120_000)
+  const page = await openPage(context, address)
+  await page.fill('[name=name]', name)
+  await page.click('text=Log in')
+  await page.waitForSelector(`text=Log out ${name}`)
+  return page
+}
+
+/** The response to a request with the page's cookie. */
+const fetchIn = (page, url, init) =>
+  page.evaluate(
+    ([url, init]) => fetch(url, init).then(async (it) => [it.status, await it.text()]),
+    [url, init],
+  )
+
+const editTogether = async (t, browser, site) => {
+  const ann = await logIn(t, browser, site, 'Ann')
+  // Until this has run, only `seed` can supply the title.
+  await ann.route('**/api/token*', (route) => route.abort())
+  await ann.fill('[name=title]', 'Plans')
+  await ann.click('text=Create')
+  await hasTitle(ann, 'Plans')
+  await ann.unrouteAll()
+  const [url, room] = [ann.url(), path.basename(ann.url())]
+  assert.doesNotMatch(await (await fetch(url)).text(), /Plans/)
+  assert.equal((await fetch(`${site}/api/token?room=${room}`, { method: 'POST' })).status, 401)
+  assert.deepEqual(await fetchIn(ann, '/api/token?room=other', { method: 'POST' }), [403, ''])
+
+  const bob = await logIn(t, browser, url, 'Bob')
+  await ann.locator(EDITOR).pressSequentially('Ship **on Friday** <i>')
+  await bob.waitForSelector(`${EDITOR}:has-text("<i>") strong`)
+  await bob.check('[type=checkbox]')
+  await ann.waitForSelector(':checked')
+  const [, html] = await fetchIn(bob, url)
+  assert.match(html, /value="Plans".*checked="".*<strong>on Friday<\/strong> &lt;i&gt;/)
+
+  await bob.click('button:text("Publish")')
+  await bob.waitForSelector('text=only your own documents')
+  await ann.click('button:text("Publish")')
+  await bob.waitForSelector('text=Published by Ann')
+  await shot(bob, 'next')
+  return { ann, bob, url, room }
+}
+
+/** Ann comes back with an older cached copy, which she sees only when she is offline. */
+const comeBack = async ({ ann, bob, url }) => {
+  await hasCachedCopy(ann)
+  await ann.click('header a')
+  await bob.waitForSelector('.collaboration-carets__label', { state: 'detached' })
+  await eventually(async () => (await bob.locator('[part~=avatar]').count()) === 1)
+  await bob.fill('.title', 'Newer')
+  await eventually(async () => (await fetchIn(bob, url))[1].includes('value="Newer"'))
+  const asked = new Promise((resolve) => ann.route('**/api/token*', resolve))
+  await ann.goto(url)
+  const route = await asked
+  assert.equal(await ann.inputValue('.title'), 'Newer')
+  await route.abort()
+  await hasTitle(ann, 'Plans')
+  await ann.unrouteAll()
+  await hasTitle(ann, 'Newer')
+}
+
+export const usesNextTemplate = async (t, browser, { cwd, env: inherited = process.env }) => {
+  const [PORT, ROOMS_PORT] = [await freePort(), await freePort()]
+  const env = { ...inherited, PORT, ROOMS_PORT, NEXT_TELEMETRY_DISABLED: '1' }
+  delete env.NODE_TEST_CONTEXT
+  const [options, site] = [{ cwd, env }, `http://127.0.0.1:${PORT}`]
+
+  await t.test('has correct types without a cast, and passes its test', async () => {
+    for (const script of ['check', 'test']) await npm(['run', script], options)
+    for (const folder of ['app', 'lib', 'rooms'].map((name) => path.join(cwd, name))) {
+      const names = readdirSync(folder, { recursive: true }).filter((it) => /\.tsx?$/.test(it))
+      for (const name of names) {
+        const code = readFileSync(path.join(folder, name), 'utf8').replace(/\/\/.*|^import.*/gm, '')
+        assert.doesNotMatch(code, / as [\w{]|\bany\b|\w![.,)]/, name)
+      }
+    }
+  })
+
+  await t.test('in development', async (t) => {
+    const dev = startNpm(t, ['run', 'dev'], options)
+    await dev.logged(/Ready in/)
+    const { ann, bob } = await editTogether(t, browser, site)
+
+    edit(cwd, 'app/documents/[id]/document.tsx', ' Reviewed\n', ' Approved\n')
+    await bob.waitForSelector('text=Approved')
+    assert.ok(await bob.isVisible('text=only your own documents'), 'Fast Refresh keeps state')
+    edit(cwd, 'rooms/document.ts', 'max(100,', 'max(10,')
+    await dev.logged(/room server is listening[^]*room server is listening/)
+    await ann.reload()
+    await ann.fill('.title', 'Now too long')
+    await ann.waitForSelector('text=That is too long.')
+    await hasTitle(ann, 'Plans')
+    assert.doesNotMatch(dev.log, /full reload|Module not found|conflux in /)
+  })
+
+  await t.test('in production', async (t) => {
+    await npm(['run', 'build'], options)
+    await assert.rejects(npm(['run', 'start:rooms'], options), /`allowBackend` needs `key`/)
+    const secrets = `CONFLUX_KEY=${secret}\nSESSION_SECRET=other-${secret}\n`
+    writeFileSync(path.join(cwd, '.env.production.local'), secrets)
+    await startNpm(t, ['run', 'start:rooms'], options).logged(/listening/)
+    await startNpm(t, ['start', '--', '--hostname', '127.0.0.1'], options).logged(/Ready in/)
+    const users = await editTogether(t, browser, site)
+    await comeBack(users)
+    const relay = env.CONFLUX_RELAY ?? 'node_modules/.bin/conflux-relay'
+    assert.match(await run(relay, ['room', 'log', users.room], options), /\tAnn\t.*PUBLISH/)
+    await users.ann.click('text=Log out')
+    await users.ann.waitForSelector('text=Log in')
+  })
+}

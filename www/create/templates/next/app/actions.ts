@@ -1,0 +1,32 @@
+'use server'
+import { redirect } from 'next/navigation'
+import { MAX_PUBLISHED, addDocument, claimPublication } from '@/lib/db'
+import { rooms } from '@/lib/rooms'
+import { getSession } from '@/lib/session'
+
+// Each login is a new user, so nobody can log in as somebody else.
+export async function logIn(form: FormData) {
+  const session = await getSession()
+  session.user = { sub: crypto.randomUUID(), name: String(form.get('name')).slice(0, 40) }
+  await session.save()
+}
+
+export async function logOut() {
+  const session = await getSession()
+  session.destroy()
+}
+
+export async function createDocument(form: FormData) {
+  const { user } = await getSession()
+  if (!user) redirect('/')
+  redirect(`/documents/${await addDocument(user, String(form.get('title')).slice(0, 100))}`)
+}
+
+// Returns why the document cannot be published, if it cannot.
+export async function publish(id: string) {
+  const { user } = await getSession()
+  if (!user || !(await claimPublication(user, id)))
+    return `You can publish only your own documents, and ${MAX_PUBLISHED} at most.`
+  // This call has the server's rights, so the method's name must not come from the request.
+  await rooms.perform(id, 'publish', [], { as: user, idempotencyKey: 'publish' })
+}

@@ -1,0 +1,9 @@
+import 'server-only'
+import { connectServer } from 'conflux-wasm/backend'
+import type { Doc, methods } from '@/rooms/document'
+
+export const url =
+  process.env.ROOMS_URL || `http://127.0.0.1:${process.env.ROOMS_PORT || 4000}/conflux`
+
+// It has full access to every room, so check the user's permissions before each call.
+export const rooms = connectServer<Doc, typeof methods>({ url, key: process.env.CONFLUX_KEY })
