@@ -182,6 +182,13 @@ const networkBudgets = (find) => {
   return [...limits, ...ratios]
 }
 
+/** @param {Find} find */
+const serverBudget = (find) => {
+  const what = '50 rooms, 400 changes per second: Node.js CPU per change'
+  const ratio = find('server', what, 'Conflux').p50 / find('server', what, 'Hocuspocus').p50
+  return budget('The app’s server: CPU per change, vs. Hocuspocus', 'server', ratio, 2.2)
+}
+
 /** @param {Budget} budget */
 const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
   const success = inconclusive ? 'inconclusive' : 'met'
@@ -197,5 +204,5 @@ const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
 export const budgets = (find) =>
   table(
     ['Scenario', 'Budget', 'Used', 'Result'],
-    [...localBudgets(find), ...networkBudgets(find)].map(cells),
+    [...localBudgets(find), ...networkBudgets(find), serverBudget(find)].map(cells),
   )

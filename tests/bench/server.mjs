@@ -2,12 +2,15 @@
 import { fileURLToPath } from 'node:url'
 import { secured, sign } from '../relay/backend.mjs'
 import { folderWith, join, secret as key, start } from '../relay/support.mjs'
+import { measureLoad } from './server-load.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
   "Time until a user's perform is committed and applied, on loopback. With `createServer`, the user's socket passes through the app's " +
   'process. The baseline connects to a separate relay, whose rooms a `serveRooms` process judges. Both verify a token and store each ' +
-  'action in SQLite.'
+  'action in SQLite. Under load, each room has a user who sets a number and one who watches. Hocuspocus 3 has no authentication, and ' +
+  'stores nothing. At full speed, each writer waits only for its last acknowledgement, and rooms take turns of 20 changes. The 2,000 users run in one process on the ' +
+  'same cores, and take a part of them. Socket writes are those of the Node.js server.'
 
 const BASELINE = 'separate relay'
 const PROCESS = fileURLToPath(new URL('server-process.mjs', import.meta.url))
@@ -45,4 +48,5 @@ export default async ({ results, rounds, quick }) => {
     }
   }
   for (const cleanUp of cleanUps) await cleanUp()
+  await measureLoad({ results, rounds, quick })
 }

@@ -72,6 +72,8 @@ const confluxUsers = (relays) => {
       ready: node.ready,
       change: () => node.perform('append', [sent.set(n, (sent.get(n) ?? 0) + 1).get(n)]),
       async close() {
+        // The relay confirms `ready` with a query of its own, which a change can overtake.
+        await node.ready
         await node.settled()
         assert.deepEqual(node.getState(), numbers(1, sent.get(n)), room)
         await node.close()

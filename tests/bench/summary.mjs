@@ -218,6 +218,15 @@ const services = comparison('services', { Conflux: OWN, Hocuspocus: 'Hocuspocus'
   ['Open it and get the first change acknowledged', 'sleeping room, first change acknowledged'],
 ])
 
+const server = comparison('server', BESIDE_HOCUSPOCUS, [
+  [
+    '400 changes a second: Node.js CPU time for each',
+    '50 rooms, 400 changes per second: Node.js CPU per change',
+  ],
+  ['1,000 rooms, 50 writing at a time: changes', '1,000 rooms, 50 at full speed: changes'],
+  ['1,000 rooms, overloaded: changes', '1,000 rooms, all at full speed: changes'],
+])
+
 const editor = comparison(
   'editor',
   { Conflux: 'Conflux', 'y-websocket with y-indexeddb': 'y-websocket + y-indexeddb' },
@@ -251,6 +260,7 @@ export const TABLES = {
   large,
   cursors,
   services,
+  server,
   editor,
   size,
 }
