@@ -140,7 +140,7 @@ describe('the guide', () => {
   })
 
   it('shows how to test an app and watch a node', async () => {
-    const test = snippet('Methods and reducers')
+    const test = snippet('Methods and reducers').replace(/channel: .* } }/, "id: 'test', clusterSize: 1, channel: { name: 'memory' }")
     const watch = snippet('Multiple nodes')
     const [before, rest] = test.split("await node.perform('add'")
     const out = await run('test.js', `${before}${watch}await node.perform('add'${rest}`)
