@@ -1,5 +1,5 @@
 // The typed client, and the first view.
-import conflux from 'conflux-wasm'
+import conflux, { type FirstView } from 'conflux-wasm'
 import { connectServer } from 'conflux-wasm/backend'
 import { useConflux, useNode, useShared, withFirstView } from 'conflux-wasm/react'
 import {
@@ -46,6 +46,15 @@ for (const rooms of [server, remote]) {
 await server.perform('r', 'remove')
 // @ts-expect-error: the state is a number.
 ;(await server.read('r')).state satisfies string
+// @ts-expect-error: the annotation does not change the state's type.
+const wrong: FirstView<string> = await server.read('r')
+
+// A program for 4dcc88e, whose servers all had one type.
+const authorize = () => false as const
+const other = { methods: { say: (text: string) => ({ text }) }, reduce: (text = '') => text }
+let current = await createServer({ methods, reduce, authorize })
+current = await createServer({ ...other, authorize })
+;[current].push(await createServer({ shared: { initial: { title: '' } }, authorize }))
 
 const first = await remote.read('r')
 const node = useNode(() => conflux({ channel: { room: 'r' }, methods, reduce }))

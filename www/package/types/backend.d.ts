@@ -33,6 +33,11 @@ type Result<F> = F extends (...args: never[]) => infer R
   ? Exclude<R, Error | null | void> | undefined
   : never
 
+/** Keeps a call from inferring `T`, like `NoInfer` of TypeScript 5.4. */
+type Fixed<T> = [T][T extends unknown ? 0 : never]
+
+// `State` and `M` are only the defaults of each call's own type parameters. The servers of all apps
+// are therefore assignable to each other, as they were before they had these calls.
 /** What a backend can do with rooms. It has full access, so check the user's permissions first. */
 export interface Rooms<State = any, M extends Methods = any> {
   /** A token that lets a user's page into one room for ten minutes. Pages renew it by themselves. */
@@ -41,18 +46,21 @@ export interface Rooms<State = any, M extends Methods = any> {
    * The state, with every action that was committed before the call. A new room is created and
    * seeded first. During an outage, it retries for `timeout` ms (default 10,000).
    */
-  read(room: string, options?: { timeout?: number | undefined }): Promise<FirstView<State>>
+  read<S = State>(
+    room: string,
+    options?: { timeout?: number | undefined },
+  ): Promise<FirstView<Fixed<S>>>
   /**
    * Calls a method, which may be `serverOnly`. Resolves with its action once that is committed, and
    * rejects with a `ConfluxError`.
    */
-  perform<K extends keyof M & string>(
+  perform<K extends keyof All & string, All = M>(
     room: string,
     method: K,
-    ...rest: [] extends Args<M[K]>
-      ? [args?: Args<M[K]>, options?: BackendPerformOptions]
-      : [args: Args<M[K]>, options?: BackendPerformOptions]
-  ): Promise<Result<M[K]>>
+    ...rest: [] extends Args<All[K]>
+      ? [args?: Args<All[K]>, options?: BackendPerformOptions]
+      : [args: Args<All[K]>, options?: BackendPerformOptions]
+  ): Promise<Result<All[K]>>
 }
 
 /** The options of `connectServer`. `url` and `key` are required, and may come from `process.env`. */

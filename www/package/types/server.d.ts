@@ -114,7 +114,7 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
   key: SigningKey | (() => SigningKey)
   /** A room's name, or a prefix followed by `*`. Services with different rules must not overlap. */
   rooms: string
-  /** The WebSocket class, such as that of the package `ws`. Required before Node.js 22. */
+  /** The WebSocket class, such as that of the package `ws`. `serveRooms` needs it before Node.js 22. */
   WebSocket?: new (url: string) => unknown
   /**
    * Returns the first state of a room that has no log yet, or nothing for the reducer's initial
