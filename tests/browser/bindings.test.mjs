@@ -88,6 +88,14 @@ const typeInTheMiddle = async () => {
   ])
 }
 
+/** What a library's server renders for `link`. */
+const renderLink = (library, note) => {
+  const html = `<a href="#${note}" class="${note}">${note}</a>`
+  // The attribute that Svelte does not repair is `src`.
+  const svelte = `<!--[-->${html.replace('</a>', `<img alt="" src="data:,${note}"></a>`)}<!--]-->`
+  return { svelte, solid: html.replace('<a', '<a data-hk="0"') }[library] ?? html
+}
+
 const ROWS = {
   async 'an inline selector with an equality function triggers effects only for a different selection'() {
     await run('app.field()')
@@ -109,11 +117,7 @@ const ROWS = {
     )
   },
   async "late hydration keeps the server's element and updates its text, class and href"(library) {
-    const html = '<a href="#first" class="first">first</a>'
-    // The attribute that Svelte does not repair is `src`.
-    const svelte = `<!--[-->${html.replace('</a>', '<img alt="" src="data:,first"></a>')}<!--]-->`
-    const served = { svelte, solid: html.replace('<a', '<a data-hk="0"') }[library] ?? html
-    await run(`app.link('${served}')`)
+    await run(`app.link('${renderLink(library, 'first')}')`)
     await until("app.served.textContent === 'late'")
     assert.deepEqual(await run('[app.served.isConnected, app.served.className, app.served.hash]'), [
       true,
@@ -217,6 +221,21 @@ describe('components show a history as they show a node', () => {
         await shows('0:two')
         await run('app.history.entries().then(([{ index }]) => app.history.goTo(index))')
         await shows('0:one')
+      }),
+    )
+  }
+})
+
+describe('a first view hydrates, and stays until the node has the state', () => {
+  for (const library of LIBRARIES.filter((name) => name !== 'redux')) {
+    it(
+      library,
+      cell(library, async () => {
+        await run(`app.firstView('${renderLink(library, 'seeded')}', { note: 'seeded' })`)
+        await run('new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)))')
+        assert.equal(await run('app.served.textContent'), 'seeded')
+        await run('app.admit()')
+        await until("app.served.isConnected && app.served.hash === '#late'")
       }),
     )
   }

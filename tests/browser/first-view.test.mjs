@@ -144,41 +144,46 @@ for (const [when, held, isCached] of [
   ['before its state'],
   ['over a cached copy', undefined, true],
 ]) {
-  it(`a document sends only the edits of its first view, ${when}`, async (t) => {
-    const { server, open } = await setUp(t)
-    const first = await server.read('board')
-    if (isCached) {
-      const earlier = await open('showDocument', first)
-      await earlier.route.continue()
-      await hasCachedCopy(earlier.page)
-      await earlier.page.evaluate('board.ready().then(() => board.close())')
-    }
-    first.index += 100
-    first.state.votes = 40
-    first.state.cards.push({ id: 2, text: 'deleted since' })
-    const { page, route, shows } = await open('showDocument', first, held)
-    await shows('Plan')
-    if (isCached) await page.waitForFunction('board.status().hasState')
-    await page.evaluate(() => {
-      const { title, votes, cards, tags } = globalThis.keys
-      title[1](`${title[0]}s`)
-      votes[1](votes[0] + 1)
-      cards[1]([{ id: 1, text: 'b' }, cards[0][1], { id: 3 }])
-      tags[1]([...tags[0], 'y'])
-    })
-    await shows('Plans')
-    await route.continue()
-    await page.evaluate('board.ready().then(() => board.node.settled())')
-    const expected = {
-      title: 'Plans',
-      votes: 6,
-      cards: [{ id: 1, text: 'b' }, { id: 3 }],
-      tags: ['x', 'y'],
-    }
-    assert.deepEqual(
-      [(await server.read('board')).state, await page.evaluate('seen')],
-      [expected, []],
-    )
-    assert.deepEqual(await page.evaluate('board.get()'), expected)
-  })
+  it(`a document sends only the edits of its first view, ${when}`, (t) =>
+    editView(t, held, isCached))
+  it(`and also an earlier edit without the view, ${when}`, (t) => editView(t, held, isCached, true))
+}
+
+async function editView(t, held, isCached, isEdited = false) {
+  const { server, open } = await setUp(t)
+  const first = await server.read('board')
+  if (isCached) {
+    const earlier = await open('showDocument', first)
+    await earlier.route.continue()
+    await hasCachedCopy(earlier.page)
+    await earlier.page.evaluate('board.ready().then(() => board.close())')
+  }
+  first.index += 100
+  first.state.votes = 40
+  first.state.cards.push({ id: 2, text: 'deleted since' })
+  const { page, route, shows } = await open('showDocument', first, held)
+  await shows('Plan')
+  if (isCached) await page.waitForFunction('board.status().hasState')
+  await page.evaluate((isEdited) => {
+    if (isEdited) globalThis.board.set('votes', (votes) => votes + 10)
+    const { title, votes, cards, tags } = globalThis.keys
+    title[1](`${title[0]}s`)
+    votes[1](votes[0] + 1)
+    cards[1]([{ id: 1, text: 'b' }, cards[0][1], { id: 3 }])
+    tags[1]([...tags[0], 'y'])
+  }, isEdited)
+  await shows('Plans')
+  await route.continue()
+  await page.evaluate('board.ready().then(() => board.node.settled())')
+  const expected = {
+    title: 'Plans',
+    votes: isEdited ? 16 : 6,
+    cards: [{ id: 1, text: 'b' }, { id: 3 }],
+    tags: ['x', 'y'],
+  }
+  assert.deepEqual(
+    [(await server.read('board')).state, await page.evaluate('seen')],
+    [expected, []],
+  )
+  assert.deepEqual(await page.evaluate('board.get()'), expected)
 }

@@ -2,6 +2,7 @@
 import conflux from '/conflux-wasm/browser.js'
 import { openHistory, recordHistory } from '/conflux-wasm/history.js'
 import { createStore, reduxOptions, sharedOptions } from 'conflux-wasm/redux'
+import { withFirstView } from 'conflux-wasm/react'
 import * as react from './react.js'
 import * as redux from './redux.js'
 import * as solid from './solid.js'
@@ -92,6 +93,16 @@ globalThis.reset = async (library, id) => {
       target.innerHTML = html
       app.served = target.querySelector('a')
       components.link(target, props)
+    },
+    /** Hydrates with a first view. The node gets the room's state after `app.admit()`. */
+    async firstView(html, state) {
+      await create({ channel: channel('a'), storage: 'memory' })
+      await app.set({ note: 'late' })
+      const admitted = new Promise((resolve) => (app.admit = () => resolve('token')))
+      const node = conflux({ ...model, channel: { ...channel('a'), token: () => admitted } })
+      target.innerHTML = html
+      app.served = target.querySelector('a')
+      components.link(target, { node: withFirstView(track(node), { state, index: 1 }) })
     },
     editor(timeout) {
       const store = library === 'redux' && enhanced({ autoConnect: false })

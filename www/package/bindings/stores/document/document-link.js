@@ -78,12 +78,8 @@ export class DocumentLink {
     this.#connection.undo?.subscribe(notify)
   }
 
-  /**
-   * Sends the edits that have led to the document's state.
-   * @param {Slices} before The defaults, or a first view.
-   */
-  start(before) {
-    this.edit(before, this.#document.state)
+  /** Sends the edits so far, without waiting for the end of the handler. */
+  flush() {
     this.#connection.flush()
   }
 

@@ -19,6 +19,7 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 /** @import { DocumentLink } from './document-link.js' */
 /** @typedef {(document: SharedDocument) => DocumentLink} Connect */
 /** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
+/** @typedef {{ base: Slices, values: Slices }} Edits New values, and the state that they replace. */
 
 /** @type {SharedStatus} */
 export const FIRST_STATUS = {
@@ -57,8 +58,8 @@ export class SharedDocument {
   #format = ''
   /** @type {SharedStatus['error']} */ #error = null
   /**
-   * The edits that wait for the engine.
-   * @type {{ shown?: Slices, values: Slices, count: number, logouts?: number } | undefined}
+   * The edits that wait for the engine. An edit of a first view starts a group with another base.
+   * @type {{ groups: Edits[], count: number, logouts?: number } | undefined}
    */
   #early
   /** The link has not seen the latest options or defaults. */
@@ -102,10 +103,8 @@ export class SharedDocument {
       [...this.defaults, ...defaults].map((it) => [JSON.stringify(it.path), it]),
     )
     this.defaults = [...byPath.values()]
-    this.state = withDefaults(
-      this.link ? this.state : { ...this.#early?.shown, ...this.#early?.values },
-      this.defaults,
-    )
+    const { base, values } = this.#early?.groups.at(-1) ?? {}
+    this.state = withDefaults(this.link ? this.state : { ...base, ...values }, this.defaults)
     this.#isRedefined = true
     queueMicrotask(() => this.#applyDefinition())
   }
@@ -149,9 +148,13 @@ export class SharedDocument {
     this.link = this.#connect?.(this)
     this.#phase = 'open'
     this.#format = formatOf(this.options)
-    const before = withDefaults(this.#early?.shown ?? {}, this.defaults)
+    const groups = this.#early?.groups ?? []
     this.#early = undefined
-    this.link?.start(before)
+    for (const { base, values } of groups) {
+      const before = withDefaults(base, this.defaults)
+      this.link?.edit(before, withDefaults({ ...before, ...values }, this.defaults))
+      this.link?.flush()
+    }
   }
 
   async #release() {
@@ -176,7 +179,7 @@ export class SharedDocument {
 
   /** @param {any} error */
   #dropEarly(error) {
-    const dropped = defaultsOf(this.#early?.values ?? {})
+    const dropped = this.#early?.groups.flatMap(({ values }) => defaultsOf(values))
     this.#early = undefined
     this.state = withDefaults({}, this.defaults)
     this.reject(error, { dropped })
@@ -237,14 +240,18 @@ export class SharedDocument {
     const before = shown ?? this.state
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
     if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
+    // Edits are sent together as one difference, which would include all that the view shows.
+    if (view) this.link?.flush()
     view?.end()
     this.hasEditedView ||= Boolean(view)
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
     if (this.link) {
       this.link.edit(before, this.state)
     } else {
-      this.#early ??= { shown, values: {}, count: 0, logouts: jobs().logouts }
-      this.#early.values = { ...this.#early.values, ...changes }
+      const { groups } = (this.#early ??= { groups: [], count: 0, logouts: jobs().logouts })
+      if (shown || groups.length === 0) groups.push({ base: shown ?? {}, values: {} })
+      const group = groups[groups.length - 1]
+      group.values = { ...group.values, ...changes }
       this.#early.count++
     }
     this.notify()
