@@ -42,8 +42,10 @@ pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
             log.copy(&file).map_err(Error::msg)
         }
         Command::Room(command) => {
-            // Moving the rooms to the database needs these commands.
             if let Err(why) = check_current(data) {
+                // Moving the rooms to the database needs the commands that only read.
+                use RoomCommand::{Export, List, Log};
+                ensure!(matches!(command, List | Log { .. } | Export { .. }), why);
                 tracing::warn!("{why}");
             }
             room(&log, command)?;

@@ -73,7 +73,7 @@ it(
 )
 
 it(
-  '`backup` refuses a folder whose rooms have moved to PostgreSQL',
+  '`backup` and commands that write refuse a folder whose rooms have moved to PostgreSQL',
   { skip: needs('postgres', 'openssl') },
   async (t) => {
     const { url: database } = await (await postgres(t)).database()
@@ -88,6 +88,8 @@ it(
     await backUp()
     await use({ database })
     await assert.rejects(backUp(), /stale.*pg_dump/)
+    const deleting = run(program, ['room', 'delete', 'old', '--data', data])
+    await assert.rejects(deleting, /stale.*CONFLUX_DATABASE/)
     const list = start(t, program, ['room', 'list', '--data', data])
     for (const pattern of [/stale.*CONFLUX_DATABASE/, /\told$/m]) await list.logged(pattern)
     await use()
