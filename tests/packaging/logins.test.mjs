@@ -157,3 +157,14 @@ it("Fastify's hooks run, on each of its servers", async (t) => {
     assert.equal(await (await fetch(`${site}/echo`, { method: 'POST', body: 'hi' })).text(), 'hi')
   }
 })
+
+it("Fastify's prefix must be a part of `path`", async (t) => {
+  const inPrefix = async (options) => {
+    const server = await appServer(t, options)
+    return fastify().register(server.fastify(), { prefix: '/api' }).ready()
+  }
+  await assert.rejects(inPrefix(), /prefix "\/api", and is "\/conflux"/)
+  const app = await inPrefix({ path: '/api/conflux' })
+  const request = { method: 'POST', url: '/api/conflux/token?room=r', headers: { cookie: 'ann' } }
+  assert.equal((await app.inject(request)).statusCode, 200)
+})

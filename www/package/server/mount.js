@@ -1,4 +1,5 @@
 // The gateway as a middleware of Express, and as a plugin of Fastify.
+import { invalid } from '../common/options.js'
 import { attach } from './attach.js'
 import { TEXT } from './forward.js'
 
@@ -14,6 +15,8 @@ export const forExpress = (gateway) => {
 
 /** @type {(gateway: Gateway, path: string) => (app: FastifyInstance) => Promise<void>} */
 export const forFastify = (gateway, path) => async (app) => {
+  if (!`${path}/`.startsWith(`${app.prefix}/`))
+    throw invalid(`\`path\` must begin with Fastify's prefix "${app.prefix}", and is "${path}"`)
   gateway.isMounted = true
   attach(app.server, gateway)
   // Bodies go to the relay unread. This applies only inside the plugin.
