@@ -9,7 +9,7 @@ import { after, it } from 'node:test'
 import { launch, openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
 import { eventually, run, start } from '../relay/support.mjs'
-import { usesNextTemplate } from './next-app.mjs'
+import { edit, usesNextTemplate } from './next-app.mjs'
 import { FRAMEWORKS, addTodo, hasTwoUsers, npm, serving, sharesTodos } from './project.mjs'
 import { startRegistry } from './registry.mjs'
 
@@ -95,6 +95,11 @@ it('an app with a server goes from development to production, and survives SIGKI
   await npm(['install'], options)
   await serving('dev', options, (address) => hasTwoUsers(browser, address, cwd))
   await isClean()
+  const login = `app.use((request, response, next) => {
+    response.cookie('session', 'ann', { secure: request.secure })
+    next()
+  })`
+  edit(cwd, 'src/server.ts', 'app.use(server.express())', `${login}\n$&`)
   await npm(['run', 'build'], options)
   const listed = async (address, texts) => {
     const page = await openPage(await browser.newContext(), address)
@@ -107,6 +112,11 @@ it('an app with a server goes from development to production, and survives SIGKI
       method: 'POST',
     })
     assert.equal(refused.status, 403)
+    const token = await fetch(`${address}conflux/token?room=own-server`, {
+      method: 'POST',
+      headers: { 'x-forwarded-proto': 'https' },
+    })
+    assert.match(`${token.status} ${token.headers.get('set-cookie')}`, /^200 session=ann.*Secure/)
     await addTodo(await listed(address, ['milk', 'TEA']), 'jam')
     await listed(address, ['milk', 'TEA', 'JAM'])
     assert.equal((await processesIn(cwd)).length, 1)
@@ -115,7 +125,10 @@ it('an app with a server goes from development to production, and survives SIGKI
     await once(child, 'close')
   })
   await isClean()
-  await serving('start', options, (address) => listed(address, ['milk', 'TEA', 'JAM']))
+  await serving('start', { cwd, env: { ...env, HOST: '' } }, async (address) => {
+    assert.equal(new URL(address).hostname, '127.0.0.1')
+    await listed(address, ['milk', 'TEA', 'JAM'])
+  })
   await isClean()
 })
 
@@ -128,7 +141,8 @@ it("the steps of the template's Dockerfile give a server that needs only its vol
   for (const [, step, text] of steps.map((line) => /^(\w+) (.*)/.exec(line))) {
     const cwd = stages.at(-1)
     if (step === 'FROM') await mkdir(stages[stages.push(`${context}-${stages.length}`) - 1])
-    if (step === 'RUN') await run('sh', ['-c', text.replace('--owner node ', '')], { cwd, env })
+    if (step === 'RUN' && !text.startsWith('apt-get'))
+      await run('sh', ['-c', text.replace('--owner node ', '')], { cwd, env })
     if (step === 'ENV')
       Object.assign(variables, Object.fromEntries(text.split(' ').map((it) => it.split('='))))
     if (step === 'CMD') command = JSON.parse(text)
@@ -141,6 +155,8 @@ it("the steps of the template's Dockerfile give a server that needs only its vol
     await cp(source, target, { recursive: true, verbatimSymlinks: true })
   }
   assert.deepEqual(variables, { NODE_ENV: 'production', HOST: '0.0.0.0', PORT: '3000' })
+  // The `room` commands need them for a database with TLS.
+  assert.match(steps.join('\n').split('FROM').at(-1), /apt-get install .*ca-certificates/)
   await rm(stages[0], { recursive: true })
   const [cwd, PORT] = [stages[1], await freePort()]
   const before = await readdir(cwd, { recursive: true })

@@ -136,8 +136,10 @@ export const usesNextTemplate = async (t, browser, { cwd, env: inherited = proce
     const secrets = `CONFLUX_KEY=${secret}\nSESSION_SECRET=other-${secret}\n`
     writeFileSync(path.join(cwd, '.env.production.local'), secrets)
     await startNpm(t, ['run', 'start:rooms'], options).logged(/listening/)
-    await startNpm(t, ['start', '--', '--hostname', '127.0.0.1'], options).logged(/Ready in/)
+    const app = startNpm(t, ['start', '--', '--hostname', '127.0.0.1'], options)
+    await app.logged(/Ready in/)
     const users = await editTogether(t, browser, site)
+    await app.logged(/ROOMS_URL is not set/)
     await comeBack(users)
     const relay = env.CONFLUX_RELAY ?? 'node_modules/.bin/conflux-relay'
     assert.match(await run(relay, ['room', 'log', users.room], options), /\tAnn\t.*PUBLISH/)
