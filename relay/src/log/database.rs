@@ -31,6 +31,15 @@ impl<D: Database> DatabaseLog<D> {
         self.0.read(work).map_err(|problem| problem.of(room))
     }
 
+    /// The same with a single statement.
+    fn read_once<T>(
+        &self,
+        room: &str,
+        work: impl FnOnce(&mut D::Transaction<'_>) -> Result<T, Problem>,
+    ) -> Result<T, Error> {
+        self.0.read_once(work).map_err(|problem| problem.of(room))
+    }
+
     /// Changes a room. When nobody knows whether that happened, it is an error.
     pub(super) fn write_room<T>(
         &self,
@@ -118,7 +127,7 @@ impl<D: Database> Log for DatabaseLog<D> {
     }
 
     fn end(&self, room: &str) -> Result<Position, Error> {
-        self.read_room(room, |sql| Ok(tables::load(sql, room)?.end))
+        self.read_once(room, |sql| Ok(tables::load(sql, room)?.end))
     }
 
     fn overview(&self, room: &str) -> Result<Overview, Error> {
@@ -131,11 +140,11 @@ impl<D: Database> Log for DatabaseLog<D> {
     }
 
     fn start(&self, room: &str) -> Result<Position, Error> {
-        self.read_room(room, |sql| Ok(tables::load(sql, room)?.start))
+        self.read_once(room, |sql| Ok(tables::load(sql, room)?.start))
     }
 
     fn size(&self, room: &str) -> Result<u64, Error> {
-        self.read_room(room, |sql| tables::size(sql, room))
+        self.read_once(room, |sql| tables::size(sql, room))
     }
 
     fn read(
@@ -200,14 +209,11 @@ impl<D: Database> Log for DatabaseLog<D> {
     }
 
     fn revocations(&self, from: u64) -> Result<Vec<(u64, String)>, Error> {
-        self.read_room("", |sql| revocations::read(sql, from))
+        self.read_once("", |sql| revocations::read(sql, from))
     }
 
     fn status(&self, room: &str) -> Result<Status, Error> {
-        self.read_room(room, |sql| {
-            let end = tables::end(sql, room)?;
-            lifecycle::status(sql, room, end)
-        })
+        self.read_once(room, |sql| lifecycle::read_status(sql, room))
     }
 
     fn delete_for_good(&self, room: &str) -> Result<u64, Error> {
@@ -220,11 +226,11 @@ impl<D: Database> Log for DatabaseLog<D> {
     }
 
     fn changes(&self, from: u64) -> Result<Page, Error> {
-        self.read_room("", |sql| lifecycle::changes(sql, from))
+        self.read_once("", |sql| lifecycle::changes(sql, from))
     }
 
     fn due(&self, from: (u64, &str), until: u64, limit: usize) -> Result<Page, Error> {
-        self.read_room("", |sql| lifecycle::due(sql, from, until, limit))
+        self.read_once("", |sql| lifecycle::due(sql, from, until, limit))
     }
 
     fn report(&self, reports: &[(String, Report)]) -> Result<(), Error> {
@@ -271,14 +277,14 @@ impl<D: Database> Log for DatabaseLog<D> {
     }
 
     fn snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {
-        self.read_room(room, |sql| Ok(tables::load(sql, room)?.snapshots.last().copied()))
+        self.read_once(room, |sql| Ok(tables::load(sql, room)?.snapshots.last().copied()))
     }
 
     fn oldest_snapshot(&self, room: &str) -> Result<Option<Snapshot>, Error> {
-        self.read_room(room, |sql| Ok(tables::load(sql, room)?.snapshots.first().copied()))
+        self.read_once(room, |sql| Ok(tables::load(sql, room)?.snapshots.first().copied()))
     }
 
     fn chunk(&self, room: &str, snapshot: u64, number: u32) -> Result<Option<Vec<u8>>, Error> {
-        self.read_room(room, |sql| tables::chunk(sql, room, snapshot, number))
+        self.read_once(room, |sql| tables::chunk(sql, room, snapshot, number))
     }
 }

@@ -73,7 +73,7 @@ impl PostgresLog {
     pub fn claim(&self, room: &str, relay: u64, claim: u64) -> Result<u64, String> {
         let claimed = self.0.write(|sql| {
             let room = Value::Text(room);
-            Transaction::execute(
+            let changed = Transaction::execute(
                 sql,
                 "INSERT INTO conflux_keepers AS keeper (room, relay, claim) VALUES ($1, $2, $3)
                  ON CONFLICT (room) DO UPDATE SET relay = excluded.relay, claim = excluded.claim
@@ -81,6 +81,9 @@ impl PostgresLog {
                  (SELECT 1 FROM conflux_relays WHERE id = keeper.relay AND until > now())",
                 &[room, Value::Number(relay), Value::Number(claim)],
             )?;
+            if changed > 0 {
+                return Ok(relay);
+            }
             let keeper = sql.row("SELECT relay FROM conflux_keepers WHERE room = $1", &[room])?;
             keeper.map_or(Ok(relay), |[relay]| relay.number())
         });

@@ -11,6 +11,7 @@
 //!
 //! Each function runs in a transaction that has locked the room, and gets the `end` of its log.
 
+use std::collections::BTreeMap;
 use std::time::UNIX_EPOCH;
 
 use conflux::room::Position;
@@ -18,7 +19,7 @@ use conflux::room::service::Life;
 
 use super::duties::{Duty, Page, Report, Status};
 use super::notes::Notes;
-use super::sql::Problem;
+use super::sql::{Problem, Transaction, Value};
 
 /// So many changes are kept. A relay that misses one finds out at the room's next append.
 const MAX_CHANGES: u64 = 1_000;
@@ -77,6 +78,21 @@ pub(super) fn status(notes: &mut impl Notes, room: &str, end: Position) -> Resul
     let life = life(notes, room, end)?;
     let unreported = notes.get_note(&format!("unreported {room}"))?;
     Ok(Status { end, life, unreported, mirrored: notes.get_note(&format!("mirrored {room}"))? })
+}
+
+/// The same in one statement, which also reads the end. Every new connection waits for it.
+pub(super) fn read_status(sql: &mut impl Transaction, room: &str) -> Result<Status, Problem> {
+    let rows = sql.rows(
+        "SELECT what, value FROM conflux_about WHERE what IN
+         ('offset ' || $1, 'epoch ' || $1, 'deleted ' || $1, 'unreported ' || $1, 'mirrored ' || $1)
+         UNION ALL SELECT 'end_index', end_index FROM conflux_rooms WHERE name = $1
+         UNION ALL SELECT 'end_epoch', end_epoch FROM conflux_rooms WHERE name = $1",
+        &[Value::Text(room)],
+    )?;
+    let notes = rows.into_iter().map(|[key, value]| Ok((key.text()?, value.number()?)));
+    let mut notes: BTreeMap<_, _> = notes.collect::<Result<_, Problem>>()?;
+    let [index, epoch] = ["end_index", "end_epoch"].map(|it| notes.remove(it).unwrap_or_default());
+    status(&mut notes, room, Position::new(index, epoch))
 }
 
 /// Why a log ends.

@@ -116,6 +116,15 @@ pub trait Database: Send + Sync {
         work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,
     ) -> Result<T, Problem>;
 
+    /// The same for `work` that executes only one statement. That needs no transaction, which would
+    /// add two round trips to a database server.
+    fn read_once<T>(
+        &self,
+        work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,
+    ) -> Result<T, Problem> {
+        self.read(work)
+    }
+
     /// Creates the tables that are missing. `BYTES` is the database's type for them.
     fn create(&self, statements: &[&str]) -> Result<(), Problem>;
 

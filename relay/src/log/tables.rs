@@ -99,39 +99,47 @@ pub(super) fn at<'a>(position: Position) -> [Value<'a>; 2] {
     [Value::Number(position.index), Value::Number(position.epoch)]
 }
 
-/// What there is of this room, if there is anything.
+/// What there is of this room, if there is anything. It takes one statement, because most reads
+/// begin with it.
 pub(super) fn find(sql: &mut impl Transaction, name: &str) -> Result<Option<Room>, Problem> {
-    let found = sql.row(
-        "SELECT start_index, start_epoch, end_index, end_epoch FROM conflux_rooms WHERE name = $1",
-        &[Value::Text(name)],
+    let rows = sql.rows(
+        "SELECT 'room', start_index, start_epoch, end_index, end_epoch, $1
+         FROM conflux_rooms WHERE name = $2
+         UNION ALL SELECT 'snapshot', at_index, at_epoch, id, chunks, $1
+         FROM conflux_snapshots WHERE room = $2
+         UNION ALL SELECT 'last record', first, 0, 0, 0, content FROM
+         (SELECT first, content FROM conflux_records WHERE room = $2 ORDER BY first DESC LIMIT 1) AS it
+         UNION ALL SELECT 'deleting', 0, 0, 0, 0, $1 FROM conflux_about WHERE what = $3",
+        &[Value::Bytes(&[]), Value::Text(name), Value::Text(&format!("{DELETING}{name}"))],
     )?;
-    let last = last_record(sql, name, Index::MAX >> 1)?;
-    let Some([start, start_epoch, end, end_epoch]) = found else {
-        check_not_deleting(sql, name)?;
-        return if last.is_none() { Ok(None) } else { Err(lost_end()) };
-    };
-    let start = Position::new(start.number()?, start_epoch.number()?);
-    let end = Position::new(end.number()?, end_epoch.number()?);
-    // Its records may not all be deleted yet.
-    if end == Life::TOMBSTONE {
-        return Ok(Some(Room { start, end, snapshots: Vec::new() }));
-    }
-    // Of a damaged file the database may read a part and not notice.
-    if last.map_or(start, |stored| stored.end) != end {
-        return Err(lost_end());
-    }
-    let snapshots = sql.rows(
-        "SELECT id, at_index, at_epoch, chunks FROM conflux_snapshots WHERE room = $1
-         ORDER BY at_index",
-        &[Value::Text(name)],
-    )?;
-    let snapshots = snapshots.into_iter().map(|[id, index, epoch, chunks]| {
+    let (mut range, mut snapshots, mut last, mut is_deleting) = (None, Vec::new(), None, false);
+    for [kind, index, epoch, third, fourth, content] in rows {
         let at = Position::new(index.number()?, epoch.number()?);
-        let too_many = |_| Problem::Damaged("a snapshot has too many chunks".into());
-        let chunks = chunks.number()?.try_into().map_err(too_many)?;
-        Ok(Snapshot { id: id.number()?, at, chunks })
-    });
-    Ok(Some(Room { start, end, snapshots: snapshots.collect::<Result<_, Problem>>()? }))
+        match kind.text()?.as_str() {
+            "room" => range = Some((at, Position::new(third.number()?, fourth.number()?))),
+            "snapshot" => {
+                let too_many = |_| Problem::Damaged("a snapshot has too many chunks".into());
+                let chunks = fourth.number()?.try_into().map_err(too_many)?;
+                snapshots.push(Snapshot { id: third.number()?, at, chunks });
+            }
+            "last record" => last = Some(read_record(name, at.index, &content.bytes()?)?),
+            _ => is_deleting = true,
+        }
+    }
+    snapshots.sort_by_key(|it| it.at.index);
+    match range {
+        None if is_deleting => Err(being_deleted()),
+        None if last.is_none() => Ok(None),
+        // Its records may not all be deleted yet.
+        Some((start, end @ Life::TOMBSTONE)) => {
+            Ok(Some(Room { start, end, snapshots: Vec::new() }))
+        }
+        Some((start, end)) if last.map_or(start, |stored| stored.end) == end => {
+            Ok(Some(Room { start, end, snapshots }))
+        }
+        // Of a damaged file the database may read a part and not notice.
+        _ => Err(Problem::Damaged("its end is missing".into())),
+    }
 }
 
 /// The end of a room's log, even if the log is damaged.
@@ -147,10 +155,6 @@ pub(super) fn end(sql: &mut impl Transaction, name: &str) -> Result<Position, Pr
 pub(super) fn held_end(sql: &mut impl Transaction, name: &str) -> Result<Position, Problem> {
     hold(sql, name)?;
     end(sql, name)
-}
-
-fn lost_end() -> Problem {
-    Problem::Damaged("its end is missing".into())
 }
 
 /// What there is of this room. A room without records is empty.
@@ -273,6 +277,9 @@ pub(super) fn read(
     // The first record may begin before the entry that is wanted.
     let first = record_with(sql, name, from.index + 1)?;
     let (mut bytes, mut end, mut found) = (first.record.bytes(), first.end, vec![first]);
+    if end == room.end {
+        return Ok(Some(found));
+    }
     for (first, content) in records(sql, name, end.index + 1, max_bytes.saturating_sub(bytes))? {
         let stored = read_record(name, first, &content)?;
         if first != end.index + 1 {
@@ -320,16 +327,13 @@ pub(super) fn records(
 }
 
 pub(super) fn size(sql: &mut impl Transaction, name: &str) -> Result<u64, Problem> {
-    let mut size = 0;
-    for statement in [
-        "SELECT CAST(coalesce(sum(length(content)), 0) AS BIGINT) FROM conflux_records WHERE room = $1",
-        "SELECT CAST(coalesce(sum(length(content)), 0) AS BIGINT) FROM conflux_chunks WHERE room = $1",
-    ] {
-        if let Some([bytes]) = sql.row(statement, &[Value::Text(name)])? {
-            size += bytes.number()?;
-        }
-    }
-    Ok(size)
+    let sizes = sql.rows(
+        "SELECT CAST(coalesce(sum(length(content)), 0) AS BIGINT) FROM conflux_records WHERE room = $1
+         UNION ALL
+         SELECT CAST(coalesce(sum(length(content)), 0) AS BIGINT) FROM conflux_chunks WHERE room = $1",
+        &[Value::Text(name)],
+    )?;
+    sizes.into_iter().map(|[bytes]| bytes.number()).sum()
 }
 
 /// Stores a chunk as it is to be stored.
@@ -428,8 +432,12 @@ pub(super) fn unused(sql: &mut impl Transaction, since: u64) -> Result<Vec<Strin
 
 /// Fails while a room is partly deleted: see [`super::deletion`].
 pub(super) fn check_not_deleting(sql: &mut impl Transaction, name: &str) -> Result<(), Problem> {
+    noted(sql, &format!("{DELETING}{name}"))?.map_or(Ok(()), |_| Err(being_deleted()))
+}
+
+fn being_deleted() -> Problem {
     let why = "the room is being deleted: if `room delete` was interrupted, run it again";
-    noted(sql, &format!("{DELETING}{name}"))?.map_or(Ok(()), |_| Err(Problem::Unknown(why.into())))
+    Problem::Unknown(why.into())
 }
 
 /// The names of all rooms.

@@ -37,7 +37,8 @@ impl RoomLog {
         let Self { log, room } = self;
         Ok(match request {
             Request::Append(prev, record) => Response::Appended(log.append(room, prev, &record)?),
-            Request::End => Response::End(log.end(room)?),
+            // `end` would also check the last record, which may be large.
+            Request::End => Response::End(log.status(room)?.end),
             Request::StoreChunk(id, chunk) => {
                 log.put_chunk(room, id, chunk.number, chunk.data.as_slice())?;
                 Response::ChunkStored(id)

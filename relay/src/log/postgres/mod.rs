@@ -119,6 +119,17 @@ impl Database for Postgres {
         self.transaction(Purpose::Read, work)
     }
 
+    fn read_once<T>(
+        &self,
+        work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,
+    ) -> Result<T, Problem> {
+        // Only a transaction can select the schema without changing the connection.
+        if self.0.address.schema.is_some() {
+            return self.read(work);
+        }
+        self.0.with(Purpose::Read, |client| work(&mut Transaction::implicit(client)))
+    }
+
     fn write<T>(
         &self,
         work: impl FnOnce(&mut Self::Transaction<'_>) -> Result<T, Problem>,

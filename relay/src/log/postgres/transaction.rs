@@ -9,7 +9,12 @@ use crate::log::sql::{self, Cell, Problem, Value};
 /// A connection inside a transaction.
 pub struct Transaction<'a>(&'a mut Client);
 
-impl Transaction<'_> {
+impl<'a> Transaction<'a> {
+    /// Each statement is a transaction of its own.
+    pub(super) fn implicit(client: &'a mut Client) -> Self {
+        Self(client)
+    }
+
     /// Runs the statements `begin`, then `work`, and commits unless that fails.
     pub(super) fn run<T>(
         client: &mut Client,
