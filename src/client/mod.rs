@@ -91,6 +91,8 @@ pub struct Client {
     retry_at: Time,
     /// Since when the leader has been asked without answering.
     silent_since: Option<Time>,
+    /// How long a room's judge took for its last answer, in ms.
+    answer_took: Time,
     /// See [`Client::expect_sealing`].
     may_seal: bool,
     /// See [`Client::hold`].
@@ -138,6 +140,7 @@ impl Client {
             last_leader: None,
             retry_at: Time::MAX,
             silent_since: None,
+            answer_took: 0,
             may_seal: false,
             is_held: false,
             has_left_earlier: false,

@@ -39,7 +39,7 @@ impl Client {
                 }
             }
             (self.leader, self.send_read, self.retry_at) = (leader, 0, 0);
-            self.silent_since = None;
+            (self.silent_since, self.answer_took) = (None, 0);
         }
     }
 
@@ -139,7 +139,7 @@ impl Client {
             let again = now >= self.retry_at;
             if again {
                 let silence = now.saturating_sub(*self.silent_since.get_or_insert(now));
-                self.retry_at = now + self.config.retry_after(silence);
+                self.retry_at = now + self.retry_after(silence);
             }
             if order.leader_answers_reads() {
                 self.send_read = if again { 0 } else { self.send_read };
@@ -147,7 +147,7 @@ impl Client {
             }
             sender.inspect(|at| self.take_bodies(*at, now, again, &mut bodies));
         } else {
-            self.end_backoff(now);
+            self.end_backoff(now, order);
             // The next perform starts the timer, because a service may send no receipt that does.
             if order.vouches_for_senders() && self.config.sends_early {
                 self.retry_at = 0;
@@ -235,9 +235,18 @@ impl Client {
     }
 
     /// The leader has answered, or nothing waits for it.
-    fn end_backoff(&mut self, now: Time) {
-        self.silent_since = None;
-        self.retry_at = self.retry_at.min(now + self.config.retry);
+    fn end_backoff(&mut self, now: Time, order: &dyn Order) {
+        // A room's connection loses nothing, so a late answer means a busy judge or a slow link.
+        if let Some(since) = self.silent_since.take().filter(|_| order.vouches_for_senders()) {
+            self.answer_took = now.saturating_sub(since);
+        }
+        self.retry_at = self.retry_at.min(now + self.retry_after(0));
+    }
+
+    /// How long to wait before asking a leader again that has been silent for `silence` ms. It is at
+    /// least twice the time of its last answer, or asking would add to the load that delays it.
+    fn retry_after(&self, silence: Time) -> Time {
+        self.config.retry_after(silence.max(4 * self.answer_took))
     }
 
     /// Takes a message if it is the leader's answer to this client, or returns it. This node has applied
@@ -254,7 +263,7 @@ impl Client {
         let named = match message.body {
             Body::ReadAt { id, index } if is_current => {
                 if self.reads.contains_key(&id) {
-                    self.end_backoff(now);
+                    self.end_backoff(now, order);
                 }
                 self.sessions.iter_mut().for_each(|session| session.upload.handle_read_at(id));
                 self.handle_read_at(id, Position::new(index, message.term), applied);
@@ -289,7 +298,10 @@ impl Client {
             Phase::Idle | Phase::Sought { .. } | Phase::Open(_) => false,
         };
         match message.body {
-            Body::Received { next, offset, .. } => self.handle_received(at, now, (next, offset)),
+            Body::Received { next, offset, .. } => {
+                self.end_backoff(now, order);
+                self.handle_received(at, now, (next, offset));
+            }
             Body::Verdicts { verdicts, .. } if mine.id().is_some() => {
                 for (seq, index, verdict) in verdicts {
                     let position = Position::new(index, message.term);
@@ -305,7 +317,7 @@ impl Client {
 
     /// The leader has received everything of the session `at` before `cursor`.
     fn handle_received(&mut self, at: usize, now: Time, cursor: Cursor) {
-        self.end_backoff(now);
+        let retry_at = now + self.retry_after(0);
         let Session { performs, upload, suspicion, oldest, unsent, .. } = &mut self.sessions[at];
         suspicion.is_ready |= cursor.0 > 0;
         // A leader cannot have received what was never sent: such a message is ignored.
@@ -316,13 +328,20 @@ impl Client {
         // would hide that its verdict is lost.
         let before = std::mem::replace(oldest, performs.first_undecided());
         if before != *oldest || upload.received.0 <= *oldest {
-            self.retry_at = now + self.config.retry;
+            self.retry_at = retry_at;
         }
         upload.acknowledge(cursor);
     }
 
+    /// The same as [`Self::handle_read_at`], and also for the unanswered reads before `last`.
+    pub(crate) fn handle_reads_at(&mut self, last: u64, at: Position, applied: Index) {
+        let reads = self.reads.iter_mut().take_while(|(id, _)| **id <= last);
+        reads.for_each(|(_, read)| _ = read.at.get_or_insert(at));
+        self.settle_applied(applied);
+    }
+
     /// The read with this number is settled when this node has applied everything up to `at`.
-    pub(crate) fn handle_read_at(&mut self, id: u64, at: Position, applied: Index) {
+    pub(super) fn handle_read_at(&mut self, id: u64, at: Position, applied: Index) {
         if let Some(read) = self.reads.get_mut(&id) {
             read.at = Some(at);
             self.settle_applied(applied);

@@ -263,7 +263,7 @@ impl<S: Clone + PartialEq> Node<S> {
             self.brief(client);
             let applied = self.store.applied();
             for (id, at) in self.guest().into_iter().flat_map(Guest::take_answers) {
-                client.handle_read_at(id, at, applied);
+                client.handle_reads_at(id, at, applied);
             }
             client.expire(now, applied);
         }
@@ -334,8 +334,10 @@ impl<S: Clone + PartialEq> Node<S> {
         if guest.is_connected() {
             let applied = self.store.applied();
             let is_current = client.as_ref().is_some_and(|client| client.has_reached(applied));
-            let reads = client.into_iter().flat_map(Client::take_reads);
-            reads.for_each(|id| guest.read(id));
+            // Each question costs the relay a query, and the answer serves all earlier reads too.
+            if let Some(last) = client.and_then(|client| client.take_reads().pop()) {
+                guest.read(last);
+            }
             let can_judge = self.store.can_judge(is_current || guest.is_founder()) && !self.closing;
             let (sound, version) = (self.store.is_fit(), self.store.version());
             let fitness = Fitness { sound, version, visible: self.visible };
