@@ -42,6 +42,11 @@ pub(super) struct Job {
 }
 
 impl Job {
+    /// Whether the perform's arguments are small.
+    pub(super) fn is_small(&self) -> bool {
+        matches!(&self.task, Task::Request(request) if request.args.len() <= SMALL_REQUEST)
+    }
+
     /// The name of the perform's method, for messages.
     pub(super) fn method(&self) -> &str {
         match &self.task {

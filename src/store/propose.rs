@@ -244,17 +244,11 @@ impl<S: Clone + PartialEq> Store<S> {
             }
         };
         let length = action.len();
-        let Some(Leader { judge, staged, .. }) = &self.leader else { return Step::Idle };
-        let (session, seq) = (job.session, job.seq);
-        let recorded = self.replica.tip_meta.sessions.get(session).map_or(seq, Session::next);
-        let (ack, verdicts) = judge.carried(session, recorded, seq);
         let state = self.replica.tip.clone();
         let call = Call::Reduce { state, action: action.clone(), proposed: true, from: None };
-        let version = self.config.version;
-        let command = Command::Action { version, session, seq, ack, verdicts, action };
+        let Some(command) = self.command_for(&job, action) else { return Step::Idle };
         let encoded = encode(&command);
-        let trailer = Trailer::max_size(self.author(order, &job).as_slice());
-        let size = staged.bytes + Payload::Command(encoded.clone()).size() + trailer;
+        let size = self.staged_bytes_with(order, &job, encoded.clone());
         let what = format_args!("the action of `{}` is", job.method());
         let refusal = if let Err(failure) = self.config.check_size(what, length) {
             failure
@@ -268,6 +262,31 @@ impl<S: Clone + PartialEq> Store<S> {
             return Step::Call(call);
         };
         self.add_verdict_then_idle(order, &job, Verdict::Failed(refusal))
+    }
+
+    /// While a method runs: an action of up to so many bytes is certain to be reduced next, with the
+    /// provisional state. It is 0 for large arguments, whose action is not worth serializing twice.
+    pub fn accepted_bytes(&self, order: &dyn Order) -> usize {
+        let OngoingCall::Judging(job) = &self.ongoing else { return 0 };
+        let Some(empty) = self.command_for(job, Blob::default()) else { return 0 };
+        let max = self.config.action_bytes();
+        // The action's length is encoded too.
+        let size = self.staged_bytes_with(order, job, encode(&empty)) + max + size_of::<u64>();
+        if job.is_small() && order.has_room(size) { max } else { 0 }
+    }
+
+    /// The command for a perform's action, if this node leads.
+    fn command_for(&self, job: &Job, action: Blob) -> Option<Command> {
+        let (session, seq, version) = (job.session, job.seq, self.config.version);
+        let recorded = self.replica.tip_meta.sessions.get(session).map_or(seq, Session::next);
+        let (ack, verdicts) = self.leader.as_ref()?.judge.carried(session, recorded, seq);
+        Some(Command::Action { version, session, seq, ack, verdicts, action })
+    }
+
+    /// How many bytes are staged at most, once this command of a perform is.
+    fn staged_bytes_with(&self, order: &dyn Order, job: &Job, encoded: Blob) -> usize {
+        let trailer = Trailer::max_size(self.author(order, job).as_slice());
+        self.staged_bytes() + Payload::Command(encoded).size() + trailer
     }
 
     pub(super) fn add_verdict_then_idle(

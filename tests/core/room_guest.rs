@@ -329,6 +329,89 @@ fn a_service_omits_only_the_receipt_of_a_single_small_perform() {
     assert_eq!(receipts(false, 1, [1, 2]), [true, true], "a page judges");
 }
 
+#[test]
+fn a_guest_asks_a_slow_judge_no_sooner_than_twice_the_time_of_its_last_answer() {
+    let mut guest = Guest::new(1);
+    guest.open_session();
+    guest.confirm_all();
+    let mut seq = 0;
+    // Commits the pending perform after so many ms, and returns when the guest has asked about it.
+    let mut answer_after = |took: Time| {
+        let (began, mut asked) = (guest.now, Vec::new());
+        while guest.now < began + took {
+            guest.sent.clear();
+            guest.now += 100;
+            guest.handle(Input::Tick);
+            asked.extend((!guest.sent.is_empty()).then_some(guest.now - began));
+        }
+        seq += 1;
+        let (verdicts, action) = (Vec::new(), "x".into());
+        let command = Command::Action { version: 1, session: 3, seq, ack: seq, verdicts, action };
+        guest.append([encode(&command)]);
+        guest.perform(seq + 1);
+        asked
+    };
+    assert_eq!(answer_after(700), [300, 600], "the first answer");
+    assert_eq!(answer_after(700), [], "as slow as before");
+    assert_eq!(answer_after(1_500), [1_400], "slower");
+    assert_eq!(answer_after(100), []);
+    assert_eq!(answer_after(400), [300], "the judge has recovered");
+}
+
+#[test]
+fn one_question_to_the_relay_serves_all_reads_that_were_made_before_it() {
+    let mut guest = Guest::new(1);
+    guest.begin(1, false);
+    guest.append(founded());
+    guest.confirm_all();
+    (1..=3).for_each(|ticket| guest.client.read(ticket));
+    guest.handle(Input::Tick);
+    let asked = std::mem::take(&mut guest.requests);
+    let is_question = |it: &&ToRelay| matches!(it, ToRelay::Keeper(ToKeeper::Confirm { .. }));
+    assert_eq!(asked.iter().filter(is_question).count(), 1);
+    guest.read(4);
+    guest.requests = asked;
+    guest.confirm_all();
+    assert_eq!(guest.outcomes(), [1, 2, 3].map(|ticket| (ticket, "settled".into())));
+}
+
+#[test]
+fn a_judge_promises_to_reduce_only_what_has_room() {
+    let config = store::Config { version: 1, ..store::Config::default() };
+    let mut judge = Guest::with(config, 2);
+    judge.begin(1, true);
+    let [found, _] = founded();
+    let by = Performer { id: 9, name: Blob::default() };
+    judge.append([found, encode(&Command::Open { nonce: 5, by })]);
+    let mut first = 0;
+    // Nothing becomes durable. Returns what the store has promised while the method ran.
+    let mut promise = |args: usize, action: usize| {
+        first += 1;
+        let args = "x".repeat(args).as_str().into();
+        let requests = vec![store::Request { method: Some("add".into()), args }];
+        let session = store::SessionRef { id: 3, nonce: 5 };
+        let body = store::Body::Perform { session, ack: first, first, requests };
+        let packet = Packet::Store(store::Message { term: 1, body });
+        let output = judge.node.handle(0, Input::Receive { from: 9, packet }, None);
+        assert!(matches!(output.call, Some(store::Call::Judge { .. })));
+        let promised = judge.node.store().accepted_bytes(judge.node.order().expect("it runs"));
+        let judged = store::Return::Judged(Ok(Some(vec![b'x'; action].into())));
+        let next = judge.node.handle(0, Input::Returned(judged), None).call;
+        let is_reduced = next.is_some();
+        if let Some(call) = next {
+            let returned = call.run(&mut judge.machine);
+            judge.handle(Input::Returned(returned));
+        }
+        (promised, is_reduced)
+    };
+    let max = config.max_action_bytes;
+    assert_eq!(promise(5_000, 1), (0, true), "large arguments");
+    assert_eq!(promise(1, max + 1), (max, false));
+    let filling: Vec<_> = (0..16).map(|_| promise(1, max)).collect();
+    assert_eq!(filling[..15], [(max, true); 15]);
+    assert_eq!(filling[15], (0, false), "too much is not durable");
+}
+
 /// What a page has stored that has sent a perform, and the nonce of its session.
 fn left_by_a_page() -> (Vec<u8>, u64) {
     let mut page = Guest::new(1);
@@ -425,8 +508,10 @@ fn what_a_guest_was_told_of_entries_that_a_restored_log_lacks_settles_nothing() 
     guest.begin(2, false);
     guest.append((0..10).map(|_| action(1, "")));
     assert_eq!(guest.outcomes(), []);
-    assert_eq!(asked(&guest).len(), 2, "the node's own read, and this one");
     assert_eq!(guest.sent.iter().find_map(performs), Some((2, session)), "the next judge is asked");
+    guest.confirm_all();
+    assert_eq!(guest.outcomes().len(), 1, "the read was asked for again");
+    assert!(guest.client.is_current(), "and so was the node's own");
 }
 
 #[test]
@@ -442,7 +527,11 @@ fn reads_are_asked_for_again_when_another_node_goes_on_in_a_restored_room() {
     guest.handle(Input::Join { id: ME, saved: Saved::default() });
     guest.requests.clear();
     guest.hear(FromRelay::Welcome { guest: ME, connection: MINE, may_write: true, anew: true });
-    assert_eq!(guest.requests.iter().filter(asks).count(), 2);
+    guest.begin(1, false);
+    guest.append(founded());
+    guest.confirm_all();
+    assert_eq!(guest.outcomes(), [(8, "settled".into())]);
+    assert!(guest.client.is_current());
 }
 
 #[test]

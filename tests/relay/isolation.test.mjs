@@ -1,6 +1,7 @@
 // One room's fault stays in that room, and somebody hears of it.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
+import vm from 'node:vm'
 import WebSocket from 'ws'
 import { reduce } from '../node/support.mjs'
 import { judgeToken, secured, sign } from './backend.mjs'
@@ -37,6 +38,42 @@ describe('serveRooms', { timeout: 180_000 }, () => {
       ['METHOD_FAILED', 'doc-1'],
       ['REDUCER_FAILED', 'doc-1'],
     ])
+  })
+
+  it('gives a method and its reducer each the whole time', async (t) => {
+    const server = await secured(t)
+    const pause = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1_100)
+    await serve(t, server, {
+      methodTimeout: 2_000,
+      methods: { slow: () => pause() && 'slow' },
+      reduce: (state, action) => (action === 'slow' && pause(), reduce(state, action)),
+    })
+    assert.equal(await user(t, server).perform('slow'), 'slow')
+  })
+
+  it('reduces each accepted action once, as JSON, under the timer of its method', async (t) => {
+    const [server, reduced] = [await secured(t), []]
+    const methods = {
+      ...app.methods,
+      text: (length) => 'é'.repeat(length),
+      sparse: () => ({ kept: 1, dropped: undefined }),
+      nan: () => ({ n: NaN }),
+      late: async () => 1,
+    }
+    const record = (state, action) => (action && reduced.push(action), reduce(state, action))
+    await serve(t, server, { methods, reduce: record, maxActionBytes: 1_000 })
+    const node = user(t, server)
+    const timers = t.mock.method(vm.Script.prototype, 'runInContext').mock
+    t.mock.method(console, 'warn', () => {})
+    for (const n of numbers(1, 50)) await node.perform('append', [n])
+    // A method that the system has paused leaves its reducer a timer of its own.
+    assert.ok(timers.callCount() < 100, `${timers.callCount()} timers`)
+    await assert.rejects(node.perform('text', [500]), { code: 'TOO_LARGE' })
+    await assert.rejects(node.perform('nan'), { code: 'NOT_JSON' })
+    await assert.rejects(node.perform('late'), { code: 'ASYNC_METHOD' })
+    await node.perform('text', [499])
+    await node.perform('sparse')
+    assert.deepEqual(reduced, [...numbers(1, 50), 'é'.repeat(499), { kept: 1 }])
   })
 
   it('reports bugs with their room and stack, at a limited rate, but no rejections', async (t) => {

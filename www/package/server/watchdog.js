@@ -4,13 +4,18 @@
 // An interruption skips every frame inside the guard, and would leave the core borrowed for good.
 // So nothing in the guard may enter WebAssembly: a method gets its values up front. That also keeps
 // a stack overflow in JavaScript, where it only fails its perform.
+//
+// The guard is expensive. So if the core is certain to have an action reduced next, the reducer runs
+// right after the method, in the same guard, and the core's call gets that result.
 import { AssertionError } from 'node:assert'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
+import { toJson } from '../common/json.js'
+import { isolate } from './isolate.js'
 import { runLimited } from './timelimit.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
-/** @import { Status } from '../types/index.js' */
+/** @import { Result } from './timelimit.js' */
 
 /** Errors that come from a bug. Methods throw others to reject a perform. */
 const BUGS = [
@@ -24,8 +29,6 @@ const BUGS = [
 ]
 /** So many performs are remembered that have been interrupted. */
 const MAX_REMEMBERED = 1_000
-/** The node's functions that only add or remove a listener, or read what JavaScript has. */
-const SAFE = ['on', 'subscribe']
 
 /** @type {(error: unknown, code: string) => boolean} */
 const isBug = (error, code) =>
@@ -33,6 +36,24 @@ const isBug = (error, code) =>
   BUGS.some((kind) => error instanceof kind) ||
   'syscall' in error ||
   (code === 'REDUCER_FAILED' && !('code' in error))
+
+/** @param {unknown} value What a method has returned. */
+const isAction = (value) => value !== undefined && value !== null && !(value instanceof Error)
+
+/**
+ * The action as the reducer gets it, if it is JSON of at most `maxBytes`.
+ * @type {(action: unknown, maxBytes: number) => unknown}
+ */
+const asReduced = (action, maxBytes) => {
+  if (maxBytes === 0) return undefined
+  try {
+    const json = toJson(action, 'action', () => {})
+    return Buffer.byteLength(json) <= maxBytes ? JSON.parse(json) : undefined
+  } catch {
+    // The node says why.
+    return undefined
+  }
+}
 
 /**
  * @typedef {object} Listener
@@ -69,20 +90,25 @@ export class Watchdog {
    */
   wrap({ methods, reduce }, { report, taint }) {
     /**
-     * The perform that was judged last, until its action is reduced.
-     * @type {string | undefined}
+     * The perform that was judged last, until the core has its action reduced.
+     * @type {{ id: string, reduced: Result | undefined } | undefined}
      */
     let judged
     /** @type {{ bug?: Error } | undefined} */
     let thrown
     /**
-     * @type {(what: string, code: string, id: string | undefined, run: () => unknown) => unknown}
+     * @param {string | undefined} id
+     * @param {() => unknown} step
+     * @param {Parameters<typeof runLimited>[2]} [getNext]
      */
-    const guarded = (what, code, id, run) => {
+    const run = (id, step, getNext) => {
       const earlier = id && this.#interrupted.get(id)
-      const result = earlier ? { error: earlier } : runLimited(run, this.#timeout)
-      if (result && 'value' in result) return result.value
-      if (result) {
+      return earlier ? [{ error: earlier }] : runLimited(step, this.#timeout, getNext)
+    }
+    /** @type {(what: string, code: string, id: string | undefined, result: Result) => unknown} */
+    const unwrap = (what, code, id, result) => {
+      if (result !== 'interrupted') {
+        if ('value' in result) return result.value
         const { error } = result
         const message = `${what} threw: ${error?.message ?? error}`
         const bug = isBug(error, code)
@@ -112,12 +138,20 @@ export class Watchdog {
        */
       function (...args) {
         const self = isolate(this)
+        const id = self.performId
+        const { core } = /** @type {Context} */ (contextOf(this))
+        const [state, maxBytes] = [core.provisional(), core.acceptedBytes?.() ?? 0]
+        /** @param {unknown} action */
+        const getReduction = (action) => {
+          const parsed = isAction(action) ? asReduced(action, maxBytes) : undefined
+          return parsed === undefined ? undefined : () => reduce(state, parsed)
+        }
         judged = thrown = undefined
-        const action = guarded(`the method \`${name}\``, 'METHOD_FAILED', self.performId, () =>
-          method.apply(self, args),
-        )
-        if (action !== undefined && action !== null && !(action instanceof Error))
-          judged = self.performId
+        const [result, reduced] = run(id, () => method.apply(self, args), getReduction)
+        const action = unwrap(`the method \`${name}\``, 'METHOD_FAILED', id, result)
+        // The core may wait a turn before it asks, and nobody must see a half changed state.
+        if (reduced === 'interrupted') unwrap('the reducer', 'REDUCER_FAILED', id, reduced)
+        if (isAction(action)) judged = { id, reduced }
         return action
       },
     ]
@@ -133,9 +167,10 @@ export class Watchdog {
        * @param {unknown} action
        */
       reduce: (state, action) => {
-        const id = judged
+        const { id, reduced } = judged ?? {}
         judged = undefined
-        return guarded('the reducer', 'REDUCER_FAILED', id, () => reduce(state, action))
+        const result = reduced ?? run(id, () => reduce(state, action))[0]
+        return unwrap('the reducer', 'REDUCER_FAILED', id, result)
       },
     }
   }
@@ -149,39 +184,4 @@ export class Watchdog {
     if (this.#interrupted.size > MAX_REMEMBERED)
       this.#interrupted.delete([...this.#interrupted.keys()][0])
   }
-}
-
-/**
- * A method's `this`. Calls that need the core run once the method has returned.
- * @param {Judge} node
- */
-const isolate = (node) => {
-  const { performer, performId, now } = node
-  const [state, provisional] = [node.getState(), node.getProvisionalState()]
-  const context = /** @type {Context} */ (contextOf(node))
-  // Few methods read the status, so it is parsed on demand.
-  const json = String(context.core.statusJson?.())
-  /** @type {Status | undefined} */
-  let status
-  const values = {
-    performer,
-    performId,
-    now,
-    optimistic: false,
-    getState: () => state,
-    getProvisionalState: () => provisional,
-    status: () => (status ??= context.completeStatus(JSON.parse(json))),
-    [Symbol.for('conflux.context')]: undefined,
-  }
-  /** @param {string | symbol} name */
-  const ofNode = (name) => {
-    const member = Reflect.get(node, name)
-    if (typeof member !== 'function') return member
-    if (SAFE.includes(String(name))) return member.bind(node)
-    /** @param {unknown[]} args */
-    return (...args) => Promise.resolve().then(() => member.apply(node, args))
-  }
-  return new Proxy(values, {
-    get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)),
-  })
 }

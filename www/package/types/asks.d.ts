@@ -106,6 +106,7 @@ export interface Core {
   discard(journal: number): void
   status(): Omit<Status, 'access' | 'reason'>
   statusJson(): string
+  acceptedBytes(): number
   hold(isHeld: boolean): void
   nextJournal(): number
   connectAs(journal: number): void

@@ -1,0 +1,43 @@
+// Stands in for a service's node while a method runs, which must not enter the core (watchdog.js).
+import { contextOf } from '../common/finishing.js'
+
+/** @import { Context, Judge } from '../api/context.js' */
+/** @import { Status } from '../types/index.js' */
+
+/** The node's functions that only add or remove a listener, or read what JavaScript has. */
+const SAFE = ['on', 'subscribe']
+
+/**
+ * A method's `this`. Calls that need the core run once the method has returned.
+ * @param {Judge} node
+ */
+export const isolate = (node) => {
+  const { performer, performId, now } = node
+  const [state, provisional] = [node.getState(), node.getProvisionalState()]
+  const context = /** @type {Context} */ (contextOf(node))
+  // Few methods read the status, so it is parsed on demand.
+  const json = String(context.core.statusJson?.())
+  /** @type {Status | undefined} */
+  let status
+  const values = {
+    performer,
+    performId,
+    now,
+    optimistic: false,
+    getState: () => state,
+    getProvisionalState: () => provisional,
+    status: () => (status ??= context.completeStatus(JSON.parse(json))),
+    [Symbol.for('conflux.context')]: undefined,
+  }
+  /** @param {string | symbol} name */
+  const ofNode = (name) => {
+    const member = Reflect.get(node, name)
+    if (typeof member !== 'function') return member
+    if (SAFE.includes(String(name))) return member.bind(node)
+    /** @param {unknown[]} args */
+    return (...args) => Promise.resolve().then(() => member.apply(node, args))
+  }
+  return new Proxy(values, {
+    get: (_, name) => (name in values ? Reflect.get(values, name) : ofNode(name)),
+  })
+}
