@@ -46,8 +46,10 @@ for (const rooms of [server, remote]) {
 await server.perform('r', 'remove')
 // @ts-expect-error: the state is a number.
 ;(await server.read('r')).state satisfies string
-// @ts-expect-error: the annotation does not change the state's type.
-const wrong: FirstView<string> = await server.read('r')
+declare const props: Awaited<ReturnType<typeof server.read>>
+props satisfies FirstView<number>
+// @ts-expect-error: it is not `any`.
+props satisfies FirstView<string>
 
 // A program for 4dcc88e, whose servers all had one type.
 const authorize = () => false as const

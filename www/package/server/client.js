@@ -11,7 +11,7 @@ import { badArgument } from '../common/options.js'
  * @property {(claims: object) => string} sign
  * @property {(room: string) => boolean} [serves]
  * @property {(user: any, room: string) => unknown} profile
- * @property {(json: any, room: string) => any} toState
+ * @property {(json: any, room: string) => unknown} toState
  */
 
 /** The default and the relay's limit, in ms. */

@@ -33,23 +33,19 @@ type Result<F> = F extends (...args: never[]) => infer R
   ? Exclude<R, Error | null | void> | undefined
   : never
 
-/** Keeps a call from inferring `T`, like `NoInfer` of TypeScript 5.4. */
-type Fixed<T> = [T][T extends unknown ? 0 : never]
-
-// `State` and `M` are only the defaults of each call's own type parameters. The servers of all apps
-// are therefore assignable to each other, as they were before they had these calls.
+// The servers of all apps are assignable to each other, as they were before they had these calls.
+// For that, `read` has an overload that fits any state, and `M` is only a default of `perform`.
 /** What a backend can do with rooms. It has full access, so check the user's permissions first. */
 export interface Rooms<State = any, M extends Methods = any> {
   /** A token that lets a user's page into one room for ten minutes. Pages renew it by themselves. */
   token(room: string, user: Identity & { role: 'read' | 'write' }): Promise<string>
+  /** @hidden */
+  read(room: never): Promise<any>
   /**
    * The state, with every action that was committed before the call. A new room is created and
    * seeded first. During an outage, it retries for `timeout` ms (default 10,000).
    */
-  read<S = State>(
-    room: string,
-    options?: { timeout?: number | undefined },
-  ): Promise<FirstView<Fixed<S>>>
+  read(room: string, options?: { timeout?: number | undefined }): Promise<FirstView<State>>
   /**
    * Calls a method, which may be `serverOnly`. Resolves with its action once that is committed, and
    * rejects with a `ConfluxError`.
