@@ -96,9 +96,10 @@ const setUp = async () => {
   })
   postgres = deployment.postgres ?? (await startPostgres())
   database = new pg.Pool({ connectionString: postgres.url })
-  const [[table], [{ code }]] = await Promise.all(
+  const [[table], recipes] = await Promise.all(
     ['sql', 'ts'].map((language) => snippets('docs/backend.md', language)),
   )
+  const { code } = recipes.find((it) => it.code.startsWith('// src/database.ts'))
   await database.query(`${table.code} CREATE TABLE effects (id text, lateness bigint)`)
   writeFileSync(path.join(cwd, 'database.js'), transformSync(code, { loader: 'ts' }).code)
   writeFileSync(path.join(cwd, 'server.mjs'), serviceFor(deployment.balancer.port))
