@@ -77,6 +77,11 @@ impl<S: Clone + PartialEq> Preview<S> {
         Self { log, ran: VecDeque::new(), revision: Vec::new(), next: 0 }
     }
 
+    /// Whether no result is kept, so that nothing is [`Self::foreseen`].
+    pub fn is_empty(&self) -> bool {
+        self.ran.is_empty()
+    }
+
     /// The state behind everything that has run.
     pub fn state(&self) -> &S {
         self.ran.back().and_then(|ran| ran.state.as_ref()).unwrap_or(&self.log)

@@ -230,13 +230,10 @@ impl CoreNode {
         Some(vec![id.into(), value(name), value(claims), perform.into(), in_advance.into()])
     }
 
-    /// See [`crate::store::Store::accepted_bytes`].
+    /// See [`WebHost::accepted_bytes`].
     #[wasm_bindgen(js_name = acceptedBytes)]
     pub fn accepted_bytes(&self) -> usize {
-        let is_judging = self.0.performer().is_some_and(|it| !it.in_advance);
-        let core = self.0.core();
-        let own = core.own().filter(|_| is_judging);
-        own.and_then(|own| Some(own.store().accepted_bytes(own.order()?))).unwrap_or(0)
+        self.0.accepted_bytes()
     }
 
     /// Whether a tab is there that keeps `undefined` properties in its states.

@@ -76,6 +76,37 @@ describe('serveRooms', { timeout: 180_000 }, () => {
     assert.deepEqual(reduced, [...numbers(1, 50), 'é'.repeat(499), { kept: 1 }])
   })
 
+  it('agrees with its users about a reducer that mutates', async (t) => {
+    t.mock.method(console, 'warn', () => {})
+    const rules = {
+      productionGuards: false,
+      serialize: (state) => state,
+      deserialize: (state) => state,
+      methods: {
+        add: (item) => ({ item }),
+        archive() {
+          return { items: this.getProvisionalState().items }
+        },
+      },
+      reduce(state = { items: [], archived: [] }, action) {
+        if (action?.item) state.items.push(action.item)
+        if (action?.items) state.archived.push(...state.items.splice(0, action.items.length))
+        return state
+      },
+    }
+    const [server, opened] = [await secured(t), []]
+    await serve(t, server, { ...rules, onOpen: ({ node }) => opened.push(node) })
+    const node = user(t, server, 'doc-1', rules)
+    const judge = await eventually(() => opened[0])
+    const optimistic = judge.perform('add', ['a'], { optimistic: true })
+    assert.deepEqual(judge.getProvisionalState().items, ['a'])
+    await optimistic
+    await node.perform('add', ['b'])
+    await node.perform('archive')
+    const expected = { items: [], archived: ['a', 'b'] }
+    assert.deepEqual([node.getState(), judge.getState()], [expected, expected])
+  })
+
   it('reports bugs with their room and stack, at a limited rate, but no rejections', async (t) => {
     const [server, errors] = [await secured(t), []]
     const methods = {

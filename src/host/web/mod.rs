@@ -500,6 +500,15 @@ impl WebHost {
         Some(Performing { id, name, claims, perform, in_advance: preview.is_some() })
     }
 
+    /// See [`store::Store::accepted_bytes`]. It is 0 beside optimistic performs, whose results may take
+    /// the place of the reducer's call.
+    pub fn accepted_bytes(&self) -> usize {
+        let is_judging = matches!(*self.judged.borrow(), Some(Judged { preview: None, .. }));
+        let core = self.core();
+        let own = core.own().filter(|_| is_judging && self.preview.borrow().is_empty());
+        own.and_then(|own| Some(own.store().accepted_bytes(own.order()?))).unwrap_or(0)
+    }
+
     /// Sets whether to call [`Hooks::entry`] for everything that is committed.
     pub fn watch(&self, watched: bool) {
         self.watched.set(watched);

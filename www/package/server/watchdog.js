@@ -10,7 +10,6 @@
 import { AssertionError } from 'node:assert'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
-import { toJson } from '../common/json.js'
 import { isolate } from './isolate.js'
 import { runLimited } from './timelimit.js'
 
@@ -41,16 +40,13 @@ const isBug = (error, code) =>
 const isAction = (value) => value !== undefined && value !== null && !(value instanceof Error)
 
 /**
- * The action as the reducer gets it, if it is JSON of at most `maxBytes`.
- * @type {(action: unknown, maxBytes: number) => unknown}
+ * A method's action as JSON, if it is valid. Otherwise the node says why.
+ * @type {(context: Context, name: string, action: unknown) => string | undefined}
  */
-const asReduced = (action, maxBytes) => {
-  if (maxBytes === 0) return undefined
+const serialize = ({ machine }, name, action) => {
   try {
-    const json = toJson(action, 'action', () => {})
-    return Buffer.byteLength(json) <= maxBytes ? JSON.parse(json) : undefined
+    return machine.toJson(action, `\`${name}\`: action`)
   } catch {
-    // The node says why.
     return undefined
   }
 }
@@ -139,12 +135,16 @@ export class Watchdog {
       function (...args) {
         const self = isolate(this)
         const id = self.performId
-        const { core } = /** @type {Context} */ (contextOf(this))
-        const [state, maxBytes] = [core.provisional(), core.acceptedBytes?.() ?? 0]
+        const context = /** @type {Context} */ (contextOf(this))
+        const [state, maxBytes] = [context.core.provisional(), context.core.acceptedBytes?.() ?? 0]
+        let json = ''
         /** @param {unknown} action */
         const getReduction = (action) => {
-          const parsed = isAction(action) ? asReduced(action, maxBytes) : undefined
-          return parsed === undefined ? undefined : () => reduce(state, parsed)
+          if (maxBytes === 0 || !isAction(action)) return undefined
+          json = serialize(context, name, action) ?? ''
+          if (json === '' || Buffer.byteLength(json) > maxBytes) return undefined
+          const parsed = JSON.parse(json)
+          return () => reduce(state, parsed)
         }
         judged = thrown = undefined
         const [result, reduced] = run(id, () => method.apply(self, args), getReduction)
@@ -152,7 +152,8 @@ export class Watchdog {
         // The core may wait a turn before it asks, and nobody must see a half changed state.
         if (reduced === 'interrupted') unwrap('the reducer', 'REDUCER_FAILED', id, reduced)
         if (isAction(action)) judged = { id, reduced }
-        return action
+        // The action may refer to a part of the state that the reducer has mutated since.
+        return reduced ? JSON.parse(json) : action
       },
     ]
     return {
