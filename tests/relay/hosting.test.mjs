@@ -3,8 +3,11 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import http from 'node:http'
+import net from 'node:net'
 import path from 'node:path'
 import { it } from 'node:test'
+import { pathToFileURL } from 'node:url'
+import { modulesDir } from '../modules.mjs'
 import { needs, needsLinux } from '../needs.mjs'
 import {
   appServer,
@@ -138,6 +141,24 @@ it('an upload above the limit gets its 413', async (t) => {
       assert.match(`${response.status} ${await response.text()}`, /^413 .*1048576/)
     }
   }
+})
+
+it('a relay that closes during a refused upload does not end the process', async (t) => {
+  const relay = net.createServer().listen(0, '127.0.0.1')
+  t.after(() => relay.close())
+  await once(relay, 'listening')
+  const code = `import { fetchDirectly } from '${pathToFileURL(`${modulesDir}/loopback.js`)}'
+    const init = { method: 'PUT', body: Buffer.alloc(26 << 20) }
+    const response = await fetchDirectly(new URL('${siteOf(relay)}'), init)
+    console.log(response.status, await response.text())
+    process.on('beforeExit', () => console.log('survived'))`
+  const app = start(t, process.execPath, ['--input-type=module', '--eval', code])
+  const [socket] = await once(relay, 'connection', { signal: AbortSignal.timeout(60_000) })
+  await once(socket, 'readable')
+  socket.write('HTTP/1.1 413 Too Large\r\ncontent-length: 2\r\n\r\nno')
+  await app.logged(/413.* no/)
+  socket.end(() => socket.destroy())
+  await app.logged(/survived/)
 })
 
 it('`server.fetch` streams, and can be aborted', async (t) => {

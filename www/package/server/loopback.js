@@ -7,6 +7,8 @@ import BundledSocket from './relaysocket.cjs'
 /** Idle connections close after 5 s, long before the relay would close them. */
 const agent = new http.Agent({ keepAlive: true, timeout: 5_000 })
 
+const ignore = () => {}
+
 /** @type {(incoming: http.IncomingMessage, request: Request) => Response} */
 const toResponse = (incoming, { method, url }) => {
   const { statusCode: status = 502, statusMessage: statusText } = incoming
@@ -33,6 +35,9 @@ export const fetchDirectly = async (url, init = {}) => {
     let current = outgoing
     const abort = () => current.destroy(signal?.reason)
     signal?.addEventListener('abort', abort)
+    // If an upload fails after its response, Node.js removes its own listener before the error
+    // is emitted, which would end the process.
+    outgoing.on('socket', (socket) => socket.off('error', ignore).on('error', ignore))
     outgoing.on('close', () => signal?.removeEventListener('abort', abort))
     outgoing.on('response', (incoming) => resolve(toResponse((current = incoming), request)))
     outgoing.on('error', (cause) =>
