@@ -102,7 +102,9 @@ const emitted = async (root) => (await readdir(root, { recursive: true })).filte
 describe('Vite', () => {
   const config = (more) => ({ root: app('vite'), configFile: false, logLevel: 'warn', ...more })
 
-  it('works on the development server', async () => {
+  it('works on the development server', async (t) => {
+    // Vite sets this for the whole process, which would make the next build one for development.
+    t.after(() => delete process.env.NODE_ENV)
     const { createServer } = await tool('vite')
     const server = await createServer(config({ server: { port: 0, host: '127.0.0.1' }, cacheDir: app('vite/.cache') }))
     await server.listen()

@@ -331,7 +331,12 @@ export default [
       await first.add('a')
       await first.close()
       const second = await scene.open({}, 0)
-      judge.node.subscribe(() => scene.kill(second.page, 'is killed'))
+      // Before the commit, of which the page might hear sooner than the judge.
+      const empty = judge.node.getProvisionalState()
+      judge.node.on(
+        'provisional',
+        (state) => state === empty || scene.kill(second.page, 'is killed'),
+      )
       await scene.pass(61_000)
       assert.deepEqual([judge.saved, scene.tails.length], ['a', 1])
       const third = await scene.open({}, 3_000)
