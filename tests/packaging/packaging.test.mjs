@@ -102,9 +102,7 @@ const emitted = async (root) => (await readdir(root, { recursive: true })).filte
 describe('Vite', () => {
   const config = (more) => ({ root: app('vite'), configFile: false, logLevel: 'warn', ...more })
 
-  it('works on the development server', async (t) => {
-    // Vite sets this for the whole process, which would make the next build one for development.
-    t.after(() => delete process.env.NODE_ENV)
+  it('works on the development server', async () => {
     const { createServer } = await tool('vite')
     const server = await createServer(config({ server: { port: 0, host: '127.0.0.1' }, cacheDir: app('vite/.cache') }))
     await server.listen()
@@ -114,7 +112,10 @@ describe('Vite', () => {
     await server.close()
   })
 
-  it('builds a page and a worker that work', async () => {
+  it('builds a page and a worker that work', async (t) => {
+    // The development server has set this for the whole process, and Vite's build follows it.
+    process.env.NODE_ENV = 'production'
+    t.after(() => (process.env.NODE_ENV = 'development'))
     const { build } = await tool('vite')
     const input = ['index.html', 'worker.html'].map((name) => path.join(app('vite'), name))
     const outDir = app('dist-vite')
