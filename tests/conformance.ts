@@ -24,6 +24,7 @@ import * as solid from '../www/package/bindings/solid.js'
 import * as svelte from '../www/package/bindings/svelte.js'
 import * as text from '../www/package/addons/text/text.js'
 import * as undo from '../www/package/addons/undo.js'
+import * as view from '../www/package/entries/view.js'
 import * as vite from '../www/package/entries/vite.js'
 import * as vue from '../www/package/bindings/vue.js'
 import * as yjs from '../www/package/addons/yjs/yjs.js'
@@ -48,6 +49,7 @@ import type * as solidTypes from '../www/package/types/solid.js'
 import type * as svelteTypes from '../www/package/types/svelte.js'
 import type * as textTypes from '../www/package/types/text.js'
 import type * as undoTypes from '../www/package/types/undo.js'
+import type * as viewTypes from '../www/package/types/view.js'
 import type * as viteTypes from '../www/package/types/vite.js'
 import type * as vueTypes from '../www/package/types/vue.js'
 import type * as yjsTypes from '../www/package/types/yjs.js'
@@ -93,6 +95,7 @@ slim satisfies Entry<typeof slim, typeof slimTypes>
 socketIo satisfies Entry<typeof socketIo, typeof socketIoTypes>
 text satisfies Entry<typeof text, typeof textTypes>
 undo satisfies Entry<typeof undo, typeof undoTypes>
+view satisfies Entry<typeof view, typeof viewTypes>
 vite satisfies Entry<typeof vite, typeof viteTypes>
 yjs satisfies Entry<typeof yjs, typeof yjsTypes>
 // Zustand's `StateCreator` is too generic. zustand.js compares what it adds with `SharedApi`.

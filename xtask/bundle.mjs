@@ -42,6 +42,7 @@ const STANDALONE = [
   'files.js',
   'effects.js',
   'methods.js',
+  'view.js',
   'yjs.js',
 ]
 /** Published only as part of a CommonJS bundle. */

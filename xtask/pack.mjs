@@ -47,6 +47,7 @@ for (const name of [
   'collection',
   'effects',
   'methods',
+  'view',
   'files',
   'yjs',
   'server',

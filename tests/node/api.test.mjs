@@ -351,7 +351,7 @@ for (const [door, conflux] of [['import', imported], ['require', required]]) {
         const own = Object.getOwnPropertyNames(Object.getPrototypeOf(node)).filter((name) => name !== '__v_skip').toSorted()
         assert.deepEqual(own, [
           'broadcast', 'close', 'constructor', 'destroy', 'getProvisionalState', 'getState', 'now', 'on', 'optimistic', 'perform', 'performId', 'performer', 'presence',
-          'read', 'ready', 'reconnect', 'settled', 'simulate', 'status', 'subscribe',
+          'read', 'ready', 'reconnect', 'seal', 'settled', 'simulate', 'status', 'subscribe', 'unseal',
         ])
         assert.deepEqual(Object.keys(node), [])
         assert.deepEqual(Object.keys(node.status()).toSorted(), [

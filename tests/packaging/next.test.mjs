@@ -59,7 +59,7 @@ const PATTERNS = {
     'const count = useSyncExternalStore(watch, () => list.length, () => 0), add = () => list.push([1])',
   ],
   addons: [
-    `${['background', 'collection', 'devtools', 'effects', 'files', 'history', 'methods', 'text', 'undo'].map((it) => `import * as ${it} from 'conflux-wasm/${it}'; globalThis.${it}Entry = ${it}`).join('\n')}
+    `${['background', 'collection', 'devtools', 'effects', 'files', 'history', 'methods', 'text', 'undo', 'view'].map((it) => `import * as ${it} from 'conflux-wasm/${it}'; globalThis.${it}Entry = ${it}`).join('\n')}
     const node = conflux({ ${tabs('addons')}, ...rules })
     undo.createUndo(node, { invert: () => null })
     files.openFiles(node)`,

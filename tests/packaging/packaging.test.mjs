@@ -430,7 +430,7 @@ describe('package checkers', () => {
     const npm = path.dirname(process.env.CONFLUX_PACKAGE)
     const tarball = path.join(npm, (await readdir(npm)).find((name) => name.endsWith('.tgz')))
     const attw = (...args) => run(bin('attw'), [tarball, '--format', 'ascii', '--no-color', ...args]).catch((error) => assert.fail(error.stdout))
-    await attw('--entrypoints', '.', 'shared', 'react', 'redux', 'zustand', 'background', 'server', 'backend', 'undo', 'text', 'yjs', 'effects', 'methods', 'files', 'socket.io', '--profile', 'node16')
+    await attw('--entrypoints', '.', 'shared', 'react', 'redux', 'zustand', 'background', 'server', 'backend', 'undo', 'text', 'yjs', 'effects', 'methods', 'view', 'files', 'socket.io', '--profile', 'node16')
     // These entries are for browsers and bundlers only.
     await attw('--entrypoints', 'inline', 'slim', 'vue', 'svelte', 'solid', 'devtools', '--profile', 'esm-only')
   })

@@ -82,6 +82,24 @@ const IN_BOTH = [
   },
   {
     reason: 'a list has grown',
+    why: 'There is the entry `view`, the bindings export `useView`, and a node has `seal` and `unseal`.',
+    patch: [
+      ['node/package', "'./openapi.json',", "'./openapi.json', './view',"],
+      ['node/package', "'useUndo', 'with", "'useUndo', 'useView', 'with"],
+      [
+        'node/package',
+        "'stores.d.ts',",
+        "'stores.d.ts', ...['cjs', 'd.cts', 'd.ts', 'js', 'js.map'].map((end) => 'view.' + end),",
+      ],
+      [
+        'node/api',
+        "'settled', 'simulate', 'status', 'subscribe',",
+        "'seal', 'settled', 'simulate', 'status', 'subscribe', 'unseal',",
+      ],
+    ],
+  },
+  {
+    reason: 'a list has grown',
     why: 'It measures all exports of a binding. Its limit stays, for the exports that it knew.',
     patch: [
       [
@@ -245,6 +263,11 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
+      why: 'The entry for history was 10 bytes below its limit, and has two more methods.',
+      patch: [['node/bundles', 'history: 11_000', 'history: 12_000']],
+    },
+    {
+      reason: 'size',
       why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
       patch: [
         ['node/redux-page', '27_000', '34_000'],
@@ -297,7 +320,7 @@ export const EXCEPTIONS = {
       reason: 'a list has grown',
       why: 'There are more methods, events, exports, files, routes and dependencies of a new project.',
       patch: [
-        ['node/api', "'ready', 'settled'", "'ready', 'reconnect', 'settled'"],
+        ['node/api', "'ready', 'seal'", "'ready', 'reconnect', 'seal'"],
         ['node/api', "'close', 'constructor'", "'broadcast', 'close', 'constructor'"],
         ['node/api', 'presence, provisional', 'presence, broadcast, provisional'],
         [
@@ -335,7 +358,7 @@ export const EXCEPTIONS = {
       why: 'The entries for stores now include the merge engine, and the one for history has grown.',
       patch: [
         ['node/redux-page', 'bytes < 10_000', 'bytes < 34_000'],
-        ['node/bundles', '? 10_000', '? 11_000'],
+        ['node/bundles', '? 10_000', '? 12_000'],
       ],
     },
     {

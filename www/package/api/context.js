@@ -1,12 +1,14 @@
 // A node's internal state, shared by the files in this folder and hidden from applications.
 import { Delay } from '../channels/delay.js'
+import { fail } from '../common/errors.js'
+import { notice } from './events.js'
 import { Presence } from './presence.js'
 import { ReplayPacer } from './pacer.js'
 import { Tickets } from './tickets.js'
 
 /** @import { browser } from '../browser/platform.js' */
 /** @import { Tabs } from '../browser/tabs.js' */
-/** @import { Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
+/** @import { Admission, Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
 /** @import { Runner } from '../common/finishing.js' */
 /** @import { ChannelOptions, PlainOptions } from '../common/options.js' */
 /** @import { Uploads } from '../files/uploads.js' */
@@ -182,6 +184,13 @@ export class Context {
    * @type {Status['access']}
    */
   access = null
+  /**
+   * For the private view: `undefined` until the room has let the node in, and `null` after a refusal.
+   * @type {Admission | null | undefined}
+   */
+  admission
+  /** @type {Set<() => void>} */
+  onAdmission = new Set()
   /** The relay lets this node judge, and copies the room for it. Older relays do not say. */
   mayJudge = false
   /** @type {Replays | undefined} */ replays
@@ -238,6 +247,24 @@ export class Context {
     this.load = load
     this.platform = platform
     this.handles = handles
+  }
+
+  /** @type {(code: string, message: string) => void} */
+  report(code, message) {
+    notice(this, 'error', code, message)
+  }
+
+  /**
+   * What seals and unseals for this node. Throws if it has no keys, or is running a prediction.
+   * @param {string} caller
+   */
+  sealer(caller) {
+    const { optimistic } = this.node
+    const sealer = this.machine.hooks.sealer ?? this.channel?.sealer?.()
+    if (sealer && !optimistic) return sealer
+    this.machine.dropsAction = optimistic
+    const why = 'tabs and pages have no keys, so run the methods with createServer()'
+    throw fail('UNSUPPORTED', `${caller}() works only on a server: ${why}`)
   }
 
   performer() {

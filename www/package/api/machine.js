@@ -63,7 +63,7 @@ export class Machine {
    * `isChange` says that an action needs none of the app's code.
    * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
    * it instead of a replay that cannot be undone, and `patience` is how long `close()` waits for each
-   * answer, in ms.
+   * answer, in ms. `sealer` has its keys.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
@@ -74,6 +74,7 @@ export class Machine {
    *   onError?(error: Error): void,
    *   judged?(method: string, claims: string, performId: string, error?: Error): void,
    *   isService?: boolean,
+   *   sealer?: import('../types/index.js').Sealer,
    *   cannotCopy?(why: string): void,
    *   patience?(): number,
    *   isChange?(action: unknown): boolean,
@@ -105,6 +106,10 @@ export class Machine {
    * @type {unknown[] | undefined}
    */
   args
+  /** The running method is a prediction that needs a key, even if it catches the error. */
+  dropsAction = false
+  /** The option `view`. */
+  privateView
 
   /** @param {AppOptions} options */
   constructor(options) {
@@ -119,6 +124,7 @@ export class Machine {
     this.hooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
     this.#methods = methods
     this.#reduce = reduce
+    this.privateView = options.view
     this.#skipsGuards = skipsGuards(options)
     this.#serializer = serializer(options)
     this.saver = createSaver(this.#serializer.pieces)
@@ -155,6 +161,7 @@ export class Machine {
     if (typeof method !== 'function')
       throw fail('UNKNOWN_METHOD', `${name} is not a registered method`)
     let action
+    this.dropsAction = false
     try {
       this.args = decodeArgs(args)
       const list = withNulls(this.args)
@@ -167,7 +174,7 @@ export class Machine {
     } finally {
       this.args = undefined
     }
-    if (isMissing(action)) return undefined
+    if (isMissing(action) || this.dropsAction) return undefined
     refusePromise(
       action,
       'ASYNC_METHOD',

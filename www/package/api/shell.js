@@ -227,6 +227,16 @@ class Conflux {
     return this.#context.performer()?.[4] ?? false
   }
 
+  /** @type {api.Sealer['seal']} */
+  seal(value, place) {
+    return this.#context.sealer('seal').seal(value, place)
+  }
+
+  /** @type {api.Sealer['unseal']} */
+  unseal(sealed, place) {
+    return this.#context.sealer('unseal').unseal(sealed, place)
+  }
+
   get presence() {
     if (!this.#presence) {
       this.#presence = this.#context.people.handle((json) => this.#context.core.present?.(json))

@@ -76,6 +76,11 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
         context.access = access
         emitStatus(context)
       },
+      admitted(admission) {
+        context.admission = admission
+        for (const listener of [...context.onAdmission]) listener()
+      },
+      app: () => ({ node: context.node, view: context.machine.privateView }),
       outdated: () => notice(context, 'outdated', 'Infinity', ''),
       secret: () => context.journals?.secret,
       epoch: () => context.journals?.epoch ?? 0,

@@ -3,7 +3,7 @@
 import { onMount, untrack } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
-import { Mutable, acquire, hooksFor, keyOf, ownDocument, steady } from './bindings.js'
+import { Mutable, acquire, hooksFor, keyOf, ownDocument, steady, viewOf } from './bindings.js'
 
 export { avatars, cursors, withFirstView } from './bindings.js'
 
@@ -86,6 +86,10 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
 
 export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
   hooksFor(useSource)
+
+/** @type {typeof api.useView} */
+export const useView = (node, select) =>
+  /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {

@@ -21,6 +21,7 @@ import {
   keyOf,
   ownDocument,
   steady,
+  viewOf,
 } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
@@ -108,6 +109,10 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
 
 export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvisional } =
   hooksFor(useSource)
+
+/** @type {typeof api.useView} */
+export const useView = (node, select) =>
+  /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {

@@ -1,8 +1,14 @@
 // Rooms inside one Node.js process, for tests. They run the same service as the relay
 // (src/js/memory_room.rs).
+import { randomUUID } from 'node:crypto'
+import { fail } from '../common/errors.js'
+import { toJson } from '../common/json.js'
+import { loginStamp } from '../common/login.js'
 import { describe, invalid } from '../common/options.js'
+import { createSealer, deriveKey } from '../common/sealer.js'
+import { viewerOf } from '../common/viewer.js'
 
-/** @import { Channel, Receive, Relation } from '../common/channel.js' */
+/** @import { Admission, Channel, Receive, Relation } from '../common/channel.js' */
 /**
  * @typedef {{
  *   id: number,
@@ -12,6 +18,7 @@ import { describe, invalid } from '../common/options.js'
  *   receive: Receive,
  *   changed: () => void,
  *   admitted: () => void,
+ *   app: Relation['app'],
  *   socket?: number,
  * }} Guest
  */
@@ -20,6 +27,12 @@ import { describe, invalid } from '../common/options.js'
 const rooms = new Map()
 /** Ids start at 2, because a host treats 1 as its own node (`GUEST` in src/host/room.rs). */
 let lastId = 1
+/**
+ * The key for private values, which lasts as long as the process.
+ * @type {import('../common/sealer.js').SealKey[] | undefined}
+ */
+let keys
+const getKeys = () => (keys ??= [deriveKey(randomUUID())])
 
 class Room {
   /** @type {Set<Guest>} */
@@ -38,6 +51,34 @@ class Room {
   /** @param {any} core */
   constructor(core) {
     this.core = core
+  }
+
+  /** @param {Guest} guest */
+  mayJudge({ role }) {
+    return role === 'judge' || (role === 'write' && !this.#hasJudge)
+  }
+
+  /**
+   * Stands in for a server's route (server/viewroute.js).
+   * @type {(room: string, claims: Record<string, unknown>) => ReturnType<NonNullable<Admission['view']>>}
+   */
+  async view(room, claims) {
+    const judges = [...this.guests].filter((it) => this.mayJudge(it)).map((it) => it.app())
+    const { node, view } = judges.find((it) => it.view) ?? {}
+    if (!view) return { error: fail('UNSUPPORTED', "this room's judge has no option `view`") }
+    try {
+      await node.read()
+    } catch {
+      return { isTransient: true }
+    }
+    try {
+      const { unseal } = createSealer(room, getKeys)
+      const context = { room, signal: new AbortController().signal, unseal }
+      const value = await view(node.getState(), viewerOf(claims), context)
+      return { view: JSON.parse(toJson(value ?? null, 'its result')) }
+    } catch (/** @type {any} */ error) {
+      return { error: fail('HOOK_FAILED', `\`view\` failed: ${error?.message ?? error}`) }
+    }
   }
 
   /**
@@ -81,7 +122,7 @@ class Room {
     // A status listener may have closed the node.
     if (!this.guests.has(guest)) return
     guest.socket = ++lastId
-    const role = guest.role === 'write' && !this.#hasJudge ? 'judge' : guest.role
+    const role = this.mayJudge(guest) ? 'judge' : guest.role
     this.core.connect(guest.socket, guest.id, role, guest.name, guest.claims)
     guest.changed()
     guest.admitted()
@@ -121,6 +162,7 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
     throw invalid(`\`channel.room\` must be a non-empty string, and is ${describe(name)}`)
   if (!['read', 'write', 'judge'].includes(role))
     throw invalid(`\`channel.role\` must be "read", "write" or "judge", and is ${describe(role)}`)
+  const login = loginStamp()
   /** @type {Guest} */
   const guest = {
     id: ++lastId,
@@ -128,7 +170,12 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
     ...identify(claims),
     receive() {},
     changed() {},
-    admitted: () => core.access(role),
+    admitted() {
+      const all = { ...JSON.parse(guest.claims || '{}'), name: guest.name || undefined }
+      core.admitted({ login, claims: all, view: () => room.view(name, all) })
+      core.access(role)
+    },
+    app: core.app,
   }
   let key = ''
   /** @type {Room} */
@@ -143,6 +190,7 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
       return guest.socket !== undefined
     },
     files: () => room.files,
+    sealer: () => (room?.mayJudge(guest) ? createSealer(name, getKeys) : undefined),
     connect(_id, receive, changed, channel) {
       key = JSON.stringify([channel, name])
       room = rooms.get(key) ?? new Room(new CoreRoom(channel))

@@ -4,6 +4,7 @@
 import { GATE, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
+import { loginStamp } from '../common/login.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
 import { Tokens } from './tokens.js'
@@ -129,6 +130,8 @@ export const websocket = (options, platform, report, isRoom, core) => {
   let socket
   /** The token for the next connection. */
   let pass = typeof token === 'string' ? token : undefined
+  /** The login during which that token was requested. */
+  let login = loginStamp()
   /** The relay has refused a token, and accepted none since. */
   let wasRefused = false
   /** Tells the relay that this client was connected before. */
@@ -204,6 +207,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
   /** @type {Record<string, (event?: string) => void>} */
   const act = {
     getToken() {
+      const requestedIn = loginStamp()
       tokens
         .next()
         .then((next) => {
@@ -213,6 +217,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
         .then(
           (next) => {
             pass = next
+            login = requestedIn
             tell('got_token', true)
           },
           (error) => {
@@ -274,6 +279,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
    */
   const withoutToken = (code, message, cause) => {
     reason = message
+    core.admitted?.(null)
     const problem = cause === undefined ? 'refused' : `failed ${cause.status}`
     if (problem === tokenProblem) return
     tokenProblem = problem
@@ -374,8 +380,9 @@ export const websocket = (options, platform, report, isRoom, core) => {
    */
   const renewToken = async (asker) => {
     const next = await /** @type {() => unknown} */ (token)()
-    if (asker.readyState === 1 && typeof next === 'string')
-      asker.send(JSON.stringify({ token: next }))
+    if (asker.readyState !== 1 || typeof next !== 'string') return
+    asker.send(JSON.stringify({ token: next }))
+    core.admitted?.({ token: next, login })
   }
 
   /**
@@ -398,6 +405,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
     framing.handleNotice(notice)
     if (max && isRoom) core.limit(max)
     if (!access) return
+    core.admitted?.({ token: pass, login })
     core.access(access)
     core.greeted?.(notice)
   }

@@ -1,7 +1,8 @@
 // What all channels are, and what several of them need.
 import { fail } from './errors.js'
 
-/** @import { Status } from '../types/index.js' */
+/** @import { Answer } from '../bindings/requestview.js' */
+/** @import { Options, Sealer, Status } from '../types/index.js' */
 
 /** @typedef {(frame: Uint8Array) => void} Receive */
 /**
@@ -23,6 +24,7 @@ import { fail } from './errors.js'
  *   something.
  * @property {() => number} [now] The relay's clock.
  * @property {() => Map<string, any>} [files] The files of a room in memory.
+ * @property {() => Sealer | undefined} [sealer] In a memory room, for a node that may judge.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
  * @property {() => void} [askForCopy] Has the relay copy the room. A greeting brings the answer.
@@ -56,6 +58,15 @@ import { fail } from './errors.js'
  */
 
 /**
+ * What has let a node into its room. A memory room has `claims` and `view` in place of a token.
+ * @typedef {object} Admission
+ * @property {string} login The `loginStamp` when the connection's first token was requested.
+ * @property {string} [token]
+ * @property {Record<string, unknown>} [claims]
+ * @property {() => Promise<Answer>} [view]
+ */
+
+/**
  * Lets an add-on keep a room's node without a connection. It sets `isOpen`, and calls `onChange`.
  * @typedef {{ isOpen: boolean, onChange?(): void }} Gate
  */
@@ -72,6 +83,9 @@ export const GATE = Symbol.for('conflux.gate')
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
  * @property {(role: Status['access']) => void} access The room has granted this role, or refused
  *   the token.
+ * @property {(admission: Admission | null) => void} admitted A connection has been let in, or has
+ *   renewed its token. `null` if there is no valid token.
+ * @property {() => { node: any, view: Options<any, any>['view'] }} app For a memory room's judge.
  * @property {() => void} outdated The relay does not speak this node's version of Conflux.
  * @property {() => string | undefined} secret The secret for the next connection, if the node has
  *   journals.
@@ -132,6 +146,7 @@ export const deferred = (channel) => {
   return {
     now: channel.now,
     files: channel.files,
+    sealer: channel.sealer,
     get connected() {
       return isOpen && channel.connected
     },

@@ -1,5 +1,6 @@
 // The browser's current login, shared by all tabs through localStorage. It lasts from one
 // `logout()` to the next.
+import { jobs } from './finishing.js'
 import { local } from './local.js'
 
 /** Only `logout()` writes this key, so a page with a stale view of localStorage cannot undo it. */
@@ -70,18 +71,27 @@ export const beginLogin = (id) => {
   )
 }
 
+/** Changes with each `logout()` in any tab, also where localStorage cannot store it. */
+export const loginStamp = () => `${readLogin().id} ${jobs().logouts ?? 0}`
+
 /**
- * A token's `sub`, which only the relay verifies. Empty if it has none.
- * @param {string} token
+ * A token's claims, which only the relay verifies. Empty if it is no JWT.
+ * @type {(token: string) => Record<string, unknown>}
  */
-export const subjectOf = (token) => {
+export const claimsOf = (token) => {
   try {
     const bytes = Uint8Array.from(
       atob(token.split('.')[1].replace(/-/g, '+').replace(/_/g, '/')),
       (byte) => byte.charCodeAt(0),
     )
-    return String(JSON.parse(new TextDecoder().decode(bytes)).sub ?? '')
+    return Object(JSON.parse(new TextDecoder().decode(bytes)))
   } catch {
-    return ''
+    return {}
   }
 }
+
+/**
+ * A token's `sub`. Empty if it has none.
+ * @param {string} token
+ */
+export const subjectOf = (token) => String(claimsOf(token).sub ?? '')

@@ -119,6 +119,7 @@ const FUNCTIONS = [
   'migrate',
   'migrateAction',
   'migratePerform',
+  'view',
   'hot',
 ]
 

@@ -5,15 +5,20 @@ import { describe, invalid } from '../common/options.js'
 import { attach } from '../server/attach.js'
 import { KEY_FILE } from '../server/childrelay.js'
 import { DevServer } from '../server/devserver.js'
+import { SEAL_KEY_FILE } from '../server/sealkeys.js'
 import createNode from './node.cjs'
 
 /** @import { EnvironmentModuleNode, Plugin, PreviewServer, UserConfig, ViteDevServer } from 'vite' */
 /** @import { ServerModule } from '../server/devserver.js' */
 
 /** The relay's files are matched by name, because the app's module chooses their folder later. */
-const PRIVATE = ['conflux-data/**', `${KEY_FILE}*`, 'rooms.sqlite*', 'rooms.redb*'].map(
-  (pattern) => `**/${pattern}`,
-)
+const PRIVATE = [
+  'conflux-data/**',
+  `${KEY_FILE}*`,
+  SEAL_KEY_FILE,
+  'rooms.sqlite*',
+  'rooms.redb*',
+].map((pattern) => `**/${pattern}`)
 
 /**
  * The settings that keep Vite from serving or watching the relay's files.

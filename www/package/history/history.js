@@ -65,6 +65,11 @@ export const openHistory = async (node) => {
   return history
 }
 
+/** @type {(name: string) => (...args: unknown[]) => never} */
+const unsupported = (name) => () => {
+  throw fail('UNSUPPORTED', `${name}() was called on a history, which is read-only`)
+}
+
 /** @implements {api.History<any, any>} */
 class History {
   #context
@@ -326,13 +331,9 @@ class History {
     return false
   }
 
-  /** @returns {never} */
-  destroy() {
-    throw fail(
-      'UNSUPPORTED',
-      'destroy() was called on a history, which is read-only: call it on the node',
-    )
-  }
+  destroy = unsupported('destroy')
+  seal = unsupported('seal')
+  unseal = unsupported('unseal')
 
   /**
    * @overload

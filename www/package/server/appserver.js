@@ -6,6 +6,7 @@ import net from 'node:net'
 import path from 'node:path'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
+import { VIEW_ROUTE } from '../common/viewer.js'
 import { OWN_OPTIONS, covers, readOptions } from './appoptions.js'
 import { toAppState } from './appstate.js'
 import { attach } from './attach.js'
@@ -16,15 +17,18 @@ import { fetchDirectly, socketClassFor } from './loopback.js'
 import { forExpress, forFastify } from './mount.js'
 import { reporter, throttle } from './reporting.js'
 import { lendRoots } from './roots.js'
+import { developmentKey } from './sealkeys.js'
 import { Service } from './service.js'
 import { readSettings } from './settings.js'
 import { signerFor } from './sign.js'
+import { answerView } from './viewroute.js'
 
 /** @import { Conflux } from '../api/context.js' */
 /** @import { Server, ServerOptions, SigningKey } from '../types/server.js' */
 /** @import { ServeOptions } from './settings.js' */
+/** @import { ViewRequest } from './viewroute.js' */
 
-const CALLER = { name: 'createServer', options: OWN_OPTIONS, hidesBugs: true }
+const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'], hidesBugs: true }
 
 /** @param {Conflux} conflux */
 const packagedRelay = (conflux) => {
@@ -39,6 +43,7 @@ const packagedRelay = (conflux) => {
 /** @implements {Server} */
 export class AppServer {
   #options
+  #caller
   /** @type {SigningKey | (() => SigningKey) | undefined} */ #key
   /** @type {ChildRelay | undefined} */ #relay
   /** @type {Service[]} */ #services = []
@@ -86,15 +91,23 @@ export class AppServer {
   constructor(given, allowsDevUsers) {
     const options = (this.#options = readOptions(given))
     this.#key = options.key
+    this.#caller = { ...CALLER, developmentKey: developmentKey(options) }
+    const report = throttle(reporter(options.onError))
     /** @param {string} room */
     const serviceOf = (room) => options.services.find(({ rooms }) => covers(rooms, room))
     /** @param {string} room */
     const serves = (room) => room !== '' && serviceOf(room) !== undefined
+    const views = { ...this.#caller, serviceOf, report, fetch: this.fetch.bind(this) }
+    /** @param {ViewRequest} request */
+    const view = (request) => answerView(views, request)
     const client = createClient({
       serves,
       fetch: (route, init) => {
         if (this.#isClosed) throw fail('CLOSED', 'the server is closed')
-        return this.fetch(route, init)
+        const [path, query] = route.split('?')
+        if (path !== `/api/${VIEW_ROUTE}`) return this.fetch(route, init)
+        const { authorization } = Object(init.headers)
+        return view({ authorization, query: new URLSearchParams(query), signal: init.signal })
       },
       sign: (claims) => this.#sign(claims),
       profile: (user, room) => options.profile?.(user, room),
@@ -109,7 +122,8 @@ export class AppServer {
       serves,
       sign: client.token,
       locate: (route) => this.#locate(route),
-      report: throttle(reporter(options.onError)),
+      view,
+      report,
     })
   }
 
@@ -183,7 +197,7 @@ export class AppServer {
     if (this.#options.url === undefined) await this.#startRelay(conflux, onWait)
     if (this.#closing) return
     for (const options of this.#serviceOptions())
-      this.#services.push(new Service(conflux, options, CALLER))
+      this.#services.push(new Service(conflux, options, this.#caller))
     await Promise.all(this.#services.map((service) => service.ready))
   }
 
@@ -192,7 +206,7 @@ export class AppServer {
    * @param {Conflux} conflux
    */
   #checkServices(conflux) {
-    for (const options of this.#serviceOptions()) readSettings(conflux, options, CALLER)
+    for (const options of this.#serviceOptions()) readSettings(conflux, options, this.#caller)
   }
 
   /** @type {(conflux: Conflux, onWait: () => void) => Promise<void>} */

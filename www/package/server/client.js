@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { fail, withApplied } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { badArgument } from '../common/options.js'
+import { VIEW_ROUTE } from '../common/viewer.js'
 
 /** @import * as api from '../types/backend.js' */
 /**
@@ -26,7 +27,7 @@ const SERVICE = { sub: 'conflux-service' }
 const readAnswer = async (response) => {
   const { ok, status, url } = response
   const text = await response.text()
-  if (ok && /^\{("state"|"action"|\})/.test(text)) return JSON.parse(text)
+  if (ok && /^\{("state"|"view"|"action"|\})/.test(text)) return JSON.parse(text)
   if (text.startsWith('{"error":{"code"')) {
     const { code, message } = JSON.parse(text).error
     const isVerdict = status === 422
@@ -107,7 +108,14 @@ export const createClient = (backend) => {
     return backend.sign({ ...identity, role, room })
   }
   /** @type {(room: string, route: string) => string} */
-  const address = (room, route) => `/api/rooms/-/${route}?${new URLSearchParams({ name: room })}`
+  const address = (room, route) => `/api/${route}?${new URLSearchParams({ name: room })}`
+  /** @type {(route: string, method: string, token: string, timeout: number) => Promise<any>} */
+  const get = (route, method, token, timeout) => {
+    const init = { method, headers: { authorization: `Bearer ${token}` } }
+    /** @type {Parameters<typeof request>[0]} */
+    const send = (left, signal) => backend.fetch(`${route}&timeout=${left}`, { ...init, signal })
+    return request(send, timeout, true)
+  }
 
   return {
     async token(room, user) {
@@ -118,17 +126,21 @@ export const createClient = (backend) => {
       return sign(room, user, user.role)
     },
 
-    async read(room, { timeout = TIMEOUT, ...unknown } = {}) {
+    /** @type {(room: string, options?: api.ReadOptions) => Promise<any>} */
+    async read(room, options = {}) {
+      const { as, timeout = TIMEOUT, ...unknown } = options
       checkRoom('read', room)
       checkOptions('read', timeout, unknown)
-      const headers = { authorization: `Bearer ${await sign(room, SERVICE, 'judge')}` }
-      const route = `${address(room, 'state')}&create=true`
-      const { state, index, version } = await request(
-        (left, signal) => backend.fetch(`${route}&timeout=${left}`, { headers, signal }),
-        timeout,
-        true,
-      )
-      return { state: backend.toState(state, room), index, version }
+      const deadline = performance.now() + timeout
+      const route = `${address(room, 'rooms/-/state')}&create=true`
+      const token = await sign(room, SERVICE, 'judge')
+      const { state, index, version } = await get(route, 'GET', token, timeout)
+      const first = { state: backend.toState(state, room), index, version }
+      if (!as) return first
+      const usersToken = await sign(room, as, 'read')
+      const left = deadline - performance.now()
+      const { view } = await get(address(room, VIEW_ROUTE), 'POST', usersToken, left)
+      return { ...first, view }
     },
 
     /** @type {(room: string, method: string, args?: any, options?: api.BackendPerformOptions) => Promise<any>} */
@@ -149,7 +161,12 @@ export const createClient = (backend) => {
       /** @type {Parameters<typeof request>[0]} */
       const send = (left, signal) => {
         const body = `{${fields},"timeout":${left}}`
-        return backend.fetch(address(room, 'perform'), { method: 'POST', headers, body, signal })
+        return backend.fetch(address(room, 'rooms/-/perform'), {
+          method: 'POST',
+          headers,
+          body,
+          signal,
+        })
       }
       return (await request(send, timeout, key !== undefined)).action
     },

@@ -3,6 +3,7 @@
 import http from 'node:http'
 import https from 'node:https'
 import { pipeline } from 'node:stream'
+import { claimsOf } from '../common/login.js'
 import { TOKEN_HEADER } from '../common/relayhttp.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
@@ -34,6 +35,15 @@ const headersOf = (message, passed) =>
  */
 export const authorizationOf = ({ headers }) =>
   `${headers[TOKEN_HEADER] ?? headers.authorization ?? ''}`
+
+/**
+ * The claims in such a header. They count only once the relay has accepted that same header.
+ * @param {string} authorization
+ */
+export const bearerClaims = (authorization) => {
+  const [, token] = /^Bearer ([\w-]+\.[\w-]+\.[\w-]+)$/.exec(authorization) ?? []
+  return token ? claimsOf(token) : undefined
+}
 
 /**
  * The relay gets no cookies and no origin: only the token admits a user.

@@ -1,10 +1,13 @@
 // The routes of `createServer` on the app's port: tokens, the room socket, files, reading a history,
-// and on request those of `connectServer`. The relay's other routes are not reachable from here.
+// private views, and on request those of `connectServer`. The relay's other routes are not reachable
+// from here.
 import { fail } from '../common/errors.js'
 import { TOKEN_HEADER } from '../common/relayhttp.js'
+import { VIEW_ROUTE } from '../common/viewer.js'
 import {
   TEXT,
   authorizationOf,
+  bearerClaims,
   forwardRequest,
   forwardUpgrade,
   refuse,
@@ -21,6 +24,7 @@ import { NOT_SERVED, answerToken } from './tokenroute.js'
  * @property {string[]} allowOrigins
  * @property {boolean} [allowBackend]
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
+ * @property {(request: import('./viewroute.js').ViewRequest) => Promise<Response>} view
  */
 /** @typedef {{ route: string, query: URLSearchParams }} Found */
 /**
@@ -30,11 +34,13 @@ import { NOT_SERVED, answerToken } from './tokenroute.js'
 
 export const DEFAULT_PATH = '/conflux'
 const HISTORY = '/api/rooms/-/history'
+const VIEW = `/api/${VIEW_ROUTE}`
 const FILE = /^\/api\/rooms\/-\/files\/[0-9a-f]{64}$/
 /** The methods of each other route. */
 const ROUTES = new Map([
   ['/token', ['POST']],
   ['/ws', ['GET']],
+  [VIEW, ['POST']],
   [HISTORY, ['GET']],
   [`${HISTORY}/actions`, ['GET']],
   [`${HISTORY}/state`, ['GET']],
@@ -59,19 +65,6 @@ export const routeOf = (request, path) => {
   if (!url) return undefined
   const [route, query] = url.slice(path.length).split(/\?(.*)/s)
   return methodsOf(route) ? { route, query: new URLSearchParams(query) } : undefined
-}
-
-/**
- * Whether the request's token has the server's role. The relay then verifies that same token.
- * @param {IncomingMessage} request
- */
-const claimsToBeServer = (request) => {
-  const [, payload = ''] = /^Bearer [\w-]+\.([\w-]+)\.[\w-]+$/.exec(authorizationOf(request)) ?? []
-  try {
-    return JSON.parse(Buffer.from(payload, 'base64url').toString()).role === 'judge'
-  } catch {
-    return false
-  }
 }
 
 /**
@@ -117,6 +110,7 @@ export class Gateway {
     const found = this.#find(request)
     if (!found || !this.#admit(request, response, found)) return Boolean(found)
     if (found.route === '/token') this.#sendToken(request, response, found, framework)
+    else if (found.route === VIEW) this.#sendView(request, response, found)
     else forwardRequest(this.#target(found), request, response)
     return true
   }
@@ -202,8 +196,23 @@ export class Gateway {
       return deny(405, `this route supports only ${methods.join(', ')}`)
     if (!this.#isOpen) return deny(503, 'the server is shutting down')
     if (!BACKEND_ROUTES.has(route)) return true
-    if (!claimsToBeServer(request)) return deny(403, "this route needs a server's token")
+    if (bearerClaims(authorizationOf(request))?.role !== 'judge')
+      return deny(403, "this route needs a server's token")
     return this.#settings.serves(query.get('name') ?? '') || deny(404, NOT_SERVED)
+  }
+
+  /** @type {(request: IncomingMessage, response: ServerResponse, found: Found) => Promise<void>} */
+  async #sendView(request, response, { query }) {
+    const gone = new AbortController()
+    response.on('close', () => gone.abort())
+    try {
+      const authorization = authorizationOf(request)
+      const answer = await this.#settings.view({ authorization, query, signal: gone.signal })
+      const body = await answer.text()
+      response.writeHead(answer.status, { 'content-type': 'application/json' }).end(body)
+    } catch {
+      refuse(response, 502, 'the relay is not responding')
+    }
   }
 
   /** @type {(request: IncomingMessage, response: ServerResponse, found: Found, framework?: Framework) => Promise<void>} */

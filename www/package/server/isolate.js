@@ -4,8 +4,8 @@ import { contextOf } from '../common/finishing.js'
 /** @import { Context, Judge } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */
 
-/** The node's functions that only add or remove a listener, or read what JavaScript has. */
-const SAFE = ['on', 'subscribe']
+/** The node's functions that do not enter the core while a method runs. */
+const SAFE = ['on', 'subscribe', 'seal', 'unseal']
 
 /**
  * A method's `this`. Calls that need the core run once the method has returned.

@@ -9,8 +9,9 @@ export const backoff = (failures) => Math.min(250 * 2 ** failures, 30_000)
 
 /**
  * Rejects with `HOOK_FAILED` if the hook fails or times out.
- * @param {import('./settings.js').Settings} settings
- * @param {'seed' | 'mirror' | 'onOpen' | 'onDelete'} name
+ * @template {'seed' | 'mirror' | 'onOpen' | 'onDelete' | 'view'} Name
+ * @param {{ hookTimeout: number } & Record<NoInfer<Name>, Function | undefined>} settings
+ * @param {Name} name
  * @param {object} context
  */
 export const runHook = async (settings, name, context) => {

@@ -130,9 +130,8 @@ export class ServedRoom {
     const settings = this.#settings
     const { signal } = this.#stop
     if (this.#needsSeed && settings.seed) await this.#host.beforeSeed()
-    let seeded = this.#needsSeed
-      ? { state: await runHook(settings, 'seed', { room: this.#name }) }
-      : undefined
+    const context = { room: this.#name, ...settings.sealerOf(this.#name) }
+    let seeded = this.#needsSeed ? { state: await runHook(settings, 'seed', context) } : undefined
     if (signal.aborted) return undefined
     this.#needsSeed = false
     // The log can also turn out to be empty later, such as after a reset. Founding it without a

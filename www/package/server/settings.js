@@ -3,7 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { expandShared } from '../bindings/stores/node/document-model.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { createSealer } from '../common/sealer.js'
 import { reporter, throttle } from './reporting.js'
+import { readSealKeys } from './sealkeys.js'
 import { signerFor } from './sign.js'
 import { watchVerdicts } from './verdicts.js'
 import { Watchdog } from './watchdog.js'
@@ -46,6 +48,7 @@ const KNOWN = [
   'kid',
   'audience',
   'issuer',
+  'sealKeys',
   'WebSocket',
   'shared',
   ...NODE_OPTIONS,
@@ -59,6 +62,7 @@ const KNOWN = [
  * @property {string} name
  * @property {string[]} options Its own options.
  * @property {boolean} hidesBugs Users do not get the message of a method's bug.
+ * @property {import('./sealkeys.js').GetKeys} [developmentKey]
  */
 
 /** @type {Caller} */
@@ -76,7 +80,7 @@ const check = (options, caller) => {
   for (const [name, value] of Object.entries(options).filter(([, value]) => value !== undefined)) {
     if (!known.includes(name))
       throw invalid(`${caller.name}() has no option \`${name}\`; it has ${known.join(', ')}`)
-    if (HOOKS.includes(name)) checkFunction(name, value)
+    if (HOOKS.includes(name) || name === 'view') checkFunction(name, value)
     if (name in TIMES && !(Number.isInteger(value) && value >= 0 && value < 2 ** 31)) {
       throw invalid(`\`${name}\` must be a whole number of milliseconds, and is ${describe(value)}`)
     }
@@ -141,6 +145,9 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
   // A bad key or reducer fails here instead of in the first room.
   token()
   conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
+  const getKeys = readSealKeys(options, caller.developmentKey)
+  /** @param {string} room */
+  const sealerOf = (room) => createSealer(room, getKeys)
   const report = reporter(onError)
   const [reportBug, reportEffect] = [throttle(report), throttle(report)]
   const watchdog = new Watchdog(times.methodTimeout, caller.hidesBugs)
@@ -156,6 +163,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     onOpen,
     onDelete,
     token,
+    sealerOf,
     WebSocket,
     report,
     url: address,
@@ -193,6 +201,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
           ...storeHooks,
           ...hooks,
           isService: true,
+          sealer: sealerOf(room),
           judged: watchVerdicts(room, { onPerform, report: reportBug, takeThrown }),
           onError: (/** @type {Error} */ error) => reportEffect(error, room),
           found() {

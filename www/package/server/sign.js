@@ -2,6 +2,7 @@
 import { createHmac, sign } from 'node:crypto'
 import { toJson } from '../common/json.js'
 import { badArgument, describe, invalid } from '../common/options.js'
+import { RESERVED } from '../common/viewer.js'
 import { readSigningKey } from './signingkey.js'
 
 /** @import * as api from '../types/server.js' */
@@ -35,8 +36,6 @@ const OPTIONS = {
   issuer: ['a non-empty string', isName],
   claims: ['an object', isObject],
 }
-/** `claims` often comes from user data, which must not be able to widen a token. */
-const RESERVED = ['sub', 'role', 'room', 'roomPrefix', 'name', 'iat', 'exp', 'aud', 'iss']
 
 /** @param {api.TokenOptions} options */
 const check = (options) => {
@@ -61,6 +60,7 @@ const check = (options) => {
   if (role === undefined) throw invalid('`role` is required')
   if ((room === undefined) === (roomPrefix === undefined))
     throw invalid('exactly one of `room` and `roomPrefix` is required')
+  // `claims` often comes from user data, which must not be able to widen a token.
   const reserved = RESERVED.find((name) => Object.hasOwn(claims, name))
   if (reserved)
     throw invalid(

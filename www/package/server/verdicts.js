@@ -20,7 +20,10 @@ export const watchVerdicts =
   (room, { onPerform, report, takeThrown }) =>
   (method, claims, performId, error) => {
     const thrown = takeThrown()
-    const bug = thrown ? thrown.bug : BAD_RESULTS.includes(error?.code) ? error : undefined
+    const isServersFault = thrown
+      ? error?.code === 'MISSING_KEY'
+      : BAD_RESULTS.includes(error?.code)
+    const bug = thrown?.bug ?? (isServersFault ? error : undefined)
     if (!bug && !onPerform) return
     const details = { room, user: JSON.parse(claims || '{}').sub, method, performId }
     // The hooks must not run while the core is on the stack.

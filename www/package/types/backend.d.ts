@@ -12,6 +12,14 @@ export interface Identity {
   claims?: Record<string, unknown> | undefined
 }
 
+/** The options of a backend's `read`. */
+export interface ReadOptions {
+  /** Adds this user's private `view` to the result. Send that result to nobody else. */
+  as?: Identity | null | undefined
+  /** How long it retries during an outage, in ms. Default 10,000, at most 60,000. */
+  timeout?: number | undefined
+}
+
 /** The options of a backend's `perform`. */
 export interface BackendPerformOptions {
   /**
@@ -43,9 +51,9 @@ export interface Rooms<State = any, M extends Methods = any> {
   read(room: never): Promise<any>
   /**
    * The state, with every action that was committed before the call. A new room is created and
-   * seeded first. During an outage, it retries for `timeout` ms (default 10,000).
+   * seeded first.
    */
-  read(room: string, options?: { timeout?: number | undefined }): Promise<FirstView<State>>
+  read(room: string, options?: ReadOptions): Promise<FirstView<State>>
   /**
    * Calls a method, which may be `serverOnly`. Resolves with its action once that is committed, and
    * rejects with a `ConfluxError`.

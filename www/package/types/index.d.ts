@@ -156,6 +156,41 @@ export interface FirstView<State> {
   index: number
   /** The app version that has produced it. */
   version: number
+  /** With `read(room, { as: user })`: that user's private view, for `useView`. */
+  view?: unknown
+}
+
+/** Encrypts private values, which only the app's server can decrypt. */
+export interface Sealer {
+  /**
+   * Encrypts a JSON value for this room and this `place`, such as `vote/ROUND/USER`. Put the result
+   * into the state. It works on a server and in a memory room, and throws `UNSUPPORTED` elsewhere. A
+   * method that calls it has no optimistic result.
+   */
+  seal(value: unknown, place: string): string
+  /**
+   * Decrypts a result of `seal`. Throws `INVALID_ARGUMENT` if it was sealed for another room or place,
+   * and `MISSING_KEY` if the server lacks its key.
+   */
+  unseal<Value = unknown>(sealed: string, place: string): Value
+}
+
+/** The user of a private view, as `authorize` has returned them. */
+export interface Viewer {
+  /** The user's id, as in `this.performer.claims.sub`. */
+  sub: string
+  /** The display name. */
+  name: string | undefined
+  /** Your own claims. */
+  claims: { [claim: string]: Json }
+}
+
+/** The third argument of `view`. */
+export interface ViewContext extends Pick<Sealer, 'unseal'> {
+  /** The room's name. */
+  room: string
+  /** Aborted after `hookTimeout`. */
+  signal: AbortSignal
 }
 
 /** What `useConflux` and `useProvisional` read: a node, or the result of `withFirstView`. */
@@ -301,6 +336,8 @@ export interface Options<State, M extends Methods> {
   serialize?(state: State): Json
   /** Converts what `serialize` returned back into the state. Requires `serialize`. */
   deserialize?(saved: Json): State
+  /** The server's `view`, for the judge of a memory room. Other nodes ignore it. */
+  view?(state: State, user: Viewer, context: ViewContext): unknown
   /**
    * How long a node waits for the leader before it starts an election, in ms. Each attempt picks a
    * random time in this range (Raft paper, section 5.2). `min` must exceed `heartbeatInterval`.
@@ -697,7 +734,7 @@ type None<F> = [] extends Args<F> ? [] : [never, never, never, never]
  * A node of the cluster. Every function may be called from within callbacks, methods and the
  * reducer.
  */
-export interface Node<State, M extends Methods = Methods> {
+export interface Node<State, M extends Methods = Methods> extends Sealer {
   /**
    * Runs a method on the leader. Resolves with the action once it is committed and applied on this
    * node, or with `undefined` if the method returned none. A node's performs take effect in call
@@ -992,6 +1029,7 @@ export interface InferredOptions<State, M extends Methods, Declared, This> exten
   ) => Inferred<State, Declared>
   serialize?(state: Inferred<State, Declared>): Json
   deserialize?(saved: Json): Inferred<State, Declared>
+  view?(state: Inferred<State, Declared>, user: Viewer, context: ViewContext): unknown
   migrate?(state: any, fromVersion: number): Inferred<State, Declared>
   migrateAction?(action: any, fromVersion: number): Action<M> | null
 }

@@ -7,6 +7,7 @@ export declare const usePresence: typeof api.usePresence
 export declare const useProvisional: typeof api.useProvisional
 export declare const useStatus: typeof api.useStatus
 export declare const useUndo: typeof api.useUndo
+export declare const useView: typeof api.useView
 export declare const useShared: typeof api.useShared
 export declare const useDocument: typeof api.useDocument
 export declare const Cursors: typeof api.Cursors

@@ -1,4 +1,4 @@
-import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -112,6 +112,18 @@ export declare function Cursors(props: CursorsOptions & DivProps): any
 
 /** A `div` with an avatar for each user who is present. */
 export declare function Avatars(props: AvatarsOptions & DivProps): any
+
+/**
+ * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
+ * after a logout or a revocation. The last view stays during a request or an outage.
+ * @param node a node, or the result of `withFirstView`
+ * @param select returns the parts of the state that `view` reads. The view is requested again when
+ * their content changes.
+ */
+export declare function useView<View = unknown, State = any>(
+  node: StateSource<State> | null | undefined,
+  select: (state: State, user: Viewer) => unknown,
+): View | undefined
 
 /**
  * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has

@@ -9,7 +9,10 @@ import type {
   Methods,
   Node,
   Options,
+  Sealer,
   Serving,
+  ViewContext,
+  Viewer,
 } from './index.js'
 import type { Shared, SharedOptions } from './shared.js'
 
@@ -112,6 +115,12 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
    * without a restart.
    */
   key: SigningKey | (() => SigningKey)
+  /**
+   * The keys for private values: secrets of at least 32 characters that differ from `key`. The first
+   * one seals, and all unseal. Back them up apart from the rooms. In development, `createServer`
+   * creates one in its `data` folder.
+   */
+  sealKeys?: readonly string[] | undefined
   /** A room's name, or a prefix followed by `*`. Services with different rules must not overlap. */
   rooms: string
   /** The WebSocket class, such as that of the package `ws`. `serveRooms` needs it before Node.js 22. */
@@ -121,7 +130,7 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
    * state. It may run more than once, but only one result is committed. Until then, no method and no
    * `mirror` runs, and a page's `ready` waits.
    */
-  seed?(context: HookContext): State | null | void | Promise<State | null | void>
+  seed?(context: HookContext & Sealer): State | null | void | Promise<State | null | void>
   /**
    * Saves the committed state elsewhere. The newest state is mirrored at least once, even after a
    * crash. A later state of the room has a higher `index`, even if the room was replaced, reset or
@@ -323,7 +332,13 @@ export interface ServerSettings {
   key?: SigningKey | (() => SigningKey) | undefined
 }
 
-type Hooks<State, M extends Methods> = Omit<ServiceOptions<State, M>, 'url' | 'key' | 'rooms'>
+type Hooks<State, M extends Methods> = Omit<ServiceOptions<State, M>, 'url' | 'key' | 'rooms'> & {
+  /**
+   * Returns what only this user may see of the committed state, as a JSON value. Pages get it from
+   * `useView`. It is never stored or sent to anyone else.
+   */
+  view?(state: State, user: Viewer, context: ViewContext): unknown
+}
 type Timeouts = 'debounce' | 'maxDebounce' | `${'idle' | 'hook' | 'effect' | 'method'}Timeout`
 /** `createServer` also takes its timeouts with a unit. */
 type ServerHooks<State, M extends Methods> = Omit<Hooks<State, M>, Timeouts> &

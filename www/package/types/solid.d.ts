@@ -1,5 +1,5 @@
 import type { Accessor } from 'solid-js'
-import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -105,6 +105,18 @@ export declare function cursors(options: Accessor<CursorsOptions>): (element: HT
 
 /** Shows who is present: `<div ref={avatars(() => ({ of: board }))} />`. */
 export declare function avatars(options: Accessor<AvatarsOptions>): (element: HTMLElement) => void
+
+/**
+ * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
+ * after a logout or a revocation. The last view stays during a request or an outage.
+ * @param node a node, or the result of `withFirstView`
+ * @param select returns the parts of the state that `view` reads. The view is requested again when
+ * their content changes.
+ */
+export declare function useView<View = unknown, State = any>(
+  node: MaybeAccessor<StateSource<State> | null | undefined>,
+  select: (state: State, user: Viewer) => unknown,
+): Accessor<View | undefined>
 
 /**
  * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has

@@ -1,4 +1,4 @@
-import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Widget } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -118,6 +118,18 @@ export declare function avatars(
   element: HTMLElement,
   options: AvatarsOptions,
 ): Widget<AvatarsOptions>
+
+/**
+ * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
+ * after a logout or a revocation. The last view stays during a request or an outage.
+ * @param node a node, or the result of `withFirstView`
+ * @param select returns the parts of the state that `view` reads. The view is requested again when
+ * their content changes.
+ */
+export declare function useView<View = unknown, State = any>(
+  node: MaybeGetter<StateSource<State> | null | undefined>,
+  select: (state: State, user: Viewer) => unknown,
+): Current<View | undefined>
 
 /**
  * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has

@@ -1,5 +1,5 @@
 import type { DefineComponent, MaybeRefOrGetter, Ref, ShallowRef } from 'vue'
-import type { FirstView, Methods, Node, Present, StateSource, Status } from './index.js'
+import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
@@ -109,6 +109,18 @@ export declare const Cursors: DefineComponent<CursorsOptions>
 
 /** A `div` with an avatar for each user who is present. */
 export declare const Avatars: DefineComponent<AvatarsOptions>
+
+/**
+ * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and
+ * after a logout or a revocation. The last view stays during a request or an outage.
+ * @param node a node, or the result of `withFirstView`
+ * @param select returns the parts of the state that `view` reads. The view is requested again when
+ * their content changes.
+ */
+export declare function useView<View = unknown, State = any>(
+  node: MaybeRefOrGetter<StateSource<State> | null | undefined>,
+  select: (state: State, user: Viewer) => unknown,
+): Readonly<ShallowRef<View | undefined>>
 
 /**
  * For `useConflux` and `useProvisional`: shows a state that the server has rendered, until the node has

@@ -30,6 +30,7 @@ pub(super) const FILES: &[&str] = &[
     // The relay, its command line, and each HTTP route with each kind of token.
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
+    "tests/relay/private.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
     "relay/src/lib.rs",
@@ -48,6 +49,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/effects.test.mjs",
     "tests/node/undo.test.mjs",
     "tests/node/methods.test.mjs",
+    "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
     "tests/node/documents.test.mjs",
     "tests/node/gestures.test.mjs",

@@ -1,0 +1,214 @@
+// Keeps a user's private view current. The rule: a view is requested with the token that has let the
+// node into its room, and lasts until that token is refused or its user logs out.
+//
+// The page cannot tell what the server's `view` has read, so each watcher names it with a selector.
+// A list from the server would give away what the view did with its secrets.
+import { call, fail } from '../common/errors.js'
+import { contextOf, jobs } from '../common/finishing.js'
+import { listen } from '../common/listen.js'
+import { claimsOf, loginStamp } from '../common/login.js'
+import { badArgument } from '../common/options.js'
+import { viewerOf } from '../common/viewer.js'
+import { requestView } from './requestview.js'
+import { isSameKind } from './stores/data/values.js'
+
+/** @import { Context } from '../api/context.js' */
+/** @import { Admission } from '../common/channel.js' */
+/** @import { Viewer } from '../types/index.js' */
+/** @import { Answer } from './requestview.js' */
+/** @typedef {(state: any, user: Viewer) => unknown} Select */
+/** @typedef {{ select: Select, callback: () => void, selected?: unknown }} Watcher */
+
+/** The first and the longest pause before a request is repeated, in ms. */
+const PAUSES = [250, 15_000]
+/** The app is told when so many requests in a row have failed, which takes about 8 s. */
+const REPORT_AFTER = 6
+
+/** @type {(a: any, b: any) => boolean} */
+const isEqual = (a, b) => {
+  if (Object.is(a, b)) return true
+  if (!isSameKind(a, b)) return false
+  const keys = Object.keys(a)
+  return keys.length === Object.keys(b).length && keys.every((key) => isEqual(a[key], b[key]))
+}
+
+/** The view of one node. All its watchers share one request at a time. */
+class PrivateView {
+  #context
+  /** @type {Set<Watcher>} */
+  #watchers = new Set()
+  /** @type {(() => void) | undefined} */ #unlisten
+  /** @type {unknown} */ #value
+  /** Whether a view that a server has rendered still stands in for `#value`. */
+  #isFirst = true
+  /**
+   * The admission that `#value` belongs to, and its user.
+   * @type {{ admission: Admission, user: Viewer } | undefined}
+   */
+  #owner
+  #isStale = true
+  /** @type {AbortController | undefined} */ #request
+  /** @type {ReturnType<typeof setTimeout> | undefined} */ #retry
+  #failures = 0
+  /** The message of the last error, which is not emitted twice in a row. */
+  #reported = ''
+
+  /** @param {Context} context */
+  constructor(context) {
+    this.#context = context
+  }
+
+  /** @param {unknown} first The view that a server has rendered. */
+  read(first) {
+    return this.#isFirst && !this.#hasEnded() ? first : this.#value
+  }
+
+  /** @type {(select: Select, callback: () => void) => () => void} */
+  watch(select, callback) {
+    const watcher = { select, callback }
+    this.#watchers.add(watcher)
+    this.#unlisten ??= this.#listen()
+    // What this one selects may have changed before anybody watched it.
+    this.#isStale = true
+    queueMicrotask(() => this.#update())
+    return () => {
+      this.#watchers.delete(watcher)
+      // Not at once, so that a component that replaces another one keeps the view.
+      queueMicrotask(() => this.#watchers.size === 0 && this.#stop())
+    }
+  }
+
+  #listen() {
+    const { node, onAdmission } = this.#context
+    const update = () => this.#update()
+    const sets = [onAdmission, (jobs().onLogout ??= new Set())]
+    for (const set of sets) set.add(update)
+    const page = globalThis.document && globalThis
+    const stops = [
+      node.subscribe(update),
+      node.on('status', update),
+      // Another tab may have logged out, also while this one was in the back/forward cache.
+      listen([
+        [page, 'storage', update],
+        [page, 'pageshow', update],
+      ]),
+    ]
+    return () => {
+      for (const set of sets) set.delete(update)
+      for (const stop of stops) stop()
+    }
+  }
+
+  #stop() {
+    this.#unlisten?.()
+    this.#cancel()
+    this.#unlisten = this.#owner = this.#value = undefined
+  }
+
+  #cancel() {
+    this.#request?.abort()
+    clearTimeout(this.#retry)
+    this.#request = this.#retry = undefined
+    this.#isStale = true
+  }
+
+  #hasEnded() {
+    const { admission, node } = this.#context
+    if (admission === null || ['closed', 'refused'].includes(node.status().phase)) return true
+    return admission !== undefined && admission.login !== loginStamp()
+  }
+
+  #update() {
+    if (this.#watchers.size === 0) return
+    const { admission, node } = this.#context
+    if (this.#hasEnded()) return this.#end()
+    if (!admission) return
+    if (admission !== this.#owner?.admission) this.#handleAdmission(admission)
+    const { connected, hasState, phase } = node.status()
+    if (!this.#owner || !hasState || phase !== 'member') return
+    for (const watcher of this.#watchers) call(() => this.#select(watcher))
+    if (connected && this.#isStale && !this.#request && !this.#retry) this.#refresh(admission)
+  }
+
+  #end() {
+    this.#cancel()
+    this.#owner = undefined
+    this.#show(undefined)
+  }
+
+  /**
+   * A new token may have other claims, and a new connection may lead to another release.
+   * @param {Admission} admission
+   */
+  #handleAdmission(admission) {
+    const last = this.#owner
+    const user = viewerOf(admission.claims ?? claimsOf(admission.token ?? ''))
+    this.#cancel()
+    this.#failures = 0
+    this.#owner = { admission, user }
+    if (last && (last.user.sub !== user.sub || last.admission.login !== admission.login))
+      this.#show(undefined)
+  }
+
+  /** @param {Watcher} watcher */
+  #select(watcher) {
+    const [wasStale, last] = [this.#isStale, watcher.selected]
+    // If the selector throws, anything may have changed.
+    this.#isStale = true
+    watcher.selected = watcher.select(this.#context.node.getState(), Object(this.#owner).user)
+    this.#isStale = wasStale || !isEqual(last, watcher.selected)
+  }
+
+  /** @param {Admission} admission */
+  async #refresh(admission) {
+    const { signal } = (this.#request = new AbortController())
+    this.#isStale = false
+    const answer = await requestView(this.#context, admission, signal)
+    if (signal.aborted) return
+    this.#request = undefined
+    if (this.#hasEnded()) return this.#end()
+    if (answer.isTransient) return this.#retryLater(answer.error)
+    this.#failures = 0
+    this.#report(answer.error)
+    if (!answer.isOtherVersion) this.#show(answer.view)
+    if (this.#isStale) this.#update()
+  }
+
+  /** @param {Answer['error']} error */
+  #retryLater(error) {
+    const pause = Math.min(PAUSES[0] * 2 ** this.#failures++, PAUSES[1])
+    this.#retry = setTimeout(() => (this.#cancel(), this.#update()), pause)
+    if (this.#failures === REPORT_AFTER) this.#report(error)
+  }
+
+  /** @param {Answer['error']} error */
+  #report(error) {
+    const isNew = error?.message !== this.#reported
+    this.#reported = error?.message ?? ''
+    if (error && isNew) this.#context.report(error.code, error.message)
+  }
+
+  /** @param {unknown} value */
+  #show(value) {
+    if (!this.#isFirst && isEqual(value, this.#value)) return
+    this.#isFirst = false
+    this.#value = value
+    for (const watcher of [...this.#watchers])
+      if (this.#watchers.has(watcher)) call(watcher.callback)
+  }
+}
+
+/** @type {WeakMap<Context, PrivateView>} */
+const views = /* @__PURE__ */ new WeakMap()
+
+/** @type {(caller: string, node: unknown, select: unknown) => PrivateView} */
+export const privateViewOf = (caller, node, select) => {
+  const context = contextOf(node)
+  if (!context?.onAdmission) throw badArgument(caller, 'a node', node)
+  if (typeof select !== 'function')
+    throw badArgument(caller, "a function that selects what the server's `view` reads", select)
+  if (context.options.kind !== 'room')
+    throw fail('UNSUPPORTED', `${caller}() needs a room of createServer(), and this is a cluster`)
+  if (!views.has(context)) views.set(context, new PrivateView(context))
+  return /** @type {PrivateView} */ (views.get(context))
+}

@@ -1,0 +1,66 @@
+// One request for a private view: to the app's server (server/viewroute.js), or to a memory room.
+import { fail } from '../common/errors.js'
+import { apiUrl, fetchApi } from '../common/relayhttp.js'
+import { VIEW_ROUTE } from '../common/viewer.js'
+
+/** @import { Context } from '../api/context.js' */
+/** @import { Admission } from '../common/channel.js' */
+/** @import { WebsocketChannel } from '../types/index.js' */
+/**
+ * @typedef {object} Answer
+ * @property {unknown} [view]
+ * @property {{ code: string, message: string }} [error]
+ * @property {boolean} [isTransient] The same request may succeed later.
+ * @property {boolean} [isOtherVersion] This page may not understand the view.
+ */
+
+/** The server answers within its own limits. After this long the request is lost, in ms. */
+const TIMEOUT = 60_000
+
+/** @param {string} text */
+const parse = (text) => {
+  try {
+    return Object(JSON.parse(text))
+  } catch {
+    return {}
+  }
+}
+
+/** @type {(why: string) => Answer} */
+const outage = (why) => ({
+  isTransient: true,
+  error: fail('RELAY', `the private view cannot be fetched, and is retried: ${why}`),
+})
+
+/** @type {(context: Context, token: string | undefined, signal: AbortSignal) => Promise<Answer>} */
+const overHttp = async ({ channelOptions, options }, token, signal) => {
+  const channel = /** @type {WebsocketChannel} */ (channelOptions)
+  const address = apiUrl(channel, VIEW_ROUTE)
+  address.searchParams.set('name', channel.room)
+  // No cache or service worker stores the response to a POST.
+  const response = await fetchApi(channel, address, token, { method: 'POST', signal })
+  const { status } = response
+  const { view, version, error } = parse(await response.text())
+  if (view !== undefined) return { view, isOtherVersion: version !== (options.version ?? 1) }
+  // The node reports that it has lost its access.
+  if (status === 401 && error?.code === 'UNAUTHORIZED') return {}
+  const isOwn = typeof error?.code === 'string' && error.code !== 'NOT_FOUND'
+  const why = `${address.origin}${address.pathname} responded with ${status}`
+  if (status > 500 || status === 429 || (status === 500 && !isOwn)) return outage(why)
+  return { error: isOwn ? error : fail('UNSUPPORTED', `${why}: a view needs createServer()`) }
+}
+
+/**
+ * Never rejects.
+ * @type {(context: Context, admission: Admission, signal: AbortSignal) => Promise<Answer>}
+ */
+export const requestView = async (context, { token, view }, signal) => {
+  if (view) return view()
+  const request = new AbortController()
+  const abort = () => request.abort()
+  const timer = setTimeout(abort, TIMEOUT)
+  signal.addEventListener('abort', abort)
+  return overHttp(context, token, request.signal)
+    .catch((error) => outage(error?.message))
+    .finally(() => clearTimeout(timer))
+}

@@ -1,0 +1,62 @@
+// The keys for private values: the app's `sealKeys`, or in development one in the data folder.
+import { randomBytes } from 'node:crypto'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { isDevelopment, isProduction } from '../common/development.js'
+import { invalid } from '../common/options.js'
+import { deriveKey } from '../common/sealer.js'
+
+/** @import { SealKey } from '../common/sealer.js' */
+/** @typedef {() => SealKey[]} GetKeys */
+
+export const SEAL_KEY_FILE = 'seal.key'
+const MIN_LENGTH = 32
+
+/**
+ * No message quotes a key.
+ * @param {{ sealKeys?: unknown, key?: unknown }} options
+ * @param {GetKeys} [fallback]
+ * @returns {GetKeys}
+ */
+export const readSealKeys = ({ sealKeys, key }, fallback = () => []) => {
+  if (sealKeys === undefined) return fallback
+  if (!Array.isArray(sealKeys) || sealKeys.length === 0)
+    throw invalid('`sealKeys` must be a list with at least one key')
+  const tokenKey = key instanceof Uint8Array ? Buffer.from(key).toString() : key
+  const keys = Array.from(sealKeys, (given, i) => {
+    const secret = typeof given === 'string' ? given.trim() : ''
+    if (secret.length < MIN_LENGTH) {
+      const expected = `a string of at least ${MIN_LENGTH} characters`
+      throw invalid(`\`sealKeys[${i}]\` must be ${expected}: create one with openssl rand -hex 32`)
+    }
+    if (typeof tokenKey === 'string' && secret === tokenKey.trim())
+      throw invalid(`\`sealKeys[${i}]\` must differ from \`key\`, which the relay has too`)
+    return deriveKey(secret)
+  })
+  return () => keys
+}
+
+/**
+ * The key of a `createServer` without `sealKeys`, which is created when it is first needed. There is
+ * none in production. Nor is there one if the rooms are elsewhere, because they could outlive it.
+ * @param {{ data: string, url?: string, database?: string, relayArgs: string[] }} options
+ * @returns {GetKeys | undefined}
+ */
+export const developmentKey = ({ data, url, database, relayArgs }) => {
+  const hasDatabaseFlag = relayArgs.some((it) => it.startsWith('--database'))
+  if (isProduction() || url || database || process.env.CONFLUX_DATABASE || hasDatabaseFlag)
+    return undefined
+  const file = path.resolve(data, SEAL_KEY_FILE)
+  const load = () => {
+    if (!existsSync(file))
+      writeFileSync(file, randomBytes(32).toString('hex'), { mode: 0o600, flush: true, flag: 'wx' })
+    if (!isDevelopment())
+      console.warn(
+        `conflux: sealing with the development key in ${file}, which backups do not include: set \`sealKeys\` before you deploy`,
+      )
+    return readSealKeys({ sealKeys: [readFileSync(file, 'utf8')] })()
+  }
+  /** @type {SealKey[] | undefined} */
+  let keys
+  return () => (keys ??= load())
+}
