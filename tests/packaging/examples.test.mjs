@@ -207,50 +207,47 @@ describe('examples', () => {
     const { address, stop } = await start('game', [], { PORT: String(await freePort()) })
     const contexts = await Promise.all([1, 2, 3].map(() => browser.newContext()))
     const [one, two, three] = await Promise.all(contexts.map((context) => openPage(context, address)))
-    const take = (page, place) => page.click(`main button:nth-child(${place})`)
+    const cardsOf = (page) => page.locator('#near button').allTextContents()
     await submit(one, '<b>Kitchen')
-    await shows(one, 'Take a place to play')
+    await shows(one, 'Take a seat to play')
     await two.click('text=<b>Kitchen')
     // Another table has its own game.
     await submit(three, 'Garden')
-    await take(three, 1)
+    await three.click('#sit')
     await shows(three, 'Wait for somebody')
     await three.click('text=Back to the lobby')
     await three.click('text=<b>Kitchen')
-    await take(one, 1)
+    await one.click('#sit')
     await shows(one, 'Wait for somebody')
-    await take(one, 2)
-    await shows(one, 'It is not your turn')
-    await shows(two, '✕')
-    await take(two, 5)
+    await two.click('#sit')
     await shows(one, 'It is your turn')
-    await take(three, 9)
-    await shows(three, 'Two others are playing')
-    // A page with other code: it names another user, or a place that is none.
+    await shows(three, 'You are watching')
+    for (const page of [one, two]) await page.waitForSelector('#near button')
+    const [own, others] = [await cardsOf(one), await cardsOf(two)]
+    assert.equal(new Set([...own, ...others, await one.textContent('#top')]).size, 11)
+    assert.deepEqual(await cardsOf(three), [])
+    // A page with other code: it plays the opponent's card, or something that is no card.
     const cheat = (page) =>
-      page.evaluate(async () => {
+      page.evaluate(async (card) => {
         const { default: conflux } = await import('/conflux-wasm/browser.js')
         const room = `game/table/${new URLSearchParams(location.search).get('table')}`
-        const methods = { move: (place) => ({ type: 'MOVE', user: 'somebody else', place }) }
+        const methods = { play: (rank, suit) => ({ type: 'MOVE', top: { rank, suit } }) }
         const node = conflux({ channel: { room }, methods, reduce: (state = null) => state })
         const errors = []
-        for (const place of [3, '3', 99]) await node.perform('move', [place]).catch(({ message }) => errors.push(message))
+        for (const args of [[card.slice(0, -1), card.at(-1)], [8, {}], []]) await node.perform('play', args).catch(({ message }) => errors.push(message))
         await node.close()
         return errors
-      })
-    assert.deepEqual(await cheat(three), Array(3).fill('Two others are playing.'))
+      }, others[0])
+    assert.deepEqual(await cheat(three), Array(3).fill('You are a spectator.'))
     assert.deepEqual(await cheat(two), Array(3).fill('It is not your turn.'))
-    for (const [page, place] of [[one, 2], [two, 6], [one, 3]]) {
-      await shows(page, 'It is your turn')
-      await take(page, place)
-      // Until then the page still says that it is its turn.
-      await page.waitForSelector(`main button:nth-child(${place}):not(:empty)`)
-    }
-    await shows(one, 'You have won')
-    await shows(two, '✕ has won')
+    assert.deepEqual(await cheat(one), Array(3).fill('You do not have that card.'))
+    // Both draw until the deck is empty, and the smaller hand wins.
+    for (let left = 41; left > 0; left--) await (left % 2 ? one : two).click(`#deck:enabled:text-is("${left}")`)
+    await shows(two, 'You have won')
+    await shows(three, 'Player 2 has won')
     await two.reload()
     await two.click('text=Play again')
-    await shows(three, 'Take a place to play')
+    await shows(three, 'Take a seat to play')
     await stop()
 
     // With short turns, a player who leaves loses.
@@ -258,9 +255,9 @@ describe('examples', () => {
     await writeFile(rules, (await readFile(rules, 'utf8')).replace('60_000', '1_000'))
     const quick = await start('game', [], { PORT: String(await freePort()) })
     for (const page of [one, two]) await page.goto(`${quick.address}?table=quick`)
-    await take(one, 1)
-    await shows(two, '✕')
-    await take(two, 5)
+    await one.click('#sit')
+    await shows(one, 'Wait for somebody')
+    await two.click('#sit')
     await one.close()
     await shows(two, 'You have won')
     await Promise.all(contexts.map((context) => context.close()))

@@ -1,14 +1,15 @@
-// Judges the lobby and every table, and gives each browser a user.
+// Judges the lobby and every table, shows each player their hand, and gives each browser a user.
 import { randomBytes, randomUUID } from 'node:crypto'
 import { runEffects } from 'conflux-wasm/effects'
 import { createServer } from 'conflux-wasm/server'
 import cookieSession from 'cookie-session'
 import express from 'express'
 import { lobby } from './public/lobby.js'
-import { table } from './public/table.js'
+import { table, view } from './public/table.js'
 
 // Without a secret of your own, a restart logs everybody out.
-const { SESSION_SECRET: secret = randomBytes(32).toString('hex'), PORT = 8000 } = process.env
+const { SESSION_SECRET: secret = randomBytes(32).toString('hex') } = process.env
+const { SEAL_KEYS, PORT = 8000 } = process.env
 const session = cookieSession({ secret, sameSite: 'strict' })
 
 // The turn timer. It also fires when both players have closed their tabs: the relay wakes the
@@ -22,7 +23,9 @@ const onOpen = ({ node }) =>
   })
 
 const server = await createServer({
-  rooms: { 'game/lobby': lobby, 'game/table/*': { ...table, onOpen } },
+  rooms: { 'game/lobby': lobby, 'game/table/*': { ...table, view, onOpen } },
+  // These encrypt the hands and the deck. In development, the server creates a key.
+  sealKeys: SEAL_KEYS?.split(','),
   authorize: (request) => ({ sub: request.session.user, role: 'write' }),
 })
 

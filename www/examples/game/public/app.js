@@ -1,6 +1,7 @@
 import conflux from './conflux-wasm/browser.js'
+import { watchView } from './conflux-wasm/view.js'
 import { lobby } from './lobby.js'
-import { isOver, table, turn, winner } from './table.js'
+import { fits, isOver, sealedHand, table, winner } from './table.js'
 
 const $ = (selector) => document.querySelector(selector)
 const create = (tag, properties) => Object.assign(document.createElement(tag), properties)
@@ -36,25 +37,30 @@ const showLobby = (tables) => {
   )
 }
 
-const marks = ['✕', '◯']
-const places = Array.from({ length: 9 }, (_, place) =>
-  create('button', { onclick: () => perform('move', [place]) }),
-)
-$('main').append(...places)
+$('#sit').onclick = () => perform('sit')
+$('#deck').onclick = () => perform('draw')
 $('#again').onclick = () => perform('again')
 
-const describe = (state) => {
-  const me = state.players.indexOf(user)
+/** This user's cards, which only the server can unseal. */
+let hand = []
+
+const face = (tag, { rank, suit }, properties) => {
+  const className = `card ${'♥♦'.includes(suit) ? 'red' : ''}`
+  return create(tag, { className, textContent: rank + suit, ...properties })
+}
+const backs = (length = 0) => Array.from({ length }, () => create('i', { className: 'card back' }))
+
+const describe = (state, me) => {
+  if (state.game === null)
+    return me === -1 ? 'Take a seat to play.' : 'Wait for somebody to play with.'
+  if (!isOver(state)) {
+    if (me === -1) return `You are watching. It is player ${state.turn + 1}’s turn.`
+    return state.turn === me ? 'It is your turn: play or draw.' : 'It is your opponent’s turn.'
+  }
   const best = winner(state)
-  if (state.isLate && best !== me) return `${marks[turn(state)]} has run out of time.`
-  if (best !== undefined) return best === me ? 'You have won!' : `${marks[best]} has won.`
-  if (isOver(state)) return 'Nobody has won.'
-  if (me === -1)
-    return state.players.length < 2 ? 'Take a place to play.' : 'Two others are playing.'
-  if (turn(state) === me) return 'It is your turn.'
-  return state.players.length < 2
-    ? 'Wait for somebody to play with.'
-    : 'It is your opponent’s turn.'
+  if (best === undefined) return 'Nobody has won.'
+  if (best === me) return 'You have won!'
+  return me === -1 ? `Player ${best + 1} has won.` : 'Your opponent has won.'
 }
 
 const showClock = () => {
@@ -65,10 +71,26 @@ const showClock = () => {
 }
 
 const showTable = (state) => {
+  const { players, game, deck, top, turn } = state
+  const me = players.findIndex((player) => player.user === user)
   showClock()
-  $('[role=status]').textContent = describe(state)
-  state.places.forEach((owner, place) => (places[place].textContent = marks[owner]))
-  $('#again').hidden = !isOver(state)
+  $('[role=status]').textContent = describe(state, me)
+  $('#sit').hidden = me !== -1 || game !== null
+  $('#again').hidden = me === -1 || !isOver(state)
+  $('main').hidden = game === null
+  if (game === null) return
+  const mayMove = turn === me && !isOver(state)
+  const button = (card) =>
+    face('button', card, {
+      disabled: !mayMove || !fits(card, top),
+      onclick: () => perform('play', [card.rank, card.suit]),
+    })
+  $('#far').dataset.name = me === -1 ? 'Player 2' : 'Opponent'
+  $('#near').dataset.name = me === -1 ? 'Player 1' : 'You'
+  $('#far').replaceChildren(...backs(players[me === 1 ? 0 : 1].size))
+  $('#near').replaceChildren(...(me === -1 ? backs(players[0].size) : hand.map(button)))
+  $('#top').replaceChildren(face('span', top))
+  Object.assign($('#deck'), { textContent: deck.size, disabled: !mayMove })
 }
 
 const show = () => {
@@ -79,4 +101,10 @@ const show = () => {
 }
 node.subscribe(show)
 node.on('status', show)
-if (id) setInterval(showClock, 250)
+if (id) {
+  setInterval(showClock, 250)
+  watchView(node, sealedHand, (cards = []) => {
+    hand = cards
+    show()
+  })
+}
