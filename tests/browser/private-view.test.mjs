@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { after, it } from 'node:test'
+import { it } from 'node:test'
 import { build } from 'esbuild'
 import express from 'express'
 import { compile } from 'svelte/compiler'
@@ -11,7 +11,7 @@ import { packageDir } from '../node/support.mjs'
 import { methods, reduce, view } from '../private-app.mjs'
 import { appServer, siteOf } from '../relay/app-server.mjs'
 import { eventually } from '../relay/support.mjs'
-import { launch, openContext, openPage } from './support.mjs'
+import { openContext, openPage, openSite } from './support.mjs'
 
 const compileSvelte = async ({ path }) => ({
   contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code,
@@ -34,8 +34,7 @@ const { outputFiles } = await build({
   ),
   write: false,
 })
-const browser = await launch()
-after(() => browser.close())
+const { site, browser } = await openSite()
 
 const MARKUP = {
   react: (text) => `<p>${text}</p>`,
@@ -104,13 +103,36 @@ for (const [library, markup] of Object.entries(MARKUP)) {
     await shows('third')
 
     // This page has not loaded that entry, and keeps its connection.
-    await otherTab.evaluate("import('/conflux-wasm/background.js').then(({ logout }) => logout())")
+    await otherTab.evaluate(`import('/conflux-wasm/background.js')
+      .then(({ logout }) => logout()).then(() => localStorage.clear())`)
     await shows('none')
     const views = seen.views
     await hide('fourth')
     await page.evaluate('node.read()')
     assert.equal(seen.views, views)
+
+    // The rendered view does not come back while the next user's node connects, or without a node.
+    assert.deepEqual(await page.evaluate('readWithoutAdmission()'), [null, null])
     const texts = ['first', 'second', 'third', 'none', 'third', 'none']
     assert.deepEqual([await page.evaluate('texts'), complaints], [texts, []])
   })
 }
+
+it('between tabs, sealing and views are a clear error', async (t) => {
+  const page = await openPage(await openContext(t, browser), `${site.origin}/blank.html`)
+  const errors = await page.evaluate(async () => {
+    const { default: conflux } = await import('/conflux-wasm/browser.js')
+    const { watchView } = await import('/conflux-wasm/view.js')
+    const methods = {
+      vote() {
+        return this.seal(1, 'vote')
+      },
+    }
+    const options = { cluster: 'poker', channel: { name: 'broadcast' }, optimistic: true }
+    const node = conflux({ ...options, methods, reduce: (state, action) => action })
+    const attempts = [node.perform('vote'), (async () => watchView(node, String, String))()]
+    const results = await Promise.allSettled(attempts)
+    return results.map(({ reason }) => `${reason?.code}: ${reason?.message}`)
+  })
+  for (const error of errors) assert.match(error, /^UNSUPPORTED: .*createServer/)
+})

@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, it } from 'node:test'
+import WebSocket from 'ws'
 import { methods, ownNote, recordView, reduce, view } from '../private-app.mjs'
 import { entry } from '../relay/app-server.mjs'
 import { eventually } from '../relay/support.mjs'
 import { imported as conflux } from './support.mjs'
 
 const { watchView } = await entry('view.js')
+const { viewOf, withFirstView } = await entry('bindings.js')
 const { logout } = await entry('background.js')
 
 /** A room with a judge. `join` adds a user. */
@@ -179,6 +181,22 @@ describe('a view', () => {
     await recordView(watchView, join('di')).shows('di')
     const values = seen.map((it) => it.values)
     assert.deepEqual(values, [['ann', undefined], ['bob', undefined], [], []])
+  })
+
+  it('that a server has rendered ends with a logout, even before the node is admitted', async (t) => {
+    const channel = { name: 'websocket', url: 'ws://127.0.0.1:1/ws', room: 'r', WebSocket }
+    const node = conflux({
+      methods,
+      reduce,
+      channel: { ...channel, token: () => new Promise(() => {}) },
+    })
+    t.after(() => node.close())
+    const source = withFirstView(node, { state: reduce(), index: 1, view: 'rendered' })
+    const { watch, read } = viewOf(ownNote)
+    const values = [read(source)]
+    t.after(watch(source, () => values.push(read(source))))
+    await logout()
+    assert.deepEqual(values, ['rendered', undefined])
   })
 
   it('needs a node and a selector', async (t) => {

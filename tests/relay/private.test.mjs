@@ -158,12 +158,13 @@ describe('keys', () => {
 
     const cwd = folderWith({ key })
     const { url } = await relay(t, ['--auth-key', 'key', '--judges', 'role'], { cwd })
-    const remote = await appServer(t, { ...app, url, key, sealKeys: undefined })
+    const remote = await appServer(t, { methods, reduce, url, key })
     await assert.rejects(seal(remote), { code: 'MISSING_KEY' })
     await remote.close()
     process.env.NODE_ENV = 'production'
     t.after(() => delete process.env.NODE_ENV)
-    await assert.rejects(seal(await restart({ sealKeys: undefined })), { code: 'MISSING_KEY' })
+    await assert.rejects(restart({ sealKeys: undefined }), /`sealKeys` is undefined/)
+    await assert.rejects(seal(await appServer(t, { methods, reduce })), { code: 'MISSING_KEY' })
   })
 })
 
@@ -241,35 +242,65 @@ describe('a view', () => {
     assert.deepEqual(values.slice(-2), [undefined, ['bob', {}]])
   })
 
-  it('follows a renewed token', async (t) => {
-    const showClaims = (state, { claims }) => claims
-    const server = await listening(t, {
-      ...app,
-      key,
-      view: showClaims,
-      relayArgs: ['--leeway', '0'],
-    })
-    let count = 0
-    const token = () => {
-      const [claims, expiresIn] = [{ count: ++count }, count === 1 ? 8 : 600]
-      return signToken({ key, sub: 'ann', role: 'write', room: 'r', claims, expiresIn })
+  it('follows a renewed token, and ignores a bad one and heartbeats', async (t) => {
+    const counts = []
+    const showCount = (state, { claims }) => (counts.push(claims.count), claims.count)
+    const server = await listening(t, { ...app, key, view: showCount })
+    const sign = (count) =>
+      signToken({ key, sub: 'ann', role: 'write', room: 'r', claims: { count } })
+    const tokens = [sign(1), '<html>', sign(2)]
+    let socket
+    class Socket extends WebSocket {
+      constructor(url) {
+        super(url)
+        socket = this
+      }
     }
-    const node = visitor(t, server.site, null, { token }, { reduce })
-    await node.ready
-    node.on('status', ({ connected }) => connected || node.errors.push('disconnected'))
+    const channel = { token: () => tokens.shift(), WebSocket: Socket }
+    const node = visitor(t, server.site, null, channel, { reduce })
     const { values, shows } = recordView(watchView, node)
-    await shows({ count: 2 })
-    assert.deepEqual([values.includes(undefined), node.errors], [false, []])
+    await shows(1)
+    // The relay would ask for these only after minutes.
+    for (const left of [1, 0]) {
+      socket.onmessage({ data: '{"renew":true}' })
+      await eventually(() => tokens.length === left)
+    }
+    await shows(2)
+    const greeted = new Promise((resolve) =>
+      socket.on('message', (data) => `${data}`.includes('"access"') && resolve()),
+    )
+    socket.send('{}')
+    await greeted
+    await node.perform('hide', [1])
+    await eventually(() => counts.length >= 3)
+    assert.deepEqual([values, counts, node.errors], [[1, 2], [1, 2, 2], []])
   })
 
-  it("that fails does not show the app's message", async (t) => {
-    const failing = async () => assert.fail('the wolf is Bob')
+  it("stays while the app's token function cannot reach its server, but not if it refuses", async (t) => {
+    const server = await listening(t, app)
+    let failure
+    const token = () =>
+      failure ? Promise.reject(failure) : server.token('r', { sub: 'ann', role: 'write' })
+    const node = visitor(t, server.site, null, { token }, { reduce })
+    const { values, shows } = recordView(watchView, node)
+    await shows(null)
+    failure = new TypeError('Failed to fetch')
+    node.reconnect()
+    await eventually(() => codesOf(node).includes('UNAUTHORIZED'))
+    assert.deepEqual(values, [null])
+    failure = new Error('logged out')
+    node.reconnect()
+    await shows(undefined)
+  })
+
+  it("that fails is retried, and does not show the app's message", async (t) => {
+    let calls = 0
+    const failing = async () => (++calls > 2 ? 'fine' : assert.fail('the wolf is Bob'))
     const server = await listening(t, { ...app, view: failing })
     const ann = user(t, server.site, 'ann')
-    recordView(watchView, ann)
-    const [error] = await eventually(() => ann.errors.length > 0 && ann.errors)
-    assert.equal(error.code, 'HOOK_FAILED')
-    assert.doesNotMatch(error.message, /wolf/)
+    await recordView(watchView, ann).shows('fine')
+    assert.deepEqual(codesOf(ann), ['HOOK_FAILED'])
+    assert.doesNotMatch(ann.errors[0].message, /wolf/)
     assert.match(server.errors[0].message, /`view` failed: the wolf is Bob/)
   })
 

@@ -49,4 +49,11 @@ const { library, room, first, reduce } = globalThis.rendered
 const node = conflux({ channel: { room }, methods: {}, reduce })
 node.on('error', () => {})
 HYDRATE[library](react.withFirstView(node, first))
-Object.assign(globalThis, { node, texts })
+
+const readWithoutAdmission = () => {
+  const channel = { room: 'next', token: () => new Promise(() => {}) }
+  return [conflux({ channel, methods: {}, reduce }), undefined].map(
+    (next) => vue.useView(vue.withFirstView(next, first), () => null).value ?? null,
+  )
+}
+Object.assign(globalThis, { node, texts, readWithoutAdmission })

@@ -3,10 +3,10 @@
 import { contextOf } from '../common/finishing.js'
 import { badArgument } from '../common/options.js'
 import { internalsOf, isShared, nodeOf, watchPresence } from './handle.js'
-import { privateViewOf } from './privateview.js'
 
 export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
+export { viewOf } from './viewsource.js'
 export { Mutable } from './mutable.js'
 export { avatars } from './people/avatars.js'
 export { cursors } from './people/cursors.js'
@@ -143,25 +143,6 @@ export const keyOf = (key) => {
     },
     read: (shared) => checked(shared).get()[key],
     first: (shared) => Object(internalsOf(checked(shared))?.first.state)[key],
-  }
-}
-
-/**
- * A user's private view, of a node or of the result of `withFirstView`.
- * @type {(select: import('./privateview.js').Select) => Source}
- */
-export const viewOf = (select) => {
-  /** @param {any} source */
-  const find = (source) => {
-    const { node } = contextOf(source) ?? { node: source }
-    return node && privateViewOf('useView', node, select)
-  }
-  /** @param {unknown} source */
-  const first = (source) => Object(contextOf(source)?.rendered).view
-  return {
-    watch: (source, callback) => find(source)?.watch(select, callback) ?? (() => {}),
-    read: (source) => (find(source) ? find(source).read(first(source)) : first(source)),
-    first,
   }
 }
 

@@ -6,7 +6,7 @@
 import { call, fail } from '../common/errors.js'
 import { contextOf, jobs } from '../common/finishing.js'
 import { listen } from '../common/listen.js'
-import { claimsOf, loginStamp } from '../common/login.js'
+import { LOGIN_KEY, claimsOf, loginStamp } from '../common/login.js'
 import { badArgument } from '../common/options.js'
 import { viewerOf } from '../common/viewer.js'
 import { requestView } from './requestview.js'
@@ -19,8 +19,8 @@ import { isSameKind } from './stores/data/values.js'
 /** @typedef {(state: any, user: Viewer) => unknown} Select */
 /** @typedef {{ select: Select, callback: () => void, selected?: unknown }} Watcher */
 
-/** The first and the longest pause before a request is repeated, in ms. */
-const PAUSES = [250, 15_000]
+/** The first and the longest pause before a failed request is repeated, in ms. */
+const PAUSES = [250, 30_000]
 /** The app is told when so many requests in a row have failed, which takes about 8 s. */
 const REPORT_AFTER = 6
 
@@ -39,8 +39,9 @@ class PrivateView {
   #watchers = new Set()
   /** @type {(() => void) | undefined} */ #unlisten
   /** @type {unknown} */ #value
-  /** Whether a view that a server has rendered still stands in for `#value`. */
-  #isFirst = true
+  #hasShown = false
+  /** Counts until the node is admitted. */
+  #login = loginStamp()
   /**
    * The admission that `#value` belongs to, and its user.
    * @type {{ admission: Admission, user: Viewer } | undefined}
@@ -58,9 +59,13 @@ class PrivateView {
     this.#context = context
   }
 
-  /** @param {unknown} first The view that a server has rendered. */
-  read(first) {
-    return this.#isFirst && !this.#hasEnded() ? first : this.#value
+  get value() {
+    return this.#value
+  }
+
+  /** Whether the first answer is still to come. */
+  get isLoading() {
+    return !this.#hasShown && !this.#hasEnded()
   }
 
   /** @type {(select: Select, callback: () => void) => () => void} */
@@ -83,13 +88,19 @@ class PrivateView {
     const update = () => this.#update()
     const sets = [onAdmission, (jobs().onLogout ??= new Set())]
     for (const set of sets) set.add(update)
+    /** @param {StorageEvent} event */
+    const handleStorage = ({ key, newValue }) => {
+      if (key !== LOGIN_KEY) return
+      loginStamp(JSON.parse(newValue ?? '{}').id)
+      update()
+    }
     const page = globalThis.document && globalThis
     const stops = [
       node.subscribe(update),
       node.on('status', update),
       // Another tab may have logged out, also while this one was in the back/forward cache.
       listen([
-        [page, 'storage', update],
+        [page, 'storage', handleStorage],
         [page, 'pageshow', update],
       ]),
     ]
@@ -108,14 +119,14 @@ class PrivateView {
   #cancel() {
     this.#request?.abort()
     clearTimeout(this.#retry)
-    this.#request = this.#retry = undefined
+    this.#request = undefined
     this.#isStale = true
   }
 
   #hasEnded() {
     const { admission, node } = this.#context
     if (admission === null || ['closed', 'refused'].includes(node.status().phase)) return true
-    return admission !== undefined && admission.login !== loginStamp()
+    return (admission?.login ?? this.#login) !== loginStamp()
   }
 
   #update() {
@@ -127,7 +138,7 @@ class PrivateView {
     const { connected, hasState, phase } = node.status()
     if (!this.#owner || !hasState || phase !== 'member') return
     for (const watcher of this.#watchers) call(() => this.#select(watcher))
-    if (connected && this.#isStale && !this.#request && !this.#retry) this.#refresh(admission)
+    if (connected && this.#isStale && !this.#request) this.#refresh(admission)
   }
 
   #end() {
@@ -162,23 +173,26 @@ class PrivateView {
   /** @param {Admission} admission */
   async #refresh(admission) {
     const { signal } = (this.#request = new AbortController())
+    clearTimeout(this.#retry)
     this.#isStale = false
     const answer = await requestView(this.#context, admission, signal)
     if (signal.aborted) return
     this.#request = undefined
     if (this.#hasEnded()) return this.#end()
-    if (answer.isTransient) return this.#retryLater(answer.error)
-    this.#failures = 0
-    this.#report(answer.error)
-    if (!answer.isOtherVersion) this.#show(answer.view)
+    const { view, error, isTransient, isOtherVersion } = answer
+    if (error) this.#retryLater()
+    else this.#failures = 0
+    if (!isTransient && !isOtherVersion) this.#show(view)
+    if (!isTransient || this.#failures >= REPORT_AFTER) this.#report(error)
     if (this.#isStale) this.#update()
   }
 
-  /** @param {Answer['error']} error */
-  #retryLater(error) {
+  #retryLater() {
     const pause = Math.min(PAUSES[0] * 2 ** this.#failures++, PAUSES[1])
-    this.#retry = setTimeout(() => (this.#cancel(), this.#update()), pause)
-    if (this.#failures === REPORT_AFTER) this.#report(error)
+    this.#retry = setTimeout(() => {
+      this.#isStale = true
+      this.#update()
+    }, pause)
   }
 
   /** @param {Answer['error']} error */
@@ -190,8 +204,8 @@ class PrivateView {
 
   /** @param {unknown} value */
   #show(value) {
-    if (!this.#isFirst && isEqual(value, this.#value)) return
-    this.#isFirst = false
+    if (this.#hasShown && isEqual(value, this.#value)) return
+    this.#hasShown = true
     this.#value = value
     for (const watcher of [...this.#watchers])
       if (this.#watchers.has(watcher)) call(watcher.callback)

@@ -10,7 +10,7 @@ import { VIEW_ROUTE } from '../common/viewer.js'
  * @typedef {object} Answer
  * @property {unknown} [view]
  * @property {{ code: string, message: string }} [error]
- * @property {boolean} [isTransient] The same request may succeed later.
+ * @property {boolean} [isTransient] The error is an outage, during which the last view stays.
  * @property {boolean} [isOtherVersion] This page may not understand the view.
  */
 
@@ -42,11 +42,10 @@ const overHttp = async ({ channelOptions, options }, token, signal) => {
   const { status } = response
   const { view, version, error } = parse(await response.text())
   if (view !== undefined) return { view, isOtherVersion: version !== (options.version ?? 1) }
-  // The node reports that it has lost its access.
-  if (status === 401 && error?.code === 'UNAUTHORIZED') return {}
   const isOwn = typeof error?.code === 'string' && error.code !== 'NOT_FOUND'
   const why = `${address.origin}${address.pathname} responded with ${status}`
-  if (status > 500 || status === 429 || (status === 500 && !isOwn)) return outage(why)
+  // After a 401, the node is about to get another token, or to lose its access.
+  if (status > 500 || [401, 429].includes(status) || (status === 500 && !isOwn)) return outage(why)
   return { error: isOwn ? error : fail('UNSUPPORTED', `${why}: a view needs createServer()`) }
 }
 

@@ -68,8 +68,8 @@ class Room {
     if (!view) return { error: fail('UNSUPPORTED', "this room's judge has no option `view`") }
     try {
       await node.read()
-    } catch {
-      return { isTransient: true }
+    } catch (/** @type {any} */ error) {
+      return { error, isTransient: true }
     }
     try {
       const { unseal } = createSealer(room, getKeys)

@@ -4,7 +4,7 @@
 import { GATE, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
-import { loginStamp } from '../common/login.js'
+import { loginStamp, subjectOf } from '../common/login.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
 import { Tokens } from './tokens.js'
@@ -132,6 +132,8 @@ export const websocket = (options, platform, report, isRoom, core) => {
   let pass = typeof token === 'string' ? token : undefined
   /** The login during which that token was requested. */
   let login = loginStamp()
+  /** The relay has greeted the current socket. It repeats that in answer to each heartbeat. */
+  let isAdmitted = false
   /** The relay has refused a token, and accepted none since. */
   let wasRefused = false
   /** Tells the relay that this client was connected before. */
@@ -279,7 +281,8 @@ export const websocket = (options, platform, report, isRoom, core) => {
    */
   const withoutToken = (code, message, cause) => {
     reason = message
-    core.admitted?.(null)
+    // That is how `fetch` fails during an outage.
+    if (!(cause instanceof TypeError)) core.admitted?.(null)
     const problem = cause === undefined ? 'refused' : `failed ${cause.status}`
     if (problem === tokenProblem) return
     tokenProblem = problem
@@ -316,6 +319,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
   const open = () => {
     const mine = new WebSocket(address + back)
     socket = mine
+    isAdmitted = false
     framing = new Framing(mine, line)
     mine.binaryType = 'arraybuffer'
     mine.onopen = () => {
@@ -382,7 +386,8 @@ export const websocket = (options, platform, report, isRoom, core) => {
     const next = await /** @type {() => unknown} */ (token)()
     if (asker.readyState !== 1 || typeof next !== 'string') return
     asker.send(JSON.stringify({ token: next }))
-    core.admitted?.({ token: next, login })
+    // The relay ignores what is no token, and closes the connection for another user's.
+    if (subjectOf(next) === subjectOf(pass ?? '')) core.admitted?.({ token: next, login })
   }
 
   /**
@@ -405,7 +410,8 @@ export const websocket = (options, platform, report, isRoom, core) => {
     framing.handleNotice(notice)
     if (max && isRoom) core.limit(max)
     if (!access) return
-    core.admitted?.({ token: pass, login })
+    if (!isAdmitted) core.admitted?.({ token: pass, login })
+    isAdmitted = true
     core.access(access)
     core.greeted?.(notice)
   }

@@ -19,6 +19,7 @@
  * Global, because each entry bundles its own copy of this file.
  * @returns {Set<Job> & {
  *   logouts?: number,
+ *   newestLogin?: string,
  *   onLogout?: Set<(login: string) => void>,
  *   journals?: Set<{ database?: string }>,
  *   uploading?: Set<Context>,

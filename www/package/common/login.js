@@ -71,8 +71,16 @@ export const beginLogin = (id) => {
   )
 }
 
-/** Changes with each `logout()` in any tab, also where localStorage cannot store it. */
-export const loginStamp = () => `${readLogin().id} ${jobs().logouts ?? 0}`
+/**
+ * Changes with each `logout()` in any tab, also where localStorage cannot store it. It never changes
+ * back, even if the app clears localStorage.
+ * @param {string} [seen] The id of a login that localStorage may have lost already.
+ */
+export const loginStamp = (seen = '') => {
+  const page = jobs()
+  page.newestLogin = [page.newestLogin ?? '', readLogin().id, seen].sort()[2]
+  return `${page.newestLogin} ${page.logouts ?? 0}`
+}
 
 /**
  * A token's claims, which only the relay verifies. Empty if it is no JWT.

@@ -8,7 +8,7 @@ export const watchView = (node, select, callback) => {
   if (typeof callback !== 'function') throw badArgument('watchView', 'a callback', callback)
   /** @type {any} */
   let last
-  const notify = () => Object.is(last, (last = view.read(undefined))) || callback(last)
+  const notify = () => Object.is(last, (last = view.value)) || callback(last)
   const stop = view.watch(select, notify)
   // Another watcher may have the view already.
   notify()

@@ -18,8 +18,13 @@ const MIN_LENGTH = 32
  * @param {GetKeys} [fallback]
  * @returns {GetKeys}
  */
-export const readSealKeys = ({ sealKeys, key }, fallback = () => []) => {
-  if (sealKeys === undefined) return fallback
+export const readSealKeys = (options, fallback) => {
+  const { sealKeys, key } = options
+  if (sealKeys === undefined && fallback) return fallback
+  if (!('sealKeys' in options)) return () => []
+  // A deployment must fail now, and not at its first vote.
+  if (sealKeys === undefined)
+    throw invalid('`sealKeys` is undefined: is its environment variable set?')
   if (!Array.isArray(sealKeys) || sealKeys.length === 0)
     throw invalid('`sealKeys` must be a list with at least one key')
   const tokenKey = key instanceof Uint8Array ? Buffer.from(key).toString() : key

@@ -1,0 +1,43 @@
+// What `useView` shows: a node's private view, or until that arrives, one that a server has rendered.
+import { contextOf } from '../common/finishing.js'
+import { loginStamp } from '../common/login.js'
+import { privateViewOf } from './privateview.js'
+
+/** @import { Source } from './bindings.js' */
+/** @import { Select } from './privateview.js' */
+
+/**
+ * The login in which each rendered view was first shown, or `null` once a node has replaced it. It
+ * must not come back with the next node, which may be another user's.
+ * @type {WeakMap<object, string | null>}
+ */
+const logins = /* @__PURE__ */ new WeakMap()
+
+/** @type {(rendered: { view?: unknown }, isLoading: boolean) => boolean} */
+const isStillValid = (rendered, isLoading) => {
+  if (!isLoading) logins.set(rendered, null)
+  if (!logins.has(rendered)) logins.set(rendered, loginStamp())
+  return isLoading && logins.get(rendered) === loginStamp()
+}
+
+/**
+ * Takes a node, or the result of `withFirstView`.
+ * @type {(select: Select) => Source}
+ */
+export const viewOf = (select) => {
+  /** @param {any} source */
+  const find = (source) => {
+    const { node } = contextOf(source) ?? { node: source }
+    return node ? privateViewOf('useView', node, select) : undefined
+  }
+  /** @type {(source: unknown) => { view?: unknown } | undefined} */
+  const renderedOf = (source) => /** @type {object | undefined} */ (contextOf(source)?.rendered)
+  return {
+    watch: (source, callback) => find(source)?.watch(select, callback) ?? (() => {}),
+    read(source) {
+      const [own, rendered] = [find(source), renderedOf(source)]
+      return rendered && isStillValid(rendered, own?.isLoading ?? true) ? rendered.view : own?.value
+    },
+    first: (source) => renderedOf(source)?.view,
+  }
+}
