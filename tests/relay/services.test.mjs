@@ -273,6 +273,8 @@ describe('serveRooms', { concurrency: 4, timeout: 180_000 }, () => {
       t,
       { url: `${server.url}/` },
       {
+        // Once the service has left, the script judges, and only the relay's next check mirrors that.
+        idleTimeout: 60_000,
         version: 1,
         migratePerform: () => null,
         seed: () => rows[0].state,
