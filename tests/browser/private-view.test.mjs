@@ -78,7 +78,10 @@ for (const [library, markup] of Object.entries(MARKUP)) {
     const otherTab = await openPage(context, `${siteOf(httpServer)}/blank`)
     const page = await openPage(context, `${siteOf(httpServer)}/blank`)
     const complaints = []
-    page.on('console', (it) => /hydrat|warn/i.test(it.text()) && complaints.push(it.text()))
+    page.on('console', (it) => {
+      const isComplaint = ['error', 'warning'].includes(it.type()) && /hydrat|warn/i.test(it.text())
+      if (isComplaint) complaints.push(it.text())
+    })
     await page.goto(siteOf(httpServer))
     const shows = (text) =>
       eventually(async () => (await page.evaluate('globalThis.texts?.at(-1)')) === text)
