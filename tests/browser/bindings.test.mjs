@@ -2,37 +2,22 @@
 // library, in a browser.
 import assert from 'node:assert/strict'
 import { createHmac } from 'node:crypto'
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
-import { build } from 'esbuild'
-import { compile } from 'svelte/compiler'
-import { packageDir, startRelay } from '../node/support.mjs'
+import { startRelay } from '../node/support.mjs'
+import { bundlePage } from './bundle-page.mjs'
 import { openPage, openSite } from './support.mjs'
 
 const LIBRARIES = ['react', 'vue', 'svelte', 'solid', 'redux']
 
-const compileSvelte = async ({ path }) => ({
-  contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code,
-})
-const { outputFiles } = await build({
-  entryPoints: ['tests/browser/bindings/page.js'],
-  alias: { 'conflux-wasm': packageDir },
-  external: ['/conflux-wasm/*'],
-  nodePaths: [path.resolve('node_modules')],
-  plugins: [
-    { name: 'svelte', setup: ({ onLoad }) => onLoad({ filter: /\.svelte$/ }, compileSvelte) },
-  ],
-  bundle: true,
-  format: 'esm',
-  write: false,
-})
+const script = await bundlePage('tests/browser/bindings/page.js')
 const { site, browser } = await openSite()
 const page = await openPage(await browser.newContext(), `${site.origin}/blank.html`)
 const errors = []
 page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
-await page.addScriptTag({ type: 'module', content: outputFiles[0].text })
+await page.addScriptTag({ type: 'module', content: script })
 await page.waitForFunction('globalThis.reset')
 
 const KEY = 'a key that only this test uses for its tokens'

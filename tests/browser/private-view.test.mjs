@@ -1,39 +1,18 @@
 // `useView` in React, Vue, Svelte and Solid, on a page that `createServer`'s app has rendered.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { readFile } from 'node:fs/promises'
-import path from 'node:path'
 import { it } from 'node:test'
-import { build } from 'esbuild'
 import express from 'express'
-import { compile } from 'svelte/compiler'
 import { packageDir } from '../node/support.mjs'
 import { methods, reduce, view } from '../private-app.mjs'
 import { appServer, siteOf } from '../relay/app-server.mjs'
 import { eventually } from '../relay/support.mjs'
+import { bundlePage } from './bundle-page.mjs'
 import { openContext, openPage, openSite } from './support.mjs'
 
-const compileSvelte = async ({ path }) => ({
-  contents: compile(await readFile(path, 'utf8'), { filename: path }).js.code,
-})
-const { outputFiles } = await build({
-  entryPoints: ['tests/browser/private/page.js'],
-  alias: { 'conflux-wasm': packageDir },
-  external: ['/conflux-wasm/*'],
-  nodePaths: [path.resolve('node_modules')],
-  plugins: [
-    { name: 'svelte', setup: ({ onLoad }) => onLoad({ filter: /\.svelte$/ }, compileSvelte) },
-  ],
-  bundle: true,
-  format: 'esm',
-  define: Object.fromEntries(
-    ['OPTIONS_API', 'PROD_DEVTOOLS', 'PROD_HYDRATION_MISMATCH_DETAILS'].map((it) => [
-      `__VUE_${it}__`,
-      'false',
-    ]),
-  ),
-  write: false,
-})
+const flags = ['OPTIONS_API', 'PROD_DEVTOOLS', 'PROD_HYDRATION_MISMATCH_DETAILS']
+const define = Object.fromEntries(flags.map((it) => [`__VUE_${it}__`, 'false']))
+const script = await bundlePage('tests/browser/private/page.js', { define })
 const { site, browser } = await openSite()
 
 const MARKUP = {
@@ -66,7 +45,7 @@ for (const [library, markup] of Object.entries(MARKUP)) {
       })
       .get('/blank', (request, response) => response.send('<!doctype html>'))
       .get('/favicon.ico', (request, response) => response.end())
-      .get('/page.js', (request, response) => response.type('js').send(outputFiles[0].text))
+      .get('/page.js', (request, response) => response.type('js').send(script))
       .use('/conflux-wasm', express.static(packageDir))
     const httpServer = app.listen(0, '127.0.0.1')
     server.attach(httpServer)

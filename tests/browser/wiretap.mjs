@@ -4,7 +4,7 @@ import { inflateRawSync } from 'node:zlib'
 const DATA_SEGMENT = 1
 
 /** Reads the segments of src/flow/segment.rs. Returns a function that gets each binary message. */
-const readFlow = (onBlock) => {
+export const readFlow = (onBlock) => {
   const lanes = [[], [], []]
   return (message) => {
     let at = 0

@@ -146,7 +146,7 @@ const sizeOf = (contents) =>
 const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
 
 it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons stay within their limits", (t) => {
-  const limits = { undo: 3000, text: 11_000, history: 12_000, files: 15_000 }
+  const limits = { undo: 3000, text: 11_000, history: 11_100, files: 15_000 }
   const hooks =
     '{ useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo }'
   for (const name of [...FRAMEWORKS, ...Object.keys(limits)]) {

@@ -1,14 +1,15 @@
 // Sealed values, their keys and private views, with `createServer` and a real relay.
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
+import { readFlow } from '../browser/wiretap.mjs'
 import { freePort, snippets } from '../node/support.mjs'
 import { methods, recordView, reduce, view } from '../private-app.mjs'
 import { appServer, block, entry, listening, project, toJs, visitor } from './app-server.mjs'
-import { eventually, folderWith, join, relay, run, secret as key } from './support.mjs'
+import { eventually, folderWith, join, program, relay, run, secret as key } from './support.mjs'
 
 const { connectServer } = await entry('backend.js')
 const { runEffects } = await entry('effects.js')
@@ -74,6 +75,28 @@ describe('a server', () => {
     await assert.rejects(bob.perform('unseal', stolen), /failed on the server/)
     await eventually(() => server.errors.length > 0)
     assert.match(server.errors[0].message, /not sealed for the place "note\/bob" in the room "r"/)
+  })
+
+  it("sends a method's arguments to no other user", async (t) => {
+    const { site } = await listening(t, app)
+    let received = ''
+    class Socket extends WebSocket {
+      constructor(url) {
+        super(url)
+        const read = readFlow((block) => (received += block))
+        this.on('message', (data, isBinary) => {
+          received += Buffer.from(data)
+          if (isBinary) read(Buffer.from(data))
+        })
+      }
+    }
+    const bob = visitor(t, site, 'bob', { WebSocket: Socket }, { reduce })
+    await bob.ready
+    const ann = user(t, site, 'ann')
+    await ann.perform('hide', ['SEALED-MARK'])
+    await ann.perform('set', [{ shown: 'PUBLIC-MARK' }])
+    await bob.read()
+    assert.deepEqual([...new Set(received.match(/(SEALED|PUBLIC)-MARK/g))], ['PUBLIC-MARK'])
   })
 
   it('opens a value in the stored format', async (t) => {
@@ -151,6 +174,12 @@ describe('keys', () => {
     const { shown } = await seal(server)
     assert.match(warn.mock.calls[0].arguments[0], /set `sealKeys` before you deploy/)
     if (process.platform !== 'win32') assert.equal(statSync(file).mode & 0o777, 0o600)
+    const backup = path.join(folderWith(), 'backup')
+    await run(program, ['backup', backup, '--data', data])
+    assert.deepEqual(
+      readdirSync(backup).filter((name) => !name.startsWith('rooms.')),
+      [],
+    )
     for (const sealKeys of [undefined, [NEW, readFileSync(file, 'utf8')]]) {
       server = await restart({ sealKeys })
       assert.deepEqual(await server.perform('r', 'unseal', [shown, 'a']), { shown: 1 })

@@ -264,7 +264,7 @@ export const EXCEPTIONS = {
     {
       reason: 'size',
       why: 'The entry for history was 10 bytes below its limit, and has two more methods.',
-      patch: [['node/bundles', 'history: 11_000', 'history: 12_000']],
+      patch: [['node/bundles', 'history: 11_000', 'history: 11_100']],
     },
     {
       reason: 'size',
@@ -358,7 +358,7 @@ export const EXCEPTIONS = {
       why: 'The entries for stores now include the merge engine, and the one for history has grown.',
       patch: [
         ['node/redux-page', 'bytes < 10_000', 'bytes < 34_000'],
-        ['node/bundles', '? 10_000', '? 12_000'],
+        ['node/bundles', '? 10_000', '? 11_100'],
       ],
     },
     {

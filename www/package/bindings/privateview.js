@@ -10,7 +10,7 @@ import { LOGIN_KEY, claimsOf, loginStamp } from '../common/login.js'
 import { badArgument } from '../common/options.js'
 import { viewerOf } from '../common/viewer.js'
 import { requestView } from './requestview.js'
-import { isSameKind } from './stores/data/values.js'
+import { isEqual } from './stores/data/scope.js'
 
 /** @import { Context } from '../api/context.js' */
 /** @import { Admission } from '../common/channel.js' */
@@ -23,14 +23,6 @@ import { isSameKind } from './stores/data/values.js'
 const PAUSES = [250, 30_000]
 /** The app is told when so many requests in a row have failed, which takes about 8 s. */
 const REPORT_AFTER = 6
-
-/** @type {(a: any, b: any) => boolean} */
-const isEqual = (a, b) => {
-  if (Object.is(a, b)) return true
-  if (!isSameKind(a, b)) return false
-  const keys = Object.keys(a)
-  return keys.length === Object.keys(b).length && keys.every((key) => isEqual(a[key], b[key]))
-}
 
 /** The view of one node. All its watchers share one request at a time. */
 class PrivateView {
