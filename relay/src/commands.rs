@@ -6,13 +6,13 @@ use std::io::BufReader;
 use anyhow::{Context as _, Error, ensure};
 use conflux::wire::relay::MAX_ID;
 use conflux_relay::log::{
-    Database, DatabaseLog, Forgotten, History as _, Log as _, Moment, PostgresLog, SqliteLog,
-    now_ms,
+    Database, DatabaseLog, Forgotten, History as _, Inventory as _, Log as _, Moment, PostgresLog,
+    SqliteLog, now_ms,
 };
 
 use crate::folder::{FILE, check_current, has_logs, open_logs};
 use crate::options::{Command, Options, RoomCommand};
-use crate::recent::recent_actions;
+use crate::recent::{recent_actions, utc};
 
 /// How far the clock that has produced a time may be ahead, in ms.
 const CLOCK_SKEW: u64 = 60_000;
@@ -44,8 +44,8 @@ pub(crate) fn run(command: &Command, options: &Options) -> anyhow::Result<()> {
         Command::Room(command) => {
             if let Err(why) = check_current(data) {
                 // Moving the rooms to the database needs the commands that only read.
-                use RoomCommand::{Export, List, Log};
-                ensure!(matches!(command, List | Log { .. } | Export { .. }), why);
+                use RoomCommand::{Export, Files, List, Log};
+                ensure!(matches!(command, List | Log { .. } | Files { .. } | Export { .. }), why);
                 tracing::warn!("{why}");
             }
             room(&log, command)?;
@@ -70,6 +70,7 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
                 println!("{}", columns.map(|it| escaped(&it)).join("\t"));
             }
         }
+        RoomCommand::Files { room } => print_files(log, room)?,
         RoomCommand::Export { room, file, at, copy } => {
             ensure!(!file.exists(), "cannot create {}: it already exists", file.display());
             match (at, copy) {
@@ -108,6 +109,18 @@ fn room<D: Database>(log: &DatabaseLog<D>, command: &RoomCommand) -> anyhow::Res
             );
         }
     }
+    Ok(())
+}
+
+fn print_files<D: Database>(log: &DatabaseLog<D>, room: &str) -> anyhow::Result<()> {
+    ensure!(log.status(room)?.end.index > 0, "there is no room {room:?}");
+    let list = log.list_files(room)?;
+    for file in list.files {
+        let uploaded = file.uploaded_at.map_or(Ok("uploading".into()), utc)?;
+        let unused = file.unused_since.map_or(Ok("-".into()), utc)?;
+        println!("{}\t{}\t{uploaded}\t{unused}", file.id, file.size);
+    }
+    println!("total\t{}", list.bytes);
     Ok(())
 }
 

@@ -89,6 +89,9 @@ async fn ready(State(relay): State<Arc<Relay>>) -> Response {
 async fn metrics(State(relay): State<Arc<Relay>>) -> Response {
     relay.metrics.connections.set(relay.rooms.connections() as u64);
     relay.metrics.rooms.set(relay.registry.count() as u64);
+    if let Some(bytes) = relay.registry.logs.file_bytes().await {
+        relay.metrics.file_bytes.set(bytes);
+    }
     let kind = "application/openmetrics-text; version=1.0.0; charset=utf-8";
     ([(header::CONTENT_TYPE, kind)], relay.metrics.text()).into_response()
 }

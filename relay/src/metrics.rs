@@ -25,6 +25,7 @@ pub(crate) struct Metrics {
     pub(crate) connections: Gauge<u64, AtomicU64>,
     pub(crate) rooms: Gauge<u64, AtomicU64>,
     pub(crate) guests: Gauge,
+    pub(crate) file_bytes: Gauge<u64, AtomicU64>,
     /// Messages from nodes and guests, and their bytes.
     pub(crate) received: (Counter, Counter),
     /// Messages to nodes and guests, and their bytes.
@@ -45,6 +46,7 @@ impl Default for Metrics {
             connections: Gauge::default(),
             rooms: Gauge::default(),
             guests: Gauge::default(),
+            file_bytes: Gauge::default(),
             received: Default::default(),
             sent: Default::default(),
             entries: Counter::default(),
@@ -73,6 +75,7 @@ impl Metrics {
         all.register("connections", "Open connections", self.connections.clone());
         all.register("rooms", "Rooms in use", self.rooms.clone());
         all.register("guests", "Guests in all rooms", self.guests.clone());
+        all.register("file_bytes", "Size of the files of all rooms", self.file_bytes.clone());
         for (name, help, counter) in [
             ("received_messages", "Messages from nodes and guests", &self.received.0),
             ("received_bytes", "Bytes from nodes and guests", &self.received.1),

@@ -289,6 +289,11 @@ pub(crate) enum RoomCommand {
         #[arg(long, value_name = "COUNT", default_value_t = 20, value_parser = at_least::<u32, 1>)]
         limit: u32,
     },
+    /// Print a room's files: id, size in bytes, upload time and since when unused. Then their total.
+    Files {
+        /// The room's name.
+        room: String,
+    },
     /// Export a room to a new file.
     Export {
         /// The room's name.

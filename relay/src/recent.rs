@@ -30,12 +30,17 @@ pub(crate) fn recent_actions<D: Database>(
     Ok(actions[actions.len().saturating_sub(limit as usize)..].iter().map(columns).collect())
 }
 
-fn from_history(entry: &Entry) -> Result<Columns> {
-    let time = OffsetDateTime::from_unix_timestamp((entry.at.time / 1000).try_into()?)?;
+/// A time in ms since 1970, such as `2025-01-31T12:00:00Z`.
+pub(crate) fn utc(ms: u64) -> Result<String> {
+    let time = OffsetDateTime::from_unix_timestamp((ms / 1000).try_into()?)?;
     let (hour, minute, second) = time.to_hms();
+    Ok(format!("{}T{hour:02}:{minute:02}:{second:02}Z", time.date()))
+}
+
+fn from_history(entry: &Entry) -> Result<Columns> {
     Ok([
         entry.at.index.to_string(),
-        format!("{}T{hour:02}:{minute:02}:{second:02}Z", time.date()),
+        utc(entry.at.time)?,
         user(entry.author().0, entry.performer),
         String::from_utf8_lossy(&entry.action).into(),
     ])

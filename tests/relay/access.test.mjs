@@ -54,6 +54,12 @@ const TABLE = {
     '401 401  401    401    403   403    403  403   403    403  403   403    403',
   'PUT /api/rooms/{room}/history/state':
     '401 401  401    401    403   403    403  403   403    403  403   403    403',
+  'GET /api/rooms/{room}/files':
+    '401  401   401    401    403   403    403  403   200    403  403   200    403',
+  'POST /api/rooms/{room}/files/cleanup':
+    '401  401   401    401    403   403    403  403   200    403  403   200    403',
+  'POST /api/rooms/{room}/files/states':
+    '401  401   401    401    403   403    200  200   200    200  200   200    404',
   'PUT /api/rooms/{room}/files/{id}':
     '401  401   401    401    403   403    403  200   200    403  200   200    404',
   'GET /api/rooms/{room}/files/{id}':
@@ -127,6 +133,8 @@ const request = async (route, server, credential) => {
       'PUT /api/rooms/{room}/files/{id}': { ...file, hasEffect: fileHas(200) },
       'GET /api/rooms/{room}/files/{id}': { id: file.id },
       'DELETE /api/rooms/{room}/files/{id}': { id: file.id, hasEffect: fileHas(410) },
+      'POST /api/rooms/{room}/files/cleanup': { body: { used: [] } },
+      'POST /api/rooms/{room}/files/states': { body: { ids: [file.id] } },
       'GET /api/rooms/{room}/history/state': { query: { index: 1 } },
       'DELETE /api/rooms/{room}/history': { query: { before: 1 } },
       'GET /api/rooms': { query: { prefix: 'doc-' } },

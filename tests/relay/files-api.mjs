@@ -1,17 +1,17 @@
 // What the relay does with files, over HTTP. It runs on SQLite and on PostgreSQL.
 import assert from 'node:assert/strict'
 import { call, judge, judgeToken, secured } from './backend.mjs'
-import { FILES, content, idOf } from './files.mjs'
+import { COUNT_CHUNKS, FILES, content, idOf } from './files.mjs'
 import { folderWith, program, run } from './support.mjs'
 
 const UNIT = 16_384
 
 /** The file routes of one room, which is created first. */
-const routes = async (t, server, room = 'doc-1') => {
+export const routes = async (t, server, room = 'doc-1') => {
   await (await judge(t, server, room)).close()
   return routesOf(server, room)
 }
-const routesOf = (server, room) => {
+export const routesOf = (server, room) => {
   const send = (method, bytes, options) =>
     call(server, `${method} /api/rooms/{room}/files/{id}`, {
       token: judgeToken(),
@@ -34,16 +34,13 @@ const routesOf = (server, room) => {
   }
 }
 
-/**
- * `it` defines a test. `storage()` returns the `flags` of an empty storage, and `chunks()`, which counts
- * its stored pieces.
- */
+/** `it` defines a test. `storage()` returns the `flags` of an empty storage, and its `sql()`. */
 export const testFileRoutes = async (it, storage) => {
   const start = async (t, args = []) => {
-    const { flags, chunks } = await storage()
+    const { flags, sql } = await storage()
     const server = await secured(t, [...FILES, '--history', '1', ...flags, ...args])
     return Object.assign(server, {
-      chunks,
+      chunks: async () => Number(await sql(COUNT_CHUNKS)),
       command: (...args) => run(program, [...args, ...flags]),
     })
   }

@@ -21,8 +21,10 @@ export const hashOf = async (blob) => idOf(Buffer.from(await blob.arrayBuffer())
 
 export const COUNT_CHUNKS = 'SELECT count(*) FROM conflux_file_chunks'
 
-/** How many pieces of files are in a relay's data folder. Needs `sqlite3`. */
-export const countChunks = async (data) =>
-  Number(
-    await run('sqlite3', ['-cmd', '.timeout 10000', path.join(data, 'rooms.sqlite'), COUNT_CHUNKS]),
-  )
+/** A statement that moves the times of files back, as if so many days had passed. */
+export const passDays = (days) => `UPDATE conflux_files SET touched = touched - ${days} * 86400;
+  UPDATE conflux_about SET value = value - ${days} * 86400 WHERE what LIKE 'files unused %'`
+
+/** Returns a function that runs SQL in a relay's data folder. Needs `sqlite3`. */
+export const sqlite = (data) => (statement) =>
+  run('sqlite3', ['-cmd', '.timeout 10000', path.join(data, 'rooms.sqlite'), statement])

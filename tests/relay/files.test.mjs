@@ -10,15 +10,14 @@ import { closeAll, cluster, imported as conflux, methods, reduce } from '../node
 import { listening, relaysOf, visitor } from './app-server.mjs'
 import { judge, secured, sign } from './backend.mjs'
 import { testFileRoutes } from './files-api.mjs'
-import { FILES, content, countChunks, hashOf, idOf, openFiles, photo } from './files.mjs'
+import { testInventory } from './files-inventory.mjs'
+import { FILES, content, hashOf, idOf, openFiles, photo, sqlite } from './files.mjs'
 import { eventually, folderWith, join, relay } from './support.mjs'
 
-it('the routes, on SQLite', { skip: needs('sqlite3') }, (t) =>
-  testFileRoutes(t.test.bind(t), () => {
-    const data = folderWith()
-    return { flags: ['--data', data], chunks: () => countChunks(data) }
-  }),
-)
+it('the routes, on SQLite', { skip: needs('sqlite3') }, async (t) => {
+  const storage = (data = folderWith()) => ({ flags: ['--data', data], sql: sqlite(data) })
+  for (const test of [testFileRoutes, testInventory]) await test(t.test.bind(t), storage)
+})
 
 const referenceTo = (seed, size) => ({ id: idOf(content(seed, size)), type: 'image/jpeg', size })
 
@@ -244,4 +243,7 @@ it('gives a blob only a type in which no script runs', async (t) => {
     assert.equal(await typeFor(type), 'application/octet-stream', type)
   assert.equal(await typeFor('audio/webm;codecs=opus'), 'audio/webm')
   assert.equal(await typeFor('image/png;,text/html'), 'image/png')
+  assert.equal(await typeFor('text/plain'), 'text/plain')
+  assert.equal(await typeFor('Text/Plain; Charset="UTF-16"'), 'text/plain;charset=utf-16')
+  assert.equal(await typeFor('text/plain;charset=utf-8,text/html'), 'text/plain;charset=utf-8')
 })

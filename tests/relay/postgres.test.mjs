@@ -4,7 +4,7 @@ import { it } from 'node:test'
 import { needs } from '../needs.mjs'
 import { RELEASES } from '../releases.mjs'
 import { testFileRoutes } from './files-api.mjs'
-import { COUNT_CHUNKS } from './files.mjs'
+import { testInventory } from './files-inventory.mjs'
 import { pgDump, postgres, psql } from './servers.mjs'
 import { eventually, join, numbers, relay, visit } from './support.mjs'
 
@@ -30,10 +30,11 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
     assert.deepEqual(await visit(t, await on(t, db.url)), numbers(1, 30))
   })
 
-  await testFileRoutes(t.test.bind(t), async () => {
+  const storage = async () => {
     const db = await server.database()
-    return { flags: ['--database', db.url], chunks: async () => Number(await db.sql(COUNT_CHUNKS)) }
-  })
+    return { flags: ['--database', db.url], sql: db.sql }
+  }
+  for (const test of [testFileRoutes, testInventory]) await test(t.test.bind(t), storage)
 
   await test('reads connection strings as other tools write them', async (t, db) => {
     await db.sql('CREATE SCHEMA "My App"')

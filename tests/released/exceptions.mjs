@@ -31,6 +31,8 @@ export const REASONS = [
   'outside the gate',
 ]
 
+const FILE_ROUTES = "['', '/states', '/cleanup'].map((end) => '/api/rooms/{room}/files' + end)"
+
 const IN_BOTH = [
   {
     reason: 'internals',
@@ -231,6 +233,18 @@ export const EXCEPTIONS = {
       ],
     },
     {
+      reason: 'a list has grown',
+      why: 'There are three routes for all files of a room.',
+      patch: [
+        [
+          'relay/access',
+          '[...routes,',
+          '[...routes.filter((it) => !/files(\\/[a-z]+)?$/.test(it)),',
+        ],
+        ['relay/openapi', 'routes.filter(', `routes.concat(${FILE_ROUTES}).filter(`],
+      ],
+    },
+    {
       reason: 'outside the gate',
       why: 'The full run has their current versions.',
       exclude: [
@@ -336,7 +350,7 @@ export const EXCEPTIONS = {
         [
           'relay/openapi',
           'routes.filter(',
-          "routes.concat('/api/rooms/{room}/files/{id}').filter(",
+          `routes.concat('/api/rooms/{room}/files/{id}', ${FILE_ROUTES}).filter(`,
         ],
       ],
     },

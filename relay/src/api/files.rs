@@ -50,6 +50,23 @@ impl From<FileError> for Answer {
     }
 }
 
+pub(super) fn check_id(id: &str) -> Result<(), Answer> {
+    if id.len() == 64 && id.bytes().all(|it| matches!(it, b'0'..=b'9' | b'a'..=b'f')) {
+        return Ok(());
+    }
+    let got: String = id.chars().take(80).collect();
+    let why = "a file's id must be its SHA-256, as 64 lower-case hexadecimal digits";
+    Err(invalid(format!("{why}, got {got:?}")))
+}
+
+pub(super) async fn open_files(relay: &Relay) -> Result<(Arc<dyn Files>, Quota), Answer> {
+    let why = "this relay stores no files: start it with --files BYTES";
+    let unsupported = || Answer::error(404, "UNSUPPORTED", why);
+    let quota = relay.options.quota().ok_or_else(unsupported)?;
+    let opened = relay.registry.logs.open().await.map_err(Answer::storage_failed)?;
+    Ok((opened.files.clone().ok_or_else(unsupported)?, quota))
+}
+
 #[derive(Deserialize)]
 struct Id {
     id: String,
@@ -74,16 +91,9 @@ impl FromRequestParts<Arc<Relay>> for Target {
             check_may_write(&grant)?;
         }
         let Path(Id { id }) = Path::from_request_parts(parts, relay).await.map_err(invalid)?;
-        if id.len() != 64 || !id.bytes().all(|it| matches!(it, b'0'..=b'9' | b'a'..=b'f')) {
-            let why = "a file's id must be its SHA-256, as 64 lower-case hexadecimal digits";
-            return Err(invalid(why));
-        }
+        check_id(&id)?;
         let Query(seen) = Query::try_from_uri(&parts.uri).map_err(invalid)?;
-        let why = "this relay stores no files: start it with --files BYTES";
-        let unsupported = || Answer::error(404, "UNSUPPORTED", why);
-        let quota = relay.options.quota().ok_or_else(unsupported)?;
-        let opened = relay.registry.logs.open().await.map_err(Answer::storage_failed)?;
-        let files = opened.files.clone().ok_or_else(unsupported)?;
+        let (files, quota) = open_files(relay).await?;
         Ok(Self { files, key: FileKey { room, id }, seen, quota, grant })
     }
 }

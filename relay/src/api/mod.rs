@@ -6,6 +6,7 @@ mod extract;
 mod files;
 mod history;
 mod idempotency;
+mod inventory;
 mod lifecycle;
 mod listing;
 mod revoke;
@@ -42,7 +43,8 @@ use crate::origin::{Allowed, check_origin};
 const ROUTES: &str = "use GET /api/rooms, GET, PUT or DELETE /api/rooms/NAME, \
                       GET /api/rooms/NAME/info, \
                       GET /api/rooms/NAME/state, GET /api/rooms/NAME/actions, \
-                      GET /api/rooms/NAME/history, \
+                      GET /api/rooms/NAME/history, GET /api/rooms/NAME/files, \
+                      POST /api/rooms/NAME/files/states, POST /api/rooms/NAME/files/cleanup, \
                       GET, PUT or DELETE /api/rooms/NAME/files/ID, \
                       POST /api/rooms/NAME/perform or \
                       POST /api/revocations, and write a / in NAME as %2F";
@@ -87,6 +89,9 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
         ("rooms/{room}/info", get(listing::info)),
         ("rooms/{room}/state", get(state::state)),
         ("rooms/{room}/actions", get(actions)),
+        ("rooms/{room}/files", get(inventory::list)),
+        ("rooms/{room}/files/states", post(inventory::states)),
+        ("rooms/{room}/files/cleanup", post(inventory::clean_up)),
         ("rooms/{room}/files/{id}", get(files::download).put(files::upload).delete(files::remove)),
         ("rooms/{room}/history", get(history::outline).delete(history::forget)),
         ("rooms/{room}/history/actions", get(history::actions)),

@@ -29,6 +29,7 @@
 //! - `archive`: one room of it, to keep it or to take it elsewhere
 //! - `moments`: reads a history, and exports a moment of it
 //! - `uploads`: stores, verifies, reads and removes files
+//! - `inventory`: lists a room's files, and removes unused ones
 //! - `sqlite`: the database in a file
 //! - `postgres`: the database for several relays
 //! - `leases`: which of them keeps a room
@@ -46,6 +47,7 @@ mod duties;
 mod files;
 mod filesystem;
 mod history;
+mod inventory;
 mod leases;
 mod lifecycle;
 mod memory;
@@ -71,6 +73,7 @@ pub use self::duties::{Duty, Page, Report, Status};
 pub use self::files::rows::{File, FileKey, PIECE, UNIT};
 pub use self::filesystem::{FileId, inherit_owner};
 pub use self::history::{Entry, Forgotten, Moment, Outline, Retention, Saved, Window};
+pub use self::inventory::{Cleanup, FileList, FileState, Inventory, StoredFile};
 pub use self::lifecycle::now_ms;
 pub use self::memory::MemoryLog;
 pub use self::moments::History;

@@ -9,6 +9,7 @@ use conflux::room::{Index, Outcome, Position, Stored};
 use serde::{Deserialize, Serialize};
 
 use super::clock::{EARLIEST, Reading, now};
+use super::files::unused::UNUSED;
 use super::sql::{Problem, Transaction, Value};
 use super::values::{read_record, unseal_chunk, write_record};
 use super::{Append, Duty, Snapshot};
@@ -73,6 +74,11 @@ pub(super) fn stamp(sql: &mut impl Transaction) -> Result<u64, Problem> {
     Ok(now().max(noted(sql, CLOCK)?.unwrap_or_default()))
 }
 
+/// The time by which something may expire between two readings of the clock.
+pub(super) fn expiry_time(sql: &mut impl Transaction) -> Result<u64, Problem> {
+    Ok(now().min(noted(sql, CLOCK)?.unwrap_or_default()))
+}
+
 /// Takes a reading of the clock. Returns the time by which rooms and keys expire.
 pub(super) fn trusted_time(sql: &mut impl Transaction, clock: Reading) -> Result<u64, Problem> {
     let (now, suspect) = match clock {
@@ -83,10 +89,15 @@ pub(super) fn trusted_time(sql: &mut impl Transaction, clock: Reading) -> Result
         note(sql, CLOCK, now)?;
     }
     // What was stamped while the clock was behind counts as used now.
-    for (table, stamp) in [("conflux_rooms", "used"), ("conflux_requests", "begun")] {
+    for (table, stamp, rows) in [
+        ("conflux_rooms", "used", "TRUE"),
+        ("conflux_requests", "begun", "TRUE"),
+        ("conflux_about", "value", &format!("what LIKE '{UNUSED}%'")),
+    ] {
         sql.execute(
             &format!(
-                "UPDATE {table} SET {stamp} = $1 WHERE {stamp} < $1 AND ({stamp} < $2 OR {stamp} >= $3)"
+                "UPDATE {table} SET {stamp} = $1
+                 WHERE {rows} AND {stamp} < $1 AND ({stamp} < $2 OR {stamp} >= $3)"
             ),
             &[now, EARLIEST, suspect].map(Value::Number),
         )?;

@@ -8,6 +8,8 @@ use sha2::{Digest as _, Sha256};
 use super::database::DatabaseLog;
 use super::files::cleanup::collect;
 use super::files::rows::{self, File, FileKey};
+use super::files::unused;
+use super::inventory::Inventory;
 use super::sql::{Database, Problem, Transaction};
 use super::{Error, lifecycle, tables};
 
@@ -67,8 +69,9 @@ pub enum FileError {
 }
 
 /// The files of all rooms. Each call blocks until its changes are durable.
-pub trait Files: Send + Sync {
-    /// Begins an upload, which reserves its size, or finds the one that has begun.
+pub trait Files: Inventory {
+    /// Begins an upload, which reserves its size, or finds the one that has begun. A file that is
+    /// added again no longer counts as unused.
     fn begin(&self, key: &FileKey, size: u64, seen: Seen, quota: Quota) -> Result<File, FileError>;
     /// Stores a piece. Returns the file, and how many of the bytes were new.
     fn put(
@@ -91,17 +94,22 @@ pub trait Files: Send + Sync {
 /// What a transaction has decided, unless the database has failed.
 type Decided<T> = Result<Result<T, FileError>, Problem>;
 
+/// Whether a room exists, and is the one that had this epoch.
+pub(super) fn check_room(sql: &mut impl Transaction, room: &str, epoch: Epoch) -> Decided<()> {
+    let end = tables::end(sql, room)?;
+    Ok(match lifecycle::status(sql, room, end)?.life.refusal(epoch) {
+        Some(_) => Err(FileError::RoomDeleted),
+        None if end.index == 0 => Err(FileError::NoRoom),
+        None => Ok(()),
+    })
+}
+
 /// A file of a room that exists.
 fn look_up(sql: &mut impl Transaction, key: &FileKey, seen: Seen) -> Decided<Option<File>> {
-    let end = tables::end(sql, &key.room)?;
-    if lifecycle::status(sql, &key.room, end)?.life.refusal(seen.epoch).is_some() {
-        return Ok(Err(FileError::RoomDeleted));
-    }
-    let file = rows::find(sql, key)?;
-    Ok(match file {
-        _ if end.index == 0 => Err(FileError::NoRoom),
-        Some(file) if seen.resume && file.is_removed() => Err(FileError::Removed),
-        file => Ok(file),
+    let room = check_room(sql, &key.room, seen.epoch)?;
+    Ok(match rows::find(sql, key)? {
+        Some(File::REMOVED) if seen.resume => room.and(Err(FileError::Removed)),
+        file => room.map(|()| file),
     })
 }
 
@@ -131,6 +139,8 @@ impl<D: Database> DatabaseLog<D> {
                 return Ok(Err(FileError::RelayFull(quota.total)));
             } else if old != Some(new) {
                 rows::replace(sql, key, old, Some(new))?;
+            } else {
+                unused::set(sql, key, None)?;
             }
             Ok(Ok((old, new)))
         })??;
@@ -160,9 +170,11 @@ fn hold(sql: &mut impl Transaction, key: &FileKey, file: File) -> Result<Option<
 impl<D: Database> Files for DatabaseLog<D> {
     fn begin(&self, key: &FileKey, size: u64, seen: Seen, quota: Quota) -> Result<File, FileError> {
         let is_usable = |it: &File| !it.is_removed() && (it.size == size || it.is_verified);
-        let file = match self.read_room(&key.room, |sql| look_up(sql, key, seen))?? {
-            Some(file) if is_usable(&file) => file,
-            _ if size > quota.file => return Err(FileError::TooLarge(size, quota.file)),
+        let (found, unused_since) = self
+            .read_room(&key.room, |sql| Ok((look_up(sql, key, seen)?, unused::since(sql, key)?)))?;
+        let file = match found?.filter(is_usable) {
+            Some(file) if unused_since.is_none() => file,
+            None if size > quota.file => return Err(FileError::TooLarge(size, quota.file)),
             _ => self.change(key, (seen, quota), |old| {
                 old.filter(is_usable).map_or_else(|| File::new(size), Ok)
             })?,

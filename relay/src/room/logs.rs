@@ -25,6 +25,8 @@ use crate::health::Health;
 const LIVE_EVERY: Duration = Duration::from_secs(1);
 /// How long a working storage takes at most to answer.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long the metrics wait for the storage. They matter most while it is down.
+const METRIC_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Where logs are.
 #[derive(Clone)]
@@ -256,6 +258,12 @@ impl Logs {
     /// The logs, if they are open.
     pub(crate) fn opened(&self) -> Option<&Arc<Opened>> {
         self.opened.get()
+    }
+
+    /// The size of all rooms' files, if the relay stores files and its storage answers.
+    pub(crate) async fn file_bytes(&self) -> Option<u64> {
+        let files = self.opened()?.files.clone().filter(|_| self.health.has_storage())?;
+        timeout(METRIC_TIMEOUT, spawn_blocking(move || files.file_bytes())).await.ok()?.ok()?.ok()
     }
 
     /// Opens the logs if there are any. The error says what to do.

@@ -1,8 +1,10 @@
 //! What the hourly sweep does with files. tests/relay/files-api.mjs covers the routes.
 
+use std::collections::HashSet;
+
 use conflux_relay::log::{
-    Database, DatabaseLog, FileError, FileKey, Files as _, Log as _, PostgresLog, Quota, Reading,
-    Seen, UNIT, now,
+    Database, DatabaseLog, FileError, FileKey, Files as _, Inventory as _, Log as _, PostgresLog,
+    Quota, Reading, Seen, UNIT, now,
 };
 
 use super::disk::Disk;
@@ -52,6 +54,21 @@ fn an_abandoned_upload_is_deleted_after_a_day_in_postgres() {
     let server = Postgres::shared();
     let log = PostgresLog::connect(&server.database()).expect("a log");
     an_abandoned_upload_is_deleted_after_a_day(&log);
+}
+
+#[test]
+fn an_omission_while_the_clock_was_behind_counts_from_its_correction() {
+    let disk = Disk::new();
+    let log = disk.open().expect("a log");
+    log.enable_files().expect("tables");
+    log.append("room", at(0, 0), &begin(1, 1)).expect("a room");
+    let file = log.begin(&key(ABC), 3, Seen::default(), QUOTA).expect("an upload");
+    log.verify(&key(ABC), log.put(&key(ABC), file, 0, b"abc").expect("stored").0).expect("it");
+    let since = now();
+    log.clean_up("room", &HashSet::new(), false).expect("a cleanup");
+    let later = since + 1000 * HOUR;
+    log.expire(Reading::Corrected { since, now: later }).expect("a sweep");
+    assert_eq!(log.list_files("room").expect("a list").files[0].unused_since, Some(1000 * later));
 }
 
 #[test]

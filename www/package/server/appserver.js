@@ -116,6 +116,8 @@ export class AppServer {
     this.token = client.token
     this.read = client.read
     this.perform = client.perform
+    this.listFiles = client.listFiles
+    this.removeUnusedFiles = client.removeUnusedFiles
     this.gateway = new Gateway({
       ...options,
       allowsDevUsers,

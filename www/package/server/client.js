@@ -1,4 +1,4 @@
-// `token`, `read` and `perform` for the app's backend: in the server's process, or in another one.
+// What the app's backend does with rooms: in the server's process, or in another one.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fail, withApplied } from '../common/errors.js'
 import { toJson } from '../common/json.js'
@@ -27,7 +27,7 @@ const SERVICE = { sub: 'conflux-service' }
 const readAnswer = async (response) => {
   const { ok, status, url } = response
   const text = await response.text()
-  if (ok && /^\{("state"|"view"|"action"|\})/.test(text)) return JSON.parse(text)
+  if (ok && /^\{("state"|"view"|"action"|"files"|"removed"|\})/.test(text)) return JSON.parse(text)
   if (text.startsWith('{"error":{"code"')) {
     const { code, message } = JSON.parse(text).error
     const isVerdict = status === 422
@@ -59,6 +59,17 @@ const encodeArgs = (args) => {
   if (given.includes(undefined))
     throw fail('INVALID_ARGUMENT', 'only the last arguments may be undefined: pass null instead')
   return toJson(given, 'args')
+}
+
+/** @param {any} used */
+const toIds = (used) => {
+  const expected = 'a list of the ids of files'
+  if (typeof used !== 'object' || !used?.[Symbol.iterator])
+    throw badArgument('removeUnusedFiles', expected, used)
+  const ids = [...new Set(used)]
+  for (const id of ids)
+    if (typeof id !== 'string') throw badArgument('removeUnusedFiles', `${expected} only`, id)
+  return ids
 }
 
 /** @type {(caller: string, timeout: unknown, unknown: object) => void} */
@@ -109,9 +120,9 @@ export const createClient = (backend) => {
   }
   /** @type {(room: string, route: string) => string} */
   const address = (room, route) => `/api/${route}?${new URLSearchParams({ name: room })}`
-  /** @type {(route: string, method: string, token: string, timeout: number) => Promise<any>} */
-  const get = (route, method, token, timeout) => {
-    const init = { method, headers: { authorization: `Bearer ${token}` } }
+  /** @type {(route: string, method: string, token: string, timeout: number, body?: string) => Promise<any>} */
+  const get = (route, method, token, timeout, body) => {
+    const init = { method, body, headers: { authorization: `Bearer ${token}` } }
     /** @type {Parameters<typeof request>[0]} */
     const send = (left, signal) => backend.fetch(`${route}&timeout=${left}`, { ...init, signal })
     return request(send, timeout, true)
@@ -169,6 +180,23 @@ export const createClient = (backend) => {
         })
       }
       return (await request(send, timeout, key !== undefined)).action
+    },
+
+    async listFiles(room, options = {}) {
+      const { timeout = TIMEOUT, ...unknown } = options
+      checkRoom('listFiles', room)
+      checkOptions('listFiles', timeout, unknown)
+      const token = await sign(room, SERVICE, 'judge')
+      return get(address(room, 'rooms/-/files'), 'GET', token, timeout)
+    },
+
+    async removeUnusedFiles(room, used, options = {}) {
+      const { dryRun = false, timeout = MAX_TIMEOUT, ...unknown } = options
+      checkRoom('removeUnusedFiles', room)
+      checkOptions('removeUnusedFiles', timeout, unknown)
+      const body = JSON.stringify({ used: toIds(used), dryRun })
+      const token = await sign(room, SERVICE, 'judge')
+      return get(address(room, 'rooms/-/files/cleanup'), 'POST', token, timeout, body)
     },
   }
 }

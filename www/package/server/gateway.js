@@ -35,12 +35,14 @@ import { NOT_SERVED, answerToken } from './tokenroute.js'
 export const DEFAULT_PATH = '/conflux'
 const HISTORY = '/api/rooms/-/history'
 const VIEW = `/api/${VIEW_ROUTE}`
+const FILES = '/api/rooms/-/files'
 const FILE = /^\/api\/rooms\/-\/files\/[0-9a-f]{64}$/
 /** The methods of each other route. */
 const ROUTES = new Map([
   ['/token', ['POST']],
   ['/ws', ['GET']],
   [VIEW, ['POST']],
+  [`${FILES}/states`, ['POST']],
   [HISTORY, ['GET']],
   [`${HISTORY}/actions`, ['GET']],
   [`${HISTORY}/state`, ['GET']],
@@ -48,6 +50,8 @@ const ROUTES = new Map([
 const BACKEND_ROUTES = new Map([
   ['/api/rooms/-/state', ['GET']],
   ['/api/rooms/-/perform', ['POST']],
+  [FILES, ['GET']],
+  [`${FILES}/cleanup`, ['POST']],
 ])
 
 /** @param {string} route */

@@ -36,6 +36,42 @@ export interface BackendPerformOptions {
   timeout?: number | undefined
 }
 
+/** A file of a room. Times are in ms since 1970. */
+export interface StoredFile {
+  /** The `id` of its references. */
+  id: string
+  /** In bytes. */
+  size: number
+  /** When its upload finished, or `null` if it has not. */
+  uploadedAt: number | null
+  /** The time since which every call of `removeUnusedFiles` has omitted it, or `null`. */
+  unusedSince: number | null
+}
+
+/** The result of `listFiles`. */
+export interface RoomFiles {
+  /** Ordered by `id`. */
+  files: StoredFile[]
+  /** The total that counts towards the room's limit. */
+  bytes: number
+}
+
+/** The options of `removeUnusedFiles`. */
+export interface CleanupOptions {
+  /** Returns the same result, but removes nothing, and does not count as a call. */
+  dryRun?: boolean | undefined
+  /** How long it retries during an outage, in ms. Default and maximum: 60,000. */
+  timeout?: number | undefined
+}
+
+/** The result of `removeUnusedFiles`. */
+export interface Cleanup {
+  /** The files that this call has removed. */
+  removed: StoredFile[]
+  /** The other files that it has omitted, which stay for now. */
+  unused: StoredFile[]
+}
+
 type Args<F> = F extends (...args: infer A) => unknown ? A : never
 type Result<F> = F extends (...args: never[]) => infer R
   ? Exclude<R, Error | null | void> | undefined
@@ -65,6 +101,18 @@ export interface Rooms<State = any, M extends Methods = any> {
       ? [args?: Args<All[K]>, options?: BackendPerformOptions]
       : [args: Args<All[K]>, options?: BackendPerformOptions]
   ): Promise<Result<All[K]>>
+  /** A room's files, and their total size. Rejects with `ROOM_NOT_FOUND` if nobody has opened it. */
+  listFiles(room: string, options?: Pick<ReadOptions, 'timeout'>): Promise<RoomFiles>
+  /**
+   * Takes the ids of all files that a room uses. Removes a file once every call has omitted it for 30
+   * days, or for as long as the server keeps the `history` if that is longer. The time starts with the
+   * first such call, and starts over if the file is named or added again.
+   */
+  removeUnusedFiles(
+    room: string,
+    used: Iterable<string>,
+    options?: CleanupOptions,
+  ): Promise<Cleanup>
 }
 
 /** The options of `connectServer`. `url` and `key` are required, and may come from `process.env`. */

@@ -7,7 +7,9 @@
 //! Files, lower ones first:
 //!
 //! - `rows`: the tables, and what one transaction does with them
+//! - `unused`: since when the app has not used a file
 //! - `cleanup`: deletes the files of deleted rooms, and uploads that were given up
 
 pub(super) mod cleanup;
 pub(super) mod rows;
+pub(super) mod unused;

@@ -3,6 +3,9 @@
 //! Pieces belong to an *upload*, which has a random number. Discarding an upload only notes that
 //! number, so it is instant for any size, and a late piece cannot end up in the next upload.
 
+use std::collections::HashMap;
+
+use super::unused;
 use crate::log::notes::Notes as _;
 use crate::log::sql::{Cell, Problem, Transaction, Value};
 use crate::log::tables;
@@ -64,6 +67,9 @@ pub struct File {
 impl File {
     /// What remains of a removed file.
     pub(crate) const REMOVED: Self = Self { upload: 0, size: 0, received: 0, is_verified: false };
+    /// What remains after a cleanup. No user has asked for this removal, so any upload undoes it.
+    /// Older relays take it for [`Self::REMOVED`].
+    pub(crate) const CLEANED_UP: Self = Self { received: 1, ..Self::REMOVED };
 
     /// A new upload.
     pub(crate) fn new(size: u64) -> Result<Self, Problem> {
@@ -96,7 +102,24 @@ pub(crate) fn find(sql: &mut impl Transaction, key: &FileKey) -> Result<Option<F
     sql.row(query, &key.values())?.map(File::from_cells).transpose()
 }
 
-/// The same, and no other relay changes the file until the transaction ends.
+/// Those of these files that a room has, by id.
+pub(crate) fn find_all(
+    sql: &mut impl Transaction,
+    room: &str,
+    ids: &[String],
+) -> Result<HashMap<String, File>, Problem> {
+    let places: Vec<_> = (2..ids.len() + 2).map(|number| format!("${number}")).collect();
+    let query = format!(
+        "SELECT id, upload, size, received, verified FROM conflux_files
+         WHERE room = $1 AND id IN ({})",
+        if ids.is_empty() { "NULL".into() } else { places.join(", ") }
+    );
+    let values = [room].into_iter().chain(ids.iter().map(String::as_str)).map(Value::Text);
+    let file = |[id, cells @ ..]: [Cell; 5]| Ok((id.text()?, File::from_cells(cells)?));
+    sql.rows(&query, &values.collect::<Vec<_>>())?.into_iter().map(file).collect()
+}
+
+/// Finds a file, and no other relay changes it until the transaction ends.
 pub(crate) fn hold(sql: &mut impl Transaction, key: &FileKey) -> Result<Option<File>, Problem> {
     let statement = "UPDATE conflux_files SET size = size WHERE room = $1 AND id = $2";
     sql.execute(statement, &key.values())?;
@@ -152,6 +175,7 @@ pub(crate) fn replace(
     if let Some(File { upload, .. }) = old.filter(|old| !old.is_removed()) {
         sql.set_note(&format!("{DISCARDED}{upload}"), Some(upload))?;
     }
+    unused::set(sql, key, None)?;
     // The database reads a wrapped difference as a negative number.
     charge(sql, &key.room, cost(new).wrapping_sub(cost(old)))?;
     let delete = "DELETE FROM conflux_files WHERE room = $1 AND id = $2";
@@ -259,7 +283,8 @@ pub(crate) fn import_file(
 ) -> Result<(), Problem> {
     let old = hold(sql, key)?;
     let new = match (old, size) {
-        (Some(File { is_verified: true, .. }), _) | (Some(_), None) => return Ok(()),
+        (Some(_), None) => return Ok(()),
+        (Some(File { is_verified: true, .. }), _) => return unused::set(sql, key, None),
         (None, None) => File::REMOVED,
         (_, Some(size)) => File { is_verified: size == 0, ..File::new(size)? },
     };
