@@ -619,7 +619,7 @@ describe('redis', () => {
     assert.equal(reports.length, 1)
     const [[code, message]] = reports
     assert.equal(code, 'REDIS')
-    assert.equal(message, 'the Redis server at redis://localhost:6379 cannot be reached (ECONNREFUSED); messages are lost until it can, and the node keeps retrying')
+    assert.equal(message, 'the Redis server at redis://localhost:6379 cannot be reached (ECONNREFUSED); the node keeps retrying')
     publisher.ready()
     subscriber.fall(new Error('the outage goes on'))
     assert.equal(reports.length, 1)

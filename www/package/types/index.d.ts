@@ -846,7 +846,8 @@ export interface Node<State, M extends Methods = Methods> extends Sealer {
    * Throws `NOT_JSON` if the value is not JSON-serializable, and `TOO_LARGE` if its JSON exceeds
    * 1,024 characters.
    * @returns `false` if it was dropped, because this node has closed, or exceeds 20 broadcasts per
-   * second after a burst of 50
+   * second after a burst of 50. `true` does not mean that it was delivered: without a connection,
+   * nobody else gets it.
    */
   broadcast(value: unknown): boolean
   /** This node's view of itself and of the cluster. */
