@@ -58,8 +58,40 @@ const stored = () =>
     }
   })
 
+const showAll = (images) =>
+  images.forEach((image) => globalThis.files.show(document.body.appendChild(new Image()), image))
+
+/** The state of each element. Only one that is `ready` may have a picture. */
+const looks = () =>
+  [...document.images].map((image) => {
+    const { state, missing } = image.dataset
+    if (image.hasAttribute('src') !== (state === 'ready')) return `${state} with ${image.src}`
+    return missing === undefined ? state : `${state} missing`
+  })
+
+/**
+ * Holds all requests back until `releaseRequests()`. `requests` gets the last part of each path, and
+ * `statuses` that of each response.
+ */
+const holdRequests = () => {
+  const [{ fetch }, requests, statuses] = [globalThis, [], []]
+  const released = new Promise((resolve) => (globalThis.releaseRequests = resolve))
+  const held = async (url, init) => {
+    if (!url.pathname?.includes('/files/')) return fetch(url, init)
+    requests.push(url.pathname.split('/').at(-1))
+    await released
+    const response = await fetch(url, init)
+    statuses.push(response.status)
+    return response
+  }
+  Object.assign(globalThis, { fetch: held, requests, statuses })
+}
+
 Object.assign(globalThis, {
   conflux,
+  holdRequests,
+  looks,
+  showAll,
   listUnsent,
   logout,
   pendingInBackground,

@@ -9,7 +9,7 @@ import { sign } from '../relay/backend.mjs'
 import { FILES } from '../relay/files.mjs'
 import { folderWith, relay, secret } from '../relay/support.mjs'
 import { serve } from './static.mjs'
-import { launch, openContext, openPage } from './support.mjs'
+import { eventually, launch, openContext, openPage } from './support.mjs'
 
 export const site = folderWith({
   'blank.html': '<!doctype html><body>',
@@ -64,3 +64,15 @@ export const device = async (t, server, user, limits) => {
 export const add = (page, seed, size) => page.evaluate(`files.add(photo(${seed}, ${size}))`)
 export const sizeOf = (page, file, timeout) =>
   page.evaluate(`sizeOf(${JSON.stringify(file)}, ${timeout})`)
+
+export const saved = (page) =>
+  eventually(page, 'node.status().connected && node.status().pending === 0')
+export const goOffline = async ({ link }, page) => {
+  link.set({ isDown: true })
+  link.cut()
+  await eventually(page, '!node.status().connected')
+}
+export const goOnline = async ({ link }, page) => {
+  link.set({ isDown: false })
+  await page.evaluate('node.reconnect()')
+}

@@ -7,22 +7,23 @@ import { packageDir, snippets } from '../node/support.mjs'
 import { call, judgeToken } from '../relay/backend.mjs'
 import { FILES } from '../relay/files.mjs'
 import { eventually as until, folderWith, relay } from '../relay/support.mjs'
-import { add, browser, device, load, site, sizeOf, startRelay } from './files.mjs'
+import {
+  add,
+  browser,
+  device,
+  goOffline,
+  goOnline,
+  load,
+  saved,
+  site,
+  sizeOf,
+  startRelay,
+} from './files.mjs'
 import { pasteImage } from './paste.mjs'
 import { serve } from './static.mjs'
 import { closePage, eventually, openContext, openInsecure, openPage } from './support.mjs'
 
-const saved = (page) => eventually(page, 'node.status().connected && node.status().pending === 0')
 const stores = (page, kinds) => eventually(page, `stored().then((it) => String(it) === '${kinds}')`)
-const goOffline = async ({ link }, page) => {
-  link.set({ isDown: true })
-  link.cut()
-  await eventually(page, '!node.status().connected')
-}
-const goOnline = async ({ link }, page) => {
-  link.set({ isDown: false })
-  await page.evaluate('node.reconnect()')
-}
 /** Ann's page has been in the room, and has added a file without a connection. */
 const addOffline = async (t, server, options) => {
   const ann = await device(t, server, 'ann')

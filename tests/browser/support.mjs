@@ -37,10 +37,10 @@ export const ROUNDS = Number(process.env.CONFLUX_ROUNDS ?? 1)
 /** Test options that skip a test, with a reason, in engines other than Chromium for which a reason is given. */
 export const leftOut = (reasons) => ({ skip: engine === 'chromium' ? false : (reasons[engine] ?? reasons.others ?? false) })
 
-export const launch = (which = engine) => {
+export const launch = (which = engine, chromiumArgs = []) => {
   switch (which) {
     case 'chromium':
-      return chromium.launch({ executablePath: headless, args })
+      return chromium.launch({ executablePath: headless, args: [...args, ...chromiumArgs] })
     case 'firefox':
       return firefox.launch({ channel: 'moz-firefox', executablePath: firefoxPath })
     case 'webkit':

@@ -294,6 +294,26 @@ it('workspace', async (t) => {
     }
   }
 
+  const addDocument = async (page, title) => {
+    await click(page, '#add')
+    await type(page, title)
+    await status(page, 'Saved')
+    await click(page, TEXT)
+  }
+  /** Cuts the open document's image, pastes it into a new document, and deletes the first one. */
+  const moveImage = async (page, from, to) => {
+    await click(page, `${TEXT} img[src]`)
+    await waitFor(page, 'img.ProseMirror-selectednode')
+    await page.keyboard.press('Control+x')
+    await waitFor(page, `${TEXT} img[src]`, { isGone: true })
+    await addDocument(page, to)
+    await page.keyboard.press('Control+v')
+    await showsImage(page)
+    await activate(page, 'nav span', from)
+    await waitFor(page, 'nav [aria-current] span', { text: from })
+    await deleteDocument(page, [page], from)
+  }
+
   await t.test('tabs share it without a server, and it outlives them', async (t) => {
     const { context } = await newProfile(t)
     const openTab = async () => load(await context.newPage(), address)
@@ -309,10 +329,11 @@ it('workspace', async (t) => {
     const tab = await openTab()
     await expectLines([tab], TEXT, ['No server'])
     await showsImage(tab)
-    await click(tab, '#add')
-    await type(tab, 'Draft')
-    await status(tab, 'Saved')
-    await deleteDocument(tab, [tab], 'Draft')
+    await addDocument(tab, 'Draft')
+    await tab.evaluate(pasteImage, [TEXT, 480])
+    await moveImage(tab, 'Draft', 'Final')
+    await activate(tab, 'nav span', 'Final')
+    await showsImage(tab)
   })
 
   // CodeMirror shares a caret only from a window with the focus. In WebKit that is the last one.
@@ -459,5 +480,39 @@ it('workspace', async (t) => {
     await deleteDocument(ben, pages, 'Launch plan')
     await ann.goto(link)
     await welcome(ann)
+  })
+
+  await t.test('an image that is moved to another document outlives the first one', async () => {
+    await addDocument(ann, 'Sketches')
+    await ann.evaluate(pasteImage, [TEXT, 480])
+    await showsImage(ann)
+    await status(ann, 'Saved')
+    await moveImage(ann, 'Sketches', 'Gallery')
+    await activate(ben, 'nav span', 'Gallery')
+    await waitFor(ben, 'nav [aria-current] span', { text: 'Gallery' })
+    await ben.reload()
+    await showsImage(ben)
+    await shot(ben, 'moved')
+  })
+
+  await t.test('an image without a file, and one that cannot be decoded, say so', async () => {
+    await ben.evaluate(async (selector) => {
+      const file = { id: '0'.repeat(64), type: 'image/png', size: 1 }
+      const { editor } = document.querySelector(selector)
+      editor.commands.setContent({
+        type: 'doc',
+        content: [{ type: 'picture', attrs: { file } }, { type: 'paragraph' }],
+      })
+      editor.commands.focus('end')
+      const clipboardData = new DataTransfer()
+      clipboardData.items.add(new File(['no pixels'], 'photo.heic', { type: 'image/heic' }))
+      editor.view.dom.dispatchEvent(Object.assign(new Event('paste'), { clipboardData }))
+    }, TEXT)
+    for (const state of ['[data-state=loading][data-missing]', '[data-state=failed]']) {
+      await waitFor(ben, `img${state}`)
+      const label = `getComputedStyle(document.querySelector('img${state}')).backgroundImage`
+      assert.match(await ben.evaluate(label), /This image/)
+    }
+    await shot(ben, 'missing')
   })
 })

@@ -177,7 +177,8 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
     },
     app: core.app,
   }
-  let key = ''
+  let group = ''
+  const keyOf = (/** @type {string} */ room) => JSON.stringify([group, room])
   /** @type {Room} */
   let room
   /** @param {Uint8Array} frame */
@@ -189,12 +190,12 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
     get connected() {
       return guest.socket !== undefined
     },
-    files: () => room.files,
+    files: (other) => (other === name ? room : rooms.get(keyOf(other)))?.files,
     sealer: () => (room?.mayJudge(guest) ? createSealer(name, getKeys) : undefined),
     connect(_id, receive, changed, channel) {
-      key = JSON.stringify([channel, name])
-      room = rooms.get(key) ?? new Room(new CoreRoom(channel))
-      rooms.set(key, room)
+      group = channel
+      room = rooms.get(keyOf(name)) ?? new Room(new CoreRoom(channel))
+      rooms.set(keyOf(name), room)
       room.guests.add(Object.assign(guest, { receive, changed }))
       room.schedule()
     },
@@ -202,7 +203,7 @@ export const memoryRoom = ({ room: name, role = 'write', claims }, CoreRoom, cor
       room.core.disconnect(guest.socket ?? 0)
       guest.socket = undefined
       room.guests.delete(guest)
-      if (room.guests.size === 0) rooms.delete(key)
+      if (room.guests.size === 0) rooms.delete(keyOf(name))
       room.schedule()
     },
     send: (_to, frame) => broadcast(frame),

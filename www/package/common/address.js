@@ -74,7 +74,8 @@ const fetchToken = async (route, { room, headers }) => {
 }
 
 /**
- * A channel's token function. It notes what the server has announced, for relayhttp.js.
+ * A channel's token function. It notes what the server has announced, for relayhttp.js. With
+ * `forRoom`, files are copied from other rooms.
  * @type {(route: string, channel: ServerChannel) => () => Promise<string>}
  */
 const tokenFrom = (route, channel) => {
@@ -83,7 +84,8 @@ const tokenFrom = (route, channel) => {
     Object.assign(token, { hasOwnHeader })
     return text
   }
-  return token
+  const forRoom = (/** @type {string} */ room) => tokenFrom(route, { ...channel, room })
+  return Object.assign(token, { forRoom })
 }
 
 /**

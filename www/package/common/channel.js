@@ -23,7 +23,7 @@ import { fail } from './errors.js'
  * @property {() => void} [check] Throws what `connect` would throw because the platform lacks
  *   something.
  * @property {() => number} [now] The relay's clock.
- * @property {() => Map<string, any>} [files] The files of a room in memory.
+ * @property {(room: string) => Map<string, any> | undefined} [files] The files of a room in memory.
  * @property {() => Sealer | undefined} [sealer] In a memory room, for a node that may judge.
  * @property {boolean} [connected] Whether frames can travel now.
  * @property {string} [reason] Why they cannot.
@@ -189,7 +189,7 @@ export const place = (url) =>
  * @param {unknown} why
  */
 export const unreachable = (where, why) =>
-  `${where} cannot be reached (${why}); messages are lost until it can, and the node keeps retrying`
+  `${where} cannot be reached (${why}); the node keeps retrying`
 
 /**
  * Reports once per outage that a server cannot be reached. `ends` marks the end of an outage.

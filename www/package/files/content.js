@@ -43,12 +43,17 @@ export const checkReference = (method, file) => {
 /** @param {FileReference} file */
 const essenceOf = ({ type }) => String(type).split(';')[0].trim().toLowerCase()
 
-/** @type {(file: FileReference, bytes: Uint8Array) => Blob} */
-export const toBlob = (file, bytes) => {
+/** @param {FileReference} file */
+const safeTypeOf = (file) => {
   const type = essenceOf(file)
-  const safeType = INERT.test(type) ? type : 'application/octet-stream'
-  return new Blob([/** @type {BlobPart} */ (bytes)], { type: safeType })
+  if (!INERT.test(type)) return 'application/octet-stream'
+  const charset = type === 'text/plain' && /;\s*charset="?([\w-]+)/i.exec(file.type)?.[1]
+  return charset ? `${type};charset=${charset}` : type
 }
+
+/** @type {(file: FileReference, bytes: Uint8Array) => Blob} */
+export const toBlob = (file, bytes) =>
+  new Blob([/** @type {BlobPart} */ (bytes)], { type: safeTypeOf(file) })
 
 /**
  * A URL for an `<img>`. An SVG needs its real type, so it gets a `data:` URL, which has no origin.

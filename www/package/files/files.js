@@ -2,21 +2,26 @@
 import { call, fail } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { badArgument } from '../common/options.js'
-import { checkReference, idOf, toBlob, toImageUrl } from './content.js'
+import { checkReference, idOf, toBlob } from './content.js'
 import { browserStore, memoryStore } from './filestores.js'
+import { showImage } from './images.js'
 import { localFiles } from './localfiles.js'
 import { roomFiles } from './roomfiles.js'
 import { onAbort, orAbort } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
 /** @import * as api from '../types/files.js' */
+/** @import { Downloads, Wait } from './downloads.js' */
+/** @import { FileCache } from './filecache.js' */
 /** @import { Uploads } from './uploads.js' */
 /**
  * Where a kind of cluster keeps its files.
  * @typedef {object} Backend
  * @property {(file: api.FileReference, bytes: Uint8Array) => Promise<void>} add
- * @property {(id: string, signal: AbortSignal) => Promise<Uint8Array>} get
+ * @property {(file: api.FileReference, wait: Wait) => Promise<Uint8Array>} get
+ * @property {(file: api.FileReference, source: api.CopyOptions, signal: AbortSignal) => Promise<Uint8Array>} getFrom
  * @property {(id: string) => Promise<void>} remove
+ * @property {Pick<FileCache, 'read'> & Pick<Downloads, 'confirm'>} [cached]
  * @property {Uploads} [uploads]
  */
 
@@ -48,14 +53,15 @@ const watchStop = (context) => {
  */
 const backendFor = (context, options) => {
   const { kind, channel, cluster = '' } = context.options
-  if (kind === 'elastic') return localFiles(async () => browserStore, cluster)
+  if (kind === 'elastic')
+    return localFiles(async (cluster) => ({ store: browserStore, cluster }), cluster)
   if (kind === 'room' && channel.name === 'websocket') return roomFiles(context, options)
   if (kind === 'room') {
-    const open = async () => {
+    const open = async (/** @type {string} */ room) => {
       await context.background
-      return memoryStore(context.channel?.files?.())
+      return { store: memoryStore(context.channel?.files?.(room)), cluster: '' }
     }
-    return localFiles(open, '')
+    return localFiles(open, String(channel.room))
   }
   const why = 'a fixed cluster cannot store files: use a room, or tabs without `clusterSize`'
   throw fail('UNSUPPORTED', why)
@@ -97,15 +103,19 @@ class Files {
     if (this.#context.access === 'read') throw fail('FORBIDDEN', "the token's role is `read`")
   }
 
+  /** @param {number} size */
+  #checkSize(size) {
+    if (!(size > this.#maxFileBytes)) return
+    const why = `the file is ${size} bytes, and the limit is ${this.#maxFileBytes}`
+    throw fail('TOO_LARGE', `${why}: see \`maxFileBytes\``)
+  }
+
   /** @param {Blob} blob */
   async add(blob) {
     if (typeof blob?.arrayBuffer !== 'function' || typeof blob.size !== 'number')
       throw badArgument('add', 'a Blob or a File', blob)
     this.#checkMayWrite()
-    if (blob.size > this.#maxFileBytes) {
-      const why = `the file is ${blob.size} bytes, and the limit is ${this.#maxFileBytes}`
-      throw fail('TOO_LARGE', `${why}: see \`maxFileBytes\``)
-    }
+    this.#checkSize(blob.size)
     const buffer = await blob.arrayBuffer().catch((cause) => {
       const error = fail('INVALID_ARGUMENT', `the file cannot be read: ${cause?.message}`)
       throw Object.assign(error, { cause })
@@ -119,19 +129,50 @@ class Files {
   }
 
   /**
+   * Runs a task until `signal` aborts or the node stops.
+   * @type {<T>(signal: AbortSignal | undefined, task: (signal: AbortSignal) => Promise<T>) => Promise<T>}
+   */
+  async #run(signal, task) {
+    const either = new AbortController()
+    const unlisten = onAbort([signal, this.#stopped], (reason) => either.abort(reason))
+    try {
+      either.signal.throwIfAborted()
+      return await orAbort(task(either.signal), either.signal)
+    } finally {
+      unlisten()
+    }
+  }
+
+  /**
    * @param {api.FileReference} file
    * @param {{ signal?: AbortSignal }} [options]
    */
   async get(file, { signal } = {}) {
     checkReference('get', file)
-    const either = new AbortController()
-    const unlisten = onAbort([signal, this.#stopped], (reason) => either.abort(reason))
-    try {
-      either.signal.throwIfAborted()
-      return toBlob(file, await orAbort(this.#backend.get(file.id, either.signal), either.signal))
-    } finally {
-      unlisten()
+    return toBlob(file, await this.#run(signal, (signal) => this.#backend.get(file, { signal })))
+  }
+
+  /**
+   * @param {api.FileReference} file
+   * @param {api.CopyOptions} source
+   */
+  async copy(file, source) {
+    checkReference('copy', file)
+    if (typeof source?.from !== 'string' || source.from === '')
+      throw badArgument('copy', "`from` to be a room's name", source?.from)
+    this.#checkMayWrite()
+    const copy = async () => {
+      const backend = this.#backend
+      const bytes = await this.#run(source.signal, (signal) =>
+        backend.getFrom(file, source, signal),
+      )
+      this.#checkSize(bytes.length)
+      const type = typeof file.type === 'string' ? file.type : 'application/octet-stream'
+      const added = { id: file.id, type, size: bytes.length }
+      await backend.add(added, bytes)
+      return added
     }
+    return this.#backend.uploads?.track(copy()) ?? copy()
   }
 
   /** @param {api.FileReference} file */
@@ -147,21 +188,15 @@ class Files {
    */
   show(image, file) {
     if (!image?.dataset) throw badArgument('show', 'an <img> element', image)
-    const release = new AbortController()
-    const { signal } = release
-    const load = async () => {
-      const url = await toImageUrl(file, await this.get(file, { signal }))
-      if (signal.aborted) return URL.revokeObjectURL(url)
-      image.src = url
-      image.dataset.state = 'ready'
-      signal.onabort = () => {
-        if (image.src === url) image.removeAttribute('src')
-        URL.revokeObjectURL(url)
-      }
-    }
-    image.dataset.state = 'loading'
-    load().catch(() => signal.aborted || (image.dataset.state = 'failed'))
-    return () => release.abort()
+    const backend = this.#backend
+    return showImage(image, file, {
+      readCached: async () => {
+        checkReference('show', file)
+        return this.#stopped.aborted ? undefined : backend.cached?.read(file.id)
+      },
+      confirm: async (signal) => Boolean(await backend.cached?.confirm(file.id, signal)),
+      get: (wait) => this.#run(wait.signal, (signal) => backend.get(file, { ...wait, signal })),
+    })
   }
 
   uploads = () => this.#uploads

@@ -3,6 +3,7 @@ import { notice } from '../api/events.js'
 import { Tokens } from '../channels/tokens.js'
 import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
+import { claimsOf } from '../common/login.js'
 import { apiUrl, fetchApi } from '../common/relayhttp.js'
 import { onAbort, orAbort, pause } from './waiting.js'
 
@@ -21,7 +22,12 @@ import { onAbort, orAbort, pause } from './waiting.js'
 
 const PATIENCE = 60_000
 /** The first and the longest pause before a retry, in ms. */
-const PAUSES = [250, 15_000]
+export const PAUSES = [250, 15_000]
+/**
+ * The next pause. It grows slowly, because it also delays an image whose upload has just finished.
+ * @param {number} ms
+ */
+export const lengthen = (ms) => Math.min(1.25 * ms, PAUSES[1])
 /** The app is told of a transfer that has been failing for so long, in ms. */
 const REPORT_AFTER = 10_000
 /**
@@ -63,9 +69,28 @@ const toError = (status, text, origin) => {
     return outage(`${origin} responded with ${status}: does its proxy forward /api?`)
   const { code, message } = JSON.parse(text).error
   const refusal = REFUSALS[code] ?? RETRYABLE[code]
-  if (!refusal) return Object.assign(outage(message), { isExpected: code === 'FILE_NOT_FOUND' })
+  if (!refusal) return Object.assign(outage(message), { reason: code })
   const why = code === 'NOT_FOUND' ? 'this relay stores no files: upgrade it' : message
   return Object.assign(fail(refusal, why), { status, isRetryable: code in RETRYABLE })
+}
+
+/**
+ * Whether the user may not read the room. As for the room's cached copy, an expired token does not
+ * count.
+ * @type {(error: any, token: string | undefined) => boolean}
+ */
+const isDenial = ({ status }, token) =>
+  status === 403 || (status === 401 && 1000 * Number(claimsOf(token ?? '').exp) > Date.now())
+
+/**
+ * A node waits until its own room exists and lets it in. For another room, those are answers.
+ * @type {(error: any, room: string) => unknown}
+ */
+const inOtherRoom = (error, room) => {
+  const name = JSON.stringify(room)
+  if (error?.reason === 'ROOM_NOT_FOUND') return fail('NOT_FOUND', `there is no room ${name}`)
+  if (![403, 404].includes(error?.cause?.status)) return error
+  return fail('FORBIDDEN', `this user cannot read the room ${name}: ${error.cause.message}`)
 }
 
 export class RelayFiles {
@@ -90,6 +115,26 @@ export class RelayFiles {
     this.#channel = /** @type {WebsocketChannel} */ (context.channelOptions)
   }
 
+  /**
+   * The routes of another room on the same relay.
+   * @type {(room: string, token?: WebsocketChannel['token']) => RelayFiles}
+   */
+  forRoom(room, token = Object(this.#channel.token).forRoom?.(room) ?? this.#channel.token) {
+    const other = new RelayFiles(this.#context)
+    other.#channel = { ...this.#channel, room, token }
+    other.#wakers = this.#wakers
+    return other
+  }
+
+  /**
+   * Returns a function that removes the listener.
+   * @param {() => void} listener
+   */
+  onWake(listener) {
+    this.#wakers.add(listener)
+    return () => void this.#wakers.delete(listener)
+  }
+
   wake() {
     this.#reported.clear()
     for (const wake of [...this.#wakers]) wake()
@@ -106,7 +151,7 @@ export class RelayFiles {
     let [ms, failingSince] = [PAUSES[0], Infinity]
     return (error) => {
       // The node reports its own outages.
-      const isFailing = error && !error.isExpected && this.isReachable
+      const isFailing = error && error.reason !== 'FILE_NOT_FOUND' && this.isReachable
       failingSince = isFailing ? Math.min(failingSince, performance.now()) : Infinity
       const message = `a file cannot be ${what}, and is retried: ${error?.message}`
       if (performance.now() > failingSince + REPORT_AFTER && !this.#reported.has(message)) {
@@ -114,8 +159,7 @@ export class RelayFiles {
         notice(this.#context, 'error', error.code ?? 'RELAY', message)
       }
       const paused = pause(ms, signal, this.#wakers)
-      // It grows slowly, because it also delays an image whose upload has just finished.
-      ms = Math.min(1.25 * ms, PAUSES[1])
+      ms = lengthen(ms)
       return paused
     }
   }
@@ -131,6 +175,15 @@ export class RelayFiles {
     while (!this.isReachable) await pause(Infinity, signal, this.#wakers)
   }
 
+  /**
+   * The same, but it is enough that the server has turned the node away.
+   * @param {AbortSignal} signal
+   */
+  async answered(signal) {
+    while (!this.isReachable && this.#context.admission !== null)
+      await pause(Infinity, signal, this.#wakers)
+  }
+
   /** The app may have logged in as somebody else, which the node learns only when it reconnects. */
   async #currentToken() {
     const { token } = this.#channel
@@ -142,7 +195,8 @@ export class RelayFiles {
       return next
     } catch (/** @type {any} */ error) {
       this.#token = undefined
-      throw outage(`\`channel.token\` did not provide a token: ${error?.message}`, error)
+      const failure = outage(`\`channel.token\` did not provide a token: ${error?.message}`, error)
+      throw Object.assign(failure, { isDenied: error?.status === 403 })
     }
   }
 
@@ -156,7 +210,8 @@ export class RelayFiles {
   }
 
   /**
-   * Resolves with the response's body. An error has `isTemporary` if a retry may succeed.
+   * Resolves with the response's body. An error has `isTemporary` if a retry may succeed, and
+   * `isDenied` if the user has no access.
    * @type {(id: string, call: Call) => Promise<Uint8Array>}
    */
   async request(id, call) {
@@ -201,7 +256,10 @@ export class RelayFiles {
         // make Chromium repeat the CORS preflight.
         cache: method ? 'default' : 'no-store',
       })
-      if (!response.ok) throw toError(response.status, await response.text(), address.origin)
+      if (!response.ok) {
+        const error = toError(response.status, await response.text(), address.origin)
+        throw Object.assign(error, { isDenied: isDenial(error, token) })
+      }
       if (response.status !== 206) parts.length = 0
       for (const reader = response.body?.getReader(); ;) {
         const { value } = (await reader?.read()) ?? {}
@@ -212,7 +270,9 @@ export class RelayFiles {
       }
     } catch (/** @type {any} */ error) {
       request.signal.throwIfAborted()
-      if (typeof error?.code === 'string' && !(error instanceof TypeError)) throw error
+      const isOwnRoom = this.#channel === this.#context.channelOptions
+      if (typeof error?.code === 'string' && !(error instanceof TypeError))
+        throw isOwnRoom ? error : inOtherRoom(error, this.#channel.room)
       const hint = "does the page's Content-Security-Policy allow it in connect-src?"
       throw outage(`${address.origin} cannot be reached (${error?.message}): ${hint}`, error)
     } finally {

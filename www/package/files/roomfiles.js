@@ -1,7 +1,9 @@
 // The files of a room on a relay: connects its uploads and downloads to the node's life cycle.
+import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
 import { COPY_PREFIX } from '../storage/copy.js'
 import { Downloads } from './downloads.js'
+import { FileCache } from './filecache.js'
 import { browserStore, memoryStore } from './filestores.js'
 import { RelayFiles } from './relayfiles.js'
 import { Uploads } from './uploads.js'
@@ -9,6 +11,7 @@ import { onAbort } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
 /** @import { Backend } from './files.js' */
+/** @typedef {{ place: string, cache: FileCache, downloads: Downloads }} Readable */
 
 /** How often to look for files that a closed tab has left, in ms. */
 const SCAN_INTERVAL = 20_000
@@ -20,11 +23,22 @@ const SCAN_INTERVAL = 20_000
  */
 export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
   const { journals, node, options } = context
-  const place = `${COPY_PREFIX}${options.channel.url}:${options.channel.room}`
-  const relay = new RelayFiles(context)
   const store = journals ? browserStore : memoryStore()
-  const downloads = new Downloads({ relay, store, place, user: journals?.user }, maxCacheBytes)
-  const uploads = new Uploads(context, { relay, downloads, store, place, stopped }, onChange)
+  /** @type {(room: string, relay: RelayFiles) => Readable} */
+  const openRoom = (room, relay) => {
+    const place = `${COPY_PREFIX}${options.channel.url}:${room}`
+    const cache = new FileCache({ store, place, user: journals?.user }, maxCacheBytes)
+    const readUnsent = (/** @type {string} */ id) => uploads.read(id, place)
+    return { place, cache, downloads: new Downloads({ relay, cache, readUnsent, stopped }) }
+  }
+  const relay = new RelayFiles(context)
+  const { place, cache, downloads } = openRoom(String(options.channel.room), relay)
+  const uploads = new Uploads(context, { relay, cache, store, place, stopped }, onChange)
+  /**
+   * The rooms that files were copied from, so that a paste of many needs one token.
+   * @type {Map<string, Readable & { token: unknown }>}
+   */
+  const sources = new Map()
 
   const uploading = (jobs().uploading ??= new Set())
 
@@ -39,6 +53,7 @@ export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
   node.on('status', ({ connected, phase, hasState }) => {
     if (last !== (last = String([connected, phase, hasState]))) resume()
   })
+  context.onAdmission.add(() => context.admission || relay.wake())
   const timer = journals && setInterval(() => uploads.scan(), SCAN_INTERVAL)
   onAbort([stopped], () => {
     clearInterval(timer)
@@ -66,9 +81,26 @@ export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
       // A `get` may be waiting for it.
       relay.wake()
     },
-    get: (id, signal) => downloads.get(id, () => uploads.read(id), { signal, stopped }),
+    get: (file, wait) => downloads.get(file, wait),
+    async getFrom(file, { from, token }, signal) {
+      let source = sources.get(from)
+      if (!source || source.token !== token)
+        sources.set(from, (source = { ...openRoom(from, relay.forRoom(from, token)), token }))
+      // The user has seen a local copy, and may be about to delete its room.
+      const local =
+        (await uploads.read(file.id, source.place)) ?? (await source.cache.read(file.id))
+      const onState = (/** @type {string} */ state) => {
+        if (state === 'missing')
+          throw fail('NOT_FOUND', `the room ${JSON.stringify(from)} has no file ${file.id}`)
+      }
+      return local ?? source.downloads.get(file, { signal, onState })
+    },
+    cached: {
+      read: (id) => cache.read(id),
+      confirm: (id, signal) => downloads.confirm(id, signal),
+    },
     remove(id) {
-      const local = uploads.cancel(id).then(() => downloads.forget(id))
+      const local = uploads.cancel(id).then(() => cache.forget(id))
       const done = local.then(() => relay.remove(id, stopped))
       const removal = { local: local.catch(() => {}), done: done.catch(() => {}) }
       removals.set(id, removal)

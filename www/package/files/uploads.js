@@ -13,7 +13,7 @@ import { onAbort, orAbort } from './waiting.js'
 /** @import { Context } from '../api/context.js' */
 /** @import { FileInfo, FileStore, Listed } from '../storage/filestore.js' */
 /** @import { FileReference } from '../types/files.js' */
-/** @import { Downloads } from './downloads.js' */
+/** @import { FileCache } from './filecache.js' */
 /** @import { RelayFiles } from './relayfiles.js' */
 /** @import { Receipt } from './transfer.js' */
 /**
@@ -42,12 +42,14 @@ export class Uploads {
   #running = new Map()
   /** @type {Promise<unknown>} */
   #scanned = Promise.resolve()
+  /** How many files are on their way from other rooms. */
+  #copies = 0
 
   /**
    * @param {Context} context
    * @param {object} room
    * @param {RelayFiles} room.relay
-   * @param {Downloads} room.downloads
+   * @param {FileCache} room.cache
    * @param {FileStore} room.store
    * @param {string} room.place
    * @param {AbortSignal} room.stopped The node has stopped.
@@ -64,7 +66,21 @@ export class Uploads {
   }
 
   get size() {
-    return this.#running.size
+    return this.#running.size + this.#copies
+  }
+
+  /**
+   * Counts a copy as pending until its upload does.
+   * @template T
+   * @param {Promise<T>} copy
+   */
+  track(copy) {
+    this.#copies++
+    emitPending(this.#context)
+    return copy.finally(() => {
+      this.#copies--
+      emitPending(this.#context)
+    })
   }
 
   list() {
@@ -73,7 +89,8 @@ export class Uploads {
 
   async idle() {
     await this.#scanned
-    while (this.size > 0) await Promise.allSettled([...this.#running.values()].map((it) => it.done))
+    while (this.#running.size > 0)
+      await Promise.allSettled([...this.#running.values()].map((it) => it.done))
   }
 
   /**
@@ -125,19 +142,19 @@ export class Uploads {
   }
 
   /**
-   * The bytes of a file that this user has not uploaded yet.
+   * The bytes of a file that this user has not uploaded yet, to this room or to the one at `place`.
    * @param {string} id
    */
-  async read(id) {
+  async read(id, place = this.place) {
     for (const { file, key, store, isStored } of this.#running.values())
-      if (file.id === id && !isStored) return store.read(key)
-    const [found] = await this.#stored(id)
+      if (file.id === id && !isStored && place === this.place) return store.read(key)
+    const [found] = await this.#stored(id, place)
     return found && this.#room.store.read(found.key)
   }
 
   /** @param {string} id */
-  async #stored(id) {
-    const found = await this.#room.store.list(['unsent', this.#room.place, id]).catch(() => [])
+  async #stored(id, place = this.place) {
+    const found = await this.#room.store.list(['unsent', place, id]).catch(() => [])
     return found.filter(({ about }) => this.#context.journals?.owns(about.stamp))
   }
 
@@ -215,7 +232,7 @@ export class Uploads {
     if (refusal && upload.isStored) this.#reportRefusal(upload.file, refusal)
     // After a refusal the author still has the file, so that the app can offer to add it again.
     const bytes = !isGone && (await this.#readOwn(upload).catch(() => undefined))
-    if (bytes && !signal.aborted) await this.#room.downloads.keep(upload.file.id, bytes)
+    if (bytes && !signal.aborted) await this.#room.cache.keep(upload.file.id, bytes)
     await upload.store.write({ key: upload.key })
     if (refusal) throw refusal
   }

@@ -60,21 +60,52 @@ export const pause = (ms, signal, wakers) => {
 }
 
 /**
- * Returns a function that runs tasks in their order, at most `count` at a time.
- * @param {number} count
- * @returns {<T>(signal: AbortSignal, task: () => Promise<T>) => Promise<T>}
+ * Returns a function that runs tasks in their order, as many at a time as their weights fit.
+ * @param {number} capacity
+ * @returns {<T>(signal: AbortSignal, task: () => Promise<T>, weight?: number) => Promise<T>}
  */
-export const createQueue = (count) => {
-  /** @type {((value?: unknown) => void)[]} */
+export const createQueue = (capacity) => {
+  /** @type {{ weight: number, start: (value?: unknown) => void }[]} */
   const waiting = []
-  let running = 0
-  return (signal, task) => {
-    const turn = running++ < count ? Promise.resolve() : new Promise((go) => waiting.push(go))
+  let free = capacity
+  const advance = () => {
+    while (waiting[0]?.weight <= free) {
+      const [{ weight, start }] = waiting.splice(0, 1)
+      free -= weight
+      start()
+    }
+  }
+  return (signal, task, weight = 1) => {
+    const turn = new Promise((start) => waiting.push({ weight, start }))
+    advance()
     const result = turn.then(() => (signal.throwIfAborted(), task()))
     const next = () => {
-      running--
-      waiting.shift()?.()
+      free += weight
+      advance()
     }
     return orAbort(result.finally(next), signal)
+  }
+}
+
+/**
+ * Returns a function that passes its items to `run`, one batch at a time. Items that arrive during a
+ * run form the next batch. Each call resolves with the result of its batch.
+ * @template Item, Result
+ * @param {(items: Item[]) => Promise<Result>} run
+ * @returns {(item: Item) => Promise<Result>}
+ */
+export const batched = (run) => {
+  /** @type {Item[]} */
+  let items = []
+  /** @type {Promise<any>} */
+  let result = Promise.resolve()
+  const start = () => {
+    const batch = items
+    items = []
+    return run(batch)
+  }
+  return (item) => {
+    if (items.push(item) === 1) result = result.then(start, start)
+    return result
   }
 }

@@ -35,13 +35,22 @@ import { Database, databaseNames } from './database.js'
 
 const NAME = 'conflux-files'
 
+/** @type {{ database: Database, users: number } | undefined} */
+let open
+
 /**
+ * Calls that overlap share a connection, and the last one closes it.
  * @template T
  * @param {(database: Database) => Promise<T>} use
  */
 const connect = (use) => {
-  const database = new Database(NAME)
-  return use(database).finally(() => database.end())
+  const shared = (open ??= { database: new Database(NAME), users: 0 })
+  shared.users++
+  return use(shared.database).finally(() => {
+    if (--shared.users > 0) return
+    shared.database.end()
+    open = undefined
+  })
 }
 
 /** @type {FileStore['list']} */

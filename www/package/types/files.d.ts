@@ -1,4 +1,4 @@
-import type { Node } from './index.js'
+import type { Node, WebsocketChannel } from './index.js'
 
 /** Identifies a file. It is plain JSON, so you can put it into actions and the state. */
 export interface FileReference {
@@ -27,6 +27,19 @@ export interface FilesOptions {
   maxCacheBytes?: number
 }
 
+/** The options of `files.copy`. */
+export interface CopyOptions {
+  /** The room that has the file, on the same server. Between tabs, it is the name of a cluster. */
+  from: string
+  /**
+   * A token for that room. By default, a channel such as `{ room: 'board' }` asks its server for one,
+   * and a channel with its own `token` uses that.
+   */
+  token?: WebsocketChannel['token']
+  /** Gives up waiting for the download. */
+  signal?: AbortSignal
+}
+
 /** The files of a room, or of a cluster of tabs. */
 export interface Files {
   /**
@@ -47,12 +60,23 @@ export interface Files {
    */
   get(file: FileReference, options?: { signal?: AbortSignal }): Promise<Blob>
   /**
+   * Gets a file from another room, and adds it to this one. The reference stays the same, so you can
+   * put it into the state at once. Until the file is uploaded, it counts in `status().pending`.
+   *
+   * A file that this user has in the browser, cached or still unsent, is copied without a connection.
+   * Any other is downloaded first. That rejects with `FORBIDDEN` if the user cannot read the room,
+   * with `NOT_FOUND` if the room lacks the file, and with `CLOSED` if this node closes meanwhile.
+   */
+  copy(file: FileReference, options: CopyOptions): Promise<FileReference>
+  /**
    * Deletes a file for everybody. Undo and the history cannot bring it back, but the same content
    * can be added again. In a room, this waits for the connection.
    */
   remove(file: FileReference): Promise<void>
   /**
-   * Shows a file in an `<img>`, and sets its `data-state` to `loading`, `ready` or `failed`.
+   * Shows a file in an `<img>`, and sets its `data-state` to `loading`, `ready` or `failed`. While
+   * the file's upload has not begun, the element also has the attribute `data-missing`. A cached
+   * image is shown at once, and is withdrawn if the file was removed or the user has lost access.
    * @returns a function that cancels the download and releases the URL
    */
   show(image: HTMLImageElement, file: FileReference): () => void

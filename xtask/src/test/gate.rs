@@ -31,6 +31,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/access.test.mjs",
     "tests/relay/backend-client.test.mjs",
     "tests/relay/private.test.mjs",
+    "tests/relay/file-copies.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
     "relay/src/lib.rs",

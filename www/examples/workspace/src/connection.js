@@ -4,12 +4,12 @@ const hasServer = import.meta.env.MODE !== 'tabs'
 
 /**
  * The options of the room or cluster with this name.
- * @param {string} name
+ * @param {string} room
  */
-export const connection = (name) =>
+export const connection = (room) =>
   hasServer
-    ? { channel: { room: `workspace-${name}` }, offline: true }
-    : { cluster: `workspace-${name}`, channel: { name: 'broadcast' } }
+    ? { channel: { room }, offline: true }
+    : { cluster: room, channel: { name: 'broadcast' } }
 
 /**
  * Deletes a document's content for everybody.

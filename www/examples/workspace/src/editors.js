@@ -23,8 +23,9 @@ import { picture } from './picture.js'
  * @param {{ name: string, color: string }} user It may change while the document is open.
  */
 export const openDocument = (id, user) => {
+  const room = `workspace-document-${id}`
   const doc = new Y.Doc()
-  const provider = new ConfluxProvider(conflux, doc, connection(`document-${id}`))
+  const provider = new ConfluxProvider(conflux, doc, connection(room))
   recordHistory(provider.node)
   const files = openFiles(provider.node)
   const refuse = (/** @type {Error} */ error) => alert(`The image was not saved: ${error.message}`)
@@ -44,7 +45,7 @@ export const openDocument = (id, user) => {
       Placeholder.configure({
         placeholder: 'Write something, or paste an image. Open a second tab to see it there.',
       }),
-      picture(files, refuse),
+      picture(files, room, refuse),
       Collaboration.configure({ document: doc }),
       CollaborationCaret.configure({ provider, user: { ...user } }),
     ],
@@ -69,5 +70,5 @@ export const openDocument = (id, user) => {
     // This destroys the provider too, which first sends what is pending.
     doc.destroy()
   }
-  return { id, provider, editor, close }
+  return { id, room, provider, editor, close }
 }

@@ -3,4 +3,4 @@ import conflux from 'conflux-wasm'
 import { connection } from './connection.js'
 import { titles } from './titles.js'
 
-export const list = conflux({ ...connection('list'), ...titles, optimistic: true })
+export const list = conflux({ ...connection('workspace-list'), ...titles, optimistic: true })

@@ -4,9 +4,10 @@ import FileHandler from '@tiptap/extension-file-handler'
 
 /**
  * @param {import('conflux-wasm/files').Files} files
+ * @param {string} room The name of this document's room, or of its cluster of tabs.
  * @param {(error: Error) => void} [onError]
  */
-export const picture = (files, onError) => {
+export const picture = (files, room, onError) => {
   /** @type {(editor: import('@tiptap/core').Editor, blobs: File[], at?: number) => void} */
   const insert = (editor, blobs, at) => {
     const images = blobs.filter(({ type }) => type.startsWith('image/'))
@@ -24,7 +25,19 @@ export const picture = (files, onError) => {
       file: { parseHTML: (image) => JSON.parse(image.dataset.file ?? 'null') },
     }),
     parseHTML: () => [{ tag: 'img[data-file]' }],
-    renderHTML: ({ node }) => ['img', { 'data-file': JSON.stringify(node.attrs.file) }],
+    // The room goes onto the clipboard, but never into the document, where others could change it.
+    renderHTML: ({ node }) => [
+      'img',
+      { 'data-file': JSON.stringify(node.attrs.file), 'data-room': room },
+    ],
+    transformPastedHTML(html) {
+      const pasted = new DOMParser().parseFromString(html, 'text/html')
+      for (const image of pasted.querySelectorAll('img')) {
+        const { file, room: from = room } = image.dataset
+        if (file && from !== room) files.copy(JSON.parse(file), { from }).catch(onError)
+      }
+      return html
+    },
     addNodeView:
       () =>
       ({ node }) => {

@@ -11,7 +11,7 @@ import { picture } from './picture.js'
 const dialog = document.querySelector('dialog')
 
 /** @param {ReturnType<typeof import('./editors.js').openDocument>} current */
-export const showVersions = async ({ provider, editor }) => {
+export const showVersions = async ({ room, provider, editor }) => {
   const history = await openHistory(provider.node)
   /** @type {Editor | undefined} */
   let past
@@ -23,7 +23,7 @@ export const showVersions = async ({ provider, editor }) => {
       editable: false,
       extensions: [
         StarterKit.configure({ undoRedo: false, trailingNode: false }),
-        picture(openFiles(provider.node)),
+        picture(openFiles(provider.node), room),
         Collaboration.configure({ document: doc }),
       ],
     })
