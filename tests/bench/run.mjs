@@ -30,6 +30,7 @@ const CONTESTS = {
   saving: [480, 240],
   gestures: [900, 300],
   history: [90, 30],
+  gallery: [400, 130],
   redux: [180, 40],
   editor: [900, 120],
   'first-page': [25, 8],

@@ -32,12 +32,15 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         }
         contests.env("CONFLUX_RELAYS", relays.join("\n"));
     }
+    if needs(options, "gallery") {
+        programs::require(&["openssl"])?;
+    }
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
     if [
-        "editor", "gestures", "history", "network", "relay", "rooms", "saving", "server",
-        "services", "wakeups",
+        "editor", "gallery", "gestures", "history", "network", "relay", "rooms", "saving",
+        "server", "services", "wakeups",
     ]
     .iter()
     .any(|contest| needs(options, contest))
