@@ -96,7 +96,7 @@ export const testInventory = async (it, storage) => {
   })
 
   await it('starts that time over if a call names the file, or it is added again', async (t) => {
-    const { room, cleanUp, pass } = await start(t)
+    const { server, room, cleanUp, pass, command } = await start(t)
     for (const bytes of [A, B, C]) await room.put(bytes)
     await cleanUp([], [[], [A, B, C]])
     await pass(29)
@@ -109,8 +109,11 @@ export const testInventory = async (it, storage) => {
     await cleanUp([], [[], [A, B]])
     await pass(2)
     await cleanUp([], [[A, B], []])
+    await command('room', 'export', 'doc-1', `${server.cwd}/moved.room`)
+    await command('room', 'import', '--name', 'doc-2', `${server.cwd}/moved.room`)
     // A user has added it offline, and reloaded the page.
-    assert.equal((await room.put(A, { query: { resume: true } })).status, 200)
+    for (const it of [room, routesOf(server, 'doc-2')])
+      assert.equal((await it.put(A, { query: { resume: true } })).status, 200)
     await cleanUp([], [[], [A]])
   })
 
@@ -173,6 +176,20 @@ export const testInventory = async (it, storage) => {
     await judge(t, server, 'doc-1')
     await routesOf(server, 'doc-1').put(A)
     assert.equal((await ask(LIST)).body.files[0].unusedSince, null)
+  })
+
+  await it('keeps the total right if the room is deleted during a cleanup', async (t) => {
+    const { server, ask, room, cleanUp, pass } = await start(t)
+    const all = Array.from({ length: 200 }, (_, seed) => content(seed, 10))
+    await Promise.all(all.map((bytes) => room.put(bytes)))
+    await cleanUp([], [[], all])
+    await pass(31)
+    const [cleanup, deletion] = await Promise.all([
+      ask(CLEANUP, { body: { used: [] } }),
+      ask('DELETE /api/rooms/{room}'),
+    ])
+    assert.match(`${cleanup.status} ${deletion.status}`, /^(200|410) 200$/)
+    assert.match((await server.request('/metrics')).text, /^conflux_file_bytes 0$/m)
   })
 
   await it('refuses a cleanup that it might misread', async (t) => {

@@ -167,7 +167,6 @@ impl Run<'_> {
             if self.is_dry_run {
                 continue;
             } else if is_due {
-                rows::hold(sql, &key)?;
                 rows::replace(sql, &key, Some(file), Some(File::CLEANED_UP))?;
             } else {
                 unused::set(sql, &key, since)?;
@@ -239,10 +238,13 @@ impl<D: Database> Inventory for DatabaseLog<D> {
                 continue;
             }
             self.write_room(room, |sql| {
-                // Adding a file again holds the room too.
+                // Adding a file again holds the room too, and so does the start of a deletion.
                 tables::hold(sql, room)?;
-                run.step(sql, files, &mut result)
-            })?;
+                match check_room(sql, room, 0)? {
+                    Ok(()) => run.step(sql, files, &mut result).map(Ok),
+                    refusal => Ok(refusal),
+                }
+            })??;
             sleep(PAUSE);
         }
         result.unused.sort_by(|a, b| a.id.cmp(&b.id));

@@ -43,7 +43,7 @@ pub enum FileError {
     #[error(transparent)]
     Log(#[from] Error),
     /// Nobody has opened the room.
-    #[error("the room does not exist yet: join it first")]
+    #[error("the room does not exist yet: nobody has opened it")]
     NoRoom,
     /// The room, or the one that the client knew, was deleted.
     #[error("the room was deleted")]

@@ -256,7 +256,8 @@ pub(crate) fn read(
     Ok(bytes)
 }
 
-/// A room's complete and removed files.
+/// A room's complete files, and those that a user has removed. An archive cannot mark a removal as
+/// [a cleanup's](File::CLEANED_UP).
 pub(crate) fn list(
     sql: &mut impl Transaction,
     room: &str,
@@ -266,7 +267,7 @@ pub(crate) fn list(
     }
     let found = sql.rows(
         "SELECT id, upload, size, received, verified FROM conflux_files
-         WHERE room = $1 AND (verified = 1 OR upload = 0) ORDER BY id",
+         WHERE room = $1 AND (verified = 1 OR (upload = 0 AND received = 0)) ORDER BY id",
         &[Value::Text(room)],
     )?;
     let file = |[id, cells @ ..]: [Cell; 5]| {
