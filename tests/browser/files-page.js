@@ -70,16 +70,16 @@ const looks = () =>
   })
 
 /**
- * Holds all requests back until `releaseRequests()`. `requests` gets the last part of each path, and
+ * Holds the `matching` requests back until `releaseRequests()`. `requests` gets the last part of each path, and
  * `statuses` that of each response.
  */
-const holdRequests = () => {
+const holdRequests = (matching = /./) => {
   const [{ fetch }, requests, statuses] = [globalThis, [], []]
   const released = new Promise((resolve) => (globalThis.releaseRequests = resolve))
   const held = async (url, init) => {
     if (!url.pathname?.includes('/files/')) return fetch(url, init)
     requests.push(url.pathname.split('/').at(-1))
-    await released
+    if (matching.test(requests.at(-1))) await released
     const response = await fetch(url, init)
     statuses.push(response.status)
     return response

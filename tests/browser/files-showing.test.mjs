@@ -41,7 +41,10 @@ it('a file whose upload has not begun is marked as missing, and shows when it ar
   assert.equal(await page.evaluate(style), 'dashed128')
   await onFile(server, 'PUT', first, { headers: { 'Upload-Length': first.size } })
   await looks(page, ['loading', 'loading', 'loading missing'])
+  await page.evaluate('holdRequests(/^(?!states)/)')
   await goOnline(ann, author)
+  await looks(page, ['loading', 'loading', 'loading'])
+  await page.evaluate('releaseRequests()')
   await looks(page, ['ready', 'ready', 'ready'])
 })
 
@@ -196,6 +199,90 @@ describe('files.copy', () => {
     assert.deepEqual([await sizeOf(bob, cached), await sizeOf(bob, unsent)], [1000, 2000])
   })
 
+  /** Bob has added a file to the room `r`, and Ann has another room open. */
+  const uncached = async (t) => {
+    const server = await startRelay(t)
+    const [ann, bob] = [await device(t, server, 'ann'), await device(t, server, 'bob')]
+    const author = await bob.open()
+    const file = await add(author, 1, 100_000)
+    const page = await ann.open({ room: 'second' })
+    await Promise.all([saved(author), saved(page)])
+    const begin = async (file) => {
+      await page.evaluate(
+        `void (copied = files.copy(${JSON.stringify(file)}, { from: 'r' }).catch(({ code }) => code))`,
+      )
+      await eventually(page, `files.uploads().some(({ id }) => id === '${file.id}')`)
+    }
+    const arrives = async () =>
+      assert.equal(await sizeOf(await bob.open({ room: 'second' }), file), 100_000)
+    return { ann, page, file, begin, arrives }
+  }
+
+  it('goes on downloading when its node closes', async (t) => {
+    const { page, file, begin, arrives } = await uncached(t)
+    await page.evaluate('holdRequests()')
+    await begin(file)
+    assert.deepEqual(
+      await page.evaluate('node.close().then(async () => [await copied, pendingInBackground()])'),
+      ['CLOSED', 1],
+    )
+    await page.evaluate('releaseRequests()')
+    await arrives()
+    await eventually(page, 'pendingInBackground() === 0')
+  })
+
+  it('downloads after a reload, and then reports a failure as `rejected`', async (t) => {
+    const { ann, page, file, begin, arrives } = await uncached(t)
+    const [early, late] = ['0', '1'].map((digit) => ({ ...file, id: digit.repeat(64) }))
+    assert.equal(await copy(page, early), 'NOT_FOUND')
+    await saved(page)
+    assert.deepEqual(await page.evaluate('told'), [])
+    await goOffline(ann, page)
+    for (const it of [file, late]) await begin(it)
+    await closePage(page)
+    const next = await ann.open({ room: 'second' })
+    await eventually(next, 'node.status().pending === 2')
+    await goOnline(ann, next)
+    await arrives()
+    await saved(next)
+    assert.deepEqual(await next.evaluate('told'), [['files.add', late.id, 'NOT_FOUND']])
+    assert.equal((await next.evaluate('stored()')).includes('unsent'), false)
+  })
+
+  it('does not lose the same file that the user adds meanwhile', async (t) => {
+    const { ann, page, begin } = await uncached(t)
+    const file = await add(await (await device(t)).open(), 2, 1000)
+    await goOffline(ann, page)
+    await begin(file)
+    await add(page, 2, 1000)
+    await goOnline(ann, page)
+    await saved(page)
+    assert.deepEqual(await page.evaluate('Promise.all([copied, told])'), [file, []])
+  })
+
+  it('shows its author the image before it is uploaded', async (t) => {
+    const ann = await device(t, await startRelay(t), 'ann')
+    const [image] = await addImages(await ann.open(), 1)
+    const page = await ann.open({ room: 'second' })
+    await saved(page)
+    // The request for the image fails only after the copy, and nothing else is ever answered.
+    await page.evaluate(() => {
+      const { fetch } = globalThis
+      const released = new Promise((resolve) => (globalThis.release = resolve))
+      globalThis.fetch = async (url, init) => {
+        if (init.method) return new Promise(() => {})
+        const response = await fetch(url, init)
+        globalThis.hasAsked = true
+        return released.then(() => response)
+      }
+    })
+    await show(page, [image])
+    await eventually(page, 'globalThis.hasAsked')
+    await copy(page, image)
+    await page.evaluate('release()')
+    await looks(page, ['ready'])
+  })
+
   it('takes no files that another user has left in the browser', async (t) => {
     const server = await startRelay(t)
     const shared = await device(t, server, 'ann')
@@ -223,5 +310,20 @@ describe('files.copy', () => {
     )
     await first.evaluate('node.ready.then(() => node.destroy())')
     assert.equal(await sizeOf(second, file), 1000)
+  })
+
+  it('between clusters of tabs, every tab can use the reference at once', async (t) => {
+    const { open } = await device(t)
+    const file = await add(await open(), 1, 20e6)
+    const [page, other] = [await open({ room: 'second' }), await open({ room: 'second' })]
+    await other.evaluate(`void (size = new Promise((resolve) => {
+      new BroadcastChannel('test').onmessage = ({ data }) => resolve(sizeOf(data))
+    }))`)
+    const size = await page.evaluate((file) => {
+      globalThis.files.copy(file, { from: 'r' })
+      new BroadcastChannel('test').postMessage(file)
+      return globalThis.sizeOf(file)
+    }, file)
+    assert.deepEqual([size, await other.evaluate('size')], [20e6, 20e6])
   })
 })

@@ -5,6 +5,7 @@ import http from 'node:http'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
+import { Window } from 'happy-dom'
 import { needs } from '../needs.mjs'
 import { closeAll, imported as conflux, methods, reduce } from '../node/support.mjs'
 import { appServer, block, entry, project, siteOf, toJs, visitor } from './app-server.mjs'
@@ -53,8 +54,8 @@ describe('files.copy', { concurrency: 2 }, () => {
     const [pending, tokens] = [[], server.count('token')]
     second.node.on('pending', (count) => pending.push(count))
     const copies = images.map((image) => second.files.copy(image, { from: 'a/ü &' }))
-    assert.equal(second.node.status().pending, 3)
     assert.deepEqual(await Promise.all(copies), images)
+    assert.equal(Math.max(...pending), 3)
     assert.equal(pending.indexOf(0), pending.length - 1, 'it is never saved in between')
     assert.equal(server.count('token') - tokens, 2, 'one token for each room')
     await server.fetch(`/api/rooms/${encodeURIComponent('a/ü &')}`, { method: 'DELETE' })
@@ -82,6 +83,8 @@ describe('files.copy', { concurrency: 2 }, () => {
       ['ann', referenceTo(3), 'private', 'NOT_FOUND', /"private" has no file/],
       ['ann', removed, 'private', 'NOT_FOUND', /was removed/],
       ['ann', image, undefined, 'INVALID_ARGUMENT', /`from`/],
+      ['ann', { id: image.id }, 'private', 'INVALID_ARGUMENT', /reference/],
+      ['ann', { ...image, size: 1e9 }, 'private', 'TOO_LARGE', /maxFileBytes/],
       ['ann', image.id, 'private', 'INVALID_ARGUMENT', /reference/],
     ]) {
       const { node, files } = await server.open(user, 'public')
@@ -100,21 +103,17 @@ describe('files.copy', { concurrency: 2 }, () => {
     assert.deepEqual(await files.copy(image, { from: 'a', token: tokenFor('a') }), image)
   })
 
-  it('waits for an upload that has begun, until its signal or its node ends', async (t) => {
+  it('waits for an upload that has begun, unless its node closes', async (t) => {
     const server = await start(t)
     await server.read('a')
     const [file, { node, files }] = [referenceTo(1), await server.open('ann', 'b')]
     const put = (init) => server.fetch(`/api/rooms/a/files/${file.id}`, { method: 'PUT', ...init })
     await put({ headers: { 'upload-length': '10' } })
-    const [other, abort] = [await server.open('ann', 'c'), new AbortController()]
-    const ended = [
-      assert.rejects(files.copy(file, { from: 'a', signal: abort.signal }), { name: 'AbortError' }),
-      assert.rejects(other.files.copy(file, { from: 'a' }), { code: 'CLOSED' }),
-    ]
+    const other = await server.open('ann', 'c')
+    const ended = assert.rejects(other.files.copy(file, { from: 'a' }), { code: 'CLOSED' })
     const copied = files.copy(file, { from: 'a' })
     await eventually(() => server.count('states') > 3)
-    abort.abort()
-    await Promise.all([...ended, other.node.close()])
+    await Promise.all([ended, other.node.close()])
     assert.equal(node.status().pending, 1)
     await put({ body: content(1, 10) })
     assert.deepEqual(await copied, file)
@@ -127,10 +126,21 @@ describe('files.copy', { concurrency: 2 }, () => {
     const [from, to] = nodes.map((node) => openFiles(node))
     const image = await from.add(photo(1, 10))
     await assert.rejects(to.copy(image, { from: 'other' }), { code: 'NOT_FOUND' })
-    await to.copy(image, { from: 'from' })
+    await Promise.all([to.copy(image, { from: 'from' }), to.get(image)])
     await from.remove(image)
     assert.equal(await hashOf(await to.get(image)), image.id)
   })
+})
+
+it('`show` works in a DOM that loads no images', async (t) => {
+  const node = conflux({ channel: { name: 'memory', room: 'dom' }, methods, reduce })
+  const { Image, happyDOM } = new Window()
+  Object.assign(globalThis, { Image })
+  t.after(() => Promise.all([node.close(), happyDOM.close(), delete globalThis.Image]))
+  const [files, image] = [openFiles(node), new Image()]
+  t.after(files.show(image, await files.add(photo(1, 10))))
+  await eventually(() => image.dataset.state !== 'loading')
+  assert.deepEqual([image.dataset.state, image.src.split(':')[0]], ['ready', 'blob'])
 })
 
 describe('files that are late', { concurrency: 2 }, () => {

@@ -11,6 +11,7 @@ import { createQueue, orAbort } from './waiting.js'
 /**
  * @typedef {object} Wait
  * @property {AbortSignal} signal
+ * @property {() => Promise<Uint8Array | undefined>} [readUnsent] It is asked before each attempt.
  * @property {(state: FileState) => void} [onState] Gets what the relay says of a file that is late.
  */
 
@@ -36,7 +37,6 @@ export class Downloads {
   #relay
   #cache
   #states
-  #readUnsent
   #stopped
   /**
    * The last attempt to get each file, which the next one waits for.
@@ -48,14 +48,12 @@ export class Downloads {
    * @param {object} room
    * @param {RelayFiles} room.relay
    * @param {FileCache} room.cache
-   * @param {(id: string) => Promise<Uint8Array | undefined>} room.readUnsent
    * @param {AbortSignal} room.stopped The node has stopped.
    */
-  constructor({ relay, cache, readUnsent, stopped }) {
+  constructor({ relay, cache, stopped }) {
     this.#relay = relay
     this.#cache = cache
     this.#states = new FileStates(relay)
-    this.#readUnsent = readUnsent
     this.#stopped = stopped
   }
 
@@ -92,9 +90,7 @@ export class Downloads {
   }
 
   /** @type {(id: string, signal: AbortSignal) => Promise<Uint8Array | undefined>} */
-  async #readLocal(id, signal) {
-    const unsent = await this.#readUnsent(id)
-    if (unsent) return unsent
+  async #readCached(id, signal) {
     const cached = await this.#cache.read(id)
     if (cached && this.#relay.isReachable) await this.#check(id, signal)
     else if (cached) this.#check(id, this.#stopped).catch(() => {})
@@ -136,19 +132,21 @@ export class Downloads {
    * Waits until the file is there.
    * @type {(file: FileReference, wait: Wait) => Promise<Uint8Array>}
    */
-  async get(file, { signal, onState }) {
+  async get(file, { signal, readUnsent, onState }) {
     /** @type {Uint8Array[]} */
     const parts = []
     const retry = this.#relay.backoff('downloaded', signal)
     // Once the relay has said that it lacks the file, the room's poll asks instead.
     let isLate = false
     /** @type {FileState} */
-    let known = 'uploading'
+    let known = 'unknown'
     const attempt = async () =>
-      (await this.#readLocal(file.id, signal)) ??
+      (await readUnsent?.()) ??
+      (await this.#readCached(file.id, signal)) ??
       (this.#relay.isReachable && !isLate ? this.#download(file, parts, signal) : undefined)
 
     for (let removedAt = Infinity; ;) {
+      const { wakes } = this.#relay
       try {
         const bytes = await orAbort(this.#afterOthers(file.id, attempt), signal)
         if (bytes) return bytes
@@ -162,12 +160,15 @@ export class Downloads {
           continue
         }
       }
+      // This page may have added the file during the attempt.
+      if (this.#relay.wakes !== wakes) continue
       /** @type {FileState | false | undefined} */
       const state =
         this.#relay.isReachable && isLate && (await this.#states.change(file.id, known, signal))
-      isLate = state === 'missing' || state === 'uploading'
-      if (state && isLate) onState?.((known = state))
-      if (!state) await retry()
+      isLate = Boolean(state) && state !== 'ready' && state !== 'removed'
+      if (state) known = state
+      else await retry()
+      onState?.(known)
     }
   }
 }

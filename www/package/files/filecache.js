@@ -87,7 +87,8 @@ export class FileCache {
       )
       await this.#store.write(...current, ...evicted.map(({ key }) => ({ key })))
     } catch {
-      // The relay has the files.
+      // The relay has the files. But a full disk must not keep one that was withdrawn.
+      await this.#store.write(...changes.filter(({ about }) => !about)).catch(() => {})
     }
   })
 
@@ -102,10 +103,8 @@ export class FileCache {
     if (size.listed + size.added <= limit && size.added <= SLACK * limit) return []
 
     const keys = new Set(added.map(({ key }) => String(key)))
-    const others = (await this.#store.list(['cached']))
-      .filter(({ key }) => !keys.has(String(key)))
-      .sort((a, b) => (b.about.used ?? 0) - (a.about.used ?? 0))
-    const all = [...added, ...others]
+    const others = (await this.#store.list(['cached'])).filter(({ key }) => !keys.has(String(key)))
+    const all = [...added, ...others].sort((a, b) => (b.about?.used ?? 0) - (a.about?.used ?? 0))
     const target = sizeOf(all) > limit ? (1 - SLACK) * limit : limit
     let total = 0
     const evicted = all.filter((file, at) => (total += sizeOf([file])) > target && at > 0)

@@ -3,9 +3,8 @@ import { call, fail } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { badArgument } from '../common/options.js'
 import { checkReference, idOf, toBlob } from './content.js'
-import { browserStore, memoryStore } from './filestores.js'
 import { showImage } from './images.js'
-import { localFiles } from './localfiles.js'
+import { memoryFiles, tabFiles } from './localfiles.js'
 import { roomFiles } from './roomfiles.js'
 import { onAbort, orAbort } from './waiting.js'
 
@@ -19,7 +18,7 @@ import { onAbort, orAbort } from './waiting.js'
  * @typedef {object} Backend
  * @property {(file: api.FileReference, bytes: Uint8Array) => Promise<void>} add
  * @property {(file: api.FileReference, wait: Wait) => Promise<Uint8Array>} get
- * @property {(file: api.FileReference, source: api.CopyOptions, signal: AbortSignal) => Promise<Uint8Array>} getFrom
+ * @property {(file: api.FileReference, source: api.CopyOptions) => Promise<void>} copy
  * @property {(id: string) => Promise<void>} remove
  * @property {Pick<FileCache, 'read'> & Pick<Downloads, 'confirm'>} [cached]
  * @property {Uploads} [uploads]
@@ -53,16 +52,9 @@ const watchStop = (context) => {
  */
 const backendFor = (context, options) => {
   const { kind, channel, cluster = '' } = context.options
-  if (kind === 'elastic')
-    return localFiles(async (cluster) => ({ store: browserStore, cluster }), cluster)
-  if (kind === 'room' && channel.name === 'websocket') return roomFiles(context, options)
-  if (kind === 'room') {
-    const open = async (/** @type {string} */ room) => {
-      await context.background
-      return { store: memoryStore(context.channel?.files?.(room)), cluster: '' }
-    }
-    return localFiles(open, String(channel.room))
-  }
+  if (kind === 'elastic') return tabFiles(cluster)
+  if (kind === 'room')
+    return channel.name === 'websocket' ? roomFiles(context, options) : memoryFiles(context)
   const why = 'a fixed cluster cannot store files: use a room, or tabs without `clusterSize`'
   throw fail('UNSUPPORTED', why)
 }
@@ -105,7 +97,7 @@ class Files {
 
   /** @param {number} size */
   #checkSize(size) {
-    if (!(size > this.#maxFileBytes)) return
+    if (size <= this.#maxFileBytes) return
     const why = `the file is ${size} bytes, and the limit is ${this.#maxFileBytes}`
     throw fail('TOO_LARGE', `${why}: see \`maxFileBytes\``)
   }
@@ -161,18 +153,12 @@ class Files {
     if (typeof source?.from !== 'string' || source.from === '')
       throw badArgument('copy', "`from` to be a room's name", source?.from)
     this.#checkMayWrite()
-    const copy = async () => {
-      const backend = this.#backend
-      const bytes = await this.#run(source.signal, (signal) =>
-        backend.getFrom(file, source, signal),
-      )
-      this.#checkSize(bytes.length)
-      const type = typeof file.type === 'string' ? file.type : 'application/octet-stream'
-      const added = { id: file.id, type, size: bytes.length }
-      await backend.add(added, bytes)
-      return added
-    }
-    return this.#backend.uploads?.track(copy()) ?? copy()
+    const { id, type, size } = file
+    if (typeof type !== 'string' || !(Number.isInteger(size) && size >= 0))
+      throw badArgument('copy', 'a file reference returned by `add`', file)
+    this.#checkSize(size)
+    await this.#backend.copy({ id, type, size }, source)
+    return { id, type, size }
   }
 
   /** @param {api.FileReference} file */

@@ -4,7 +4,7 @@ import { PAUSES, lengthen } from './relayfiles.js'
 import { batched, orAbort } from './waiting.js'
 
 /** @import { RelayFiles } from './relayfiles.js' */
-/** @typedef {'missing' | 'uploading' | 'ready' | 'removed'} FileState */
+/** @typedef {'unknown' | 'missing' | 'uploading' | 'ready' | 'removed'} FileState */
 /** @typedef {{ id: string, known: FileState, resolve(state?: FileState): void }} Waiter */
 
 /** The relay's limit for one request. */

@@ -11,6 +11,9 @@ import { toBlob, toImageUrl } from './content.js'
  * @property {(wait: Wait) => Promise<Uint8Array>} get
  */
 
+/** The DOM of a test, such as jsdom or happy-dom, loads none. */
+const loadsImages = () => String(globalThis.Image).includes('[native code]')
+
 /**
  * Tries a URL in another element, because the app's own may be lazy or hidden. `decode()` would also
  * reject valid images when Chromium is short of memory.
@@ -42,8 +45,7 @@ export const showImage = (image, file, source) => {
   const display = async (bytes) => {
     const url = await toImageUrl(file, toBlob(file, bytes))
     withdraw = () => URL.revokeObjectURL(url)
-    // Neither a <video> nor the <img> of a test's DOM can be checked.
-    if ('decode' in image) await checkImage(url)
+    if (image.localName === 'img' && loadsImages()) await checkImage(url)
     signal.throwIfAborted()
     image.src = url
     mark('ready')

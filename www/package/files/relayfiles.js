@@ -108,6 +108,8 @@ export class RelayFiles {
    * @type {Set<string>}
    */
   #reported = new Set()
+  /** How often `wake` was called. */
+  wakes = 0
 
   /** @param {Context} context */
   constructor(context) {
@@ -136,6 +138,7 @@ export class RelayFiles {
   }
 
   wake() {
+    this.wakes++
     this.#reported.clear()
     for (const wake of [...this.#wakers]) wake()
   }

@@ -1,17 +1,18 @@
 // The files of a room on a relay: connects its uploads and downloads to the node's life cycle.
-import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
 import { COPY_PREFIX } from '../storage/copy.js'
 import { Downloads } from './downloads.js'
 import { FileCache } from './filecache.js'
 import { browserStore, memoryStore } from './filestores.js'
+import { OtherRooms } from './otherrooms.js'
 import { RelayFiles } from './relayfiles.js'
 import { Uploads } from './uploads.js'
 import { onAbort } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
+/** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { Backend } from './files.js' */
-/** @typedef {{ place: string, cache: FileCache, downloads: Downloads }} Readable */
+/** @import { Readable } from './otherrooms.js' */
 
 /** How often to look for files that a closed tab has left, in ms. */
 const SCAN_INTERVAL = 20_000
@@ -28,17 +29,12 @@ export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
   const openRoom = (room, relay) => {
     const place = `${COPY_PREFIX}${options.channel.url}:${room}`
     const cache = new FileCache({ store, place, user: journals?.user }, maxCacheBytes)
-    const readUnsent = (/** @type {string} */ id) => uploads.read(id, place)
-    return { place, cache, downloads: new Downloads({ relay, cache, readUnsent, stopped }) }
+    return { place, cache, downloads: new Downloads({ relay, cache, stopped }) }
   }
   const relay = new RelayFiles(context)
   const { place, cache, downloads } = openRoom(String(options.channel.room), relay)
-  const uploads = new Uploads(context, { relay, cache, store, place, stopped }, onChange)
-  /**
-   * The rooms that files were copied from, so that a paste of many needs one token.
-   * @type {Map<string, Readable & { token: unknown }>}
-   */
-  const sources = new Map()
+  const others = new OtherRooms(({ from, token }) => openRoom(from, relay.forRoom(from, token)))
+  const uploads = new Uploads(context, { relay, cache, others, store, place, stopped }, onChange)
 
   const uploading = (jobs().uploading ??= new Set())
 
@@ -72,28 +68,23 @@ export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
    * @type {Map<string, { local: Promise<unknown>, done: Promise<unknown> }>}
    */
   const removals = new Map()
+  /** @type {(file: FileReference, content: Uint8Array | CopyOptions) => Promise<void>} */
+  const add = async (file, content) => {
+    const removal = removals.get(file.id)
+    await removal?.local
+    await uploads.add(file, content, removal?.done)
+    // A `get` may be waiting for it.
+    relay.wake()
+  }
   return {
     uploads,
-    async add(file, bytes) {
-      const removal = removals.get(file.id)
-      await removal?.local
-      await uploads.add(file, bytes, removal?.done)
-      // A `get` may be waiting for it.
-      relay.wake()
-    },
-    get: (file, wait) => downloads.get(file, wait),
-    async getFrom(file, { from, token }, signal) {
-      let source = sources.get(from)
-      if (!source || source.token !== token)
-        sources.set(from, (source = { ...openRoom(from, relay.forRoom(from, token)), token }))
-      // The user has seen a local copy, and may be about to delete its room.
-      const local =
-        (await uploads.read(file.id, source.place)) ?? (await source.cache.read(file.id))
-      const onState = (/** @type {string} */ state) => {
-        if (state === 'missing')
-          throw fail('NOT_FOUND', `the room ${JSON.stringify(from)} has no file ${file.id}`)
-      }
-      return local ?? source.downloads.get(file, { signal, onState })
+    add,
+    get: (file, wait) => downloads.get(file, { ...wait, readUnsent: () => uploads.read(file.id) }),
+    async copy(file, source) {
+      // The relay is not asked about these. The user has seen them, and may delete their room next.
+      const { place, cache } = others.get(source)
+      const unsent = (await uploads.read(file.id)) ?? (await uploads.read(file.id, place))
+      await add(file, unsent ?? (await cache.read(file.id)) ?? source)
     },
     cached: {
       read: (id) => cache.read(id),

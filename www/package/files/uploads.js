@@ -2,7 +2,8 @@
 // has it or the app has been told that it was refused.
 //
 // Any of the owner's pages may upload it, because the relay stores each byte once. A stored upload
-// needs only a token, so it goes on when its node closes.
+// needs only a token, so it goes on when its node closes. A copy from another room is stored the same
+// way before its bytes are there, because its reference may already be in the state.
 import { emit, emitPending } from '../api/events.js'
 import { fail, withApplied } from '../common/errors.js'
 import { memoryStore } from './filestores.js'
@@ -12,8 +13,9 @@ import { onAbort, orAbort } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
 /** @import { FileInfo, FileStore, Listed } from '../storage/filestore.js' */
-/** @import { FileReference } from '../types/files.js' */
+/** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { FileCache } from './filecache.js' */
+/** @import { OtherRooms } from './otherrooms.js' */
 /** @import { RelayFiles } from './relayfiles.js' */
 /** @import { Receipt } from './transfer.js' */
 /**
@@ -27,7 +29,9 @@ import { onAbort, orAbort } from './waiting.js'
  *   that has added it. Only that request may undo an earlier removal.
  * @property {number} [journal] The journal of the node that has added it, at that time.
  * @property {Promise<unknown>} [after] An earlier removal of the same file.
+ * @property {CopyOptions} [source] The room of a copy whose bytes are not in the store yet.
  * @property {AbortController} abort
+ * @property {Promise<void>} fetched Resolves when the bytes are in the store.
  * @property {Promise<void>} done
  */
 
@@ -42,14 +46,13 @@ export class Uploads {
   #running = new Map()
   /** @type {Promise<unknown>} */
   #scanned = Promise.resolve()
-  /** How many files are on their way from other rooms. */
-  #copies = 0
 
   /**
    * @param {Context} context
    * @param {object} room
    * @param {RelayFiles} room.relay
    * @param {FileCache} room.cache
+   * @param {OtherRooms} room.others
    * @param {FileStore} room.store
    * @param {string} room.place
    * @param {AbortSignal} room.stopped The node has stopped.
@@ -66,21 +69,7 @@ export class Uploads {
   }
 
   get size() {
-    return this.#running.size + this.#copies
-  }
-
-  /**
-   * Counts a copy as pending until its upload does.
-   * @template T
-   * @param {Promise<T>} copy
-   */
-  track(copy) {
-    this.#copies++
-    emitPending(this.#context)
-    return copy.finally(() => {
-      this.#copies--
-      emitPending(this.#context)
-    })
+    return this.#running.size
   }
 
   list() {
@@ -89,8 +78,7 @@ export class Uploads {
 
   async idle() {
     await this.#scanned
-    while (this.#running.size > 0)
-      await Promise.allSettled([...this.#running.values()].map((it) => it.done))
+    while (this.size > 0) await Promise.allSettled([...this.#running.values()].map((it) => it.done))
   }
 
   /**
@@ -114,14 +102,19 @@ export class Uploads {
     this.#scanned = this.#context.journals ? start().catch(() => {}) : Promise.resolve()
   }
 
-  /** @type {(file: FileReference, bytes: Uint8Array, after?: Promise<unknown>) => Promise<void>} */
-  async add({ id, type, size }, bytes, after) {
+  /**
+   * `content` is the bytes, or where to get them. Resolves when they are safe from a reload.
+   * @type {(file: FileReference, content: Uint8Array | CopyOptions, after?: Promise<unknown>) => Promise<void>}
+   */
+  async add({ id, type, size: claimed }, content, after) {
+    const [bytes, source] = 'from' in content ? [undefined, content] : [content, undefined]
+    const [size, from] = [bytes?.length ?? claimed, source?.from]
     const { journals, channelOptions, status } = this.#context
     const { url, room } = /** @type {{ url: string, room: string }} */ (channelOptions)
     const stamp = journals?.user.stamp
     const key = ['unsent', this.#room.place, id, JSON.stringify(stamp ?? null)]
-    const entry = { key, about: { type, size, stamp, url, room, epoch: status.term } }
-    const own = /** @type {const} */ ({ phase: 'added', journal: journals?.ownId, after })
+    const entry = { key, about: { type, size, stamp, url, room, epoch: status.term, from } }
+    const own = /** @type {const} */ ({ phase: 'added', journal: journals?.ownId, after, source })
     // An upload of this file that is ending would delete the new record.
     const earlier = [...this.#running.values()].filter((it) => it.file.id === id)
     await Promise.allSettled(earlier.filter((it) => it.phase === 'ending').map((it) => it.done))
@@ -134,7 +127,9 @@ export class Uploads {
     if (journals && (await write())) {
       // An earlier upload of the same file may just have been withdrawn.
       const restart = () => stopped.aborted || this.scan()
-      return void this.#start(entry, store, own).done.catch(restart)
+      const { done, fetched } = this.#start(entry, store, own)
+      done.catch(restart)
+      return source && orAbort(fetched, stopped)
     }
     const memory = memoryStore()
     await memory.write({ ...entry, bytes })
@@ -182,10 +177,10 @@ export class Uploads {
   /**
    * @param {Listed} entry
    * @param {FileStore} store
-   * @param {Pick<Upload, 'phase' | 'journal' | 'after'>} origin
+   * @param {Pick<Upload, 'phase' | 'journal' | 'after' | 'source'>} origin
    * @returns {Upload}
    */
-  #start({ key, about: { type, size } }, store, origin) {
+  #start({ key, about: { type, size, from } }, store, origin) {
     const isStored = store === this.#room.store
     const name = String([isStored, key])
     const known = this.#running.get(name)
@@ -194,6 +189,7 @@ export class Uploads {
     const unlisten = onAbort(isStored ? [] : [this.#room.stopped], (why) => abort.abort(why))
     const file = { id: key[2], type, size }
     const upload = {
+      source: from === undefined ? undefined : { from },
       ...origin,
       key,
       store,
@@ -201,8 +197,10 @@ export class Uploads {
       file,
       sent: 0,
       abort,
+      fetched: Promise.resolve(),
       done: Promise.resolve(),
     }
+    if (upload.source) upload.fetched = this.#fetch(upload, upload.source)
     upload.done = this.#run(upload).finally(() => {
       unlisten()
       this.#running.delete(name)
@@ -219,17 +217,42 @@ export class Uploads {
     this.#onChange()
   }
 
+  /**
+   * Downloads a copy's bytes into the store.
+   * @type {(upload: Upload, source: CopyOptions) => Promise<void>}
+   */
+  async #fetch(upload, source) {
+    const { key, store, file, abort } = upload
+    const { others } = this.#room
+    // Another tab may fetch the file, or the user may add it.
+    const readUnsent = async () => {
+      await this.#about(upload)
+      return (await store.read(key)) ?? this.read(file.id, others.get(source).place)
+    }
+    const bytes = await others
+      .download(file, source, { signal: abort.signal, readUnsent })
+      .catch(async (error) => (await readUnsent()) ?? Promise.reject(error))
+    const about = { ...(await this.#about(upload)), size: bytes.length, from: undefined }
+    await store.write({ key, about, bytes })
+    Object.assign(upload, { file: { ...file, size: bytes.length }, source: undefined })
+  }
+
   /** @param {Upload} upload */
   async #run(upload) {
     const { signal } = upload.abort
-    const refusal = await this.#retry(upload)
+    const refusal = await upload.fetched.then(
+      () => this.#retry(upload),
+      (error) => (error.code === 'CLOSED' || signal.aborted ? Promise.reject(error) : error),
+    )
+    // Then `copy` rejects with it.
+    const isAwaited = upload.source && upload.phase === 'added' && !this.#room.stopped.aborted
     upload.phase = 'ending'
     const isGone = ['NOT_FOUND', 'ROOM_DELETED'].includes(refusal?.code ?? '')
     const isUnheard = this.#room.stopped.aborted && this.#context.listeners.rejected.size === 0
     // The room's next node is refused too, and can tell the app.
     if (refusal && isUnheard && !isGone) throw refusal
     // First, because the page may die once the file is deleted.
-    if (refusal && upload.isStored) this.#reportRefusal(upload.file, refusal)
+    if (refusal && upload.isStored && !isAwaited) this.#reportRefusal(upload.file, refusal)
     // After a refusal the author still has the file, so that the app can offer to add it again.
     const bytes = !isGone && (await this.#readOwn(upload).catch(() => undefined))
     if (bytes && !signal.aborted) await this.#room.cache.keep(upload.file.id, bytes)

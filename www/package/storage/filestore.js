@@ -19,6 +19,7 @@ import { Database, databaseNames } from './database.js'
  * @property {number} [used] When a download was last read, in ms since 1970.
  * @property {string} [url] The relay of an unsent file.
  * @property {string} [room]
+ * @property {string} [from] The room that has its bytes, while they are not stored here.
  * @property {number} [epoch] Any epoch of the room that it is for; 0 if none is known.
  */
 /** @typedef {{ key: string[], about: FileInfo }} Listed */

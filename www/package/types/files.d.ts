@@ -33,11 +33,9 @@ export interface CopyOptions {
   from: string
   /**
    * A token for that room. By default, a channel such as `{ room: 'board' }` asks its server for one,
-   * and a channel with its own `token` uses that.
+   * and a channel with its own `token` uses that. A copy that continues after a reload gets the default.
    */
   token?: WebsocketChannel['token']
-  /** Gives up waiting for the download. */
-  signal?: AbortSignal
 }
 
 /** The files of a room, or of a cluster of tabs. */
@@ -65,7 +63,10 @@ export interface Files {
    *
    * A file that this user has in the browser, cached or still unsent, is copied without a connection.
    * Any other is downloaded first. That rejects with `FORBIDDEN` if the user cannot read the room,
-   * with `NOT_FOUND` if the room lacks the file, and with `CLOSED` if this node closes meanwhile.
+   * and with `NOT_FOUND` if the room lacks the file.
+   *
+   * It resolves when `add` would, so the other room is no longer needed. If the node closes before
+   * that, it rejects with `CLOSED`, but a page continues the copy like an upload, also after a reload.
    */
   copy(file: FileReference, options: CopyOptions): Promise<FileReference>
   /**

@@ -34,7 +34,11 @@ export const picture = (files, room, onError) => {
       const pasted = new DOMParser().parseFromString(html, 'text/html')
       for (const image of pasted.querySelectorAll('img')) {
         const { file, room: from = room } = image.dataset
-        if (file && from !== room) files.copy(JSON.parse(file), { from }).catch(onError)
+        if (!file || from === room) continue
+        // If the document is closed, the copy continues in the background.
+        files.copy(JSON.parse(file), { from }).catch((error) => {
+          if (error.code !== 'CLOSED') onError?.(error)
+        })
       }
       return html
     },
