@@ -20,7 +20,7 @@ export const compares =
   'the same server, and from the browser’s HTTP cache the second time. On another origin, each of Conflux’s downloads needs a CORS preflight.'
 
 const COUNT = 300
-const PLAIN = 'plain <img>'
+const PLAIN = 'plain elements'
 const TYPES = { '.js': 'text/javascript', '.wasm': 'application/wasm' }
 
 /** Runs in a page. */

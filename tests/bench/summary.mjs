@@ -160,6 +160,18 @@ const files = comparison('network', { Conflux: 'Conflux' }, [
   ],
 ])
 
+const gallery = comparison(
+  'gallery',
+  { '`files.show`': 'Conflux', 'Plain `<img>`': 'plain elements' },
+  [
+    ['HTTP/2', 'first visit, HTTP/2'],
+    ['HTTP/1.1', 'first visit, HTTP/1.1'],
+    ['HTTP/2, the server on another origin', 'first visit, HTTP/2, another origin'],
+    ['HTTP/1.1, the server on another origin', 'first visit, HTTP/1.1, another origin'],
+    ['Cached', 'cached, HTTP/1.1'],
+  ],
+)
+
 /** @param {Find} find */
 const actions = (find) =>
   table(
@@ -255,6 +267,7 @@ export const TABLES = {
   redux,
   network,
   files,
+  gallery,
   actions,
   memory,
   large,
