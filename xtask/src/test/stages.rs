@@ -80,6 +80,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/history.",
     "browser/changed-app.",
     "browser/files.",
+    "browser/files-showing.",
     "browser/own-server.",
     "packaging/editors.",
     "packaging/fields.",
