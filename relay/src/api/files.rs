@@ -10,7 +10,7 @@ use axum::extract::{FromRequestParts, Path, Query, State};
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse as _, Response};
-use conflux_relay::log::{FileError, FileKey, Files, PIECE, Quota, Seen, UNIT};
+use conflux_relay::log::{FileError, FileKey, Files, Inventory, PIECE, Quota, Seen, UNIT};
 use futures_util::{StreamExt as _, stream};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -59,7 +59,7 @@ pub(super) fn check_id(id: &str) -> Result<(), Answer> {
     Err(invalid(format!("{why}, got {got:?}")))
 }
 
-pub(super) async fn open_files(relay: &Relay) -> Result<(Arc<dyn Files>, Quota), Answer> {
+pub(super) async fn open_files(relay: &Relay) -> Result<(Arc<dyn Inventory>, Quota), Answer> {
     let why = "this relay stores no files: start it with --files BYTES";
     let unsupported = || Answer::error(404, "UNSUPPORTED", why);
     let quota = relay.options.quota().ok_or_else(unsupported)?;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::{Request, State};
-use conflux_relay::log::{Cleanup, FileError, FileList, Files};
+use conflux_relay::log::{Cleanup, FileError, FileList, Inventory};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -54,7 +54,7 @@ fn parse<T: DeserializeOwned>(body: &[u8], example: &str) -> Result<T, Answer> {
 /// Calls the storage on a thread that may block.
 async fn call<T: Send + 'static>(
     relay: &Relay,
-    call: impl FnOnce(&dyn Files) -> Result<T, FileError> + Send + 'static,
+    call: impl FnOnce(&dyn Inventory) -> Result<T, FileError> + Send + 'static,
 ) -> Result<T, Answer> {
     let (files, _) = open_files(relay).await?;
     Ok(spawn_blocking(move || call(&*files)).await.map_err(Answer::storage_failed)??)

@@ -15,7 +15,7 @@ use super::files::rows::{self, File, FileKey};
 use super::files::unused;
 use super::notes::Notes as _;
 use super::sql::{Database, PAUSE, Problem, Transaction, Value};
-use super::uploads::{FileError, check_room};
+use super::uploads::{FileError, Files, check_room};
 use super::{Error, tables};
 
 /// The grace period in days, unless the history is kept for longer.
@@ -81,7 +81,7 @@ pub struct Cleanup {
 }
 
 /// See the [module](self). Each call blocks until its changes are durable.
-pub trait Inventory: Send + Sync {
+pub trait Inventory: Files {
     /// The state of each of these files.
     fn file_states(
         &self,
@@ -156,7 +156,7 @@ impl Run<'_> {
             let Some(file) = rows::find(sql, &key)?.filter(|it| it.is_verified) else { continue };
             let since = match self.used.contains(&key.id) {
                 true => None,
-                false => Some(unused::since(sql, &key)?.unwrap_or(self.now)),
+                false => Some(unused::since(sql, &key.room, &key.id)?.unwrap_or(self.now)),
             };
             let is_due = since.is_some_and(|since| since <= self.expired);
             if since.is_some() {
@@ -169,7 +169,7 @@ impl Run<'_> {
             } else if is_due {
                 rows::replace(sql, &key, Some(file), Some(File::CLEANED_UP))?;
             } else {
-                unused::set(sql, &key, since)?;
+                unused::set(sql, &key.room, &key.id, since)?;
             }
         }
         Ok(())

@@ -9,7 +9,6 @@ use conflux::room::{Index, Outcome, Position, Stored};
 use serde::{Deserialize, Serialize};
 
 use super::clock::{EARLIEST, Reading, now};
-use super::files::unused::UNUSED;
 use super::sql::{Problem, Transaction, Value};
 use super::values::{read_record, unseal_chunk, write_record};
 use super::{Append, Duty, Snapshot};
@@ -46,6 +45,8 @@ const CLOCK: &str = "clock";
 const TOUCH_AFTER: u64 = 11 * 60 * 60;
 /// A note with this prefix before a room's name marks the room as partly deleted.
 pub(super) const DELETING: &str = "deleting ";
+/// A note with this prefix, a file's id and its room says since when the file is unused.
+pub(super) const UNUSED: &str = "files unused ";
 /// How many records are asked for at once.
 const MAX_ROWS: u64 = 1_000;
 

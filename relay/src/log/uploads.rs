@@ -9,7 +9,6 @@ use super::database::DatabaseLog;
 use super::files::cleanup::collect;
 use super::files::rows::{self, File, FileKey};
 use super::files::unused;
-use super::inventory::Inventory;
 use super::sql::{Database, Problem, Transaction};
 use super::{Error, lifecycle, tables};
 
@@ -69,7 +68,7 @@ pub enum FileError {
 }
 
 /// The files of all rooms. Each call blocks until its changes are durable.
-pub trait Files: Inventory {
+pub trait Files: Send + Sync {
     /// Begins an upload, which reserves its size, or finds the one that has begun. A file that is
     /// added again no longer counts as unused.
     fn begin(&self, key: &FileKey, size: u64, seen: Seen, quota: Quota) -> Result<File, FileError>;
@@ -140,7 +139,7 @@ impl<D: Database> DatabaseLog<D> {
             } else if old != Some(new) {
                 rows::replace(sql, key, old, Some(new))?;
             } else {
-                unused::set(sql, key, None)?;
+                unused::set(sql, &key.room, &key.id, None)?;
             }
             Ok(Ok((old, new)))
         })??;
@@ -170,8 +169,9 @@ fn hold(sql: &mut impl Transaction, key: &FileKey, file: File) -> Result<Option<
 impl<D: Database> Files for DatabaseLog<D> {
     fn begin(&self, key: &FileKey, size: u64, seen: Seen, quota: Quota) -> Result<File, FileError> {
         let is_usable = |it: &File| !it.is_removed() && (it.size == size || it.is_verified);
-        let (found, unused_since) = self
-            .read_room(&key.room, |sql| Ok((look_up(sql, key, seen)?, unused::since(sql, key)?)))?;
+        let (found, unused_since) = self.read_room(&key.room, |sql| {
+            Ok((look_up(sql, key, seen)?, unused::since(sql, &key.room, &key.id)?))
+        })?;
         let file = match found?.filter(is_usable) {
             Some(file) if unused_since.is_none() => file,
             None if size > quota.file => return Err(FileError::TooLarge(size, quota.file)),

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use conflux::room::service::RelayId;
 use conflux_relay::log::{
-    Appender, Database, DatabaseLog, Error, Files, History, Log, MemoryLog, PostgresLog, Retention,
-    SqliteLog,
+    Appender, Database, DatabaseLog, Error, History, Inventory, Log, MemoryLog, PostgresLog,
+    Retention, SqliteLog,
 };
 use tokio::runtime::Handle;
 use tokio::sync::{OnceCell, watch};
@@ -72,7 +72,7 @@ pub(crate) struct Opened {
     /// With `--history`.
     pub(crate) history: Option<Arc<dyn History>>,
     /// With `--files`.
-    pub(crate) files: Option<Arc<dyn Files>>,
+    pub(crate) files: Option<Arc<dyn Inventory>>,
     /// The last [change](super::changes) before the logs were opened. No open room predates it.
     pub(super) last_change: Option<(String, u64)>,
     _lock: Option<File>,

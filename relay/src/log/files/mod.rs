@@ -6,8 +6,8 @@
 //!
 //! Files, lower ones first:
 //!
-//! - `rows`: the tables, and what one transaction does with them
 //! - `unused`: since when the app has not used a file
+//! - `rows`: the tables, and what one transaction does with them
 //! - `cleanup`: deletes the files of deleted rooms, and uploads that were given up
 
 pub(super) mod cleanup;

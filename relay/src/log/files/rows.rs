@@ -175,7 +175,7 @@ pub(crate) fn replace(
     if let Some(File { upload, .. }) = old.filter(|old| !old.is_removed()) {
         sql.set_note(&format!("{DISCARDED}{upload}"), Some(upload))?;
     }
-    unused::set(sql, key, None)?;
+    unused::set(sql, &key.room, &key.id, None)?;
     // The database reads a wrapped difference as a negative number.
     charge(sql, &key.room, cost(new).wrapping_sub(cost(old)))?;
     let delete = "DELETE FROM conflux_files WHERE room = $1 AND id = $2";
@@ -285,7 +285,9 @@ pub(crate) fn import_file(
     let old = hold(sql, key)?;
     let new = match (old, size) {
         (Some(_), None) => return Ok(()),
-        (Some(File { is_verified: true, .. }), _) => return unused::set(sql, key, None),
+        (Some(File { is_verified: true, .. }), _) => {
+            return unused::set(sql, &key.room, &key.id, None);
+        }
         (None, None) => File::REMOVED,
         (_, Some(size)) => File { is_verified: size == 0, ..File::new(size)? },
     };

@@ -3,29 +3,31 @@
 
 use std::collections::HashMap;
 
-use super::rows::FileKey;
 use crate::log::notes::Notes as _;
 use crate::log::sql::{Problem, Transaction, Value};
+use crate::log::tables::UNUSED;
 
-/// The note's prefix. The file's id and its room follow.
-pub(crate) const UNUSED: &str = "files unused ";
-
-fn note(key: &FileKey) -> String {
-    format!("{UNUSED}{} {}", key.id, key.room)
+fn note(room: &str, id: &str) -> String {
+    format!("{UNUSED}{id} {room}")
 }
 
 /// The time of the first omission, in seconds since 1970.
-pub(crate) fn since(sql: &mut impl Transaction, key: &FileKey) -> Result<Option<u64>, Problem> {
-    sql.get_note(&note(key))
+pub(crate) fn since(
+    sql: &mut impl Transaction,
+    room: &str,
+    id: &str,
+) -> Result<Option<u64>, Problem> {
+    sql.get_note(&note(room, id))
 }
 
 /// `None` means that the file is in use, or is gone.
 pub(crate) fn set(
     sql: &mut impl Transaction,
-    key: &FileKey,
+    room: &str,
+    id: &str,
     since: Option<u64>,
 ) -> Result<(), Problem> {
-    sql.set_note(&note(key), since)
+    sql.set_note(&note(room, id), since)
 }
 
 /// The times of all unused files of a room, by id.
