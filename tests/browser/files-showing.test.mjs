@@ -180,7 +180,8 @@ describe('files.copy', () => {
       `files.copy(${JSON.stringify(file)}, { from: '${from}' }).catch(({ code }) => code)`,
     )
 
-  it("takes the user's unsent and cached files offline, and sends them after a reload", async (t) => {
+  /** Ann's browser is offline, and has a cached and an unsent file of the room `r`. */
+  const leaveFiles = async (t) => {
     const server = await startRelay(t)
     const ann = await device(t, server, 'ann')
     const first = await ann.open()
@@ -189,6 +190,11 @@ describe('files.copy', () => {
     await goOffline(ann, first)
     const unsent = await add(first, 2, 2000)
     await closePage(first)
+    return { server, ann, cached, unsent }
+  }
+
+  it("takes the user's unsent and cached files offline, and sends them after a reload", async (t) => {
+    const { server, ann, cached, unsent } = await leaveFiles(t)
     const second = await ann.open({ room: 'second' })
     for (const file of [cached, unsent]) assert.deepEqual(await copy(second, file), file)
     assert.equal(await second.evaluate('node.status().pending'), 2)
@@ -284,14 +290,7 @@ describe('files.copy', () => {
   })
 
   it('takes no files that another user has left in the browser', async (t) => {
-    const server = await startRelay(t)
-    const shared = await device(t, server, 'ann')
-    const anns = await shared.open()
-    const cached = await add(anns, 1, 1000)
-    await saved(anns)
-    await goOffline(shared, anns)
-    const unsent = await add(anns, 2, 2000)
-    await closePage(anns)
+    const { ann: shared, cached, unsent } = await leaveFiles(t)
     shared.link.set({ isDown: false })
     const bobs = await shared.blank()
     await bobs.evaluate(`document.cookie = 'token=${sign({ sub: 'bob', room: 'second' })}'`)

@@ -72,7 +72,7 @@ pub struct FileList {
 }
 
 /// The files that a cleanup has omitted.
-#[derive(Debug, Default, Serialize)]
+#[derive(Debug, Serialize)]
 pub struct Cleanup {
     /// Their grace period is over.
     pub removed: Vec<StoredFile>,
