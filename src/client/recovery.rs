@@ -101,7 +101,7 @@ impl Client {
     /// The stored performs become an earlier session, which is [watched](Self::watch) until this page
     /// [resumes](Self::resume) it. Later performs move to a new session, which is stored as `journal`.
     /// `kept` is the number of the last durable record.
-    pub fn give_up(&mut self, journal: JournalId, kept: u64) {
+    pub fn start_next_journal(&mut self, journal: JournalId, kept: u64) {
         self.kept(self.own().journal, kept);
         let nonce = session_nonce(self.rng.next_u64(), false);
         let read = self.insert_read(Reader::Recovery);

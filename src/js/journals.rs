@@ -42,10 +42,10 @@ impl CoreNode {
         self.0.with_client(|client, _| client.reclaim());
     }
 
-    /// See [`Client::give_up`].
-    #[wasm_bindgen(js_name = giveUp)]
-    pub fn give_up(&self, next: JournalId, kept: f64) {
-        self.0.with_client(|client, _| client.give_up(next, kept as u64));
+    /// See [`Client::start_next_journal`].
+    #[wasm_bindgen(js_name = startNextJournal)]
+    pub fn start_next_journal(&self, next: JournalId, kept: f64) {
+        self.0.with_client(|client, _| client.start_next_journal(next, kept as u64));
     }
 
     /// A journal's performs: the method, the arguments in JSON and the app version of each, one after

@@ -334,7 +334,7 @@ impl World {
         second.feed(self.now, Input::Tick);
         self.second = Some(second);
         if !is_stale {
-            self.first.client.give_up(1, 0);
+            self.first.client.start_next_journal(1, 0);
             self.first.client.discard(0);
         }
     }

@@ -19,7 +19,7 @@ export const MISTAKES = [
     why: 'a page whose stored performs another one has taken stops for good',
     failure: /emits OUTCOME_UNKNOWN/,
     file: 'journals.js',
-    from: '    this.#host.core().giveUp(this.#own.id, old.kept)\n',
+    from: '    this.#host.core().startNextJournal(this.#own.id, old.kept)\n',
     to: "    this.#host.core().broken('OUTCOME_UNKNOWN', 'another page has taken the unsent performs')\n",
   },
   {

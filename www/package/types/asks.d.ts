@@ -87,7 +87,7 @@ export interface Core {
   kept(journal: number, number: number): void
   seal(): Uint8Array | undefined
   reclaim(): void
-  giveUp(next: number, kept: number): void
+  startNextJournal(next: number, kept: number): void
   left(log: Uint8Array, tail: Uint8Array): any[]
   recover(
     journal: number,

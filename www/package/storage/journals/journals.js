@@ -316,7 +316,7 @@ export class Journals {
     // It must follow the old one, also within one tick of the clock.
     this.#own.created = Math.max(this.#own.created, old.created + 1)
     this.#host.tickets.storedBefore = 0
-    this.#host.core().giveUp(this.#own.id, old.kept)
+    this.#host.core().startNextJournal(this.#own.id, old.kept)
     this.#switchGuest()
     return released
   }
