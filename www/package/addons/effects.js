@@ -1,5 +1,6 @@
 // `runEffects`: jobs outside the state, such as emails and API calls. A part of the state is their
 // outbox. The leader or judge runs each item that is due, and then performs a method that removes it.
+import { backoff } from '../common/backoff.js'
 import { fail, report } from '../common/errors.js'
 import { contextOf } from '../common/finishing.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
@@ -18,8 +19,7 @@ import { checkFunction, describe, invalid } from '../common/options.js'
  * @property {string} [failed]
  */
 
-const SHORTEST_PAUSE = 1000
-const LONGEST_PAUSE = 60_000
+const RETRIES = { first: 1000, longest: 60_000 }
 /** With its offset, so that it means the same on every node. */
 const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
 
@@ -29,14 +29,14 @@ const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
  * @param {AbortSignal} signal
  * @returns {Promise<void>}
  */
-const backOff = (failures, signal) =>
+const pauseAfter = (failures, signal) =>
   new Promise((resolve) => {
     const end = () => {
       clearTimeout(timer)
       signal.removeEventListener('abort', end)
       resolve()
     }
-    const timer = setTimeout(end, Math.min(SHORTEST_PAUSE * 2 ** (failures - 1), LONGEST_PAUSE))
+    const timer = setTimeout(end, backoff(RETRIES, failures - 1))
     signal.addEventListener('abort', end)
     if (signal.aborted) end()
   })
@@ -215,7 +215,7 @@ class Effects {
       const left = this.#find(id)
       if (!left || this.#timeOf(left) !== time) return
       // The method has left it as it was, which must not become a busy loop.
-      await backOff(rounds, signal)
+      await pauseAfter(rounds, signal)
     }
   }
 
@@ -231,7 +231,7 @@ class Effects {
       if (await this.#attempt(id, signal, (signal) => run(current, signal))) return done
       if (signal.aborted) break
       if (count >= attempts) return failed
-      const pause = backOff(count, signal)
+      const pause = pauseAfter(count, signal)
       // The count would be lost if a service left the room now.
       await (attempts < Infinity ? this.#track({ ended: pause, interrupt() {} }) : pause)
     }
@@ -246,7 +246,7 @@ class Effects {
     const { signal } = this.#stopped
     for (let count = 1; !signal.aborted && this.#find(id); count++) {
       if (await this.#attempt(id, signal, () => this.#node.perform(method, [id]))) return
-      await backOff(count, signal)
+      await pauseAfter(count, signal)
     }
   }
 

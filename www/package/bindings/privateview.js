@@ -3,6 +3,7 @@
 //
 // The page cannot tell what the server's `view` has read, so each watcher names it with a selector.
 // A list from the server would give away what the view did with its secrets.
+import { backoff } from '../common/backoff.js'
 import { call, fail } from '../common/errors.js'
 import { contextOf, jobs } from '../common/finishing.js'
 import { listen } from '../common/listen.js'
@@ -19,8 +20,7 @@ import { isEqual } from './stores/data/scope.js'
 /** @typedef {(state: any, user: Viewer) => unknown} Select */
 /** @typedef {{ select: Select, callback: () => void, selected?: unknown }} Watcher */
 
-/** The first and the longest pause before a failed request is repeated, in ms. */
-const PAUSES = [250, 30_000]
+const RETRIES = { first: 250, longest: 30_000 }
 /** The app is told when so many requests in a row have failed, which takes about 8 s. */
 const REPORT_AFTER = 6
 
@@ -180,7 +180,7 @@ class PrivateView {
   }
 
   #retryLater() {
-    const pause = Math.min(PAUSES[0] * 2 ** this.#failures++, PAUSES[1])
+    const pause = backoff(RETRIES, this.#failures++)
     this.#retry = setTimeout(() => {
       this.#isStale = true
       this.#update()

@@ -1,4 +1,5 @@
 // Connects Node.js processes through a Redis server.
+import { backoff } from '../common/backoff.js'
 import { bytes, outage, place, requirePeer } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
@@ -6,8 +7,8 @@ import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
 /** @import { RedisClientType } from 'redis' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */
 
-/** The longest pause before the server is asked again, in ms. */
-const LONGEST_PAUSE = 60_000
+/** The pauses before the server is asked again. */
+const RETRIES = { first: 1000, longest: 60_000 }
 /**
  * How often the server is asked for a sign of life, and how long it has for it, in ms. A dead line
  * looks open for many minutes.
@@ -49,7 +50,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
         commandOptions: { timeout: undefined },
         socket: {
           /** @param {number} tries */
-          reconnectStrategy: (tries) => Math.min(20 * 2 ** tries, 1000),
+          reconnectStrategy: (tries) => backoff({ first: 20, longest: 1000 }, tries),
         },
       })
     } catch {
@@ -165,7 +166,7 @@ export const redis = ({ connectionString: url }, platform, report) => {
           // With a lost connection it is tried again as soon as there is another one.
           if (!canSubscribe() || closed) return
           refuses(error)
-          retry = setTimeout(subscribe, Math.min(1000 * 2 ** attempt++, LONGEST_PAUSE))
+          retry = setTimeout(subscribe, backoff(RETRIES, attempt++))
         }
       }
       /**

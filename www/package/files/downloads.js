@@ -135,7 +135,7 @@ export class Downloads {
   async get(file, { signal, readUnsent, onState }) {
     /** @type {Uint8Array[]} */
     const parts = []
-    const retry = this.#relay.backoff('downloaded', signal)
+    const retry = this.#relay.retrier('downloaded', signal)
     // Once the relay has said that it lacks the file, the room's poll asks instead.
     let isLate = false
     /** @type {FileState} */

@@ -1,6 +1,7 @@
 // Asks the relay what it has of a room's files. However many files are involved, one request is
 // under way at a time, and all files that are awaited share one poll.
-import { PAUSES, lengthen } from './relayfiles.js'
+import { backoff } from '../common/backoff.js'
+import { RETRIES } from './relayfiles.js'
 import { batched, orAbort } from './waiting.js'
 
 /** @import { RelayFiles } from './relayfiles.js' */
@@ -16,7 +17,8 @@ export class FileStates {
   #relay
   /** @type {Set<Waiter>} */
   #waiters = new Set()
-  #pause = PAUSES[0]
+  /** Since the newest waiter has come. */
+  #polls = 0
   /** @type {{ at: number, timer: ReturnType<typeof setTimeout> } | undefined} */
   #nextPoll
 
@@ -57,7 +59,7 @@ export class FileStates {
     const changed = new Promise((resolve) => (waiter.resolve = resolve))
     const unlisten = this.#relay.onWake(() => waiter.resolve(known))
     this.#waiters.add(waiter)
-    this.#pause = PAUSES[0]
+    this.#polls = 0
     this.#schedule()
     try {
       return await orAbort(changed, signal)
@@ -70,10 +72,11 @@ export class FileStates {
 
   /** Never postpones a poll. */
   #schedule() {
-    const at = performance.now() + this.#pause
+    const pause = backoff(RETRIES, this.#polls)
+    const at = performance.now() + pause
     if (this.#nextPoll && this.#nextPoll.at <= at) return
     this.#cancel()
-    this.#nextPoll = { at, timer: setTimeout(() => this.#poll(), this.#pause) }
+    this.#nextPoll = { at, timer: setTimeout(() => this.#poll(), pause) }
   }
 
   #cancel() {
@@ -83,7 +86,7 @@ export class FileStates {
 
   async #poll() {
     this.#cancel()
-    this.#pause = lengthen(this.#pause)
+    this.#polls++
     const answers = [...this.#waiters].map(async ({ id, known, resolve }) => {
       const state = await this.get(id).catch(() => undefined)
       if (state !== known) resolve(state)

@@ -1,6 +1,7 @@
 // A room's file routes on the relay (relay/src/api/files.rs), as the node's user.
 import { notice } from '../api/events.js'
 import { Tokens } from '../channels/tokens.js'
+import { backoff } from '../common/backoff.js'
 import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { claimsOf } from '../common/login.js'
@@ -21,13 +22,8 @@ import { onAbort, orAbort, pause } from './waiting.js'
  */
 
 const PATIENCE = 60_000
-/** The first and the longest pause before a retry, in ms. */
-export const PAUSES = [250, 15_000]
-/**
- * The next pause. It grows slowly, because it also delays an image whose upload has just finished.
- * @param {number} ms
- */
-export const lengthen = (ms) => Math.min(1.25 * ms, PAUSES[1])
+/** They grow slowly, because they also delay an image whose upload has just finished. */
+export const RETRIES = { first: 250, longest: 15_000, factor: 1.25 }
 /** The app is told of a transfer that has been failing for so long, in ms. */
 const REPORT_AFTER = 10_000
 /**
@@ -150,8 +146,8 @@ export class RelayFiles {
    * @param {AbortSignal} signal
    * @returns {(error?: any) => Promise<unknown>}
    */
-  backoff(what, signal) {
-    let [ms, failingSince] = [PAUSES[0], Infinity]
+  retrier(what, signal) {
+    let [failures, failingSince] = [0, Infinity]
     return (error) => {
       // The node reports its own outages.
       const isFailing = error && error.reason !== 'FILE_NOT_FOUND' && this.isReachable
@@ -161,9 +157,7 @@ export class RelayFiles {
         this.#reported.add(message)
         notice(this.#context, 'error', error.code ?? 'RELAY', message)
       }
-      const paused = pause(ms, signal, this.#wakers)
-      ms = lengthen(ms)
-      return paused
+      return pause(backoff(RETRIES, failures++), signal, this.#wakers)
     }
   }
 
@@ -229,7 +223,7 @@ export class RelayFiles {
 
   /** @type {(id: string, signal: AbortSignal) => Promise<void>} */
   async remove(id, signal) {
-    for (const retry = this.backoff('removed', signal); ;) {
+    for (const retry = this.retrier('removed', signal); ;) {
       try {
         await this.reachable(signal)
         const seen = { epoch: this.#context.status.term }

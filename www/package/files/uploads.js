@@ -268,7 +268,7 @@ export class Uploads {
   async #retry(upload) {
     const [{ relay }, { signal }] = [this.#room, upload.abort]
     if (upload.after) await orAbort(upload.after, signal)
-    for (let retry = relay.backoff('uploaded', signal); ;) {
+    for (let retry = relay.retrier('uploaded', signal); ;) {
       const before = upload.sent
       try {
         await relay.reachable(signal)
@@ -279,7 +279,7 @@ export class Uploads {
         signal.throwIfAborted()
         if (error.code === 'CLOSED') throw error
         if (error.status && !(error.isRetryable && upload.isStored)) return error
-        if (upload.sent > before) retry = relay.backoff('uploaded', signal)
+        if (upload.sent > before) retry = relay.retrier('uploaded', signal)
         await retry(error)
       }
     }

@@ -1,4 +1,5 @@
 // Writes what a tab's node commits to the history in IndexedDB. The node never waits for it.
+import { backoff } from '../common/backoff.js'
 import { deleteDatabase, historyName } from '../storage/database.js'
 import { Replay } from './replay.js'
 import { TabHistory } from './tabhistory.js'
@@ -15,16 +16,14 @@ import { TabHistory } from './tabhistory.js'
 
 /**
  * How long actions are collected, in ms. A tab that dies meanwhile leaves them to the others, or to
- * the next one's replay.
+ * the next one's replay. It grows while writes fail.
  */
-const DELAY = 100
+const DELAY = { first: 100, longest: 60_000 }
 /**
  * How long other tabs get to write what this one has missed, in ms. That only saves the space of a
  * state: a later write fills the gap.
  */
 const GRACE = 1_500
-/** The longest pause after a failed write, in ms. */
-const MAX_PAUSE = 60_000
 /**
  * States may take this many times the space of the actions, and are at least so many actions apart.
  */
@@ -43,7 +42,7 @@ export class Recorder {
   #unwritten = []
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer
-  #delay = DELAY
+  #failures = 0
   /** @type {Promise<unknown>} */
   #writing = Promise.resolve()
   #isDestroyed = false
@@ -99,7 +98,7 @@ export class Recorder {
       run.rows.push({ index, time: to.time, version, performer, json: JSON.stringify(action) })
       run.to = to
     }
-    this.#timer ??= setTimeout(() => this.flush(), this.#delay)
+    this.#timer ??= setTimeout(() => this.flush(), backoff(DELAY, this.#failures))
   }
 
   /** Resolves when everything up to now is written or given up. */
@@ -110,12 +109,11 @@ export class Recorder {
     return (this.#writing = this.#writing
       .then(async () => {
         for (const run of runs) await this.#write(run)
-        if (runs.length > 0) this.#delay = DELAY
+        if (runs.length > 0) this.#failures = 0
       })
       .catch((error) => {
-        if (this.#delay === DELAY)
+        if (this.#failures++ === 0)
           console.warn(`conflux: ${error.message}. The history will have a gap`)
-        this.#delay = Math.min(2 * this.#delay, MAX_PAUSE)
       }))
   }
 

@@ -1,5 +1,6 @@
 // A service's connection to `/ws/judges`, on which the relay announces rooms.
 // docs/internals/server.md has the protocol.
+import { backoff } from '../common/backoff.js'
 import { place } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 
@@ -16,8 +17,7 @@ import { fail } from '../common/errors.js'
 /** Times are in ms. */
 const HEARTBEAT = 2_000
 const MAX_UNANSWERED = 5
-const FIRST_PAUSE = 100
-const LONGEST_PAUSE = 5_000
+const RETRIES = { first: 100, longest: 5_000 }
 /**
  * Close codes with which the relay refuses a service.
  * @type {Record<number, string>}
@@ -33,7 +33,7 @@ export class Announcements {
    * @type {ReturnType<typeof setTimeout> | undefined}
    */
   #timer
-  #pause = FIRST_PAUSE
+  #failures = 0
 
   /**
    * @param {Settings} settings
@@ -92,7 +92,7 @@ export class Announcements {
     /** @param {MessageEvent} event */
     socket.onmessage = ({ data }) => {
       // The connection has lasted for a heartbeat.
-      if (unanswered > 0) this.#pause = FIRST_PAUSE
+      if (unanswered > 0) this.#failures = 0
       unanswered = 0
       try {
         this.#listener.message(JSON.parse(data))
@@ -114,8 +114,7 @@ export class Announcements {
   /** @param {string} why */
   #lose(why, code = 'RELAY') {
     this.close()
-    this.#timer = setTimeout(() => this.#connect(), this.#pause)
-    this.#pause = Math.min(2 * this.#pause, LONGEST_PAUSE)
+    this.#timer = setTimeout(() => this.#connect(), backoff(RETRIES, this.#failures++))
     this.#listener.lost(
       fail(
         code,

@@ -5,8 +5,9 @@ import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
-import { backoff } from './runhook.js'
+import { RETRIES } from './runhook.js'
 
 /** @import { ChildProcess } from 'node:child_process' */
 /** @import { Report } from './reporting.js' */
@@ -145,7 +146,7 @@ export class ChildRelay {
       if (signal.aborted) return
       if (performance.now() - since > STABLE) failures = 0
       this.#settings.report(fail('RELAY', `${error.message}. Restarting it`))
-      await sleep(backoff(failures), undefined, { signal }).catch(() => {})
+      await sleep(backoff(RETRIES, failures), undefined, { signal }).catch(() => {})
       if (signal.aborted) return
       // The next round reports a failure.
       await this.start().catch(() => {})

@@ -1,5 +1,6 @@
 // What the app's backend does with rooms: in the server's process, or in another one.
 import { setTimeout as sleep } from 'node:timers/promises'
+import { backoff } from '../common/backoff.js'
 import { fail, withApplied } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { badArgument } from '../common/options.js'
@@ -90,7 +91,7 @@ const checkOptions = (caller, timeout, unknown) => {
 const request = async (send, timeout, mayRepeat) => {
   const deadline = performance.now() + timeout
   let mayHaveApplied = false
-  for (let pause = 50; ; pause = Math.min(2 * pause, 1_000)) {
+  for (let failures = 0; ; failures++) {
     const left = Math.max(1, Math.ceil(deadline - performance.now()))
     const sent = send(left, AbortSignal.timeout(left + GRACE))
     const { error, isTransient, isVerdict, ...answer } = await sent
@@ -98,6 +99,7 @@ const request = async (send, timeout, mayRepeat) => {
       .catch(unreachable)
     if (!error) return answer
     mayHaveApplied ||= isTransient
+    const pause = backoff({ first: 50, longest: 1_000 }, failures)
     if (!isTransient || !mayRepeat || performance.now() + pause > deadline)
       throw withApplied(error, mayHaveApplied && !isVerdict)
     await sleep(pause)

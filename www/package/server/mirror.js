@@ -1,6 +1,7 @@
 // Passes a room's committed state to the `mirror` hook: debounced, one call at a time, and again
 // after a failure.
-import { backoff, runHook } from './runhook.js'
+import { backoff } from '../common/backoff.js'
+import { RETRIES, runHook } from './runhook.js'
 
 /** @import { AnyNode } from '../api/context.js' */
 
@@ -121,7 +122,7 @@ export class Mirror {
     const { debounce, maxDebounce } = this.#settings
     const delay =
       this.#failures > 0
-        ? backoff(this.#failures)
+        ? backoff(RETRIES, this.#failures)
         : Math.min(debounce, this.#changedAt + maxDebounce - performance.now())
     // Not reset once it is due, or constant changes could postpone it for ever.
     if (delay <= 0) setImmediate(() => this.#call || this.flush())

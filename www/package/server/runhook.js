@@ -1,11 +1,8 @@
 // Calls a service's asynchronous hook with a time limit.
 import { fail } from '../common/errors.js'
 
-/**
- * The pause in ms after so many failures in a row.
- * @param {number} failures
- */
-export const backoff = (failures) => Math.min(250 * 2 ** failures, 30_000)
+/** The pauses before a failed hook, room or relay is tried again. */
+export const RETRIES = { first: 250, longest: 30_000 }
 
 /**
  * Rejects with `HOOK_FAILED` if the hook fails or times out.

@@ -1,7 +1,8 @@
 // One room of a service: seeds it, runs its node, and retries after a failure for as long as
 // somebody waits.
 import { setTimeout as sleep } from 'node:timers/promises'
-import { backoff, runHook } from './runhook.js'
+import { backoff } from '../common/backoff.js'
+import { RETRIES, runHook } from './runhook.js'
 import { NO_JUDGE, Visit } from './visit.js'
 
 /** @import { Outcome } from './visit.js' */
@@ -115,7 +116,7 @@ export class ServedRoom {
         const isAbandoned = () => performance.now() - this.announcedAt > ABANDONED
         if (isAbandoned()) break
         this.#tellGuests()
-        await sleep(backoff(failures), undefined, { signal }).catch(() => {})
+        await sleep(backoff(RETRIES, failures), undefined, { signal }).catch(() => {})
         if (isAbandoned()) break
       }
     }

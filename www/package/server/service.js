@@ -1,5 +1,6 @@
 // `serveRooms`: joins the rooms that the relay announces or wakes, and leaves those that are idle.
 import { setImmediate as nextTask } from 'node:timers/promises'
+import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
 import { Announcements } from './announcements.js'
 import { runHook } from './runhook.js'
@@ -21,8 +22,8 @@ const MAX_JOBS = 100
  * the timers of other rooms. Both together are half of a relay's default `--max-rooms`.
  */
 const MAX_LONG_JOBS = 400
-/** The first and the longest time until a room whose work has failed is opened again, in ms. */
-const RETRIES = [1_000, 300_000]
+/** The pauses before a room whose work has failed is opened again. */
+const RETRIES = { first: 1_000, longest: 300_000 }
 
 export class Service {
   #settings
@@ -216,7 +217,7 @@ export class Service {
   #retryTime(name) {
     const failures = this.#failures.get(name) ?? 0
     this.#failures.set(name, failures + 1)
-    return Date.now() + Math.min(RETRIES[0] * 2 ** failures, RETRIES[1])
+    return Date.now() + backoff(RETRIES, failures)
   }
 
   /** @param {Error & { code: string }} error */

@@ -1,5 +1,6 @@
 // A database of the browser (IndexedDB) that may fail, or not answer. Everything that is asked of
 // one goes through here.
+import { backoff } from '../common/backoff.js'
 import { isWebKit, unfinishedWrites, untilShown } from './webkit.js'
 
 /**
@@ -12,6 +13,7 @@ const LONGEST = 10
 /** Names of errors that may be temporary: the transaction is tried again on a new connection. */
 const TRANSIENT = ['InvalidStateError', 'UnknownError', 'AbortError', 'TransactionInactiveError']
 const TRIES = 4
+const RETRIES = { first: 40, factor: 4 }
 
 /** @param {any} error */
 export const describe = (error) => [error?.name, error?.message].filter(Boolean).join(': ')
@@ -311,8 +313,7 @@ export class Database {
   }
 
   /**
-   * Repeats `work` on a new connection after a temporary error. It pauses 40 ms after the first
-   * attempt, then 160 and so on.
+   * Repeats `work` on a new connection after a temporary error.
    * @template T
    * @param {(isRetry: boolean) => Promise<T>} work
    */
@@ -323,7 +324,7 @@ export class Database {
       } catch (/** @type {any} */ error) {
         if (attempt >= tries || !TRANSIENT.includes(error?.name)) throw error
         this.close()
-        await new Promise((resolve) => setTimeout(resolve, 10 * 4 ** attempt))
+        await new Promise((resolve) => setTimeout(resolve, backoff(RETRIES, attempt - 1)))
       }
     }
   }

@@ -4,6 +4,7 @@
 //
 // The order is the journals' age. A page that opens or resumes comes after all journals that are
 // stored then, and a journal that it takes later comes after all older ones.
+import { backoff } from '../../common/backoff.js'
 import { tryLock } from '../../common/weblock.js'
 import { CONFLICT, within } from '../database.js'
 import { lockName } from './journal.js'
@@ -33,8 +34,10 @@ import { keysWith, readAll, readTails, removeTail } from './tails.js'
  * @property {() => boolean} isValid This page has not changed the journal since it was read.
  */
 
-/** The first pause before the next scan, the longest while this page waits, and else, in ms. */
-const [FIRST_PAUSE, WAITING_PAUSE, LONGEST_PAUSE] = [250, 1_000, 30_000]
+/** The pauses between scans. */
+const PAUSES = { first: 250, longest: 30_000 }
+/** The longest one while this page waits for a journal, in ms. */
+const WAITING_PAUSE = 1_000
 /**
  * A reloaded page may start before its predecessor's last write is visible, so it scans this long
  * even while it is offline, in ms.
@@ -131,13 +134,13 @@ export class Recovery {
     this.#run ??= {}
     for (const [secret, { state }] of this.#entries)
       if (state === 'skipped') this.#handle(secret, { type: 'release' })
-    return this.#scanNext(FIRST_PAUSE, STARTUP, true)
+    return this.#scanNext(0, STARTUP, true)
   }
 
   /** Another page may have left a journal. */
   look() {
     this.#run ??= {}
-    this.#scanNext(FIRST_PAUSE, 0).catch((error) => this.#fail(error))
+    this.#scanNext(0, 0).catch((error) => this.#fail(error))
   }
 
   /** @param {any} error */
@@ -151,10 +154,10 @@ export class Recovery {
   }
 
   /**
-   * @param {number} pause Until the scan after this one, if a journal is locked.
+   * @param {number} round Decides the pause after this scan, if a journal is locked.
    * @param {number} eager Scans whose pause is shorter also run without a connection.
    */
-  #scanNext(pause, eager, isOpening = false) {
+  #scanNext(round, eager, isOpening = false) {
     const run = this.#run
     if (!run) return Promise.resolve()
     const scan = this.#busy.then(async () => {
@@ -162,10 +165,10 @@ export class Recovery {
       try {
         const { connected, leaderId } = this.#host.node.status()
         if (!connected || !leaderId || !this.#isWaiting()) this.#waitingSince = performance.now()
-        if (run === this.#run && (pause < eager || connected))
+        if (run === this.#run && (backoff(PAUSES, round) < eager || connected))
           isPending = await this.#scan(() => run === this.#run, isOpening)
       } finally {
-        if (run === this.#run) this.#schedule(isPending ? pause : LONGEST_PAUSE, eager, isPending)
+        if (run === this.#run) this.#schedule(isPending ? round : Infinity, eager, isPending)
       }
     })
     this.#busy = scan.catch(() => {})
@@ -177,18 +180,18 @@ export class Recovery {
   }
 
   /**
-   * @param {number} pause
+   * @param {number} round
    * @param {number} eager
    * @param {boolean} isPending
    */
-  #schedule(pause, eager, isPending) {
+  #schedule(round, eager, isPending) {
     clearTimeout(this.#timer)
     // No event tells of a page with `offline` that crashes, or that has stored everything when it
     // closes.
     if (!isPending && !this.queues) return
-    const next = Math.min(2 * pause, LONGEST_PAUSE)
+    const pause = backoff(PAUSES, round)
     this.#timer = setTimeout(
-      () => this.#scanNext(next, eager).catch((error) => this.#fail(error)),
+      () => this.#scanNext(round + 1, eager).catch((error) => this.#fail(error)),
       this.#isWaiting() ? Math.min(pause, WAITING_PAUSE) : pause,
     )
   }
@@ -387,7 +390,7 @@ export class Recovery {
     this.#handle(secret, { type })
     // A failed write is tried again, and a journal may have had a second tail.
     if (this.#run && (type !== 'finish' || keysWith(this.#journals.prefix).length > 0))
-      this.#schedule(type === 'release' ? LONGEST_PAUSE : FIRST_PAUSE, 0, true)
+      this.#schedule(type === 'release' ? Infinity : 0, 0, true)
   }
 
   /**
