@@ -533,7 +533,7 @@ describe('perform and read', () => {
       [['append', [], 'soon'], 'perform() expects a timeout in ms, and got "soon"'],
       [['append', [], { timeout: {} }], 'perform() expects a timeout in ms, and got an object'],
       [['append', [], { optimistic: 1 }], 'perform() expects `optimistic` to be true or false, and got 1'],
-      [['append', [], { timout: 5 }], 'perform() accepts the options timeout, optimistic, latest, combine, sendAs and onPredict, and got `timout`'],
+      [['append', [], { timout: 5 }], 'perform() has no option `timout`; it has timeout, optimistic, latest, combine, sendAs, onPredict'],
     ]) {
       await assert.rejects(node.perform(...args), { code: 'INVALID_ARGUMENT', message })
       const told = await new Promise((resolve) => {

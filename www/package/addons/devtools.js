@@ -1,6 +1,7 @@
 // A debugging panel: the members, pending performs, committed actions with their changes, and
 // simulated network faults. It is a custom element. In development it can also start over.
 import { isDevelopment } from '../common/development.js'
+import { invalid } from '../common/options.js'
 import { canStartOver, followStartOver, startOver } from './startover.js'
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
@@ -407,12 +408,7 @@ let Panel
  */
 export const devtools = (node, { open = true, shortcut = 'D' } = {}) => {
   if (!/^[a-z\d]$/i.test(shortcut)) {
-    throw Object.assign(
-      new Error(
-        `Invalid options: \`shortcut\` must be one letter or digit, and is ${JSON.stringify(shortcut)}`,
-      ),
-      { code: 'INVALID_OPTIONS' },
-    )
+    throw invalid(`\`shortcut\` must be one letter or digit, and is ${JSON.stringify(shortcut)}`)
   }
   Panel ??= define()
   return Object.assign(new Panel(), { node, shortcut, hidden: !open })

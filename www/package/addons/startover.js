@@ -1,5 +1,6 @@
 // Deletes a cluster of tabs or a room during development, and reloads the pages that show it.
 import { contextOf } from '../common/finishing.js'
+import { httpUrl } from '../common/relayhttp.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 
@@ -25,7 +26,7 @@ export const followStartOver = (node) => {
  * @param {Context} context
  */
 const resetRoom = async ({ options: { channel } }) => {
-  const url = new URL('start-over', String(channel.url).replace(/^ws/, 'http'))
+  const url = new URL('start-over', httpUrl(channel.url))
   url.searchParams.set('name', String(channel.room))
   const response = await fetch(url, { method: 'POST' }).catch(() => undefined)
   if (response?.status !== 204)

@@ -3,7 +3,7 @@
 import { expandChannel } from '../common/address.js'
 import { call, fail } from '../common/errors.js'
 import { toJson } from '../common/json.js'
-import { badArgument, describe, isMissing } from '../common/options.js'
+import { badArgument, checkNames, describe, invalidArgument, isMissing } from '../common/options.js'
 import { Context, EVENTS } from './context.js'
 import { emitBroadcast, emitRejected, emitStatus } from './events.js'
 import { crashed } from './guard.js'
@@ -17,6 +17,7 @@ import { start } from './startup.js'
 
 /** The largest value of a broadcast, in characters of JSON (src/broadcast.rs). */
 const MAX_BROADCAST = 1024
+const PERFORM_OPTIONS = ['timeout', 'optimistic', 'latest', 'combine', 'sendAs', 'onPredict']
 
 /**
  * Creates the `conflux` function.
@@ -85,8 +86,8 @@ class Conflux {
     this.#context.machine.hooks.flush?.()
     let [args, how] = rest
     if (typeof args === 'number') [args, how] = [undefined, args]
-    const { timeout, optimistic, latest, combine, sendAs, onPredict, ...unknown } =
-      how !== null && typeof how === 'object' ? how : { timeout: how }
+    const options = how !== null && typeof how === 'object' ? how : { timeout: how }
+    const { timeout, optimistic, latest, combine, sendAs, onPredict } = options
     const [ticket, promise] = this.#context.tickets.add(callback)
     if (this.#context.listeners.rejected.size > 0) {
       promise?.catch((error) =>
@@ -104,12 +105,7 @@ class Conflux {
         throw badArgument('perform', 'a list of arguments', args)
       if (!isMissing(timeout) && typeof timeout !== 'number')
         throw badArgument('perform', 'a timeout in ms', timeout)
-      const [odd] = Object.keys(unknown)
-      if (odd)
-        throw fail(
-          'INVALID_ARGUMENT',
-          `perform() accepts the options timeout, optimistic, latest, combine, sendAs and onPredict, and got \`${odd}\``,
-        )
+      checkNames('perform', Object.keys(options), PERFORM_OPTIONS, invalidArgument)
       if (optimistic !== undefined && typeof optimistic !== 'boolean')
         throw badArgument('perform', '`optimistic` to be true or false', optimistic)
       if (!['undefined', 'string', 'number'].includes(typeof latest))
@@ -302,7 +298,7 @@ class Conflux {
   on(event, callback) {
     if (!EVENTS.includes(event)) {
       const message = `on() accepts the events ${EVENTS.slice(0, -1).join(', ')} and ${EVENTS.at(-1)}`
-      throw fail('INVALID_ARGUMENT', `${message}, and got ${describe(event)}`)
+      throw invalidArgument(`${message}, and got ${describe(event)}`)
     }
     if (typeof callback !== 'function') throw badArgument('on', 'a function', callback)
     const listener = { callback }

@@ -5,6 +5,7 @@ import { GATE, bytes, drawSecret, joined, place, unreachable } from '../common/c
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
 import { loginStamp, subjectOf } from '../common/login.js'
+import { httpUrl } from '../common/relayhttp.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
 import { Tokens } from './tokens.js'
@@ -66,7 +67,7 @@ const seal = (to, frame) => {
  * @param {string} address
  */
 const askWhy = async (address) => {
-  const url = address.replace(/^ws/, 'http')
+  const url = httpUrl(address)
   /** @param {RequestMode} mode */
   const ask = (mode) =>
     fetch(url, {

@@ -42,12 +42,27 @@ export const describe = (value) => {
     : String(value)
 }
 
+/** @param {string} message */
+export const invalidArgument = (message) => fail('INVALID_ARGUMENT', message)
+
 /** @type {(method: string, expected: string, value: unknown) => Error} */
 export const badArgument = (method, expected, value) =>
-  fail('INVALID_ARGUMENT', `${method}() expects ${expected}, and got ${describe(value)}`)
+  invalidArgument(`${method}() expects ${expected}, and got ${describe(value)}`)
 
 /** @param {string} message */
 export const invalid = (message) => fail('INVALID_OPTIONS', `Invalid options: ${message}`)
+
+/**
+ * Throws if an option is unknown, which usually means a typo.
+ * @param {string} caller
+ * @param {string[]} names
+ * @param {string[]} known
+ * @param {(message: string) => Error} [toError]
+ */
+export const checkNames = (caller, names, known, toError = invalid) => {
+  const odd = names.find((name) => !known.includes(name))
+  if (odd) throw toError(`${caller}() has no option \`${odd}\`; it has ${known.join(', ')}`)
+}
 
 /**
  * @param {string} name

@@ -8,11 +8,17 @@
  */
 export const TOKEN_HEADER = 'conflux-token'
 
+/**
+ * A socket's address for HTTP requests.
+ * @param {unknown} socket
+ */
+export const httpUrl = (socket) => String(socket).replace(/^ws/, 'http')
+
 /** @type {(relay: Relay, route: string) => URL} */
 export const apiUrl = ({ url, WebSocket }, route) => {
   // The relay of `createServer` changes its port when it restarts: see server/loopback.js.
   const socket = new URL(Object(WebSocket).locate?.(url) ?? url, globalThis.location?.href)
-  return new URL(`api/${route}`, socket.href.replace(/^ws/, 'http'))
+  return new URL(`api/${route}`, httpUrl(socket))
 }
 
 /** @type {(relay: Relay, address: URL, bearer: unknown, init: RequestInit) => Promise<Response>} */

@@ -1,5 +1,5 @@
 // The entry for a backend in another process than its room server. It loads no WebAssembly.
-import { describe, invalid } from '../common/options.js'
+import { checkNames, describe, invalid } from '../common/options.js'
 import { toAppState } from '../server/appstate.js'
 import { createClient } from '../server/client.js'
 import { signerFor } from '../server/sign.js'
@@ -15,8 +15,7 @@ export const connectServer = (options) => {
     const given = describe(options?.url).replace(/\/\/.*@/, '//…@')
     throw invalid(`\`url\` must look like https://rooms.example.org/conflux, and is ${given}`)
   }
-  const odd = Object.keys(options).find((name) => !OPTIONS.includes(name))
-  if (odd) throw invalid(`connectServer() has no option \`${odd}\`; it has ${OPTIONS.join(', ')}`)
+  checkNames('connectServer', Object.keys(options), OPTIONS)
   const base = url.trim().replace(/\/+$/, '')
   return createClient({
     fetch: (route, init) => fetch(base + route, { ...init, redirect: 'manual' }),

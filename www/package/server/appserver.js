@@ -6,6 +6,7 @@ import net from 'node:net'
 import path from 'node:path'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
+import { httpUrl } from '../common/relayhttp.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 import { OWN_OPTIONS, covers, readOptions } from './appoptions.js'
 import { toAppState } from './appstate.js'
@@ -265,7 +266,7 @@ export class AppServer {
    * @param {string} route
    */
   #locate(route) {
-    const socket = String(this.#relay?.url ?? this.#options.url).replace(/^ws/, 'http')
+    const socket = httpUrl(this.#relay?.url ?? this.#options.url)
     return new URL(route === '/ws' ? socket : `.${route}`, socket.replace(/\/+$/, ''))
   }
 }

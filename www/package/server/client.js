@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail, withApplied } from '../common/errors.js'
 import { toJson } from '../common/json.js'
-import { badArgument } from '../common/options.js'
+import { badArgument, checkNames, invalidArgument } from '../common/options.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 
 /** @import * as api from '../types/backend.js' */
@@ -73,10 +73,10 @@ const toIds = (used) => {
   return ids
 }
 
-/** @type {(caller: string, timeout: unknown, unknown: object) => void} */
-const checkOptions = (caller, timeout, unknown) => {
-  const [odd] = Object.keys(unknown)
-  if (odd) throw fail('INVALID_ARGUMENT', `${caller}() has no option \`${odd}\``)
+/** @type {(caller: string, options: { timeout?: unknown }, ...others: string[]) => void} */
+const checkOptions = (caller, options, ...others) => {
+  checkNames(caller, Object.keys(options), [...others, 'timeout'], invalidArgument)
+  const { timeout = TIMEOUT } = options
   if (typeof timeout !== 'number' || !(timeout > 0 && timeout <= MAX_TIMEOUT))
     throw badArgument(caller, `a \`timeout\` of 1 to ${MAX_TIMEOUT} ms`, timeout)
 }
@@ -141,9 +141,9 @@ export const createClient = (backend) => {
 
     /** @type {(room: string, options?: api.ReadOptions) => Promise<any>} */
     async read(room, options = {}) {
-      const { as, timeout = TIMEOUT, ...unknown } = options
+      const { as, timeout = TIMEOUT } = options
       checkRoom('read', room)
-      checkOptions('read', timeout, unknown)
+      checkOptions('read', options, 'as')
       const deadline = performance.now() + timeout
       const route = `${address(room, 'rooms/-/state')}&create=true`
       const token = await sign(room, SERVICE, 'judge')
@@ -158,9 +158,9 @@ export const createClient = (backend) => {
 
     /** @type {(room: string, method: string, args?: any, options?: api.BackendPerformOptions) => Promise<any>} */
     async perform(room, method, args = [], options = {}) {
-      const { as, idempotencyKey: key, timeout = TIMEOUT, ...unknown } = options
+      const { as, idempotencyKey: key, timeout = TIMEOUT } = options
       checkRoom('perform', room)
-      checkOptions('perform', timeout, unknown)
+      checkOptions('perform', options, 'as', 'idempotencyKey')
       if (typeof method !== 'string') throw badArgument('perform', "a method's name", method)
       // A route whose user is missing must not act as the server.
       if ('as' in options && !as) throw badArgument('perform', '`as` to be a user', as)
@@ -185,17 +185,17 @@ export const createClient = (backend) => {
     },
 
     async listFiles(room, options = {}) {
-      const { timeout = TIMEOUT, ...unknown } = options
+      const { timeout = TIMEOUT } = options
       checkRoom('listFiles', room)
-      checkOptions('listFiles', timeout, unknown)
+      checkOptions('listFiles', options)
       const token = await sign(room, SERVICE, 'judge')
       return get(address(room, 'rooms/-/files'), 'GET', token, timeout)
     },
 
     async removeUnusedFiles(room, used, options = {}) {
-      const { dryRun = false, timeout = MAX_TIMEOUT, ...unknown } = options
+      const { dryRun = false, timeout = MAX_TIMEOUT } = options
       checkRoom('removeUnusedFiles', room)
-      checkOptions('removeUnusedFiles', timeout, unknown)
+      checkOptions('removeUnusedFiles', options, 'dryRun')
       const body = JSON.stringify({ used: toIds(used), dryRun })
       const token = await sign(room, SERVICE, 'judge')
       return get(address(room, 'rooms/-/files/cleanup'), 'POST', token, timeout, body)

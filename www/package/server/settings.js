@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { expandShared } from '../bindings/stores/node/document-model.js'
 import { fail } from '../common/errors.js'
-import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
+import { checkFunction, checkNames, describe, invalid, isMissing } from '../common/options.js'
 import { createSealer } from '../common/sealer.js'
 import { reporter, throttle } from './reporting.js'
 import { readSealKeys } from './sealkeys.js'
@@ -73,13 +73,11 @@ const SERVE_ROOMS = { name: 'serveRooms', options: [], hidesBugs: false }
  * @param {Caller} caller
  */
 const check = (options, caller) => {
-  const known = [...caller.options, ...KNOWN]
   for (const name of /** @type {const} */ (['url', 'key', 'rooms', 'methods', 'reduce'])) {
     if (isMissing(options?.[name])) throw invalid(`\`${name}\` is required`)
   }
   for (const [name, value] of Object.entries(options).filter(([, value]) => value !== undefined)) {
-    if (!known.includes(name))
-      throw invalid(`${caller.name}() has no option \`${name}\`; it has ${known.join(', ')}`)
+    checkNames(caller.name, [name], [...caller.options, ...KNOWN])
     if (HOOKS.includes(name) || name === 'view') checkFunction(name, value)
     if (name in TIMES && !(Number.isInteger(value) && value >= 0 && value < 2 ** 31)) {
       throw invalid(`\`${name}\` must be a whole number of milliseconds, and is ${describe(value)}`)

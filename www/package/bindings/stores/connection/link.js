@@ -1,7 +1,7 @@
 // What the Redux enhancer and the Zustand middleware have in common: a connection that can be
 // replaced, and warnings.
 import { isDevelopment } from '../../../common/development.js'
-import { fail } from '../../../common/errors.js'
+import { invalid } from '../../../common/options.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
@@ -39,8 +39,7 @@ export const warnOnce = () => {
  * @param {Omit<Host, 'warn'>} store
  */
 export const createLink = (conflux, { autoConnect = true, ...options }, split, store) => {
-  if (typeof conflux !== 'function')
-    throw fail('INVALID_OPTIONS', 'Invalid options: `conflux` is required')
+  if (typeof conflux !== 'function') throw invalid('`conflux` is required')
   const warn = warnOnce()
   /** @type {Host} */
   const host = {

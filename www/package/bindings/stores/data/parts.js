@@ -1,5 +1,5 @@
 // The shared parts of a state, from the options `sync`, `local` and `merge`.
-import { fail } from '../../../common/errors.js'
+import { invalid } from '../../../common/options.js'
 import { RESERVED, patternsOf, scopeAt } from './scope.js'
 import { getIn, isPlain, setIn } from './values.js'
 
@@ -8,9 +8,6 @@ import { getIn, isPlain, setIn } from './values.js'
  * @typedef {{ name: string, path: string[], scope: Scope, isSynced: boolean }} Part A shared key,
  *   or a path of `sync`.
  */
-
-/** @param {string} problem */
-const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /** @type {(option: string, names: unknown) => string[][]} */
 const parsePaths = (option, names) => {

@@ -3,7 +3,7 @@
 // Middleware on either side of the enhancer can dispatch, so actions are noted where all of them
 // pass: in the reducer. They are sent before any subscriber runs.
 import { isDevelopment } from '../../../common/development.js'
-import { fail } from '../../../common/errors.js'
+import { invalid } from '../../../common/options.js'
 import { withDerived } from '../connection/derive.js'
 import { createLink } from '../connection/link.js'
 import { readParts, writeParts } from '../data/parts.js'
@@ -57,9 +57,6 @@ const isInReduxUndo = (state, path) =>
   isPlain(state) &&
   ('_latestUnfiltered' in state ||
     (path.length > 0 && isInReduxUndo(state[path[0]], path.slice(1))))
-
-/** @param {string} problem */
-const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
  * @type {(conflux: Conflux, settings: SharedOptions<any>) => Enhancer}

@@ -1,6 +1,7 @@
 // The options of the Redux enhancer: which parts and actions are shared, and which actions load
 // data or log out.
 import { fail } from '../../../common/errors.js'
+import { invalid } from '../../../common/options.js'
 import { partsOf, rulesOf } from '../data/parts.js'
 import { META, encode, isPlain } from '../data/values.js'
 import { nodeOptions } from '../node/node-options.js'
@@ -37,9 +38,8 @@ export const matcher = (option, names = []) => {
     if (['string', 'number', 'symbol'].includes(typeof wanted))
       /** @param {Action} action */
       return ({ type }) => type === wanted
-    throw fail(
-      'INVALID_OPTIONS',
-      `Invalid options: \`${option}\` must have action types, action creators or predicates, and has ${wanted}`,
+    throw invalid(
+      `\`${option}\` must have action types, action creators or predicates, and has ${wanted}`,
     )
   })
   return (action) => tests.some((test) => test(action))
@@ -76,10 +76,7 @@ export const split = ({
   ...options
 }) => {
   if (!isPlain(shared) || Object.values(shared).some((reducer) => typeof reducer !== 'function')) {
-    throw fail(
-      'INVALID_OPTIONS',
-      'Invalid options: `shared` must be an object of reducers, or `sync` an array of paths',
-    )
+    throw invalid('`shared` must be an object of reducers, or `sync` an array of paths')
   }
   const keys = Object.keys(shared)
   const rules = rulesOf(merge)

@@ -3,6 +3,7 @@
 // A subscriber sees every write, and `cause` tells it where the write comes from.
 import { isDevelopment } from '../../../common/development.js'
 import { fail } from '../../../common/errors.js'
+import { invalid } from '../../../common/options.js'
 import { withDerived } from '../connection/derive.js'
 import { createLink } from '../connection/link.js'
 import { partsOf, readParts, rulesOf, writeParts } from '../data/parts.js'
@@ -40,9 +41,6 @@ export { invertSync } from '../node/node-options.js'
 
 /** The action of a plain `set`. Its payload has the new values. */
 const SET = '@@conflux/set'
-
-/** @param {string} problem */
-const invalid = (problem) => fail('INVALID_OPTIONS', `Invalid options: ${problem}`)
 
 /**
  * How a node reduces the actions of `keys`.
