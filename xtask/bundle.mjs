@@ -18,7 +18,7 @@ const SHARED = {
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
-  './filestore.js': 'endFilesLogin',
+  './filedatabase.js': 'endFilesLogin',
   './indexeddb.js': 'claim',
   './journal.js': 'lockName',
   './journal-state.js': 'transition',

@@ -40,7 +40,7 @@ export const startOver = async (node) => {
   // A node that has refused a changed initial state does not own the cluster.
   if (context.tabs && node.status().phase === 'refused') await context.tabs.deleteAny()
   // In a room, the reloaded page would otherwise show the cached copy first.
-  else if (context.tabs || context.files?.remove) await node.destroy()
+  else if (context.tabs || context.storage?.remove) await node.destroy()
   channelOf(node).postMessage(0)
   location.reload()
 }

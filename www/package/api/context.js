@@ -39,7 +39,7 @@ import { Tickets } from './tickets.js'
  * @typedef {Platform & Partial<Omit<typeof browser, 'missing'>> & {
  *   missing(): string | undefined,
  *   memoryRoom?: CreateChannel,
- *   files?(options: PlainOptions, report: Report): Storage,
+ *   folder?(options: PlainOptions, report: Report): Storage,
  * }} Runtime
  */
 
@@ -132,7 +132,11 @@ export class Context {
   /** @type {{ free(): void } | undefined} */ connection
   /** @type {unknown} */ connectError
   /** @type {Tabs | undefined} */ tabs
-  /** @type {Pick<Records, 'write' | 'close'> & Partial<RoomCopy> | undefined} */ files
+  /**
+   * Where the core's records go: a folder, the app's own storage, or a room's cached copy.
+   * @type {Pick<Records, 'write' | 'close'> & Partial<RoomCopy> | undefined}
+   */
+  storage
   /** @type {ReturnType<typeof browser.watchPage> | undefined} */ page
   /** @type {import('../storage/journals/journals.js').Journals | undefined} */ journals
   /**

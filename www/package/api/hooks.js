@@ -121,7 +121,7 @@ export const createHooks = (context) => {
     /** @type {Tabs['write']} */
     write: (...batch) => /** @type {Tabs} */ (context.tabs).write(...batch),
     /** @type {Records['write']} */
-    record: (...record) => /** @type {Records} */ (context.files).write(...record),
+    record: (...record) => /** @type {Records} */ (context.storage).write(...record),
     /** @param {[number, number, boolean, Uint8Array]} record */
     keep: (...record) => context.journals?.write(...record),
     wake: (ms) => context.page?.wake(ms),

@@ -359,15 +359,15 @@ class Conflux {
   }
 
   destroy() {
-    const { files, tabs, journals } = this.#context
-    if (!files?.remove && !tabs)
+    const { storage, tabs, journals } = this.#context
+    if (!storage?.remove && !tabs)
       throw fail(
         'UNSUPPORTED',
         "destroy() deletes a node's data from browser storage, which this node does not use",
       )
     const removed = journals?.destroy()
     if (!tabs)
-      return Promise.all([removed, this.close()?.then(() => files?.remove?.())]).then(() => {})
+      return Promise.all([removed, this.close()?.then(() => storage?.remove?.())]).then(() => {})
     this.#context.destroying = true
     const [ticket, destroyed] = this.#context.tickets.add()
     /** @param {Error | null} error */

@@ -30,7 +30,7 @@ export const stop = (context, error, status) => {
   context.pacer.cancel()
   context.tabs?.close()
   context.journals?.close()
-  const released = context.files?.close().catch(report)
+  const released = context.storage?.close().catch(report)
   const close = () => {
     // Resolve only when the folder is released: the caller may then open the same folder again.
     context.closed?.(released)

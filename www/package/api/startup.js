@@ -138,7 +138,7 @@ export const start = (context, options) => {
   }
   afterBackground(context, () => {
     if (openStorage && !context.closing)
-      context.files = new Records(openStorage(), context.core, () => connect(context))
+      context.storage = new Records(openStorage(), context.core, () => connect(context))
     else if (isDeferred) connect(context)
   })
   const isOffline = (checked.offline ?? false) !== false
@@ -149,7 +149,7 @@ export const start = (context, options) => {
     openJournals(context, { ...options, offline: checked.offline })
   }
   if (isCopied)
-    context.files = context.platform.copy?.(
+    context.storage = context.platform.copy?.(
       checked,
       context.core,
       {
@@ -281,14 +281,14 @@ const storageOpener = (context, checked, own) => {
     return () => own
   }
   if (checked.storage?.name !== 'file') return undefined
-  const { files } = context.platform
-  if (!files) {
+  const { folder } = context.platform
+  if (!folder) {
     throw fail(
       'UNSUPPORTED',
       'the storage `file` is for Node.js, and this is a browser: remove `storage`',
     )
   }
-  return () => files(checked, reporter(context))
+  return () => folder(checked, reporter(context))
 }
 
 /**

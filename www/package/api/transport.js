@@ -93,14 +93,14 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       async deleted(error, isReplaced) {
         if (context.closing) return false
         context.wasDeleted = true
-        const dropCopy = () => context.files?.refuse?.(true)
+        const dropCopy = () => context.storage?.refuse?.(true)
         if (context.journals) return context.journals.handleDeletion(error, isReplaced, dropCopy)
         dropCopy()
         return false
       },
       token: (token) => context.journals?.useToken(token),
       lost: () => context.journals?.handleOutage(),
-      refused: () => context.closing || context.files?.refuse?.(),
+      refused: () => context.closing || context.storage?.refuse?.(),
     },
   )
   const channel = (context.channel = isDeferred ? deferred(made) : made)

@@ -75,7 +75,7 @@ const isSameRoom = ({ channel }, next) =>
  */
 export const finish = (node, done, timeout, onLoss) => {
   const context = /** @type {Context} */ (contextOf(node))
-  const { options, journals, files, page, tickets } = context
+  const { options, journals, storage, page, tickets } = context
   journals?.user.pin()
   /** A logout or a new node has made this one's stored performs somebody else's concern. */
   let isRelieved = false
@@ -108,7 +108,7 @@ export const finish = (node, done, timeout, onLoss) => {
       }
       if (address(next) !== address(options)) return false
       // The new node reads the room's copy now, before this one closes.
-      if (files) page?.writeCopy?.()
+      if (storage) page?.writeCopy?.()
       return closed
     },
   }

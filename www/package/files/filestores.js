@@ -1,9 +1,9 @@
 // The two places where a node keeps files.
 import { fail } from '../common/errors.js'
 import { describe } from '../storage/database.js'
-import { listFiles, readFile, writeFiles } from '../storage/filestore.js'
+import { listFiles, readFile, writeFiles } from '../storage/filedatabase.js'
 
-/** @import { FileInfo, FileStore } from '../storage/filestore.js' */
+/** @import { FileInfo, FileStore } from '../storage/filedatabase.js' */
 
 /** @param {unknown} error */
 const failStorage = (error) => {

@@ -6,7 +6,7 @@ import { browserStore, memoryStore } from './filestores.js'
 import { createQueue } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
-/** @import { FileStore } from '../storage/filestore.js' */
+/** @import { FileStore } from '../storage/filedatabase.js' */
 /** @import { Backend } from './files.js' */
 
 /**

@@ -12,7 +12,7 @@ import { transfer } from './transfer.js'
 import { onAbort, orAbort } from './waiting.js'
 
 /** @import { Context } from '../api/context.js' */
-/** @import { FileInfo, FileStore, Listed } from '../storage/filestore.js' */
+/** @import { FileInfo, FileStore, Listed } from '../storage/filedatabase.js' */
 /** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { FileCache } from './filecache.js' */
 /** @import { OtherRooms } from './otherrooms.js' */

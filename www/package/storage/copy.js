@@ -3,7 +3,7 @@
 import { ENDED, readLogin } from '../common/login.js'
 import { listen } from '../common/listen.js'
 import { requestLock } from '../common/weblock.js'
-import { clearFiles } from './filestore.js'
+import { clearFiles } from './filedatabase.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { PlainOptions } from '../common/options.js' */

@@ -119,10 +119,10 @@ export const leaveRooms = async (conflux, nodes, model) => {
   }
   /** @param {Context} context */
   const leaveOpen = async (context) => {
-    const { files, journals, channel } = context
+    const { storage, journals, channel } = context
     if (!roomOf(context)) return
     journals?.user.leave()
-    files?.stop?.()
+    storage?.stop?.()
     // It forgets the presumed user before it first waits.
     const leaving = leave(roomOf(context))
     if (!channel?.connected) journals?.handleOutage()
