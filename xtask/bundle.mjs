@@ -15,6 +15,7 @@ const SHARED = {
   './shell.js': 'createConflux',
   './platform.js': 'browser',
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
+  './backoff.js': 'backoff',
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',

@@ -62,11 +62,11 @@ it('entries load only file names that deployed servers know', () => {
 })
 
 it('entries that create nodes share one copy of each module', () => {
-  const sources = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap(
+  const bundled = ['conflux', 'browser', 'inline', 'slim', 'offline'].flatMap(
     (name) => JSON.parse(read(`${name}.js.map`)).sources,
   )
-  assert.ok(sources.includes('channels.js'))
-  assert.deepEqual(sources, [...new Set(sources)])
+  assert.ok(bundled.includes('channels.js'))
+  assert.deepEqual(bundled, [...new Set(bundled)])
 })
 
 /** The folders that each source folder may import, besides itself, `common` and `types`. */
@@ -79,23 +79,24 @@ const LAYERS = {
   bindings: [],
   addons: [],
   history: ['storage'],
-  files: ['api', 'channels', 'storage'],
+  files: ['channels', 'storage'],
   server: ['bindings'],
   common: [],
 }
 
+const sources = new URL('../../www/package/', import.meta.url)
+const sourceNames = readdirSync(sources, { recursive: true }).filter((name) => /\.c?js$/.test(name))
+const sourceOf = (name) => readFileSync(new URL(name, sources), 'utf8')
+
 it('source folders import only lower layers', () => {
-  const sources = new URL('../../www/package/', import.meta.url)
   const folderOf = (url) => url.href.slice(sources.href.length).split('/')[0]
   const edges = new Set()
-  for (const name of readdirSync(sources, { recursive: true }).filter((name) =>
-    /\.c?js$/.test(name),
-  )) {
+  for (const name of sourceNames) {
     const file = new URL(name, sources)
     const from = folderOf(file)
     assert.ok(from in LAYERS, `${name} is in no layer`)
     // An import of types loads nothing: a lower layer may name the type of what it is given.
-    const code = readFileSync(file, 'utf8').replace(/@import [^']*'[^']*'/g, '')
+    const code = sourceOf(name).replace(/@import [^']*'[^']*'/g, '')
     for (const [, target] of code.matchAll(/'(\.\.?\/[^']+\.c?js)'/g)) {
       const to = folderOf(new URL(target, file))
       assert.ok(
@@ -108,17 +109,37 @@ it('source folders import only lower layers', () => {
   assert.ok(edges.has('api > channels'), 'the imports are found')
 })
 
+it("files, history, journals and bindings reach a node's inside only through its host", () => {
+  const context =
+    /\bcontextOf\b|'conflux\.context'|\bContext\b.*api\/context\.js|context\.js'\)\.Context/
+  const users = sourceNames.filter(
+    (name) => path.dirname(name) !== 'api' && context.test(sourceOf(name)),
+  )
+  assert.deepEqual(
+    users.sort(),
+    [
+      'addons/effects.js',
+      'addons/startover.js',
+      'addons/yjs/compaction.js',
+      // It only gives a stand-in for a node a host.
+      'bindings/first-view.js',
+      'common/finishing.js',
+      'common/hostof.js',
+      'common/release.js',
+      'entries/background.js',
+      'server/isolate.js',
+      'server/visit.js',
+      'server/watchdog.js',
+    ].map(path.normalize),
+  )
+})
+
 it('only four source files use the IndexedDB API, apart from feature detection', () => {
-  const sources = new URL('../../www/package/', import.meta.url)
   const detection = /typeof indexedDB|!globalThis\.indexedDB.*\s+throw .*/g
   // `Database.run` hands out object stores, and `done` takes a request.
   const api =
     /\bindexedDB\b|\bIDB[A-Z]|[oO]bjectStore|\.run\('read(only|write)'|\bdone\b.*database\.js/
-  const users = readdirSync(sources, { recursive: true }).filter(
-    (name) =>
-      /\.c?js$/.test(name) &&
-      api.test(readFileSync(new URL(name, sources), 'utf8').replace(detection, '')),
-  )
+  const users = sourceNames.filter((name) => api.test(sourceOf(name).replace(detection, '')))
   assert.deepEqual(
     users.sort(),
     [
@@ -172,12 +193,12 @@ it('the main entry has no binding and no add-on', () => {
     readdirSync(new URL(`../../www/package/${folder}`, import.meta.url), { recursive: true }),
   )
   const names = optional.map((file) => path.basename(file))
-  const sources = ['conflux', 'browser'].flatMap(
+  const bundled = ['conflux', 'browser'].flatMap(
     (name) => JSON.parse(read(`${name}.js.map`)).sources,
   )
   assert.ok(names.includes('textfield.js'))
   assert.deepEqual(
-    sources.filter((name) => names.includes(name)),
+    bundled.filter((name) => names.includes(name)),
     [],
   )
 })

@@ -87,14 +87,14 @@ rule(
       work: 'taken load',
       empty: 'elsewhere delete',
       missing: 'elsewhere watch',
-      foreign: 'skipped withhold',
+      foreign: 'skipped keepForOwner',
       newer: 'skipped unload',
     }[content],
 )
 rule(
   'nothing is taken, deleted or withheld without its lock',
   ({ isLocked }) => isLocked,
-  ({ to, effect }) => to !== 'taken' && !['delete', 'withhold'].includes(effect),
+  ({ to, effect }) => to !== 'taken' && !['delete', 'keepForOwner'].includes(effect),
 )
 rule(
   'work that comes first is loaded, whoever holds it',

@@ -214,7 +214,7 @@ describe('options', () => {
     const platform = {
       missing: () => undefined,
       tabs: (options) => made.push(['tabs', options.cluster]) && { close() {}, destroyed: new Promise(() => {}) },
-      folder: (options) => made.push(['files', options.storage.path]) && { read() {}, close: async () => {} },
+      files: (options) => made.push(['files', options.storage.path]) && { read() {}, close: async () => {} },
       watchPage: (core, suspends) => made.push(['page', suspends]) && { wake() {}, end() {} },
     }
     const stores = (options) => {
@@ -870,7 +870,7 @@ describe('the end of a node', () => {
       missing: () => undefined,
       watchPage: () => ({ wake() {}, end: () => ended.push('page') }),
       tabs: () => ({ close: () => ended.push('tabs'), destroyed: new Promise(() => {}) }),
-      folder: () => ({ read() {}, close: files }),
+      files: () => ({ read() {}, close: files }),
     })
     const elastic = make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform())
     elastic.hooks.notice('closed')
@@ -968,7 +968,7 @@ describe('the core’s questions', () => {
     const platform = {
       missing: () => undefined,
       tabs: () => ({ ask: note('ask'), write: note('write'), close() {}, destroyed: new Promise(() => {}) }),
-      folder: () => ({ read() {}, replace: note('record'), close: async () => {} }),
+      files: () => ({ read() {}, replace: note('record'), close: async () => {} }),
       watchPage: () => ({ wake: note('wake'), end() {} }),
     }
     const { core, hooks } = make({ clusterSize: undefined, channel: { name: 'broadcast' } }, platform)

@@ -101,7 +101,9 @@ const start = ({
 } = {}) => {
   const own = { received: [], changes: 0, reports: [], ends: [], limits: [] }
   const report = (code, message, isEnd) => (isEnd ? own.ends : own.reports).push([code, message])
+  const ignored = ['admitted', 'epoch', 'greeted', 'lost', 'refused', 'secret', 'token']
   const core = {
+    ...Object.fromEntries(ignored.map((name) => [name, () => {}])),
     connection: (hasTokens) => CoreNode.connection(hasTokens),
     ask,
     limit: (max) => own.limits.push(max),

@@ -31,8 +31,8 @@ const memory = path.join(work, 'package.jsonl')
 
 /** The scenarios check these. The saving simulator would need a minute for each mutant. */
 const JOURNALS = [
-  'journal', 'journals', 'leave', 'legacy', 'life-cycle', 'loaded', 'migration', 'others', 'queue', 'recovery',
-  'stored-journals', 'tails', 'unsent', 'user',
+  'deletion', 'journal', 'journal-set', 'journal-writer', 'journals', 'leave', 'legacy', 'life-cycle', 'loaded', 'logins',
+  'migration', 'others', 'queue', 'recovery', 'stored-journals', 'tails', 'unsent', 'user',
 ].map((name) => `${name}.js`)
 
 /** For each file what runs it, the quickest first: the harness with a few seeds, tests of tests/node, and all seeds. */
@@ -58,7 +58,7 @@ const FILES = {
   'presence.js': ['shell-alone', 'presence'],
   'tickets.js': ['shell-alone', 'api', 'few'],
   ...Object.fromEntries(
-    ['shell', 'context', 'events', 'guard', 'hooks', 'schedule', 'shutdown', 'startup', 'transport']
+    ['shell', 'context', 'events', 'guard', 'hooks', 'schedule', 'shutdown', 'startup', 'stoppedcore', 'transport']
       .map((name) => [`${name}.js`, ['shell-alone', 'storage-faults', 'api', 'crash', 'few', 'cluster', 'bindings', 'files', 'parity', 'all']]),
   ),
   'websocket.js': ['websocket-alone', 'channels', 'rooms'],

@@ -122,7 +122,9 @@ class Scene extends Browser {
   /** Asserts that no journal is stored, except for the log that an open page writes. */
   expectEmpty() {
     const own = this.tabs().map(({ node }) => node?.[Symbol.for('conflux.context')].journals)
-    const logs = this.records.filter(([secret]) => !own.some((journals) => journals?.isOwn(secret)))
+    const logs = this.records.filter(
+      ([secret]) => !own.some((journals) => journals?.set.isOwn(secret)),
+    )
     assert.deepEqual([this.tails, logs], [[], []])
   }
 

@@ -287,7 +287,7 @@ export default [
   scenario('a store that logs out hides its pending work', USERS, async (scene) => {
     const tab = await scene.workOffline()
     const { journals } = tab.node[Symbol.for('conflux.context')]
-    await tab.run(() => (journals.user.leave(), journals.handleOutage()))
+    await tab.run(() => (journals.user.leave(), journals.logins.handleOutage()))
     assert.deepEqual([tab.outcomes.b, scene.tails.length], ['OUTCOME_UNKNOWN', 1])
   }),
 

@@ -2,7 +2,7 @@
 // outbox. The leader or judge runs each item that is due, and then performs a method that removes it.
 import { backoff } from '../common/backoff.js'
 import { fail, report } from '../common/errors.js'
-import { contextOf } from '../common/finishing.js'
+import { contextOf } from '../common/hostof.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
 
 /** @import { Runner, Step } from '../common/finishing.js' */
@@ -20,6 +20,7 @@ import { checkFunction, describe, invalid } from '../common/options.js'
  */
 
 const RETRIES = { first: 1000, longest: 60_000 }
+const LONGEST_TIMER = 60_000
 /** With its offset, so that it means the same on every node. */
 const ISO_TIME = /^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/
 
@@ -111,7 +112,7 @@ class Effects {
     const next = this.next()
     if (next === undefined) return undefined
     // The clock may be corrected meanwhile.
-    this.#timer = setTimeout(() => this.update(), Math.min(next - now, LONGEST_PAUSE))
+    this.#timer = setTimeout(() => this.update(), Math.min(next - now, LONGEST_TIMER))
     return undefined
   }
 

@@ -1,5 +1,5 @@
 // Deletes a cluster of tabs or a room during development, and reloads the pages that show it.
-import { contextOf } from '../common/finishing.js'
+import { contextOf } from '../common/hostof.js'
 import { httpUrl } from '../common/relayhttp.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */

@@ -63,7 +63,7 @@ export class Builds {
   }
 
   #announce() {
-    this.#context.core.broadcast?.(`${STARTED}${this.#start}`)
+    this.#context.core.broadcast(`${STARTED}${this.#start}`)
   }
 
   #tell() {

@@ -1,35 +1,33 @@
-// A node's internal state, shared by the files in this folder and hidden from applications.
+// A node's internal state, shared by the files in this folder. Extensions see only host.js.
 import { Delay } from '../channels/delay.js'
 import { fail } from '../common/errors.js'
+import { describe, invalid, plain } from '../common/options.js'
 import { notice } from './events.js'
+import { NodeHost } from './host.js'
+import { Machine } from './machine.js'
 import { Presence } from './presence.js'
 import { ReplayPacer } from './pacer.js'
+import { ABSENT_CORE } from './stoppedcore.js'
 import { Tickets } from './tickets.js'
 
 /** @import { browser } from '../browser/platform.js' */
 /** @import { Tabs } from '../browser/tabs.js' */
 /** @import { Admission, Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
 /** @import { Runner } from '../common/finishing.js' */
-/** @import { ChannelOptions, PlainOptions } from '../common/options.js' */
+/** @import { AppOptions, PlainOptions } from '../common/options.js' */
 /** @import { Uploads } from '../files/uploads.js' */
 /** @import { RoomCopy } from '../storage/copy.js' */
 /** @import { Records, Storage } from '../storage/records.js' */
-/** @import { CoreClass, CoreNode, CoreOrStub, Instance } from '../types/asks.js' */
-/** @import { Files } from '../types/files.js' */
+/** @import { CoreClass, CoreNode, Instance } from '../types/asks.js' */
 /** @import { Node, Performer, Status, conflux } from '../types/index.js' */
 /** @import { Builds } from './builds.js' */
 /** @import { Replays } from './replays.js' */
-/** @import { Machine } from './machine.js' */
 
 /** @typedef {(...args: any[]) => any} Callback */
 /** @typedef {Node<any, any>} AnyNode A node with any state and methods. */
 /**
  * A node as its methods see it.
  * @typedef {AnyNode & { performer: Performer, performId: string, now: number }} Judge
- */
-/**
- * The context of an elastic cluster's node.
- * @typedef {Context & { tabs: Tabs, options: { cluster: string } }} TabContext
  */
 /** @typedef {typeof conflux} Conflux */
 /** @typedef {(typeof EVENTS)[number]} EventName */
@@ -39,7 +37,7 @@ import { Tickets } from './tickets.js'
  * @typedef {Platform & Partial<Omit<typeof browser, 'missing'>> & {
  *   missing(): string | undefined,
  *   memoryRoom?: CreateChannel,
- *   folder?(options: PlainOptions, report: Report): Storage,
+ *   files?(options: PlainOptions, report: Report): Storage,
  * }} Runtime
  */
 
@@ -60,18 +58,8 @@ export const EVENTS = /** @type {const} */ ([
 ])
 
 export class Context {
-  /**
-   * The public node.
-   * @type {AnyNode}
-   */
-  // @ts-expect-error: set while the node starts.
-  node
-  /**
-   * The guarded core, or a stub once the node has stopped.
-   * @type {CoreOrStub}
-   */
-  // @ts-expect-error: set while the node starts.
-  core
+  /** Absent, running or stopped: see stoppedcore.js. */
+  core = ABSENT_CORE
   /**
    * Held until freed, because garbage collection would call into a core that may have crashed.
    * @type {CoreNode | undefined}
@@ -83,24 +71,6 @@ export class Context {
    */
   // @ts-expect-error: set while the node starts.
   instance
-  /**
-   * The app's methods and reducer.
-   * @type {Machine}
-   */
-  // @ts-expect-error: set while the node starts.
-  machine
-  /**
-   * The validated options.
-   * @type {PlainOptions}
-   */
-  // @ts-expect-error: set while the node starts.
-  options
-  /**
-   * The option `channel` as the app has passed it, with its functions.
-   * @type {ChannelOptions}
-   */
-  // @ts-expect-error: set while the node starts.
-  channelOptions
   /**
    * Resolves when this page's background nodes of the same room or cluster have closed, and
    * prerendering has ended.
@@ -189,7 +159,7 @@ export class Context {
    */
   access = null
   /**
-   * For the private view: `undefined` until the room has let the node in, and `null` after a refusal.
+   * `undefined` until the room has let the node in, and `null` after a refusal.
    * @type {Admission | null | undefined}
    */
   admission
@@ -204,11 +174,7 @@ export class Context {
    * @type {Set<Runner>}
    */
   effects = new Set()
-  /**
-   * Set by `openFiles`.
-   * @type {{ files: Files, uploads?: Uploads } | undefined}
-   */
-  attached
+  /** @type {Pick<Uploads, 'size' | 'idle'> | undefined} */ uploads
   isNearLimit = false
   /** The relay has said that the room which this node knew is deleted. */
   wasDeleted = false
@@ -246,17 +212,30 @@ export class Context {
    * @param {Runtime} platform
    * @param {Map<string | undefined, Context>} handles This page's nodes of elastic clusters, by
    *   cluster name.
+   * @param {AppOptions} options
+   * @param {new (context: Context) => AnyNode} PublicNode
    */
-  constructor(load, platform, handles) {
+  constructor(load, platform, handles, options, PublicNode) {
+    if (options === null || typeof options !== 'object') {
+      throw invalid(
+        `conflux() expects an object of options, which is required, and got ${describe(options)}`,
+      )
+    }
     this.load = load
     this.platform = platform
     this.handles = handles
+    // First, because it warns of names that do not exist: what is required may have one of those.
+    this.options = plain(options)
+    this.channelOptions = options.channel
+    this.machine = new Machine(options)
+    /** @type {AnyNode} */
+    this.node = new PublicNode(this)
+    /** @type {NodeHost} */
+    this.host = new NodeHost(this)
   }
 
   /** @type {(code: string, message: string) => void} */
-  report(code, message) {
-    notice(this, 'error', code, message)
-  }
+  report = (code, message) => notice(this, 'error', code, message)
 
   /**
    * What seals and unseals for this node. Throws if it has no keys, or is running a prediction.
@@ -271,8 +250,14 @@ export class Context {
     throw fail('UNSUPPORTED', `${caller}() works only on a server: ${why}`)
   }
 
+  /** Ends the connection for good, without sending anything more. */
+  disconnect() {
+    this.channel?.disconnect()
+    this.core.changed()
+  }
+
   performer() {
-    return this.performing ?? this.core.performer?.()
+    return this.performing ?? this.core.performer()
   }
 
   /**
@@ -286,8 +271,7 @@ export class Context {
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     for (const ticket of this.ownReads)
       if (status.pending > 0 && this.tickets.waits(ticket)) status.pending -= 1
-    const uploads = this.attached?.uploads
-    if (uploads && !this.closing) status.pending += uploads.size
+    if (this.uploads && !this.closing) status.pending += this.uploads.size
     return status
   }
 

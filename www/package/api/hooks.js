@@ -32,7 +32,7 @@ export const createHooks = (context) => {
   return {
     judge: (name, args) => {
       context.methodTime = undefined
-      context.performing = context.core.performer?.()
+      context.performing = context.core.performer()
       try {
         if (context.node.optimistic) context.pacer.predictions++
         const run = context.localRun ?? {}
@@ -53,7 +53,7 @@ export const createHooks = (context) => {
     otherBuild: () => context.builds?.handleDifference(),
     judged: (method, claims, id, error) => machine.hooks.judged?.(method, claims, id, error),
     mayRepeat: () => !machine.mutates,
-    check: (state) => machine.check(state, () => context.core.meetsUndefined?.()),
+    check: (state) => machine.check(state, () => context.core.meetsUndefined()),
     save: machine.saver.next,
     found: (state) => machine.found(state),
     load: (json, old) => {
@@ -123,7 +123,7 @@ export const createHooks = (context) => {
     /** @type {Records['write']} */
     record: (...record) => /** @type {Records} */ (context.storage).write(...record),
     /** @param {[number, number, boolean, Uint8Array]} record */
-    keep: (...record) => context.journals?.write(...record),
+    keep: (...record) => context.journals?.writer.write(...record),
     wake: (ms) => context.page?.wake(ms),
     turn: (due, late) => {
       const turn = () => {
@@ -131,7 +131,7 @@ export const createHooks = (context) => {
         // overwrite theirs.
         const reading = context.journals?.reading
         if (reading && !context.node.status().hasState) return void reading.then(turn)
-        context.core?.turn?.(due)
+        context.core.turn(due)
         context.journals?.update()
         context.pacer.update(() => context.core.status())
         context.pacer.run(showProvisional)

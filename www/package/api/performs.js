@@ -30,7 +30,7 @@ export const submit = (
 ) => {
   const { machine, tickets } = context
   const series = latest === undefined ? undefined : tickets.series(name, latest)
-  const earlier = combine && context.core.replaceable?.(series?.key)
+  const earlier = combine && context.core.replaceable(series?.key)
   if (series && earlier) {
     const combined = combineArgs(combine, decodeArgs(earlier), args)
     if (combined) args = combined
@@ -41,15 +41,14 @@ export const submit = (
   const json = encodeArgs(args, (list) => machine.toJson(list, `\`${name}\`: arguments`))
   // Earlier performs run now, so that only this one runs in `predict`.
   if (onPredict) context.core.provisional()
-  const replaced =
-    context.core.perform(
-      ticket,
-      name,
-      json,
-      timeout,
-      optimistic,
-      sendAs ? DEPENDENT : series?.key,
-    ) ?? 0
+  const replaced = context.core.perform(
+    ticket,
+    name,
+    json,
+    timeout,
+    optimistic,
+    sendAs ? DEPENDENT : series?.key,
+  )
   if (sendAs) sendLater(context, ticket, sendAs)
   if (onPredict && machine.names.includes(name))
     predict(context, onPredict, tickets.promise(replaced))
@@ -115,7 +114,7 @@ const sendLater = async (context, ticket, sendAs) => {
     error = thrown
   }
   if (!context.tickets.waits(ticket)) return
-  context.core.amend?.(ticket, name, json)
+  context.core.amend(ticket, name, json)
   if (!json) context.tickets.settle(ticket, error)
 }
 
@@ -127,7 +126,7 @@ const sendLater = async (context, ticket, sendAs) => {
 const warnNearLimit = (context, name, series) => {
   const owner = series ?? context
   const wasNear = owner.isNearLimit
-  owner.isNearLimit = context.core.isNearLimit?.()
+  owner.isNearLimit = context.core.isNearLimit()
   if (wasNear || !owner.isNearLimit) return
   const message = `\`${name}\` is near the size limit for one perform or for all pending ones`
   if (series) notice(context, 'error', 'NEAR_LIMIT', message)

@@ -62,6 +62,6 @@ export class Replays {
       ? `The earlier data was not kept: ${failure}`
       : `The earlier data is kept as copy ${number}: conflux-relay room export ROOM FILE --copy ${number}`
     notice(context, 'error', 'REPLAYED', `${message}. ${where}`)
-    context.core.approveReplay?.(!failure)
+    context.core.approveReplay(!failure)
   }
 }

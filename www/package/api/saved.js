@@ -23,7 +23,7 @@ export const showSaved = async (context) => {
   const { node, tabs, machine, options } = context
   if (!tabs || node.status().hasState) return
   const stored = await tabs.readNodes()
-  const [from, json, ...texts] = context.core.lastSaved?.(stored) ?? []
+  const [from, json, ...texts] = context.core.lastSaved(stored)
   const version = options.version ?? 1
   if (!from || !json || from > version) return
   const actions = texts.map((text) => JSON.parse(text))
@@ -31,5 +31,5 @@ export const showSaved = async (context) => {
     from < version
       ? migrated(machine, json, actions, from)
       : actions.reduce((before, it) => machine.reduce(before, it), machine.load(json, false))
-  context.core.showSaved?.(state)
+  context.core.showSaved(state)
 }

@@ -30,8 +30,7 @@ export const createConflux = (load, platform) => {
   /** @param {api.Options<any, any>} given */
   function conflux(given) {
     const options = /** @type {AppOptions} */ (expandChannel(given))
-    const context = new Context(load, platform, handles)
-    context.node = new Conflux(context)
+    const context = new Context(load, platform, handles, options, Conflux)
     start(context, options)
     if (context.journals?.database) {
       const same = { ...options, channel: { ...options.channel }, hot: undefined }
@@ -235,9 +234,9 @@ class Conflux {
 
   get presence() {
     if (!this.#presence) {
-      this.#presence = this.#context.people.handle((json) => this.#context.core.present?.(json))
+      this.#presence = this.#context.people.handle((json) => this.#context.core.present(json))
       // Only who uses presence hears of it, and this asks the others.
-      this.#context.core.present?.('')
+      this.#context.core.present('')
     }
     return this.#presence
   }
@@ -251,7 +250,7 @@ class Conflux {
         `a broadcast must be at most ${MAX_BROADCAST} characters of JSON, got ${json.length}`,
       )
     // As with `perform`, a method's broadcast counts only where it is judged.
-    if (this.optimistic || !this.#context.core.broadcast?.(json)) return false
+    if (this.optimistic || !this.#context.core.broadcast(json)) return false
     emitBroadcast(this.#context, this.#context.status.id, true, json)
     return true
   }
@@ -304,7 +303,7 @@ class Conflux {
     const listener = { callback }
     const listeners = this.#context.listeners[event]
     // The core passes committed actions to the shell only while there are listeners for them.
-    const watch = () => event === 'commit' && this.#context.core.watch?.(listeners.size > 0)
+    const watch = () => event === 'commit' && this.#context.core.watch(listeners.size > 0)
     if (event === 'provisional' && listeners.size === 0)
       this.#context.emittedProvisional = this.#context.core.provisional()
     if (event === 'pending' && listeners.size === 0)
@@ -327,7 +326,7 @@ class Conflux {
   simulate({ paused, isolated, latency } = {}) {
     const now = this.status()
     if (latency !== undefined) this.#context.delay.ms = latency
-    this.#context.core.simulate?.(paused ?? now.paused, isolated ?? now.isolated)
+    this.#context.core.simulate(paused ?? now.paused, isolated ?? now.isolated)
     emitStatus(this.#context)
   }
 

@@ -2,8 +2,8 @@
 import { fail, report } from '../common/errors.js'
 import { emitPending, notice } from './events.js'
 import { crashed } from './guard.js'
+import { stoppedCore } from './stoppedcore.js'
 
-/** @import { CoreNode } from '../types/asks.js' */
 /** @import { Status } from '../types/index.js' */
 /** @import { Callback, Context } from './context.js' */
 
@@ -21,8 +21,7 @@ export const mute = (object) => {
 }
 
 /**
- * Releases a node's resources and replaces its core with a stub that fails with `error`. The last
- * state stays readable.
+ * Releases a node's resources and replaces its core with a stopped one.
  * @type {(context: Context, error: Error, status: () => Status) => void}
  */
 export const stop = (context, error, status) => {
@@ -35,17 +34,7 @@ export const stop = (context, error, status) => {
     // Resolve only when the folder is released: the caller may then open the same folder again.
     context.closed?.(released)
   }
-  /** @param {number} ticket */
-  const refuse = (ticket) => queueMicrotask(() => context.tickets.settle(ticket, error))
-  context.core = {
-    state: () => context.state,
-    provisional: () => context.provisional,
-    status,
-    perform: refuse,
-    read: refuse,
-    destroy: refuse,
-    close,
-  }
+  context.core = stoppedCore(context, { error, status, close })
 }
 
 /**
@@ -94,7 +83,7 @@ export const crash = (context, hooks, channel, reason) => {
  * @type {(context: Context) => void}
  */
 export const retire = (context) => {
-  const core = /** @type {CoreNode} */ (context.core)
+  const { core } = context
   context.node.getState()
   context.node.getProvisionalState()
   const status = context.node.status()

@@ -1,26 +1,25 @@
-// Starts a node: options, channel, core and storage for each kind of cluster.
+// Starts a node: channel, core and storage for each kind of cluster.
 import { fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
-import { checkFunction, describe, invalid, plain } from '../common/options.js'
+import { checkFunction } from '../common/options.js'
 import { appOf } from '../storage/owner.js'
 import { Records } from '../storage/records.js'
 import { Builds } from './builds.js'
-import { emit, emitRefused, notice } from './events.js'
+import { emit, notice } from './events.js'
 import { crashed, guard } from './guard.js'
 import { createHooks } from './hooks.js'
+import { JournalHost } from './host.js'
 import { replaceEarlierRun } from './hot.js'
-import { Machine } from './machine.js'
 import { Replays } from './replays.js'
 import { crash, mute, stop } from './shutdown.js'
 import { connect, createTransport } from './transport.js'
 
 /** @import { AppOptions, PlainOptions } from '../common/options.js' */
-/** @import { Refusal } from './events.js' */
 /** @import { Storage } from '../storage/records.js' */
-/** @import { CoreNode } from '../types/asks.js' */
 /** @import { Status } from '../types/index.js' */
 /** @import { Callback, Context } from './context.js' */
-/** @import { Channel, Report } from '../common/channel.js' */
+/** @import { Machine } from './machine.js' */
+/** @import { Channel } from '../common/channel.js' */
 /** @typedef {Record<PropertyKey, Callback>} ByName */
 
 const DENIED = 'the browser denies storage to this page: are cookies blocked?'
@@ -65,20 +64,9 @@ const NOWHERE = {
   },
 }
 
-/**
- * Validates the options and starts the node.
- * @type {(context: Context, options: AppOptions) => void}
- */
+/** @type {(context: Context, options: AppOptions) => void} */
 export const start = (context, options) => {
-  if (options === null || typeof options !== 'object') {
-    throw invalid(
-      `conflux() expects an object of options, which is required, and got ${describe(options)}`,
-    )
-  }
-  // First, because it warns of names that do not exist: what is required may have one of those.
-  const checked = (context.options = plain(options))
-  context.channelOptions = options.channel
-  context.machine = new Machine(options)
+  const checked = context.options
   context.replays = new Replays(context)
   context.builds = new Builds(context, Boolean(options.hot), () =>
     emit(context, 'outdated', checked.version ?? 1),
@@ -133,7 +121,7 @@ export const start = (context, options) => {
     context.tabs = context.platform.tabs?.(
       { .../** @type {PlainOptions & { cluster: string }} */ (checked), app },
       context.core,
-      reporter(context),
+      context.report,
     )
   }
   afterBackground(context, () => {
@@ -146,7 +134,8 @@ export const start = (context, options) => {
     isOffline ||
     (checked.storage !== 'memory' && ['broadcast', 'websocket'].includes(options.channel?.name))
   ) {
-    openJournals(context, { ...options, offline: checked.offline })
+    const host = new JournalHost(context, options.migratePerform)
+    context.journals = context.platform.journals?.(host, context.background)
   }
   if (isCopied)
     context.storage = context.platform.copy?.(
@@ -197,11 +186,7 @@ const startRefused = (context, why) => {
 
 /**
  * Creates the guarded core. In an elastic cluster, it replaces this page's previous node.
- * @type {(
- *   context: Context,
- *   checked: PlainOptions,
- *   transport: Channel | undefined,
- * ) => asserts context is Context & { core: CoreNode }}
+ * @type {(context: Context, checked: PlainOptions, transport: Channel | undefined) => void}
  */
 const startCore = (context, checked, transport) => {
   const elastic = checked.kind === 'elastic'
@@ -261,7 +246,7 @@ const startCore = (context, checked, transport) => {
       (guarded[name] ??= guard(
         context,
         (...args) => /** @type {ByName | undefined} */ (context.rawCore)?.[name](...args),
-        (...args) => /** @type {ByName} */ (context.core)[name]?.(...args),
+        (...args) => Reflect.get(context.core, name)(...args),
       )),
   })
   context.status = core.status()
@@ -281,36 +266,12 @@ const storageOpener = (context, checked, own) => {
     return () => own
   }
   if (checked.storage?.name !== 'file') return undefined
-  const { folder } = context.platform
-  if (!folder) {
+  const { files: openFolder } = context.platform
+  if (!openFolder) {
     throw fail(
       'UNSUPPORTED',
       'the storage `file` is for Node.js, and this is a browser: remove `storage`',
     )
   }
-  return () => folder(checked, reporter(context))
+  return () => openFolder(checked, context.report)
 }
-
-/**
- * Stores the pending performs when the page leaves, and resends those that other pages have left.
- * @type {(context: Context, options: AppOptions) => void}
- */
-const openJournals = (context, options) => {
-  const { node, tickets, channel } = context
-  /** @param {Refusal} refusal */
-  const refuse = (refusal) => emitRefused(context, refusal)
-  const host = {
-    core: () => /** @type {CoreNode} */ (context.core),
-    node,
-    options,
-    tickets,
-    channel: /** @type {Channel} */ (channel),
-    isRoom: context.options.kind === 'room',
-    report: reporter(context),
-    refuse,
-  }
-  context.journals = context.platform.journals?.(host, context.background)
-}
-
-/** @type {(context: Context) => Report} */
-const reporter = (context) => (code, message) => notice(context, 'error', code, message)

@@ -64,13 +64,13 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
     (code, message, ends, cause) => {
       if (!ends) notice(context, 'error', code, message, cause)
       // A page often makes its next node without waiting until this one has closed.
-      else if (!context.closing) context.core.broken?.(code, message)
+      else if (!context.closing) context.core.broken(code, message)
     },
     isRoom,
     {
       connection: (hasTokens) => createConnection(context, hasTokens),
       ask: () => context.node.read(),
-      limit: (max) => context.core.limit?.((context.maxMessage = max)),
+      limit: (max) => context.core.limit((context.maxMessage = max)),
       access(access) {
         if (access === context.access) return
         context.access = access
@@ -82,10 +82,10 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
       },
       app: () => ({ node: context.node, view: context.machine.privateView }),
       outdated: () => notice(context, 'outdated', 'Infinity', ''),
-      secret: () => context.journals?.secret,
-      epoch: () => context.journals?.epoch ?? 0,
+      secret: () => context.journals?.set.next.secret,
+      epoch: () => context.journals?.set.next.epoch ?? 0,
       greeted(greeting) {
-        if (greeting.snapshot) context.core.wantSnapshot?.()
+        if (greeting.snapshot) context.core.wantSnapshot()
         context.mayJudge = Boolean(greeting.mayJudge)
         context.replays?.greeted(greeting)
         context.machine.hooks.greeted?.(greeting)
@@ -94,12 +94,12 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
         if (context.closing) return false
         context.wasDeleted = true
         const dropCopy = () => context.storage?.refuse?.(true)
-        if (context.journals) return context.journals.handleDeletion(error, isReplaced, dropCopy)
+        if (context.journals) return context.journals.deletion.handle(error, isReplaced, dropCopy)
         dropCopy()
         return false
       },
-      token: (token) => context.journals?.useToken(token),
-      lost: () => context.journals?.handleOutage(),
+      token: (token) => context.journals?.logins.useToken(token),
+      lost: () => context.journals?.logins.handleOutage(),
       refused: () => context.closing || context.storage?.refuse?.(),
     },
   )
@@ -125,14 +125,12 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
   // @ts-expect-error: the core passes no callbacks, so this wrapper adds them.
   channel.connect = (id, room) => {
     try {
-      // While it connects there is no core yet, and once the node has ended what arrives is
-      // ignored.
       connect(
         id,
-        (frame) => context.delay.pass(() => context.core?.receive?.(frame)),
+        (frame) => context.delay.pass(() => context.core.receive(frame)),
         () => {
           context.delay.drop()
-          context.core?.changed?.()
+          context.core.changed()
         },
         room,
       )
@@ -153,9 +151,6 @@ export const connect = (context) => {
   try {
     context.channel?.open?.()
   } catch (/** @type {any} */ error) {
-    context.core.broken?.(
-      'CHANNEL_FAILED',
-      `the channel cannot connect: ${error?.message ?? error}`,
-    )
+    context.core.broken('CHANNEL_FAILED', `the channel cannot connect: ${error?.message ?? error}`)
   }
 }

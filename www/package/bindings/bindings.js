@@ -1,6 +1,6 @@
 // What the bindings for all frameworks share: what of a node they show, and how a selection stays
 // the same value.
-import { contextOf } from '../common/finishing.js'
+import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
 import { internalsOf, isShared, nodeOf, watchPresence } from './handle.js'
 
@@ -36,7 +36,7 @@ const rendered = (what, watch, read) => ({
   watch,
   read,
   first(node) {
-    const first = contextOf(node)?.rendered
+    const first = hostOf(node)?.rendered
     return first ? first[what] : read(node)
   },
 })

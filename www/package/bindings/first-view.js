@@ -49,7 +49,7 @@ const ofNode = (node, first) => {
     return () => [stop, ...stops].forEach((it) => it?.())
   }
   return {
-    [Symbol.for('conflux.context')]: { rendered: first, node },
+    [Symbol.for('conflux.context')]: { host: { rendered: first, node } },
     getState: () => (node && isLive(node, first) ? node.getState() : first.state),
     getProvisionalState: () =>
       node && isLive(node, first) ? node.getProvisionalState() : first.state,

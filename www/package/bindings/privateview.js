@@ -5,7 +5,8 @@
 // A list from the server would give away what the view did with its secrets.
 import { backoff } from '../common/backoff.js'
 import { call, fail } from '../common/errors.js'
-import { contextOf, jobs } from '../common/finishing.js'
+import { jobs } from '../common/finishing.js'
+import { hostOf } from '../common/hostof.js'
 import { listen } from '../common/listen.js'
 import { LOGIN_KEY, claimsOf, loginStamp } from '../common/login.js'
 import { badArgument } from '../common/options.js'
@@ -13,7 +14,7 @@ import { viewerOf } from '../common/viewer.js'
 import { requestView } from './requestview.js'
 import { isEqual } from './stores/data/scope.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { Admission } from '../common/channel.js' */
 /** @import { Viewer } from '../types/index.js' */
 /** @import { Answer } from './requestview.js' */
@@ -26,7 +27,7 @@ const REPORT_AFTER = 6
 
 /** The view of one node. All its watchers share one request at a time. */
 class PrivateView {
-  #context
+  #host
   /** @type {Set<Watcher>} */
   #watchers = new Set()
   /** @type {(() => void) | undefined} */ #unlisten
@@ -46,9 +47,9 @@ class PrivateView {
   /** The message of the last error, which is not emitted twice in a row. */
   #reported = ''
 
-  /** @param {Context} context */
-  constructor(context) {
-    this.#context = context
+  /** @param {NodeHost} host */
+  constructor(host) {
+    this.#host = host
   }
 
   get value() {
@@ -76,10 +77,9 @@ class PrivateView {
   }
 
   #listen() {
-    const { node, onAdmission } = this.#context
+    const { node } = this.#host
     const update = () => this.#update()
-    const sets = [onAdmission, (jobs().onLogout ??= new Set())]
-    for (const set of sets) set.add(update)
+    const logouts = (jobs().onLogout ??= new Set()).add(update)
     /** @param {StorageEvent} event */
     const handleStorage = ({ key, newValue }) => {
       if (key !== LOGIN_KEY) return
@@ -88,6 +88,7 @@ class PrivateView {
     }
     const page = globalThis.document && globalThis
     const stops = [
+      this.#host.onAdmission(update),
       node.subscribe(update),
       node.on('status', update),
       // Another tab may have logged out, also while this one was in the back/forward cache.
@@ -97,7 +98,7 @@ class PrivateView {
       ]),
     ]
     return () => {
-      for (const set of sets) set.delete(update)
+      logouts.delete(update)
       for (const stop of stops) stop()
     }
   }
@@ -116,14 +117,14 @@ class PrivateView {
   }
 
   #hasEnded() {
-    const { admission, node } = this.#context
+    const { admission, node } = this.#host
     if (admission === null || ['closed', 'refused'].includes(node.status().phase)) return true
     return (admission?.login ?? this.#login) !== loginStamp()
   }
 
   #update() {
     if (this.#watchers.size === 0) return
-    const { admission, node } = this.#context
+    const { admission, node } = this.#host
     if (this.#hasEnded()) return this.#end()
     if (!admission) return
     if (admission !== this.#owner?.admission) this.#handleAdmission(admission)
@@ -158,7 +159,7 @@ class PrivateView {
     const [wasStale, last] = [this.#isStale, watcher.selected]
     // If the selector throws, anything may have changed.
     this.#isStale = true
-    watcher.selected = watcher.select(this.#context.node.getState(), Object(this.#owner).user)
+    watcher.selected = watcher.select(this.#host.node.getState(), Object(this.#owner).user)
     this.#isStale = wasStale || !isEqual(last, watcher.selected)
   }
 
@@ -167,7 +168,7 @@ class PrivateView {
     const { signal } = (this.#request = new AbortController())
     clearTimeout(this.#retry)
     this.#isStale = false
-    const answer = await requestView(this.#context, admission, signal)
+    const answer = await requestView(this.#host, admission, signal)
     if (signal.aborted) return
     this.#request = undefined
     if (this.#hasEnded()) return this.#end()
@@ -191,7 +192,7 @@ class PrivateView {
   #report(error) {
     const isNew = error?.message !== this.#reported
     this.#reported = error?.message ?? ''
-    if (error && isNew) this.#context.report(error.code, error.message)
+    if (error && isNew) this.#host.report(error.code, error.message)
   }
 
   /** @param {unknown} value */
@@ -204,17 +205,17 @@ class PrivateView {
   }
 }
 
-/** @type {WeakMap<Context, PrivateView>} */
+/** @type {WeakMap<NodeHost, PrivateView>} */
 const views = /* @__PURE__ */ new WeakMap()
 
 /** @type {(caller: string, node: unknown, select: unknown) => PrivateView} */
 export const privateViewOf = (caller, node, select) => {
-  const context = contextOf(node)
-  if (!context?.onAdmission) throw badArgument(caller, 'a node', node)
+  const host = hostOf(node)
+  if (!host?.onAdmission) throw badArgument(caller, 'a node', node)
   if (typeof select !== 'function')
     throw badArgument(caller, "a function that selects what the server's `view` reads", select)
-  if (context.options.kind !== 'room')
+  if (host.options.kind !== 'room')
     throw fail('UNSUPPORTED', `${caller}() needs a room of createServer(), and this is a cluster`)
-  if (!views.has(context)) views.set(context, new PrivateView(context))
-  return /** @type {PrivateView} */ (views.get(context))
+  if (!views.has(host)) views.set(host, new PrivateView(host))
+  return /** @type {PrivateView} */ (views.get(host))
 }

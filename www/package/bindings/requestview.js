@@ -3,7 +3,7 @@ import { fail } from '../common/errors.js'
 import { apiUrl, fetchApi } from '../common/relayhttp.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { Admission } from '../common/channel.js' */
 /** @import { WebsocketChannel } from '../types/index.js' */
 /**
@@ -32,7 +32,7 @@ const outage = (why) => ({
   error: fail('RELAY', `the private view cannot be fetched, and is retried: ${why}`),
 })
 
-/** @type {(context: Context, token: string | undefined, signal: AbortSignal) => Promise<Answer>} */
+/** @type {(host: NodeHost, token: string | undefined, signal: AbortSignal) => Promise<Answer>} */
 const overHttp = async ({ channelOptions, options }, token, signal) => {
   const channel = /** @type {WebsocketChannel} */ (channelOptions)
   const address = apiUrl(channel, VIEW_ROUTE)
@@ -51,15 +51,15 @@ const overHttp = async ({ channelOptions, options }, token, signal) => {
 
 /**
  * Never rejects.
- * @type {(context: Context, admission: Admission, signal: AbortSignal) => Promise<Answer>}
+ * @type {(host: NodeHost, admission: Admission, signal: AbortSignal) => Promise<Answer>}
  */
-export const requestView = async (context, { token, view }, signal) => {
+export const requestView = async (host, { token, view }, signal) => {
   if (view) return view()
   const request = new AbortController()
   const abort = () => request.abort()
   const timer = setTimeout(abort, TIMEOUT)
   signal.addEventListener('abort', abort)
-  return overHttp(context, token, request.signal)
+  return overHttp(host, token, request.signal)
     .catch((error) => outage(error?.message))
     .finally(() => clearTimeout(timer))
 }

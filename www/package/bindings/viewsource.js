@@ -1,5 +1,5 @@
 // What `useView` shows: a node's private view, or until that arrives, one that a server has rendered.
-import { contextOf } from '../common/finishing.js'
+import { hostOf } from '../common/hostof.js'
 import { loginStamp } from '../common/login.js'
 import { privateViewOf } from './privateview.js'
 
@@ -27,11 +27,11 @@ const isStillValid = (rendered, isLoading) => {
 export const viewOf = (select) => {
   /** @param {any} source */
   const find = (source) => {
-    const { node } = contextOf(source) ?? { node: source }
+    const { node } = hostOf(source) ?? { node: source }
     return node ? privateViewOf('useView', node, select) : undefined
   }
   /** @type {(source: unknown) => { view?: unknown } | undefined} */
-  const renderedOf = (source) => /** @type {object | undefined} */ (contextOf(source)?.rendered)
+  const renderedOf = (source) => /** @type {object | undefined} */ (hostOf(source)?.rendered)
   return {
     watch: (source, callback) => find(source)?.watch(select, callback) ?? (() => {}),
     read(source) {

@@ -81,16 +81,10 @@ export const browser = {
   tabs: (options, core, report) => new Tabs(options, core, report),
   /**
    * Returns `undefined` in workers and insecure pages, and where cookies are blocked.
-   * @param {Omit<import('../storage/journals/journals.js').Host, 'load'>} host
+   * @param {ConstructorParameters<typeof Journals>[0]} host
    * @param {Promise<unknown> | undefined} predecessors
    */
-  journals: (host, predecessors) =>
-    hasJournals()
-      ? new Journals(
-          { ...host, load: () => import('../storage/journals/offline.js') },
-          predecessors,
-        )
-      : undefined,
+  journals: (host, predecessors) => (hasJournals() ? new Journals(host, predecessors) : undefined),
   /** @param {ConstructorParameters<typeof RoomCopy>} how */
   copy: (...how) => new RoomCopy(...how),
   /**

@@ -112,10 +112,10 @@ const askWhy = async (address) => {
  * @param {Platform} platform
  * @param {Report} report
  * @param {boolean} isRoom
- * @param {Relation} core
+ * @param {Relation} relation
  * @returns {Channel}
  */
-export const websocket = (options, platform, report, isRoom, core) => {
+export const websocket = (options, platform, report, isRoom, relation) => {
   const { url, token, WebSocket: own, [GATE]: gate } = options
   const WebSocket = own ?? globalThis.WebSocket
   // By this number the relay tells a new connection of this client from another client with the
@@ -214,7 +214,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       tokens
         .next()
         .then((next) => {
-          if (!isClosed) core.token?.(next)
+          if (!isClosed) relation.token(next)
           return next
         })
         .then(
@@ -225,11 +225,11 @@ export const websocket = (options, platform, report, isRoom, core) => {
           },
           (error) => {
             if (isClosed) return
-            core.token?.(undefined)
+            relation.token(undefined)
             // The app's server also has the socket, so this is like a relay that is down.
             if (error?.isOutage) {
               lose(error.message)
-              core.lost?.()
+              relation.lost()
               return tell('ended', 'lost')
             }
             withoutToken(
@@ -258,7 +258,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       forget()
       socket.close()
       lose(event === 'reconnect' ? '`reconnect()` was called' : 'the connection timed out')
-      core.lost?.()
+      relation.lost()
     },
     ask() {
       clock.asked()
@@ -266,7 +266,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       // The relay returns what a node of a cluster sends to itself. A guest that may not ask takes
       // it for granted.
       else if (!isRoom) socket.send(seal(node, new Uint8Array(1)))
-      else core.ask().catch(() => tell('heard', false))
+      else relation.ask().catch(() => tell('heard', false))
     },
     async explain() {
       const why = 'fetch' in globalThis ? await askWhy(address) : 'is it running?'
@@ -283,7 +283,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
   const withoutToken = (code, message, cause) => {
     reason = message
     // That is how `fetch` fails during an outage.
-    if (!(cause instanceof TypeError)) core.admitted?.(null)
+    if (!(cause instanceof TypeError)) relation.admitted(null)
     const problem = cause === undefined ? 'refused' : `failed ${cause.status}`
     if (problem === tokenProblem) return
     tokenProblem = problem
@@ -314,7 +314,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
     forget()
     socket.close()
     lose('`disconnect()` was called')
-    core.lost?.()
+    relation.lost()
   }
 
   const open = () => {
@@ -328,11 +328,11 @@ export const websocket = (options, platform, report, isRoom, core) => {
         clock.asked(true)
         mine.send(
           JSON.stringify({
-            secret: core.secret?.() ?? secret,
+            secret: relation.secret() ?? secret,
             ...(pass && { token: pass }),
             notices: true,
             flow: true,
-            epoch: core.epoch?.(),
+            epoch: relation.epoch(),
           }),
         )
       } else back = '&back=1'
@@ -388,7 +388,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
     if (asker.readyState !== 1 || typeof next !== 'string') return
     asker.send(JSON.stringify({ token: next }))
     // The relay ignores what is no token, and closes the connection for another user's.
-    if (subjectOf(next) === subjectOf(pass ?? '')) core.admitted?.({ token: next, login })
+    if (subjectOf(next) === subjectOf(pass ?? '')) relation.admitted({ token: next, login })
   }
 
   /**
@@ -409,12 +409,12 @@ export const websocket = (options, platform, report, isRoom, core) => {
     if (renew && tokens.canChange) renewToken(socket).catch(() => {})
     tell('heard', true)
     framing.handleNotice(notice)
-    if (max && isRoom) core.limit(max)
+    if (max && isRoom) relation.limit(max)
     if (!access) return
-    if (!isAdmitted) core.admitted?.({ token: pass, login })
+    if (!isAdmitted) relation.admitted({ token: pass, login })
     isAdmitted = true
-    core.access(access)
-    core.greeted?.(notice)
+    relation.access(access)
+    relation.greeted(notice)
   }
 
   /**
@@ -429,7 +429,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
         ? 'the connection failed or was lost'
         : `the connection was closed with code ${code}`
     lose(why ? `${how}: ${why}` : how)
-    core.lost?.()
+    relation.lost()
     if (code === REPLACED) {
       tell('ended', 'final')
       // This is the end of the channel: to connect again would throw the other node off.
@@ -444,9 +444,9 @@ export const websocket = (options, platform, report, isRoom, core) => {
       // A single expired token is routine: the function is simply asked for the next one.
       const isRoutine = code === EXPIRED && tokens.canChange && !wasRefused
       wasRefused = true
-      if (!isRoutine) core.access(null)
+      if (!isRoutine) relation.access(null)
       // A token function that returns nothing may only be waiting for its server.
-      if (code !== EXPIRED && (pass || !tokens.canChange)) core.refused?.()
+      if (code !== EXPIRED && (pass || !tokens.canChange)) relation.refused()
       if (!tokens.canChange) {
         tell('ended', 'final')
         return report(refusal, message, true)
@@ -457,12 +457,12 @@ export const websocket = (options, platform, report, isRoom, core) => {
     // Relays of earlier releases name their limit only now. What was refused must not be sent
     // again.
     const max = code === 1009 && isRoom && Number(/^a message may have (\d+) bytes/.exec(why)?.[1])
-    if (max) core.limit(max)
+    if (max) relation.limit(max)
     const message = `the relay closed the connection: ${why || 'it gave no reason'} (${code})`
     // The node still reconnects: the relay may be rolled back, and then the pending performs go
     // through.
     if (code === UNREADABLE && why.includes('version of Conflux') && !reported.has(message))
-      core.outdated()
+      relation.outdated()
     if (!SILENT.includes(code)) reportOnce('RELAY', message)
     tell('ended', 'lost')
   }
@@ -472,7 +472,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
     const message = isReplaced
       ? 'the room was deleted, and a new one has its name: reload the page to open it'
       : 'the room was deleted'
-    const goesOn = await core.deleted?.(fail('ROOM_DELETED', message), isReplaced)
+    const goesOn = await relation.deleted(fail('ROOM_DELETED', message), isReplaced)
     tell('ended', goesOn ? 'lost' : 'final')
     if (!goesOn && !isClosed) report('ROOM_DELETED', message, true)
   }
@@ -516,7 +516,7 @@ export const websocket = (options, platform, report, isRoom, core) => {
       ;[node, receive, changed] = [id, onFrame, onChange]
       const who = isRoom ? '' : `&id=${encodeURIComponent(id)}&client=${client}&notices=1`
       address = `${url}${url.includes('?') ? '&' : '?'}room=${encodeURIComponent(room)}${who}`
-      line = core.connection(isRoom && tokens.canChange)
+      line = relation.connection(isRoom && tokens.canChange)
       if (gate) gate.onChange = followGate
       tell('start')
       stopWatching = platform.onReturn?.(() => tell('woke')) ?? stopWatching

@@ -1,7 +1,9 @@
 // Nodes that the app has left and that finish their pending performs in the background.
+import { contextOf } from './hostof.js'
 
 /** @import { PlainOptions } from './options.js' */
 /** @import { AnyNode, Context } from '../api/context.js' */
+/** @import { Uploads } from '../files/uploads.js' */
 
 /**
  * @typedef {object} Job
@@ -15,29 +17,20 @@
 
 /**
  * The page's jobs, how often it has logged out, what to call with the next login's id, the
- * journals of its open nodes, and its stopped nodes that still upload files.
+ * journals of its open nodes, and the uploads that its stopped nodes still finish.
  * Global, because each entry bundles its own copy of this file.
  * @returns {Set<Job> & {
  *   logouts?: number,
  *   newestLogin?: string,
  *   onLogout?: Set<(login: string) => void>,
  *   journals?: Set<{ database?: string }>,
- *   uploading?: Set<Context>,
+ *   uploading?: Set<Uploads>,
  * }}
  */
 export const jobs = () => {
   const shared = /** @type {Record<symbol, Set<Job>>} */ (globalThis)
   return (shared[Symbol.for('conflux.jobs')] ??= new Set())
 }
-
-/**
- * A node's internal state (api/context.js); `undefined` for a mock or a wrapper.
- * @param {unknown} node
- */
-export const contextOf = (node) =>
-  /** @type {Record<symbol, Context | undefined> | undefined} */ (node)?.[
-    Symbol.for('conflux.context')
-  ]
 
 /**
  * How long a connected background node may keep a journal that a new node is waiting for, in ms.

@@ -1,5 +1,5 @@
 // The size limit of a node's performs and actions, for add-ons that have to stay below it.
-import { contextOf } from './finishing.js'
+import { hostOf } from './hostof.js'
 
 /**
  * In bytes, as src/store/config.rs computes it. The relay's part is known only once the node has
@@ -7,6 +7,6 @@ import { contextOf } from './finishing.js'
  * @param {unknown} node
  */
 export const maxActionBytes = (node) => {
-  const { options, maxMessage = Infinity } = contextOf(node) ?? {}
+  const { options, maxMessage = Infinity } = hostOf(node) ?? {}
   return Math.min(options?.maxActionBytes ?? 2 ** 20, 0.75 * maxMessage)
 }

@@ -1,7 +1,8 @@
 // Moves a node to the background when its component or document is gone, and reports what it cannot
 // finish there.
 import { call, fail, withApplied } from './errors.js'
-import { contextOf, finish, jobs } from './finishing.js'
+import { finish, jobs } from './finishing.js'
+import { contextOf } from './hostof.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 

@@ -2,7 +2,8 @@
 import { socketUrl } from '../common/address.js'
 import { drawSecret } from '../common/channel.js'
 import { fail, report } from '../common/errors.js'
-import { contextOf, jobs } from '../common/finishing.js'
+import { jobs } from '../common/finishing.js'
+import { contextOf } from '../common/hostof.js'
 import { beginLogin, readLogin } from '../common/login.js'
 import { describe } from '../common/options.js'
 import { MAX_TIMEOUT, acquire } from '../common/release.js'
@@ -10,7 +11,6 @@ import { queueName } from '../storage/journals/tails.js'
 import { clearCopies, countUnsent, endJournals, endUploads } from '../storage/journals/unsent.js'
 
 /** @import { Context } from '../api/context.js' */
-/** @import { Core } from '../types/asks.js' */
 /** @import * as api from '../types/background.js' */
 
 /** The socket of `channel: { room }`. */
@@ -100,8 +100,11 @@ export const closeInBackground = async (node, options) => {
 export const pendingInBackground = () => {
   const contexts = [...jobs()].flatMap(({ isResend, node }) => (!isResend && contextOf(node)) || [])
   const performs = contexts.reduce((sum, { tickets }) => sum + tickets.performs.size, 0)
-  const uploading = [...new Set([...contexts, ...(jobs().uploading ?? [])])]
-  return uploading.reduce((sum, { attached }) => sum + (attached?.uploads?.size ?? 0), performs)
+  const uploading = new Set([
+    ...contexts.flatMap((it) => it.uploads ?? []),
+    ...(jobs().uploading ?? []),
+  ])
+  return [...uploading].reduce((sum, { size }) => sum + size, performs)
 }
 
 /** @type {(name: string, expected: string, value: unknown) => Error} */
@@ -142,7 +145,7 @@ export const listUnsent = async (conflux, owner) => {
     reduce: () => null,
   })
   try {
-    const { core } = /** @type {Context & { core: Core }} */ (contextOf(decoder))
+    const { core } = /** @type {Context} */ (contextOf(decoder))
     return await countUnsent(core, { url: socketUrl(url), user, offline })
   } catch (error) {
     throw fail('STORAGE_FAILED', `the offline queues cannot be read (${error})`)
@@ -159,7 +162,7 @@ export const listUnsent = async (conflux, owner) => {
 const uploaded = (node, { timeout = 30_000 }) =>
   new Promise((resolve) => {
     const timer = setTimeout(resolve, Math.min(timeout, MAX_TIMEOUT))
-    const idle = contextOf(node)?.attached?.uploads?.idle()
+    const idle = contextOf(node)?.uploads?.idle()
     Promise.resolve(idle).then(() => resolve(clearTimeout(timer)))
   })
 

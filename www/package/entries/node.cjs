@@ -35,7 +35,7 @@ const conflux = createConflux(() => load().CoreNode, {
   missing: () => 'a browser, but this is Node.js',
   isServer: () => true,
   opened,
-  folder: (options, report) => new Files(options, report),
+  files: (options, report) => new Files(options, report),
 })
 module.exports = conflux
 module.exports.conflux = conflux

@@ -1,6 +1,6 @@
 // The entry `conflux-wasm/files`: images and other files beside a node's state.
 import { call, fail } from '../common/errors.js'
-import { contextOf } from '../common/finishing.js'
+import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
 import { checkReference, idOf, toBlob } from './content.js'
 import { showImage } from './images.js'
@@ -8,7 +8,7 @@ import { memoryFiles, tabFiles } from './localfiles.js'
 import { roomFiles } from './roomfiles.js'
 import { onAbort, orAbort } from './waiting.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import * as api from '../types/files.js' */
 /** @import { Downloads, Wait } from './downloads.js' */
 /** @import { FileCache } from './filecache.js' */
@@ -30,38 +30,39 @@ const MAX_CACHE_BYTES = 200 << 20
 
 /**
  * Aborts when the node has stopped, with the error that calls then reject with.
- * @param {Context} context
+ * @param {NodeHost} host
  */
-const watchStop = (context) => {
+const watchStop = (host) => {
   const stop = new AbortController()
   const check = () => {
-    if (context.wasDeleted && context.status.phase === 'refused')
+    const isRefused = host.status.phase === 'refused'
+    if (isRefused && host.ending.wasDeleted)
       stop.abort(fail('ROOM_DELETED', 'the room was deleted'))
-    else if (context.closing || context.status.phase === 'refused')
+    else if (isRefused || host.ending.isClosing)
       stop.abort(fail('CLOSED', 'the node has closed or stopped'))
   }
-  context.node.on('status', check)
+  host.node.on('status', check)
   check()
   return stop.signal
 }
 
 /**
- * @param {Context} context
+ * @param {NodeHost} host
  * @param {Parameters<typeof roomFiles>[1]} options
  * @returns {Backend}
  */
-const backendFor = (context, options) => {
-  const { kind, channel, cluster = '' } = context.options
+const backendFor = (host, options) => {
+  const { kind, channel, cluster = '' } = host.options
   if (kind === 'elastic') return tabFiles(cluster)
   if (kind === 'room')
-    return channel.name === 'websocket' ? roomFiles(context, options) : memoryFiles(context)
+    return channel.name === 'websocket' ? roomFiles(host, options) : memoryFiles(host)
   const why = 'a fixed cluster cannot store files: use a room, or tabs without `clusterSize`'
   throw fail('UNSUPPORTED', why)
 }
 
 /** @implements {api.Files} */
 class Files {
-  #context
+  #host
   #maxFileBytes
   #stopped
   #backend
@@ -73,15 +74,14 @@ class Files {
   __v_skip = true
 
   /**
-   * @param {Context} context
+   * @param {NodeHost} host
    * @param {Required<api.FilesOptions>} options
    */
-  constructor(context, { maxFileBytes, maxCacheBytes }) {
-    this.#context = context
+  constructor(host, { maxFileBytes, maxCacheBytes }) {
+    this.#host = host
     this.#maxFileBytes = maxFileBytes
-    const stopped = (this.#stopped = watchStop(context))
-    this.#backend = backendFor(context, { maxCacheBytes, stopped, onChange: () => this.#notify() })
-    context.attached = { files: this, uploads: this.#backend.uploads }
+    const stopped = (this.#stopped = watchStop(host))
+    this.#backend = backendFor(host, { maxCacheBytes, stopped, onChange: () => this.#notify() })
   }
 
   #notify() {
@@ -92,7 +92,7 @@ class Files {
 
   #checkMayWrite() {
     this.#stopped.throwIfAborted()
-    if (this.#context.access === 'read') throw fail('FORBIDDEN', "the token's role is `read`")
+    if (this.#host.status.access === 'read') throw fail('FORBIDDEN', "the token's role is `read`")
   }
 
   /** @param {number} size */
@@ -197,13 +197,13 @@ class Files {
 
 /** @type {typeof api.openFiles} */
 export const openFiles = (node, options) => {
-  const context = contextOf(node)
-  if (!context) throw badArgument('openFiles', 'a node', node)
+  const host = hostOf(node)
+  if (!host) throw badArgument('openFiles', 'a node', node)
   // A server has many rooms, and no disk for their caches.
   const cacheByDefault = globalThis.document ? MAX_CACHE_BYTES : 0
   const { maxFileBytes = MAX_FILE_BYTES, maxCacheBytes = cacheByDefault } = options ?? {}
   for (const [name, bytes] of Object.entries({ maxFileBytes, maxCacheBytes }))
     if (typeof bytes !== 'number' || !(bytes >= 0))
       throw badArgument('openFiles', `\`${name}\` to be a number of bytes`, bytes)
-  return context.attached?.files ?? new Files(context, { maxFileBytes, maxCacheBytes })
+  return (host.files ??= new Files(host, { maxFileBytes, maxCacheBytes }))
 }

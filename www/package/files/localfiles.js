@@ -5,7 +5,7 @@ import { requestLock } from '../common/weblock.js'
 import { browserStore, memoryStore } from './filestores.js'
 import { createQueue } from './waiting.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { FileStore } from '../storage/filedatabase.js' */
 /** @import { Backend } from './files.js' */
 
@@ -50,13 +50,10 @@ export const tabFiles = (cluster) =>
 
 const inTurn = createQueue(1)
 
-/** @param {Context} context */
-export const memoryFiles = (context) =>
+/** @param {NodeHost} host */
+export const memoryFiles = (host) =>
   localFiles(
-    String(context.options.channel.room),
-    async (id, room) => {
-      await context.background
-      return { store: memoryStore(context.channel?.files?.(room)), key: [id] }
-    },
+    String(host.options.channel.room),
+    async (id, room) => ({ store: memoryStore(await host.memoryFiles(room)), key: [id] }),
     (_id, task) => inTurn(new AbortController().signal, task),
   )

@@ -1,5 +1,4 @@
 // A room's file routes on the relay (relay/src/api/files.rs), as the node's user.
-import { notice } from '../api/events.js'
 import { Tokens } from '../channels/tokens.js'
 import { backoff } from '../common/backoff.js'
 import { joined } from '../common/channel.js'
@@ -8,7 +7,7 @@ import { claimsOf } from '../common/login.js'
 import { apiUrl, fetchApi } from '../common/relayhttp.js'
 import { onAbort, orAbort, pause } from './waiting.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { WebsocketChannel } from '../types/index.js' */
 /**
  * @typedef {object} Call
@@ -90,7 +89,7 @@ const inOtherRoom = (error, room) => {
 }
 
 export class RelayFiles {
-  #context
+  #host
   #channel
   /** @type {Promise<string | undefined> | undefined} */
   #token
@@ -107,10 +106,10 @@ export class RelayFiles {
   /** How often `wake` was called. */
   wakes = 0
 
-  /** @param {Context} context */
-  constructor(context) {
-    this.#context = context
-    this.#channel = /** @type {WebsocketChannel} */ (context.channelOptions)
+  /** @param {NodeHost} host */
+  constructor(host) {
+    this.#host = host
+    this.#channel = /** @type {WebsocketChannel} */ (host.channelOptions)
   }
 
   /**
@@ -118,7 +117,7 @@ export class RelayFiles {
    * @type {(room: string, token?: WebsocketChannel['token']) => RelayFiles}
    */
   forRoom(room, token = Object(this.#channel.token).forRoom?.(room) ?? this.#channel.token) {
-    const other = new RelayFiles(this.#context)
+    const other = new RelayFiles(this.#host)
     other.#channel = { ...this.#channel, room, token }
     other.#wakers = this.#wakers
     return other
@@ -155,7 +154,7 @@ export class RelayFiles {
       const message = `a file cannot be ${what}, and is retried: ${error?.message}`
       if (performance.now() > failingSince + REPORT_AFTER && !this.#reported.has(message)) {
         this.#reported.add(message)
-        notice(this.#context, 'error', error.code ?? 'RELAY', message)
+        this.#host.report(error.code ?? 'RELAY', message)
       }
       return pause(backoff(RETRIES, failures++), signal, this.#wakers)
     }
@@ -163,8 +162,8 @@ export class RelayFiles {
 
   /** Whether to try a request. The node knows best, as long as it runs. */
   get isReachable() {
-    const { closing, status } = this.#context
-    return Boolean(closing) || status.phase === 'refused' || status.connected
+    const { ending, status } = this.#host
+    return ending.isClosing || status.phase === 'refused' || status.connected
   }
 
   /** @param {AbortSignal} signal */
@@ -177,7 +176,7 @@ export class RelayFiles {
    * @param {AbortSignal} signal
    */
   async answered(signal) {
-    while (!this.isReachable && this.#context.admission !== null)
+    while (!this.isReachable && this.#host.admission !== null)
       await pause(Infinity, signal, this.#wakers)
   }
 
@@ -187,7 +186,7 @@ export class RelayFiles {
     if (typeof token !== 'function') return token
     try {
       const next = await (this.#token ??= new Tokens(token).next())
-      if (next && (this.#context.journals?.user.compare(next) ?? 'same') !== 'same')
+      if (next && (this.#host.journals?.user.compare(next) ?? 'same') !== 'same')
         throw new Error('it is for another user')
       return next
     } catch (/** @type {any} */ error) {
@@ -226,7 +225,7 @@ export class RelayFiles {
     for (const retry = this.retrier('removed', signal); ;) {
       try {
         await this.reachable(signal)
-        const seen = { epoch: this.#context.status.term }
+        const seen = { epoch: this.#host.status.term }
         return void (await this.request(id, { method: 'DELETE', seen, signal }))
       } catch (/** @type {any} */ error) {
         if (!error.isTemporary) throw error
@@ -267,7 +266,7 @@ export class RelayFiles {
       }
     } catch (/** @type {any} */ error) {
       request.signal.throwIfAborted()
-      const isOwnRoom = this.#channel === this.#context.channelOptions
+      const isOwnRoom = this.#channel === this.#host.channelOptions
       if (typeof error?.code === 'string' && !(error instanceof TypeError))
         throw isOwnRoom ? error : inOtherRoom(error, this.#channel.room)
       const hint = "does the page's Content-Security-Policy allow it in connect-src?"

@@ -9,7 +9,7 @@ import { RelayFiles } from './relayfiles.js'
 import { Uploads } from './uploads.js'
 import { onAbort } from './waiting.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { Backend } from './files.js' */
 /** @import { Readable } from './otherrooms.js' */
@@ -18,12 +18,12 @@ import { onAbort } from './waiting.js'
 const SCAN_INTERVAL = 20_000
 
 /**
- * @param {Context} context
+ * @param {NodeHost} host
  * @param {{ maxCacheBytes: number, stopped: AbortSignal, onChange: () => void }} options
  * @returns {Backend}
  */
-export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
-  const { journals, node, options } = context
+export const roomFiles = (host, { maxCacheBytes, stopped, onChange }) => {
+  const { journals, node, options } = host
   const store = journals ? browserStore : memoryStore()
   /** @type {(room: string, relay: RelayFiles) => Readable} */
   const openRoom = (room, relay) => {
@@ -31,33 +31,32 @@ export const roomFiles = (context, { maxCacheBytes, stopped, onChange }) => {
     const cache = new FileCache({ store, place, user: journals?.user }, maxCacheBytes)
     return { place, cache, downloads: new Downloads({ relay, cache, stopped }) }
   }
-  const relay = new RelayFiles(context)
+  const relay = new RelayFiles(host)
   const { place, cache, downloads } = openRoom(String(options.channel.room), relay)
   const others = new OtherRooms(({ from, token }) => openRoom(from, relay.forRoom(from, token)))
-  const uploads = new Uploads(context, { relay, cache, others, store, place, stopped }, onChange)
+  const uploads = new Uploads(host, { relay, cache, others, store, place, stopped }, onChange)
 
   const uploading = (jobs().uploading ??= new Set())
 
   const resume = () => {
     relay.wake()
     if (stopped.aborted) return
-    for (const { attached } of uploading)
-      if (attached?.uploads?.place === place) attached.uploads.handOver()
+    for (const earlier of uploading) if (earlier.place === place) earlier.handOver()
     uploads.scan()
   }
   let last = ''
   node.on('status', ({ connected, phase, hasState }) => {
     if (last !== (last = String([connected, phase, hasState]))) resume()
   })
-  context.onAdmission.add(() => context.admission || relay.wake())
+  host.onAdmission(() => host.admission || relay.wake())
   const timer = journals && setInterval(() => uploads.scan(), SCAN_INTERVAL)
   onAbort([stopped], () => {
     clearInterval(timer)
     const wake = () => relay.wake()
-    uploading.add(context)
+    uploading.add(uploads)
     globalThis.addEventListener?.('online', wake)
     uploads.idle().then(() => {
-      uploading.delete(context)
+      uploading.delete(uploads)
       globalThis.removeEventListener?.('online', wake)
     })
   })

@@ -4,14 +4,13 @@
 // Any of the owner's pages may upload it, because the relay stores each byte once. A stored upload
 // needs only a token, so it goes on when its node closes. A copy from another room is stored the same
 // way before its bytes are there, because its reference may already be in the state.
-import { emit, emitPending } from '../api/events.js'
 import { fail, withApplied } from '../common/errors.js'
 import { memoryStore } from './filestores.js'
 import { outage } from './relayfiles.js'
 import { transfer } from './transfer.js'
 import { onAbort, orAbort } from './waiting.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { FileInfo, FileStore, Listed } from '../storage/filedatabase.js' */
 /** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { FileCache } from './filecache.js' */
@@ -39,7 +38,7 @@ import { onAbort, orAbort } from './waiting.js'
 const withdrawn = () => fail('CLOSED', 'the upload was cancelled by a removal or a logout')
 
 export class Uploads {
-  #context
+  #host
   #room
   #onChange
   /** @type {Map<string, Upload>} */
@@ -48,7 +47,7 @@ export class Uploads {
   #scanned = Promise.resolve()
 
   /**
-   * @param {Context} context
+   * @param {NodeHost} host
    * @param {object} room
    * @param {RelayFiles} room.relay
    * @param {FileCache} room.cache
@@ -58,10 +57,11 @@ export class Uploads {
    * @param {AbortSignal} room.stopped The node has stopped.
    * @param {() => void} onChange
    */
-  constructor(context, room, onChange) {
-    this.#context = context
+  constructor(host, room, onChange) {
+    this.#host = host
     this.#room = room
     this.#onChange = onChange
+    host.countUploads(this)
   }
 
   get place() {
@@ -86,9 +86,11 @@ export class Uploads {
    * @param {FileInfo} about
    */
   #maySend({ stamp }) {
-    const { journals, status, closing } = this.#context
+    const { journals, status, ending } = this.#host
     if (!journals) return true
-    return journals.owns(stamp) && (journals.user.isLoggedIn || (status.connected && !closing))
+    return (
+      journals.owns(stamp) && (journals.user.isLoggedIn || (status.connected && !ending.isClosing))
+    )
   }
 
   /** Starts the uploads that this user's other pages have stored. */
@@ -99,7 +101,7 @@ export class Uploads {
         if (this.#maySend(found.about)) this.#start(found, store, { phase: 'resumed' })
     }
     // If storage fails, the journals report it.
-    this.#scanned = this.#context.journals ? start().catch(() => {}) : Promise.resolve()
+    this.#scanned = this.#host.journals ? start().catch(() => {}) : Promise.resolve()
   }
 
   /**
@@ -109,7 +111,7 @@ export class Uploads {
   async add({ id, type, size: claimed }, content, after) {
     const [bytes, source] = 'from' in content ? [undefined, content] : [content, undefined]
     const [size, from] = [bytes?.length ?? claimed, source?.from]
-    const { journals, channelOptions, status } = this.#context
+    const { journals, channelOptions, status } = this.#host
     const { url, room } = /** @type {{ url: string, room: string }} */ (channelOptions)
     const stamp = journals?.user.stamp
     const key = ['unsent', this.#room.place, id, JSON.stringify(stamp ?? null)]
@@ -150,7 +152,7 @@ export class Uploads {
   /** @param {string} id */
   async #stored(id, place = this.place) {
     const found = await this.#room.store.list(['unsent', place, id]).catch(() => [])
-    return found.filter(({ about }) => this.#context.journals?.owns(about.stamp))
+    return found.filter(({ about }) => this.#host.journals?.owns(about.stamp))
   }
 
   /**
@@ -213,7 +215,7 @@ export class Uploads {
   }
 
   #emitChange() {
-    emitPending(this.#context)
+    this.#host.countUploads(this)
     this.#onChange()
   }
 
@@ -248,7 +250,7 @@ export class Uploads {
     const isAwaited = upload.source && upload.phase === 'added' && !this.#room.stopped.aborted
     upload.phase = 'ending'
     const isGone = ['NOT_FOUND', 'ROOM_DELETED'].includes(refusal?.code ?? '')
-    const isUnheard = this.#room.stopped.aborted && this.#context.listeners.rejected.size === 0
+    const isUnheard = this.#room.stopped.aborted && this.#host.listenerCount('rejected') === 0
     // The room's next node is refused too, and can tell the app.
     if (refusal && isUnheard && !isGone) throw refusal
     // First, because the page may die once the file is deleted.
@@ -292,7 +294,7 @@ export class Uploads {
   async #about({ store, key, journal }) {
     const [found] = await store.list(key)
     if (!found) throw withdrawn()
-    const { journals, status } = this.#context
+    const { journals, status } = this.#host
     const about = { ...found.about, epoch: found.about.epoch || status.term }
     // It follows its journal, whose user is only presumed until the first token has arrived.
     const stamp = journals?.ownId === journal && journals?.user.stamp
@@ -339,11 +341,11 @@ export class Uploads {
 
   /** @type {(file: FileReference, refusal: Error & { code: string }) => void} */
   #reportRefusal(file, { code, message }) {
-    const { listeners, options } = this.#context
+    const host = this.#host
     const why = `a file was not uploaded: ${message}`
     const error = withApplied(fail(code, why))
-    if (listeners.rejected.size === 0) console.warn(`conflux: ${why} (${code})`)
-    const version = options.version ?? 1
-    emit(this.#context, 'rejected', { name: 'files.add', args: [file], version, error })
+    if (host.listenerCount('rejected') === 0) console.warn(`conflux: ${why} (${code})`)
+    const version = host.options.version ?? 1
+    host.emitRejected({ name: 'files.add', args: [file], version, error })
   }
 }

@@ -3,7 +3,7 @@
 // A saved state is exact. The moments after it count as exact if their replay reaches the next saved
 // state or, after the last one, the node's own.
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { Place, Replay, Source } from './replay.js' */
 
 /**
@@ -18,7 +18,7 @@ const isSame = (a, b) => {
 }
 
 export class Exactness {
-  #context
+  #host
   #source
   #replay
   /**
@@ -28,12 +28,12 @@ export class Exactness {
   #misses = new Map()
 
   /**
-   * @param {Context} context
+   * @param {NodeHost} host
    * @param {Source} source
    * @param {Replay} replay
    */
-  constructor(context, source, replay) {
-    this.#context = context
+  constructor(host, source, replay) {
+    this.#host = host
     this.#source = source
     this.#replay = replay
   }
@@ -60,19 +60,19 @@ export class Exactness {
   }
 
   async #missesLive() {
-    const { node, machine } = this.#context
-    const live = this.#context.core.state()
+    const { node, machine } = this.#host
+    const live = this.#host.committed()
     const place = await this.#replay.to(Infinity)
     if (!place || !this.#differs(place, machine.save(live))) return false
     // The history may only be ahead of the node.
     if (node.status().phase !== 'member' || node.status().paused) return undefined
-    await this.#context.catchUp()
-    return this.#context.core.state() === live || undefined
+    await this.#host.catchUp()
+    return this.#host.committed() === live || undefined
   }
 
   /** @type {(place: Place, json: string) => boolean} */
   #differs({ state }, json) {
-    const replayed = this.#context.machine.save(state)
+    const replayed = this.#host.machine.save(state)
     return replayed !== json && !isSame(JSON.parse(replayed), JSON.parse(json))
   }
 }

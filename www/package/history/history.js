@@ -1,6 +1,6 @@
 // The entry `conflux-wasm/history`: a read-only node that shows the past of another.
 import { call, fail, withApplied } from '../common/errors.js'
-import { contextOf } from '../common/finishing.js'
+import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
 import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
@@ -10,7 +10,8 @@ import { TabHistory } from './tabhistory.js'
 
 export { timeline } from './timeline.js'
 
-/** @import { AnyNode, Callback, Context, TabContext } from '../api/context.js' */
+/** @import { AnyNode, Callback } from '../api/context.js' */
+/** @import { NodeHost, TabHost } from '../api/host.js' */
 /** @import { PerformOptions, Status, WebsocketChannel } from '../types/index.js' */
 /** @import * as api from '../types/history.js' */
 /** @import { Place, Source } from './replay.js' */
@@ -33,10 +34,10 @@ const recorders = new WeakMap()
  * @param {string} method
  * @param {unknown} node
  */
-const contextFor = (method, node) => {
-  const context = contextOf(node)
-  if (!context) throw badArgument(method, 'a node', node)
-  return context
+const hostFor = (method, node) => {
+  const host = hostOf(node)
+  if (!host) throw badArgument(method, 'a node', node)
+  return host
 }
 
 /**
@@ -44,23 +45,23 @@ const contextFor = (method, node) => {
  * @param {{ maxBytes?: number }} [options]
  */
 export const recordHistory = (node, { maxBytes = MAX_BYTES } = {}) => {
-  const context = contextFor('recordHistory', node)
+  const host = hostFor('recordHistory', node)
   if (!(maxBytes > 0)) throw badArgument('recordHistory', '`maxBytes` to be above 0', maxBytes)
-  if (context.tabs && !recorders.has(node))
-    recorders.set(node, new Recorder(/** @type {TabContext} */ (context), maxBytes))
+  if (host.tabs && !recorders.has(node))
+    recorders.set(node, new Recorder(/** @type {TabHost} */ (host), maxBytes))
 }
 
 /** @param {AnyNode} node */
 export const openHistory = async (node) => {
-  const context = contextFor('openHistory', node)
-  const hasRelay = context.options.kind === 'room' && context.channelOptions.name === 'websocket'
-  if (!hasRelay && !context.tabs)
+  const host = hostFor('openHistory', node)
+  const hasRelay = host.options.kind === 'room' && host.channelOptions.name === 'websocket'
+  if (!hasRelay && !host.tabs)
     throw fail('UNSUPPORTED', 'only a room on a relay and a cluster of tabs have a history')
   await node.ready
   const source = hasRelay
-    ? new RoomHistory(/** @type {WebsocketChannel} */ (context.channelOptions), context.machine)
-    : new TabHistory(/** @type {TabContext} */ (context), () => recorders.get(node)?.flush())
-  const history = new History(context, source)
+    ? new RoomHistory(/** @type {WebsocketChannel} */ (host.channelOptions), host.machine)
+    : new TabHistory(/** @type {TabHost} */ (host), () => recorders.get(node)?.flush())
+  const history = new History(host, source)
   await history.goTo(Infinity)
   return history
 }
@@ -72,7 +73,7 @@ const unsupported = (name) => () => {
 
 /** @implements {api.History<any, any>} */
 class History {
-  #context
+  #host
   #source
   #replay
   #exactness
@@ -107,17 +108,17 @@ class History {
   __v_skip = true
 
   /**
-   * @param {Context} context
+   * @param {NodeHost} host
    * @param {Source} source
    */
-  constructor(context, source) {
-    this.#context = context
+  constructor(host, source) {
+    this.#host = host
     this.#source = source
-    this.room = context.node.room
-    this.#replay = new Replay(context, source)
-    this.#exactness = new Exactness(context, source, this.#replay)
-    this.#place = { state: context.core.state() }
-    this.#status = { ...context.node.status(), pending: 0, access: 'read' }
+    this.room = host.node.room
+    this.#replay = new Replay(host, source)
+    this.#exactness = new Exactness(host, source, this.#replay)
+    this.#place = { state: host.committed() }
+    this.#status = { ...host.node.status(), pending: 0, access: 'read' }
   }
 
   /**
@@ -208,8 +209,8 @@ class History {
     const first = next?.index ?? end
     const place = await this.#replay.to(first)
     await this.#source.forget(last + 1, place && place.index >= first ? place : undefined)
-    this.#replay = new Replay(this.#context, this.#source)
-    this.#exactness = new Exactness(this.#context, this.#source, this.#replay)
+    this.#replay = new Replay(this.#host, this.#source)
+    this.#exactness = new Exactness(this.#host, this.#source, this.#replay)
     await this.#show(await this.#replay.to(this.moment?.index ?? Infinity))
   }
 
@@ -218,7 +219,10 @@ class History {
    * @param {unknown} before
    */
   async #checkCut(before) {
-    if (before instanceof Date && +before > Math.max(Date.now(), this.#context.now()) + CLOCK_SKEW)
+    if (
+      before instanceof Date &&
+      +before > Math.max(Date.now(), this.#host.node.now()) + CLOCK_SKEW
+    )
       throw badArgument('forget', 'a Date that is not in the future', before.toISOString())
     if (typeof before !== 'number' || before < MIN_TIME || before >= Number.MAX_SAFE_INTEGER) return
     if (before > ((await this.#source.outline()).last?.index ?? 0) + 1)
@@ -226,7 +230,7 @@ class History {
   }
 
   getState() {
-    const { machine } = this.#context
+    const { machine } = this.#host
     const { state } = this.#place
     if (!machine.hooks.plain) return machine.copy(state)
     if (this.#plain?.of !== state) this.#plain = { of: state, state: machine.hooks.plain(state) }

@@ -4,7 +4,7 @@ import { deleteDatabase, historyName } from '../storage/database.js'
 import { Replay } from './replay.js'
 import { TabHistory } from './tabhistory.js'
 
-/** @import { TabContext } from '../api/context.js' */
+/** @import { TabHost } from '../api/host.js' */
 /** @import { Performer } from '../types/index.js' */
 /** @import { Stamp } from './replay.js' */
 /** @import { HistoryInfo, Written } from './tabhistory.js' */
@@ -30,7 +30,7 @@ const GRACE = 1_500
 const [STATE_SHARE, MIN_DISTANCE] = [3, 500]
 
 export class Recorder {
-  #context
+  #host
   #history
   #maxBytes
   /**
@@ -48,20 +48,20 @@ export class Recorder {
   #isDestroyed = false
 
   /**
-   * @param {TabContext} context
+   * @param {TabHost} host
    * @param {number} maxBytes
    */
-  constructor(context, maxBytes) {
-    const { node, options } = context
+  constructor(host, maxBytes) {
+    const { node, options } = host
     const { hasState, lastApplied } = node.status()
-    this.#context = context
-    this.#history = new TabHistory(context)
+    this.#host = host
+    this.#history = new TabHistory(host)
     this.#maxBytes = maxBytes
     this.#seen = {
       index: hasState ? lastApplied : -1,
       time: Date.now(),
       version: options.version ?? 1,
-      state: context.core.state(),
+      state: host.committed(),
     }
     node.on('commit', (commit) => this.#note(commit))
     const flush = () => this.flush()
@@ -69,12 +69,12 @@ export class Recorder {
     node.on('error', ({ code, message }) => {
       if (code === 'DESTROYED') this.#destroy()
       // A node without listeners logs its errors.
-      if (context.listeners.error.size === 1) console.warn(`conflux: ${message} (${code})`)
+      if (host.listenerCount('error') === 1) console.warn(`conflux: ${message} (${code})`)
     })
     node.on('status', ({ phase }) => {
       if (phase !== 'closed') return
       removeEventListener('pagehide', flush)
-      if (context.destroying) this.#destroy()
+      if (host.ending.isDestroying) this.#destroy()
       else flush()
     })
   }
@@ -88,7 +88,7 @@ export class Recorder {
       index,
       time: Date.now(),
       version,
-      state: this.#context.core.state(),
+      state: this.#host.committed(),
     })
     // Without an action, the node has loaded a state.
     if (action === undefined) this.#unwritten.push({ from: to, rows: [], to })
@@ -125,18 +125,18 @@ export class Recorder {
       this.#isDestroyed ? undefined : history.append(stamp, rows, equal)
     let result = await append()
     if (!result && !this.#isDestroyed) {
-      const json = this.#context.machine.save(from.state)
+      const json = this.#host.machine.save(from.state)
       const last = (await history.about())?.last
       if (last?.version === from.version) {
         // Usually nothing has happened between the last action and the snapshot that this tab has
         // begun with.
-        const place = await new Replay(this.#context, history).to(last.index)
-        if (place?.index === last.index && this.#context.machine.save(place.state) === json)
+        const place = await new Replay(this.#host, history).to(last.index)
+        if (place?.index === last.index && this.#host.machine.save(place.state) === json)
           result = await append(last.index)
         result ??= await new Promise((resolve) => setTimeout(resolve, GRACE)).then(() => append())
       }
       // Beginning a history replaces that of any other cluster.
-      if (!result && (await this.#context.tabs.isCurrent()))
+      if (!result && (await this.#host.tabs.isCurrent()))
         await history.save(stamp, { json, size: json.length })
       result ??= await append()
     }
@@ -152,7 +152,7 @@ export class Recorder {
     // The oldest part goes as a whole, so no part may be most of the history.
     const isFar = saved.count >= MIN_DISTANCE || bytes > this.#maxBytes / 8
     if (!isFar || (STATE_SHARE * bytes < saved.size && bytes < this.#maxBytes / 2)) return
-    const json = this.#context.machine.save(seen.state)
+    const json = this.#host.machine.save(seen.state)
     const isEarned = json.length <= STATE_SHARE * bytes || bytes >= this.#maxBytes / 2
     await this.#history.save(stampOf(seen), {
       json: isEarned ? json : undefined,
@@ -171,7 +171,7 @@ export class Recorder {
       .then(
         async () =>
           (await this.#history.isForeign()) ||
-          deleteDatabase(historyName(this.#context.options.cluster)),
+          deleteDatabase(historyName(this.#host.options.cluster)),
       )
       .catch(() => {})
   }

@@ -6,7 +6,7 @@
 import { fail } from '../common/errors.js'
 import { afterOthers } from '../common/schedule.js'
 
-/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
 /** @import { Performer } from '../types/index.js' */
 
 /** @typedef {{ index: number, time: number, version: number }} Stamp */
@@ -76,7 +76,7 @@ export class Replay {
   #pages = new Set()
 
   /**
-   * @param {Context} context
+   * @param {NodeHost} host
    * @param {Source} source
    */
   constructor({ machine, options }, source) {

@@ -5,7 +5,7 @@
 import { fail } from '../common/errors.js'
 import { Database, describe, historyName } from '../storage/database.js'
 
-/** @import { TabContext } from '../api/context.js' */
+/** @import { TabHost } from '../api/host.js' */
 /** @import { Place, Row, Stamp } from './replay.js' */
 /**
  * @typedef {Stamp & { gapAfter: number, total: number }} Saved `total` is the history's at that
@@ -31,15 +31,15 @@ const OVERHEAD = 100
  */
 
 export class TabHistory {
-  #context
+  #host
   #flush
 
   /**
-   * @param {TabContext} context
+   * @param {TabHost} host
    * @param {() => unknown} [flush] Writes what this tab has not written yet.
    */
-  constructor(context, flush) {
-    this.#context = context
+  constructor(host, flush) {
+    this.#host = host
     this.#flush = flush
   }
 
@@ -54,7 +54,7 @@ export class TabHistory {
    * @returns {Promise<T>}
    */
   async #run(mode, read, use) {
-    const { options, tabs } = this.#context
+    const { options, tabs } = this.#host
     const database = new Database(historyName(options.cluster), 'relaxed', STORES)
     try {
       return await database.run(mode, (stores) => [stores[0].get(0), ...read(stores)], {
@@ -246,7 +246,7 @@ export class TabHistory {
         contents.put(json, at.index)
         abouts.put(
           {
-            incarnation: this.#context.tabs.incarnation,
+            incarnation: this.#host.tabs.incarnation,
             last,
             end: Math.max(about?.end ?? 0, at.index),
             total,
@@ -283,7 +283,7 @@ export class TabHistory {
    * @param {Place | undefined} place
    */
   async forget(before, place) {
-    const { machine, options } = this.#context
+    const { machine, options } = this.#host
     const json = place && !place.isMigrated && machine.save(place.state)
     await this.#run(
       'readwrite',

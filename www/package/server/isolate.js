@@ -1,5 +1,5 @@
 // Stands in for a service's node while a method runs, which must not enter the core (watchdog.js).
-import { contextOf } from '../common/finishing.js'
+import { contextOf } from '../common/hostof.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */
@@ -16,7 +16,7 @@ export const isolate = (node) => {
   const [state, provisional] = [node.getState(), node.getProvisionalState()]
   const context = /** @type {Context} */ (contextOf(node))
   // Few methods read the status, so it is parsed on demand.
-  const json = String(context.core.statusJson?.())
+  const json = context.core.statusJson()
   /** @type {Status | undefined} */
   let status
   const values = {

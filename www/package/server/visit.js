@@ -1,7 +1,7 @@
 // One node of a service in one room: runs `onOpen`, and finishes the room's work before it leaves.
 import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
 import { fail } from '../common/errors.js'
-import { contextOf } from '../common/finishing.js'
+import { contextOf } from '../common/hostof.js'
 import { Mirror } from './mirror.js'
 import { runHook } from './runhook.js'
 
@@ -75,6 +75,7 @@ export class Visit {
   #hasOpened = false
   /** How long closing waits for the relay to store the state, in ms. A node that fails stores none. */
   #patience = 0
+  #isTainted = false
   /**
    * When each step of an effect was first seen in the empty room.
    * @type {WeakMap<Step, number>}
@@ -103,13 +104,14 @@ export class Visit {
     /** @param {Error | undefined} error */
     const taint = (error) => {
       this.#mirror?.stop()
-      this.node.simulate({ isolated: true })
+      this.#isTainted = true
+      this.#context.disconnect()
       end(error)
     }
     const node = (this.node = settings.join(room, {
       found,
       taint,
-      patience: () => this.#patience,
+      patience: () => (this.#isTainted ? 0 : this.#patience),
       cannotCopy: (why) =>
         taint(
           fail(
@@ -147,12 +149,16 @@ export class Visit {
     this.#opened = whenLoaded(node).then(open, () => {})
   }
 
+  get #context() {
+    return /** @type {Context} */ (contextOf(this.node))
+  }
+
   /**
    * Those of `runEffects`.
    * @returns {Runner[]}
    */
   get #runners() {
-    return [.../** @type {Context} */ (contextOf(this.node)).effects]
+    return [...this.#context.effects]
   }
 
   /**

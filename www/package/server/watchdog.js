@@ -9,7 +9,7 @@
 // right after the method, in the same guard, and the core's call gets that result.
 import { AssertionError } from 'node:assert'
 import { fail } from '../common/errors.js'
-import { contextOf } from '../common/finishing.js'
+import { contextOf } from '../common/hostof.js'
 import { isolate } from './isolate.js'
 import { runLimited } from './timelimit.js'
 
@@ -136,7 +136,7 @@ export class Watchdog {
         const self = isolate(this)
         const id = self.performId
         const context = /** @type {Context} */ (contextOf(this))
-        const [state, maxBytes] = [context.core.provisional(), context.core.acceptedBytes?.() ?? 0]
+        const [state, maxBytes] = [context.core.provisional(), context.core.acceptedBytes()]
         let json = ''
         /** @param {unknown} action */
         const getReduction = (action) => {

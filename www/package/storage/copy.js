@@ -131,7 +131,7 @@ export class RoomCopy {
       if (mayWrite && this.#release) {
         this.#mayWrite = true
         // Any later call says that this page may write, and must begin the copy anew.
-        this.#core.restored?.()
+        this.#core.restored()
       }
       await released
     }

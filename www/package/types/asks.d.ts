@@ -108,7 +108,7 @@ export interface Core {
   statusJson(): string
   acceptedBytes(): number
   hold(isHeld: boolean): void
-  nextJournal(): number
+  nextJournal(): number | undefined
   connectAs(journal: number): void
   forget(): void
   /** Replaces a pending perform's method and arguments. Empty `args` drop it. */
@@ -152,12 +152,6 @@ export interface CoreNode extends Core {
   close(patience?: number): void
   free(): void
 }
-
-/** A core, or the stub that replaces it when its node stops. The stub lacks most methods. */
-export type CoreOrStub = Partial<Omit<CoreNode, 'perform'>> &
-  Pick<CoreNode, 'state' | 'provisional' | 'status' | 'read' | 'destroy' | 'close'> & {
-    perform(...args: Parameters<CoreNode['perform']>): number | void
-  }
 
 /** What the nodes of one WebAssembly instance share. */
 export interface Instance {

@@ -5,7 +5,7 @@
 // asking (`NO_CHANGE`), and each answer is the next part. That page also asks after a large
 // deletion, whose size the judge cannot see without loading the document.
 import * as Y from 'yjs'
-import { contextOf } from '../../common/finishing.js'
+import { contextOf } from '../../common/hostof.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { MAX_PART, NO_CHANGE, fromDoc, keepsDeleted, load, sizeOf } from './stored.js'
 
@@ -62,7 +62,7 @@ const expiredOf = (node, { uploads }) =>
  */
 const snapshotIfShrunk = (node, replaced, text) => {
   if (sizeOf(replaced) > 2 * text.length + MAX_PART)
-    queueMicrotask(() => contextOf(node)?.core.wantSnapshot?.())
+    queueMicrotask(() => contextOf(node)?.core.wantSnapshot())
 }
 
 /**

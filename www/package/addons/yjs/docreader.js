@@ -3,7 +3,7 @@
 // That is decided from the updates alone, so one rule covers a restore, an old backup, a room that
 // was created again, and an app that resets its own field.
 import * as Y from 'yjs'
-import { contextOf } from '../../common/finishing.js'
+import { hostOf } from '../../common/hostof.js'
 import { toBase64 } from './base64.js'
 import { load, logOf, updatesAfter } from './stored.js'
 
@@ -51,7 +51,7 @@ export class DocReader {
    * @param {unknown} origin The origin of its transactions.
    */
   constructor(field, doc, origin) {
-    const { cluster, channel } = contextOf(field.node)?.options ?? {}
+    const { cluster, channel } = hostOf(field.node)?.options ?? {}
     const place = JSON.stringify([cluster, channel?.url, channel?.room, field.method, field.args])
     /** @type {Map<string, Received>} */
     const places = received.get(doc) ?? new Map()

@@ -8,7 +8,7 @@
 // the node connects, because the room usually has it. An edit, an outage or leaving ends that.
 import * as Y from 'yjs'
 import { fail, report, withApplied } from '../../common/errors.js'
-import { contextOf } from '../../common/finishing.js'
+import { hostOf } from '../../common/hostof.js'
 import { withoutState } from '../../common/listeners.js'
 import { deletedBy } from './compaction.js'
 import { DocReader } from './docreader.js'
@@ -157,7 +157,7 @@ export class DocSync {
     const isCurrent = () => loading === this.#loading
     this.#setPhase('loading')
     try {
-      await (isFirst ? node.ready : (contextOf(node)?.catchUp() ?? node.read()))
+      await (isFirst ? node.ready : (hostOf(node)?.catchUp() ?? node.read()))
     } catch {
       return void (isCurrent() && this.#setPhase('stale'))
     }
@@ -268,7 +268,7 @@ export class DocSync {
 
   #rollbackError() {
     const advice = 'load it into a new Y.Doc, or call retry({ force: true }) to send this one'
-    return contextOf(this.#field.node)?.wasDeleted
+    return hostOf(this.#field.node)?.ending.wasDeleted
       ? fail('ROOM_DELETED', `the room was deleted, and a new one has its name: ${advice}`)
       : fail(
           'ROOM_ROLLED_BACK',

@@ -36,8 +36,8 @@
  * - `watch`: the core stops waiting for it.
  * - `unload`: the core forgets it.
  * - `delete`: `watch`, and delete it from storage.
- * - `withhold`: `unload`, and apply the rules for another user's work.
- * @typedef {'load' | 'follow' | 'watch' | 'unload' | 'delete' | 'withhold'} Effect
+ * - `keepForOwner`: `unload`, and apply the rules for another user's work.
+ * @typedef {'load' | 'follow' | 'watch' | 'unload' | 'delete' | 'keepForOwner'} Effect
  */
 /** @typedef {[State, Effect?]} Step */
 
@@ -74,7 +74,7 @@ const scanFree = ({ content }) => {
   if (content === 'work') return ['taken', 'load']
   if (content === 'missing') return ['elsewhere', 'watch']
   if (content === 'empty') return ['elsewhere', 'delete']
-  return ['skipped', content === 'foreign' ? 'withhold' : 'unload']
+  return ['skipped', content === 'foreign' ? 'keepForOwner' : 'unload']
 }
 
 /** @type {(state: State, observation: Observation) => Step} */

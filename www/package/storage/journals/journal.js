@@ -36,6 +36,8 @@ export class Journal {
   created = Date.now()
   /** The core's number for the last durable record. */
   kept = 0
+  /** Its page was away, and has not looked at what other pages have stored meanwhile. */
+  mayBeBehind = false
   /**
    * What its tail would have been at `beforeunload`. Any real tail replaces it.
    * @type {{ bytes: Uint8Array, time: number } | undefined}

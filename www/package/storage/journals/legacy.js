@@ -7,7 +7,8 @@ import { claim } from '../indexeddb.js'
 import { migratePerform } from './migration.js'
 import { readAll, removeTail, toBytes } from './tails.js'
 
-/** @import { Host, Journals } from './journals.js' */
+/** @import { JournalHost } from '../../api/host.js' */
+/** @import { JournalSet } from './journal-set.js' */
 /**
  * @typedef {object} OutboxRecord
  * @property {string} key
@@ -71,15 +72,11 @@ export const removeOutbox = (prefix, user) =>
     .forEach(removeTail)
 
 /**
- * @param {Host} host
+ * @param {JournalHost} host
  * @param {OutboxRecord} record
  * @param {boolean} isClaimed Whether no other page can have sent it.
  */
-const complete = (
-  { node, options, tickets, refuse },
-  { user, version, performs, isSent },
-  isClaimed,
-) =>
+const complete = (host, { user, version, performs, isSent }, isClaimed) =>
   performs.forEach(async ({ name, json, expires, latest }) => {
     // The arguments of an unknown user may be private.
     const args = user === null ? [] : JSON.parse(json)
@@ -95,13 +92,13 @@ const complete = (
           ? 'its user is unknown'
           : timeout <= 0
             ? 'it has expired'
-            : tickets.hasSeries(name, latest) && 'this page has a newer value'
+            : host.tickets.hasSeries(name, latest) && 'this page has a newer value'
       if (why)
         throw fail('NOT_SENT', `the page closed before it could send \`${name}\`, and ${why}`)
-      const call = migratePerform(options, { name, args, version })
-      if (call) await node.perform(...call, { timeout })
+      const call = migratePerform(host, { name, args, version })
+      if (call) await host.node.perform(...call, { timeout })
     } catch (/** @type {any} */ error) {
-      refuse({ name, args, version, error })
+      host.refuse({ name, args, version, error })
     }
   })
 
@@ -109,7 +106,7 @@ const complete = (
  * Performs the outbox's records again, because they have no identity. Open tabs of that release may
  * do the same, so this follows their protocol. Resolves with whether a record has to be tried
  * later.
- * @type {(host: Host, journals: Journals, isCurrent: () => boolean) => Promise<boolean>}
+ * @type {(host: JournalHost, journals: JournalSet, isCurrent: () => boolean) => Promise<boolean>}
  */
 export const recoverOutbox = async (host, { outbox, user }, isCurrent) => {
   /** @param {OutboxRecord} record */

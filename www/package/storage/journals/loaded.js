@@ -6,7 +6,8 @@ import { migratePerform } from './migration.js'
 import { callsOf } from './stored-journals.js'
 import { removeTail, toBytes, toText, writeTail } from './tails.js'
 
-/** @import { Host, Journals } from './journals.js' */
+/** @import { JournalHost } from '../../api/host.js' */
+/** @import { JournalSet } from './journal-set.js' */
 /** @import { Call, Stored, StoredJournals } from './stored-journals.js' */
 /** @import { State } from './journal-state.js' */
 
@@ -43,7 +44,7 @@ export class LoadedJournal {
 
   /**
    * Hands a journal to the core.
-   * @param {{ host: Host, journals: Journals, storage: StoredJournals }} page
+   * @param {{ host: JournalHost, journals: JournalSet, storage: StoredJournals }} page
    * @param {Stored} stored
    * @param {Call[]} calls
    * @param {{ state(): State, onSettled(isInterrupted: boolean): void }} holder
@@ -54,7 +55,7 @@ export class LoadedJournal {
     this.#journals = journals
     this.#storage = storage
     this.#tail = tail
-    this.id = journals.nextId()
+    this.id = ++journals.lastId
     this.stored = stored
     const stamped = () => {
       const { user, login } = journals.user.stamp
@@ -91,8 +92,7 @@ export class LoadedJournal {
    * @param {Call[]} calls
    */
   migrate(calls) {
-    if (this.#host.options.migratePerform)
-      calls.forEach((call, i) => this.#migrate(this.tickets[i], call))
+    if (this.#host.migratePerform) calls.forEach((call, i) => this.#migrate(this.tickets[i], call))
   }
 
   /**
@@ -100,11 +100,11 @@ export class LoadedJournal {
    * @param {Call} call
    */
   #migrate(ticket, call) {
-    const { core, options, tickets } = this.#host
+    const { core, tickets } = this.#host
     if (!tickets.waits(ticket)) return
     let error = null
     try {
-      const migrated = migratePerform(options, call)
+      const migrated = migratePerform(this.#host, call)
       if (migrated) return core().amend(ticket, migrated[0], encodeArgs(migrated[1]))
     } catch (/** @type {any} */ thrown) {
       error = thrown
@@ -124,13 +124,13 @@ export class LoadedJournal {
     const calls = tail ? callsOf(core(), { ...this.stored, bytes: [log, toBytes(tail.text)] }) : []
     for (const ticket of this.tickets) if (tickets.waits(ticket)) tickets.settle(ticket, error)
     for (const call of calls.slice(this.tickets.length)) refuse({ ...reported(call), error })
-    core().release?.(this.id)
+    core().release(this.id)
   }
 
   /** Takes it from the core, without an outcome for its performs. */
   unload() {
     const { core, tickets } = this.#host
-    core().release?.(this.id)
+    core().release(this.id)
     // After the core's own outcomes of this turn.
     queueMicrotask(() =>
       this.tickets.forEach((ticket) => tickets.waits(ticket) && tickets.settle(ticket, null)),

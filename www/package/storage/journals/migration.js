@@ -2,18 +2,18 @@
 import { decodeArgs, encodeArgs, keepUndefined, withNulls } from '../../common/args.js'
 import { fail } from '../../common/errors.js'
 
-/** @import { AppOptions } from '../../common/options.js' */
+/** @import { JournalHost } from '../../api/host.js' */
 
 /** @typedef {[name: string, args: unknown[]]} Call */
 
 /**
  * Returns the call to make instead, or `null` to drop the perform. Throws `MIGRATION_FAILED`.
- * @param {Pick<AppOptions, 'version' | 'migratePerform'>} options
+ * @param {JournalHost} host
  * @param {{ name: string, args: unknown[], version: number }} stored
  * @returns {Call | null}
  */
-export const migratePerform = ({ version = 1, migratePerform }, { name, args, version: from }) => {
-  if (!migratePerform || from >= version) return [name, args]
+export const migratePerform = ({ options, migratePerform }, { name, args, version: from }) => {
+  if (!migratePerform || from >= (options.version ?? 1)) return [name, args]
   try {
     const call = migratePerform(name, structuredClone(withNulls(args)), from)
     if (call === null) return null

@@ -5,7 +5,7 @@ import { StoredJournals } from './stored-journals.js'
 import { queueName, removeTail } from './tails.js'
 import { User } from './user.js'
 
-/** @import { Host } from './journals.js' */
+/** @import { JournalHost } from '../../api/host.js' */
 /** @import { Call, Found } from './stored-journals.js' */
 
 /** When a journal without `offline` has expired, in ms (src/client/session.rs). */
@@ -15,9 +15,9 @@ const MAX_AGE = 30 * 86_400_000
 
 /**
  * Keeps another user's journal for that user, unless it has expired and nobody will claim it.
- * @type {(host: Host, user: User, found: Found, calls: Call[]) => void}
+ * @type {(host: JournalHost, user: User, found: Found, calls: Call[]) => void}
  */
-export const withhold = ({ refuse }, user, { header, tail, database }, calls) => {
+export const keepForOwner = ({ refuse }, user, { header, tail, database }, calls) => {
   const age = Math.abs(Date.now() - (tail?.time ?? 0))
   if (database) {
     console.warn(
@@ -36,7 +36,7 @@ export const withhold = ({ refuse }, user, { header, tail, database }, calls) =>
 
 /**
  * A colon makes a database's name ambiguous, and unsent.js must know whose journals it has.
- * @type {(database: string, options: Host['options']) => void}
+ * @type {(database: string, options: JournalHost['options']) => void}
  */
 export const noteOwner = (database, { offline, channel: { room } }) => {
   try {
@@ -50,11 +50,11 @@ export const noteOwner = (database, { offline, channel: { room } }) => {
 /**
  * Warns if a node with an `offline` name finds work of `offline: true`, such as a guest's before
  * the login.
- * @type {(host: Host, prefix: string) => Promise<void>}
+ * @type {(host: JournalHost, prefix: string) => Promise<void>}
  */
-export const reportGuestWork = async ({ options: { offline, channel }, core }, prefix) => {
+export const reportGuestWork = async ({ options, channelOptions: channel, core }, prefix) => {
   const database = queueName(channel.url, channel.room, true)
-  if (offline === true || !(await databaseNames(database)).includes('')) return
+  if (options.offline === true || !(await databaseNames(database)).includes('')) return
   const [storage, guest] = [new StoredJournals(prefix, database), new User({ channel }, () => {})]
   const count = await storage
     .count(core(), (found) => found.database === database && guest.owns(found.header, true))

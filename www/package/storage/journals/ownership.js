@@ -34,7 +34,7 @@ import { ENDED } from '../../common/login.js'
 /**
  * - `login`: the browser's login is `id`, which `logins` may not show yet.
  * - `leave`: the user has logged out of this node only.
- * - `forget`: the node has withheld that user's work. Later work belongs to whoever logs in next.
+ * - `forget`: the node has put away that user's work. Later work belongs to whoever logs in next.
  * - `miss`: the token function has failed or returned nothing.
  * - `token`: the node uses a token of `subject` from now on.
  * - `pin`: the node sends only this subject's work, whatever its tokens say later.

@@ -11,12 +11,13 @@ import { lockName } from './journal.js'
 import { transition } from './journal-state.js'
 import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
-import { noteOwner, reportGuestWork, withhold } from './others.js'
+import { noteOwner, reportGuestWork, keepForOwner } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
 import { keysWith, readAll, readTails, removeTail } from './tails.js'
 
 /** @import { JournalEvent, Observation, State } from './journal-state.js' */
-/** @import { Host, Journals } from './journals.js' */
+/** @import { JournalHost } from '../../api/host.js' */
+/** @import { JournalSet } from './journal-set.js' */
 /** @import { Call, Found, Stored } from './stored-journals.js' */
 /** @typedef {() => Promise<unknown>} Unlock */
 /**
@@ -91,14 +92,14 @@ export class Recovery {
   hasFailed = false
 
   /**
-   * @param {Host} host
-   * @param {Journals} journals
+   * @param {JournalHost} host
+   * @param {JournalSet} journals
    */
   constructor(host, journals) {
     const { prefix, database } = journals
     this.#host = host
     this.#journals = journals
-    this.#storage = new StoredJournals(prefix, database, () => journals.checkLog())
+    this.#storage = new StoredJournals(prefix, database, journals.onDatabaseClosed)
     this.queues = this.#storage.queues
     if (!database) return
     noteOwner(database, host.options)
@@ -320,7 +321,8 @@ export class Recovery {
       else if (loaded) core.watchJournal(loaded.id)
     }
     if (stored && effect === 'load') this.#load(entry, stored, calls)
-    if (stored && effect === 'withhold') withhold(this.#host, this.#journals.user, stored, calls)
+    if (stored && effect === 'keepForOwner')
+      keepForOwner(this.#host, this.#journals.user, stored, calls)
     if (entry.loaded && effect && state === 'followed') core.follow(entry.loaded.id)
     const isDeleted = stored && effect === 'delete'
     const removed = isDeleted && this.#storage.remove(stored).catch((error) => this.#fail(error))
@@ -379,7 +381,7 @@ export class Recovery {
     try {
       if (state !== 'followed') {
         await loaded.write(state === 'taken', number, begins, bytes)
-        if (!type) this.#host.core().kept?.(id, number)
+        if (!type) this.#host.core().kept(id, number)
       }
     } catch (error) {
       if (error !== CONFLICT) this.#fail(error)

@@ -6,7 +6,8 @@
 //   what it has sent, or will send at the end of the running handler.
 // - Whatever is taken back from the store is reported: as a rejection, or with a warning.
 import { INTERRUPTIONS, call, fail } from '../../../common/errors.js'
-import { contextOf, finish, jobs } from '../../../common/finishing.js'
+import { finish, jobs } from '../../../common/finishing.js'
+import { hostOf } from '../../../common/hostof.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
@@ -166,7 +167,7 @@ export class Connection {
     const history = undo?.(node)
     // An app's test may have a mock, which calls no hooks.
     node.ready.then(
-      () => contextOf(node) ?? receive('live'),
+      () => hostOf(node) ?? receive('live'),
       () => {},
     )
     const scheduler = new Scheduler(
@@ -224,9 +225,7 @@ export class Connection {
   #compare(shown) {
     const node = this.closed ? undefined : this.node
     if (this.#isPreloaded || !(node || this.closed)) return [shown]
-    const [stored, context] = [node && provisionalOf(node), contextOf(node)]
-    // A node that stops keeps showing this.
-    if (context) context.provisional = stored
+    const stored = node && provisionalOf(node)
     const state = stored && withDefaults(stored, this.model.defaults)
     if (state && !this.#unshared.allows(state, shown, this.#hasState)) return [shown]
     const values = this.model.parts
@@ -286,7 +285,7 @@ export class Connection {
     const action = this.#onlyOwn
     if (!action || !this.#session || this.#session.options.deserialize) return
     const { node } = this.#session
-    if (provisionalOf(node) !== contextOf(node)?.state || isEqual(shown, values)) return
+    if (provisionalOf(node) !== hostOf(node)?.committed() || isEqual(shown, values)) return
     this.#host.warn(
       `${action.label ?? action.type} had a different result in the store than in the shared state, so the store was corrected. A shared ` +
         'reducer must be pure and store only JSON, and no root reducer may change its slice. Name a logout in `logout`, or use `sync`',
@@ -402,11 +401,11 @@ export class Connection {
     const { node, options } = this.#session ?? {}
     return {
       freshness: this.freshness,
-      committed: /** @type {Slices | undefined} */ (contextOf(node)?.state),
+      committed: /** @type {Slices | undefined} */ (hostOf(node)?.committed()),
       isConnected: this.#freshness === 'live' && Boolean(node?.status().connected),
       maxBytes: Math.min(
         options?.maxActionBytes ?? MAX_ACTION_BYTES,
-        contextOf(node)?.maxMessage || Infinity,
+        hostOf(node)?.maxMessage || Infinity,
       ),
     }
   }

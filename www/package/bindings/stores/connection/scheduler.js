@@ -4,7 +4,7 @@
 // Reading the node's provisional state reduces the pending actions again. So while the app keeps
 // dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
 // until commits stall.
-import { contextOf } from '../../../common/finishing.js'
+import { hostOf } from '../../../common/hostof.js'
 import { withoutState } from '../../../common/listeners.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
@@ -52,8 +52,8 @@ export class Scheduler {
         this.#isQueued = true
         queueMicrotask(() => {
           this.#isQueued = false
-          const pacer = contextOf(node)?.pacer
-          if (pacer) pacer.run(compareCommitted)
+          const host = hostOf(node)
+          if (host) host.pace(compareCommitted)
           else compareCommitted()
         })
       }

@@ -1,8 +1,10 @@
 // What a browser remembers of a store in each room or cluster, in IndexedDB.
-import { contextOf, jobs } from '../../../common/finishing.js'
+import { jobs } from '../../../common/finishing.js'
+import { hostOf } from '../../../common/hostof.js'
 import { forgetUser, readLogin } from '../../../common/login.js'
 
-/** @import { AnyNode, Conflux, Context, Runtime } from '../../../api/context.js' */
+/** @import { AnyNode, Conflux } from '../../../api/context.js' */
+/** @import { BrowserStorage, NodeHost } from '../../../api/host.js' */
 /** @import { Stamp } from '../../../storage/journals/ownership.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
@@ -23,22 +25,22 @@ const DATABASE = 'conflux:stores'
 /** @param {Model} model */
 const namesOf = ({ parts }) => parts.map(({ name }) => name)
 
-/** @param {Context} context */
+/** @param {NodeHost} host */
 const roomOf = ({ options: { channel, storage, offline } }) =>
   storage === 'indexeddb' && channel.url && channel.room
     ? { url: channel.url, room: channel.room, offline }
     : undefined
 
-/** @param {Context} context */
+/** @param {NodeHost} host */
 const keyOf = ({ options: { channel, cluster } }) =>
   JSON.stringify([channel?.url, channel?.room, cluster])
 
-/** @param {Runtime | undefined} platform */
+/** @param {BrowserStorage | undefined} platform */
 const open = (platform) =>
   platform?.missing() || platform?.isDenied?.() ? undefined : platform?.database?.(DATABASE)
 
 export class StoreRecord {
-  #context
+  #host
   #database
   /** @type {Promise<unknown>} */
   #lastEdit = Promise.resolve()
@@ -55,11 +57,11 @@ export class StoreRecord {
    * @param {Model} model
    */
   constructor(node, model) {
-    const context = (this.#context = contextOf(node))
-    const fields = { parts: namesOf(model), room: context && roomOf(context) }
+    const host = (this.#host = hostOf(node))
+    const fields = { parts: namesOf(model), room: host && roomOf(host) }
     this.stored = { ...fields, loads: [], copies: [], tracksInitial: true }
     const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
-    this.#database = isNeeded ? open(context?.platform) : undefined
+    this.#database = isNeeded ? open(host?.platform) : undefined
     this.reading = this.edit((stored) => ({ ...stored, ...fields }))
       ?.catch(() => {})
       .then(() => void (this.reading = undefined))
@@ -67,11 +69,11 @@ export class StoreRecord {
 
   /** @returns {Partial<Stamp>} */
   get owner() {
-    return this.#context?.journals?.user.stamp ?? {}
+    return this.#host?.journals?.user.stamp ?? {}
   }
 
   /** @param {{ owner: Partial<Stamp> }} entry */
-  isMine = ({ owner }) => this.#context?.journals?.user.owns(owner) ?? owner.login === undefined
+  isMine = ({ owner }) => this.#host?.journals?.user.owns(owner) ?? owner.login === undefined
 
   /**
    * Changes the record here at once, and atomically in storage, where other tabs change it too.
@@ -81,8 +83,8 @@ export class StoreRecord {
   edit(change) {
     const [database, known] = [this.#database, this.stored]
     this.stored = change(known)
-    if (!database || !this.#context) return undefined
-    const key = keyOf(this.#context)
+    if (!database || !this.#host) return undefined
+    const key = keyOf(this.#host)
     // An edit reads before it writes, and must not miss the last one's write.
     const editing = this.#lastEdit.then(() =>
       database.edit([key], (all) => (all[key] = change(all[key] ?? known))),
@@ -104,9 +106,9 @@ export class StoreRecord {
  * @type {(conflux: Conflux, nodes: AnyNode[], model: Model) => Promise<void>}
  */
 export const leaveRooms = async (conflux, nodes, model) => {
-  const contexts = nodes.flatMap((node) => contextOf(node) ?? [])
-  /** @type {Runtime} */
-  const platform = contexts[0]?.platform ?? Reflect.get(conflux, Symbol.for('conflux.platform'))
+  const hosts = nodes.flatMap((node) => hostOf(node) ?? [])
+  /** @type {BrowserStorage} */
+  const platform = hosts[0]?.platform ?? Reflect.get(conflux, Symbol.for('conflux.platform'))
   const database = open(platform)
   if (!database) return
   const login = readLogin()
@@ -117,29 +119,20 @@ export const leaveRooms = async (conflux, nodes, model) => {
     for (const job of jobs()) if (job.isResend && job.node.room === room.room) job.end()
     await platform.leaveRoom?.(room, login)
   }
-  /** @param {Context} context */
-  const leaveOpen = async (context) => {
-    const { storage, journals, channel } = context
-    if (!roomOf(context)) return
-    journals?.user.leave()
-    storage?.stop?.()
-    // It forgets the presumed user before it first waits.
-    const leaving = leave(roomOf(context))
-    if (!channel?.connected) journals?.handleOutage()
-    await leaving
-  }
+  /** @param {NodeHost} host */
+  const leaveOpen = async (host) => roomOf(host) && host.logOut(() => leave(roomOf(host)))
   const leaveEarlier = async () => {
     const [keys, records] = await database.read(['keys', 'values'])
     for (const [i, key] of keys.entries()) {
       // Another version of the app may have shared other parts as well.
       if (!namesOf(model).some((name) => records[i].parts.includes(name))) continue
-      if (!contexts.some((context) => keyOf(context) === key)) await leave(records[i].room)
+      if (!hosts.some((host) => keyOf(host) === key)) await leave(records[i].room)
       // The logout resets the app's storage, so what it loads next is not from this room.
       await database.edit([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))
     }
   }
   try {
-    await Promise.all([...contexts.map(leaveOpen), leaveEarlier()])
+    await Promise.all([...hosts.map(leaveOpen), leaveEarlier()])
   } catch (error) {
     console.warn(`conflux: the logout cannot clear the cached rooms (${error}) (STORAGE_FAILED)`)
   } finally {

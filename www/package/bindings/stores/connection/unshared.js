@@ -6,7 +6,7 @@
 //
 // The initial state counts as a load too, because many apps read their storage into it.
 import { call } from '../../../common/errors.js'
-import { contextOf } from '../../../common/finishing.js'
+import { hostOf } from '../../../common/hostof.js'
 import { writeParts } from '../data/parts.js'
 import { isEqual, toStorable } from '../data/scope.js'
 import { META, getIn } from '../data/values.js'
@@ -160,7 +160,7 @@ export class UnsharedData {
     if (!this.#opened) return true
     const { node, record } = this.#opened
     if (this.#loads.length > 0) {
-      const committed = contextOf(node)?.core.state() ?? node.getState()
+      const committed = hostOf(node)?.committed() ?? node.getState()
       /** @param {Part} part */
       const isReplaced = ({ name, path, scope }) =>
         isWritten(committed, name) ||

@@ -1,6 +1,6 @@
 // The `dispatch` method of a store's node. A page decides what it sends, so the judge checks again.
 import { fail } from '../../../common/errors.js'
-import { contextOf } from '../../../common/finishing.js'
+import { hostOf } from '../../../common/hostof.js'
 import { CHANGE } from '../data/change.js'
 import { IMPORT, META, clone, decode, pick, setIn } from '../data/values.js'
 import { judgeEdits } from '../merge/merge-judge.js'
@@ -24,8 +24,8 @@ import { convertChange } from './old-patches.js'
  * @returns {any}
  */
 export const provisionalOf = (node) => {
-  const context = contextOf(node)
-  return context ? context.core.provisional() : node.getProvisionalState()
+  const host = hostOf(node)
+  return host ? host.provisional() : node.getProvisionalState()
 }
 
 /**

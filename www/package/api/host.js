@@ -1,0 +1,168 @@
+// What the package's extensions may use of a node, besides its public API. Files, history, stores
+// and the other bindings get it from `hostOf`, and never see the node's `Context`.
+import { emit, emitPending, emitRefused } from './events.js'
+
+/** @import { Channel } from '../common/channel.js' */
+/** @import { AppOptions, ChannelOptions, PlainOptions } from '../common/options.js' */
+/** @import { Tabs } from '../browser/tabs.js' */
+/** @import { Journals } from '../storage/journals/journals.js' */
+/** @import { Core } from '../types/asks.js' */
+/** @import { Files } from '../types/files.js' */
+/** @import { Context, EventName, Runtime } from './context.js' */
+/** @import { Refusal } from './events.js' */
+/** @import { Machine } from './machine.js' */
+/** @typedef {Pick<Runtime, 'missing' | 'isDenied' | 'database' | 'leaveRoom'>} BrowserStorage */
+/** @typedef {NodeHost & { tabs: {}, options: { cluster: string } }} TabHost In a cluster of tabs. */
+
+export class NodeHost {
+  #context
+  /**
+   * Set by `openFiles`, so that a node has only one, however often that entry is loaded.
+   * @type {Files | undefined}
+   */
+  files
+
+  /** @param {Context} context */
+  constructor(context) {
+    this.#context = context
+    this.node = context.node
+    /** @type {PlainOptions} The validated options, without functions. */
+    this.options = context.options
+    /** @type {ChannelOptions} The option `channel` as the app has passed it, with its token. */
+    this.channelOptions = context.channelOptions
+    /** @type {Machine} The app's reducer, migrations and serializer. */
+    this.machine = context.machine
+    /** @type {BrowserStorage} */
+    this.platform = context.platform
+    /** Emits `error`. */
+    this.report = context.report
+  }
+
+  /** The last status that was read or emitted. Unlike `node.status()`, this has no side effect. */
+  get status() {
+    return this.#context.status
+  }
+
+  /** Why the node is stopping, which the status does not say. */
+  get ending() {
+    const { closing, destroying, wasDeleted } = this.#context
+    return { isClosing: Boolean(closing), isDestroying: destroying, wasDeleted }
+  }
+
+  /** What a server has rendered for this node, if anything. */
+  get rendered() {
+    return this.#context.rendered
+  }
+
+  /** The relay's limit for a message in bytes, once the node has connected. */
+  get maxMessage() {
+    return this.#context.maxMessage ?? Infinity
+  }
+
+  /**
+   * Set in a cluster of tabs.
+   * @type {Pick<Tabs, 'incarnation' | 'isCurrent'> | undefined}
+   */
+  get tabs() {
+    return this.#context.tabs
+  }
+
+  /**
+   * Who owns stored work. Set where the browser stores pending performs.
+   * @type {Pick<Journals, 'user' | 'owns' | 'ownId'> | undefined}
+   */
+  get journals() {
+    return this.#context.journals
+  }
+
+  /** What has let the node into its room: `undefined` until then, and `null` after a refusal. */
+  get admission() {
+    return this.#context.admission
+  }
+
+  /**
+   * Returns a function that removes the listener.
+   * @param {() => void} listener
+   */
+  onAdmission(listener) {
+    const listeners = this.#context.onAdmission.add(listener)
+    return () => void listeners.delete(listener)
+  }
+
+  /** The reducer's own state, where `getState()` would make a frozen copy. */
+  committed() {
+    return this.#context.core.state()
+  }
+
+  /** The same with pending performs. A node that stops keeps showing it. */
+  provisional() {
+    return (this.#context.provisional = this.#context.core.provisional())
+  }
+
+  /** @param {() => void} task Reads the provisional state. It runs now, or with the next batch. */
+  pace(task) {
+    this.#context.pacer.run(task)
+  }
+
+  /** A `read()` that does not count as pending. */
+  catchUp() {
+    return this.#context.catchUp()
+  }
+
+  /** @param {Refusal} refusal */
+  emitRejected(refusal) {
+    emit(this.#context, 'rejected', refusal)
+  }
+
+  /** @param {EventName} event */
+  listenerCount(event) {
+    return this.#context.listeners[event].size
+  }
+
+  /**
+   * Counts these uploads in `status().pending`. Call this again when their number changes.
+   * @param {Context['uploads']} uploads
+   */
+  countUploads(uploads) {
+    this.#context.uploads = uploads
+    emitPending(this.#context)
+  }
+
+  /** @param {string} room A room in memory, whose files these are. */
+  async memoryFiles(room) {
+    await this.#context.background
+    return this.#context.channel?.files?.(room)
+  }
+
+  /**
+   * Logs the user out of this node only, which stops caching its room.
+   * @param {() => Promise<void>} forgetRoom Forgets the room's user before it first waits.
+   */
+  logOut(forgetRoom) {
+    const { journals, storage, channel } = this.#context
+    journals?.user.leave()
+    storage?.stop?.()
+    const forgetting = forgetRoom()
+    if (!channel?.connected) journals?.logins.handleOutage()
+    return forgetting
+  }
+}
+
+/** The journals are the one extension that also drives the core, and settles performs. */
+export class JournalHost extends NodeHost {
+  /**
+   * @param {Context} context
+   * @param {AppOptions['migratePerform']} migratePerform
+   */
+  constructor(context, migratePerform) {
+    super(context)
+    this.migratePerform = migratePerform
+    this.isRoom = context.options.kind === 'room'
+    this.tickets = context.tickets
+    this.channel = /** @type {Pick<Channel, 'connected' | 'changeSecret'>} */ (context.channel)
+    /** @type {() => Core} */
+    this.core = () => context.core
+    /** @type {(refusal: Refusal) => void} Emits `refused`. */
+    this.refuse = (refusal) => emitRefused(context, refusal)
+  }
+}

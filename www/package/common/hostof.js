@@ -1,0 +1,17 @@
+// The way from a public node to its inside. It uses a symbol, because each entry bundles its own
+// copy of this file.
+
+/** @import { Context } from '../api/context.js' */
+/** @import { NodeHost } from '../api/host.js' */
+
+/**
+ * All of a node's internal state. tests/node/bundles.test.mjs lists the files that may use it.
+ * @type {(node: unknown) => Context | undefined}
+ */
+export const contextOf = (node) => Object(node)[Symbol.for('conflux.context')]
+
+/**
+ * What an extension may use of a node; `undefined` for a mock or a wrapper.
+ * @type {(node: unknown) => NodeHost | undefined}
+ */
+export const hostOf = (node) => contextOf(node)?.host
