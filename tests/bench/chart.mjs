@@ -1,9 +1,7 @@
 // Draws horizontal bar charts as one SVG image.
-import { number } from './table.mjs'
 
-/**
- * @typedef {{ title: string, bars: { label: string, value: number, highlight: boolean }[] }} Panel
- */
+/** @typedef {{ label: string, value: number, text: string, highlight: boolean }} Bar */
+/** @typedef {{ title: string, bars: Bar[] }} Panel */
 
 const WIDTH = 720
 const LABEL_WIDTH = 250
@@ -31,13 +29,13 @@ export const chart = (description, panels) => {
   for (const { title, bars } of panels) {
     elements.push(`<text x="16" y="${y}" font-weight="600">${title}</text>`)
     const largest = Math.max(...bars.map(({ value }) => value))
-    for (const { label, value, highlight } of bars) {
+    for (const { label, value, text, highlight } of bars) {
       y += ROW_HEIGHT
       const width = Math.round((BAR_WIDTH * value) / largest)
       elements.push(
         `<text x="${LABEL_WIDTH - 10}" y="${y}" text-anchor="end">${label}</text>`,
         `<rect class="${highlight ? 'highlight' : 'bar'}" x="${LABEL_WIDTH}" y="${y - 13}" width="${width}" height="16"/>`,
-        `<text x="${LABEL_WIDTH + width + 8}" y="${y}">${number(value)}</text>`,
+        `<text x="${LABEL_WIDTH + width + 8}" y="${y}">${text}</text>`,
       )
     }
     y += 1.75 * ROW_HEIGHT

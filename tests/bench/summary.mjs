@@ -35,8 +35,22 @@ export const COLLECTIONS = ['drag, collection of 10,000', 'drag, collection of 1
 /** @type {(workload: string, tab: string) => string} */
 export const paintIn = (workload, tab) => `${workload}: paint in the ${tab} tab`
 
+/**
+ * Rounds a median so that its last digit is the first one that varies between the rounds: 7.34 ± 3
+ * is 7, and 2.36 ± 0.2 is 2.4. The result has one to three digits, or two if only one round ran.
+ * A row's own `spread` does not fit here, because it can be that of a ratio.
+ * @param {Pick<Row, 'p50' | 'rounds'>} row
+ */
+export const rounded = ({ p50, rounds }) => {
+  if (p50 === 0) return '0'
+  const magnitude = (/** @type {number} */ value) => Math.floor(Math.log10(Math.abs(value)))
+  const halfRange = (Math.max(...rounds) - Math.min(...rounds)) / 2
+  const digits = rounds.length < 2 ? 2 : magnitude(p50) - magnitude(halfRange) + 1
+  return number(Number(p50.toPrecision(Math.min(3, Math.max(1, digits)))))
+}
+
 /** @param {Row} row */
-const amount = (row) => `${measured(row)} ${row.unit}`
+const amount = (row) => `${row.over ? 'over ' : ''}${rounded(row)} ${row.unit}`
 
 /**
  * A table with a column for each subject, and a line for each label and scenario.
@@ -59,9 +73,9 @@ const BESIDE_HOCUSPOCUS = { Conflux: 'Conflux', Hocuspocus: 'Hocuspocus' }
 /** @param {Find} find */
 const workloads = (find) => {
   /** @type {(workload: string, tab: string, who: string) => string} */
-  const paint = (workload, tab, who) => number(find('apps', paintIn(workload, tab), who).p50)
+  const paint = (workload, tab, who) => rounded(find('apps', paintIn(workload, tab), who))
   return table(
-    ['Workload', 'Conflux', 'Conflux with Redux Toolkit', YJS, 'Redux, not shared'],
+    ['Workload', 'Conflux', 'Conflux, Toolkit with `shared`', YJS, 'Redux, not shared'],
     [
       ['Send a chat message, 5,000 in the list', WORKLOADS[3]],
       ['Type in a text of 10,000 characters', WORKLOADS[2]],
@@ -178,7 +192,7 @@ const actions = (find) =>
     ['Shapes', 'Collection', 'Spread reducer', 'The same with `productionGuards: false`', 'Yjs'],
     ['100', '1,000', '10,000', '100,000'].map((count) => {
       const cpu = (/** @type {string} */ who) =>
-        number(find('actions', `CPU per move, ${count} shapes`, who).p50)
+        rounded(find('actions', `CPU per move, ${count} shapes`, who))
       return [
         count,
         cpu(`${OWN}, collection`),
@@ -249,7 +263,10 @@ const editor = comparison(
   ],
 )
 
-/** @param {Find} find */
+/**
+ * A size is the same in every run, so it keeps its digits.
+ * @param {Find} find
+ */
 const size = (find) =>
   table(
     ['Library', 'Minified and gzipped'],
@@ -257,7 +274,7 @@ const size = (find) =>
       ['Yjs with y-webrtc', 'yjs and y-webrtc'],
       ['Conflux', OWN],
       ['Automerge', 'automerge'],
-    ].map(([label, who]) => [label, amount(find('size', 'gzipped', who))]),
+    ].map(([label, who]) => [label, `${measured(find('size', 'gzipped', who))} KB`]),
   )
 
 /** The page's tables, by the names of their markers. */
@@ -282,9 +299,13 @@ export const TABLES = {
 export const panels = (find) =>
   [COLLECTIONS[0], WORKLOADS[1], IMPORT].map((workload) => ({
     title: `${workload[0].toUpperCase()}${workload.slice(1)}: ms until another tab paints it (lower is better)`,
-    bars: ['Conflux', TOOLKIT, YJS].map((label) => ({
-      label,
-      value: find('apps', paintIn(workload, 'other'), label).p50,
-      highlight: label.startsWith('Conflux'),
-    })),
+    bars: ['Conflux', TOOLKIT, YJS].map((who) => {
+      const row = find('apps', paintIn(workload, 'other'), who)
+      return {
+        label: who === TOOLKIT ? 'Conflux, Toolkit with shared' : who,
+        value: row.p50,
+        text: rounded(row),
+        highlight: who !== YJS,
+      }
+    }),
   }))
