@@ -47,6 +47,12 @@ const RECIPES = {
     'useBoard.getState().add(word)',
     'useBoard.getState().cards.map(({ text }) => text)',
   ],
+  'Zustand, in the README': [
+    await block('../README', 'useTodos'),
+    'useTodos.conflux.node',
+    'useTodos.getState().add(word)',
+    'useTodos.getState().todos',
+  ],
   'Zustand, keys': [
     await block('zustand', 'usePoll'),
     'usePoll.conflux.node',

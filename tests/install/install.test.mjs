@@ -20,7 +20,9 @@ const tarball = path.join(release, `conflux-wasm-${version}.tgz`)
 const repository = pathToFileURL(process.cwd()).href
 const readme = await readFile('README.md', 'utf8')
 const [, page] = /```html\n([\s\S]*?)```/.exec(readme)
-const [, example] = /```js\n(import [\s\S]*?)```/.exec(readme)
+const [, example] = /```js\n(import [\s\S]*?)```/.exec(
+  await readFile('docs/fixed-clusters.md', 'utf8'),
+)
 
 let browser
 before(async () => {
@@ -61,7 +63,7 @@ const countsInTwoTabs = async (address) => {
   await context.close()
 }
 
-/** The README's example for Node.js, and its first page. */
+/** The example of a fixed cluster, and the README's page. */
 const runsTheReadme = async (folder) => {
   await writeFile(path.join(folder, 'example.mjs'), example)
   const { stdout } = await run(process.execPath, ['example.mjs'], {

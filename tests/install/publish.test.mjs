@@ -218,7 +218,9 @@ it('the published packages install and run', async (t) => {
   )
   cpSync(release, folder, { recursive: true })
   await registry.publish(folder, version)
-  const [, example] = /```js\n(import [\s\S]*?)```/.exec(readFileSync('README.md', 'utf8'))
+  const [, example] = /```js\n(import [\s\S]*?)```/.exec(
+    readFileSync('docs/fixed-clusters.md', 'utf8'),
+  )
   // npm 12 needs a newer Node.js than the package does.
   const node = await install('node@24')
   for (const spec of ['npm@10', 'npm@11', 'npm@12', 'pnpm@10', 'yarn@1', 'bun@1']) {

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { it } from 'node:test'
 import { renderReport } from '../bench/report.mjs'
-import { Results, print } from '../bench/table.mjs'
+import { rounded } from '../bench/summary.mjs'
+import { Results, number, print } from '../bench/table.mjs'
 
 const recorded = async () => JSON.parse(await readFile('docs/benchmarks.json', 'utf8'))
 
@@ -15,6 +16,24 @@ it('the summary, budgets, chart and full results match the recorded run', async 
       `docs/${name} is out of date: run node tests/bench/report.mjs`,
     )
   }
+})
+
+it('a figure ends at the first digit that varies between its rounds', () => {
+  for (const [p50, rounds, text] of [
+    [7.34, [4.07, 7.8, 10.5, 6.88], '7'],
+    [2.36, [2.15, 2.57], '2.4'],
+    [9.71, [8.2, 9.71, 17.4], '10'],
+    [1683, [1332, 1683, 2342], '1,700'],
+    [0.0864, [0.083, 0.0898], '0.086'],
+    // At least one digit, and at most three.
+    [6.64, [1, 6.64, 90], '7'],
+    [14.104, [14.103, 14.105], '14.1'],
+    [123.4, [123.4, 123.4], '123'],
+    // One round has no spread.
+    [0.881, [0.881], '0.88'],
+    [0, [0, 0], '0'],
+  ])
+    assert.equal(rounded({ p50, rounds }), text, `${p50} of ${rounds}`)
 })
 
 it('a budget is met at its limit and missed beyond it', async () => {
@@ -103,19 +122,16 @@ it('a failed or partial run is rejected', async () => {
 it("the README's figures agree with the recorded run", async () => {
   const [readme, { contests }] = [await readFile('README.md', 'utf8'), await recorded()]
   const find = (what, who) =>
-    contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who).p50
-  const figures = [
-    ['drag, collection of 100,000: paint in the own tab', 'Conflux', 'ms'],
-    ['drag, collection of 100,000: paint in the other tab', 'Conflux', 'ms'],
-    ['drag, collection of 100,000: memory', 'Conflux', 'MB'],
-    ['drag, collection of 100,000: memory', 'Yjs with y-indexeddb', 'MB'],
-    ['open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux', 's'],
-    ['open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus', 's'],
-    ['gzipped', 'yjs and y-webrtc', 'KB'],
-    ['gzipped', 'conflux-wasm', 'KB'],
+    contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who)
+  const times = [
+    find('drag, 10,000 shapes: paint in the other tab', 'Conflux'),
+    find('drag, collection of 100,000: paint in the other tab', 'Conflux'),
+    find('open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux'),
+    find('open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus'),
   ]
-  assert.deepEqual(
-    readme.match(/[\d.]+ (KB|MB|ms|s)\b/g),
-    figures.map(([what, who, unit]) => `${Number(find(what, who).toPrecision(3))} ${unit}`),
-  )
+  const sizes = [find('gzipped', 'yjs and y-webrtc'), find('gzipped', 'conflux-wasm')]
+  assert.deepEqual(readme.match(/[\d.]+ (KB|MB|ms|s)\b/g), [
+    ...times.map((row) => `${rounded(row)} ${row.unit}`),
+    ...sizes.map(({ p50 }) => `${number(p50)} KB`),
+  ])
 })

@@ -1,4 +1,4 @@
-// Tests of the package as npm installs it, and of the README's example as it is written.
+// Tests of the package as npm installs it, and of the fixed cluster's example as it is written.
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { mkdtemp, readFile, readdir, rm, symlink, writeFile } from 'node:fs/promises'
@@ -10,9 +10,8 @@ import { runCommand } from '../command.mjs'
 import { packageDir } from './support.mjs'
 
 const run = promisify(execFile)
-const readme = await readFile('README.md', 'utf8')
-/** The README's example of a fixed cluster. tests/browser/tutorial.test.mjs runs the page above it. */
-const [, example] = /```js\n(import [\s\S]*?)```/.exec(readme)
+const guide = await readFile('docs/fixed-clusters.md', 'utf8')
+const [, example] = /```js\n(import [\s\S]*?)```/.exec(guide)
 
 const tarball = async () => {
   const folder = path.dirname(packageDir)
@@ -37,7 +36,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
     })
     after(() => rm(folder, { recursive: true }))
 
-    it('the README’s example of a fixed cluster runs as written', async () => {
+    it('the guide’s example of a fixed cluster runs as written', async () => {
       const out = await node('example.mjs', example)
       const refused = 'Error: a is there already'
       const expected = ['a sees a', refused, 'b sees a b', refused, 'c sees a b c', refused]

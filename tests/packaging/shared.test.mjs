@@ -210,3 +210,28 @@ it("the quick start's component works in two tabs", async (t) => {
   await one.fill('input', 'Hello')
   await hasValue(two, 'Hello')
 })
+
+describe("the README's component", () => {
+  const readme = (file) => block('../README', `// ${file}`, 'jsx?')
+  const typesInBoth = async (t, files, profiles) => {
+    const address = await createApp('react', { app: await readme('App.jsx'), ...files }).serve(t)
+    const [one, two] = [await open(profiles[0], address), await open(profiles[1], address)]
+    await one.fill('input', 'Hello')
+    await hasValue(two, 'Hello')
+  }
+  const exposedBoard = async () => `${await readme('board.js')}\nglobalThis.board = board`
+
+  it('works in two tabs', async (t) => {
+    const profile = await newProfile(t)
+    await typesInBoth(t, { 'board.js': await exposedBoard() }, [profile, profile])
+  })
+
+  it('works on two devices', async (t) => {
+    const files = {
+      'board.js': (await exposedBoard()).replace('name:', 'room:'),
+      'server.js': await readme('server.js'),
+      config: await readme('vite.config.js'),
+    }
+    await typesInBoth(t, files, [await newProfile(t), await newProfile(t)])
+  })
+})
