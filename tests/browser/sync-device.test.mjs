@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { buildSync } from 'esbuild'
+import { snippets } from '../node/support.mjs'
 import { relayWithTokens, sign } from '../node/tokens.mjs'
 import { closePage, eventually, openContext, openPage, openSite } from './support.mjs'
 
@@ -354,4 +355,33 @@ it("a logout clears the store's rooms in a page that has not connected", async (
   const dashboard = await device.visit({ autoConnect: false })
   await dashboard.evaluate('store.logout(() => {}), store.conflux.disconnect()')
   assert.equal(await hasCopy(page, 'dashboard'), false)
+})
+
+it('docs/saving.md: a logout resets the store, and empties the copies of all rooms', async (t) => {
+  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
+  const [room, other] = ['recipe', 'recipe-other']
+  const device = await newDevice(t, room, { merge: true })
+  const page = await work(device, "add('private')")
+  // The store's own logout does not cover this room.
+  await page.evaluate((room) => {
+    const app = { methods: { add: (n) => n }, reduce: (sum = 0, n) => sum + (n ?? 0) }
+    const plain = conflux({ ...app, channel: { ...globalThis.channel, room, WebSocket } })
+    return plain.perform('add', [1]).then(() => plain.close())
+  }, other)
+  const copies = () => Promise.all([room, other].map((name) => hasCopy(page, name)))
+  while ((await copies()).includes(false));
+
+  // Resolves when the recipe ends the session.
+  await page.evaluate(`new Promise(async (fetch, reject) => {
+    const [useBoard, { logout }] = [store, await import('/conflux-wasm/background.js')]
+    ${code.replace(/^import .*|^export /gm, '')}
+    signOut().catch(reject)
+  })`)
+  assert.deepEqual([await rowsOf(page), await copies()], [[], [false, false]])
+
+  const elsewhere = await newDevice(t, room, { merge: true })
+  assert.deepEqual(await rowsOf(await work(elsewhere, "add('bob')", { user: 'bob' })), [
+    'private',
+    'bob',
+  ])
 })
