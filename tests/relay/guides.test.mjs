@@ -99,6 +99,21 @@ it('docs/loading.md is right that a user whom `authorize` turns away is not `ref
   assert.deepEqual([node.errors[0].code, phase, hasState], ['UNAUTHORIZED', 'forming', false])
 })
 
+it('docs/rooms.md tells a user whom `authorize` denies', async (t) => {
+  const { site } = await listening(t, { authorize: ({ headers }) => ({ sub: headers.cookie }) })
+  const code = (await recipe('rooms', 'UNAUTHORIZED')).replace(/^import .*/gm, '')
+  const listen = new Function('node', 'location', 'alert', code)
+  for (const [user, expected] of [
+    [undefined, '/login.html'],
+    ['ann', 'You cannot join this room'],
+  ]) {
+    const node = visitor(t, site, user)
+    const shown = await new Promise((resolve) => listen(node, { assign: resolve }, resolve))
+    const { phase, connected, access } = node.status()
+    assert.deepEqual([shown, phase, connected, access], [expected, 'forming', false, null])
+  }
+})
+
 it('docs/presence.md sends typed cursors and reactions', async (t) => {
   const { site } = await listening(t)
   const code = (await recipe('presence', 'type Reaction')).replace(/^import .*|^export /gm, '')
