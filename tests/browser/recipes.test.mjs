@@ -47,10 +47,11 @@ it('the how-to pages have only code that is run by tests', () => {
     'Joining a room',
     'Showing connection status',
     'Showing connection status, 2', // tests/node/guide.test.mjs
+    'Showing connection status, 3', // tests/relay/guides.test.mjs
     'Show what is unsaved',
     'Show rejections',
     'Working offline', // offline.test.mjs
-    'Users and logout', // users.test.mjs
+    'Users and logout', // users.test.mjs, sync-device.test.mjs
     'Sending unsent work', // background.test.mjs
   ])
 })
