@@ -23,8 +23,8 @@ const [board, boardServer, poll, pollServer, zundo, ...others] = await snippets(
   'docs/zustand.md',
   'ts',
 )
-// guide.test.mjs runs the first example, and relay/changed-app.test.mjs the third.
-const [, whole, , ...rest] = await snippets('docs/upgrading.md')
+// relay/changed-app.test.mjs runs the first example, and guide.test.mjs the second.
+const [, , whole, ...rest] = await snippets('docs/upgrading.md')
 const APP = `
   import { combineSlices, createAsyncThunk, createSlice } from '@reduxjs/toolkit'
   export const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (cart) => void cart.push(1) } })
