@@ -34,6 +34,7 @@ it('the how-to pages have only code that is run by tests', () => {
     'Create the node',
     'Wait for the state',
     'React',
+    'Three nodes in one process', // tests/node/package.test.mjs
     'Node ids',
     'Node ids, 2',
     'Deployments',
