@@ -49,6 +49,17 @@ describe('openFiles in a room', { concurrency: 4 }, () => {
     assert.equal(openFiles(node), files)
   })
 
+  it('calls no listener, so that a component can call it while it renders', async (t) => {
+    const node = join(t, await relay(t, FILES))
+    await node.ready
+    const counts = []
+    node.on('pending', (count) => counts.push(count))
+    const performed = node.perform('append', ['a'])
+    openFiles(node)
+    assert.deepEqual(counts, [])
+    await performed
+  })
+
   it('two pages that add the same file send it about once', async (t) => {
     const server = await relay(t, FILES)
     const users = [await linked(t, server, { up: 8 }), await linked(t, server, { up: 8 })]

@@ -1,4 +1,4 @@
-// A node's internal state, shared by the files in this folder. Extensions see only host.js.
+// A node's internal state, shared by the files in this folder. Extensions should use host.js.
 import { Delay } from '../channels/delay.js'
 import { fail } from '../common/errors.js'
 import { describe, invalid, plain } from '../common/options.js'
@@ -15,7 +15,6 @@ import { Tickets } from './tickets.js'
 /** @import { Admission, Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
 /** @import { Runner } from '../common/finishing.js' */
 /** @import { AppOptions, PlainOptions } from '../common/options.js' */
-/** @import { Uploads } from '../files/uploads.js' */
 /** @import { RoomCopy } from '../storage/copy.js' */
 /** @import { Records, Storage } from '../storage/records.js' */
 /** @import { CoreClass, CoreNode, Instance } from '../types/asks.js' */
@@ -174,7 +173,6 @@ export class Context {
    * @type {Set<Runner>}
    */
   effects = new Set()
-  /** @type {Pick<Uploads, 'size' | 'idle'> | undefined} */ uploads
   isNearLimit = false
   /** The relay has said that the room which this node knew is deleted. */
   wasDeleted = false
@@ -253,6 +251,7 @@ export class Context {
   /** Ends the connection for good, without sending anything more. */
   disconnect() {
     this.channel?.disconnect()
+    this.delay.drop()
     this.core.changed()
   }
 
@@ -271,7 +270,8 @@ export class Context {
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
     for (const ticket of this.ownReads)
       if (status.pending > 0 && this.tickets.waits(ticket)) status.pending -= 1
-    if (this.uploads && !this.closing) status.pending += this.uploads.size
+    const { uploads } = this.host
+    if (uploads && !this.closing) status.pending += uploads.size
     return status
   }
 

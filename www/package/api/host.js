@@ -5,6 +5,7 @@ import { emit, emitPending, emitRefused } from './events.js'
 /** @import { Channel } from '../common/channel.js' */
 /** @import { AppOptions, ChannelOptions, PlainOptions } from '../common/options.js' */
 /** @import { Tabs } from '../browser/tabs.js' */
+/** @import { Uploads } from '../files/uploads.js' */
 /** @import { Journals } from '../storage/journals/journals.js' */
 /** @import { Core } from '../types/asks.js' */
 /** @import { Files } from '../types/files.js' */
@@ -21,6 +22,11 @@ export class NodeHost {
    * @type {Files | undefined}
    */
   files
+  /**
+   * Set with `files`. They count in `status().pending`.
+   * @type {Uploads | undefined}
+   */
+  uploads
 
   /** @param {Context} context */
   constructor(context) {
@@ -36,6 +42,8 @@ export class NodeHost {
     this.platform = context.platform
     /** Emits `error`. */
     this.report = context.report
+    /** The shared time. `node.now` is a number while a method runs. */
+    this.now = context.now
   }
 
   /** The last status that was read or emitted. Unlike `node.status()`, this has no side effect. */
@@ -119,12 +127,8 @@ export class NodeHost {
     return this.#context.listeners[event].size
   }
 
-  /**
-   * Counts these uploads in `status().pending`. Call this again when their number changes.
-   * @param {Context['uploads']} uploads
-   */
-  countUploads(uploads) {
-    this.#context.uploads = uploads
+  /** Call this when the number of `uploads` has changed. */
+  emitPending() {
     emitPending(this.#context)
   }
 

@@ -3,7 +3,7 @@ import { socketUrl } from '../common/address.js'
 import { drawSecret } from '../common/channel.js'
 import { fail, report } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
-import { contextOf } from '../common/hostof.js'
+import { contextOf, hostOf } from '../common/hostof.js'
 import { beginLogin, readLogin } from '../common/login.js'
 import { describe } from '../common/options.js'
 import { MAX_TIMEOUT, acquire } from '../common/release.js'
@@ -101,7 +101,7 @@ export const pendingInBackground = () => {
   const contexts = [...jobs()].flatMap(({ isResend, node }) => (!isResend && contextOf(node)) || [])
   const performs = contexts.reduce((sum, { tickets }) => sum + tickets.performs.size, 0)
   const uploading = new Set([
-    ...contexts.flatMap((it) => it.uploads ?? []),
+    ...contexts.flatMap((it) => it.host.uploads ?? []),
     ...(jobs().uploading ?? []),
   ])
   return [...uploading].reduce((sum, { size }) => sum + size, performs)
@@ -162,7 +162,7 @@ export const listUnsent = async (conflux, owner) => {
 const uploaded = (node, { timeout = 30_000 }) =>
   new Promise((resolve) => {
     const timer = setTimeout(resolve, Math.min(timeout, MAX_TIMEOUT))
-    const idle = contextOf(node)?.uploads?.idle()
+    const idle = hostOf(node)?.uploads?.idle()
     Promise.resolve(idle).then(() => resolve(clearTimeout(timer)))
   })
 

@@ -82,6 +82,7 @@ class Files {
     this.#maxFileBytes = maxFileBytes
     const stopped = (this.#stopped = watchStop(host))
     this.#backend = backendFor(host, { maxCacheBytes, stopped, onChange: () => this.#notify() })
+    host.uploads = this.#backend.uploads
   }
 
   #notify() {

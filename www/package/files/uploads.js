@@ -61,7 +61,6 @@ export class Uploads {
     this.#host = host
     this.#room = room
     this.#onChange = onChange
-    host.countUploads(this)
   }
 
   get place() {
@@ -215,7 +214,7 @@ export class Uploads {
   }
 
   #emitChange() {
-    this.#host.countUploads(this)
+    this.#host.emitPending()
     this.#onChange()
   }
 

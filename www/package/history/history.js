@@ -219,10 +219,7 @@ class History {
    * @param {unknown} before
    */
   async #checkCut(before) {
-    if (
-      before instanceof Date &&
-      +before > Math.max(Date.now(), this.#host.node.now()) + CLOCK_SKEW
-    )
+    if (before instanceof Date && +before > Math.max(Date.now(), this.#host.now()) + CLOCK_SKEW)
       throw badArgument('forget', 'a Date that is not in the future', before.toISOString())
     if (typeof before !== 'number' || before < MIN_TIME || before >= Number.MAX_SAFE_INTEGER) return
     if (before > ((await this.#source.outline()).last?.index ?? 0) + 1)

@@ -26,14 +26,14 @@ export class Journals {
    */
   phase = 'starting'
   /**
-   * The latest `#open()`. Leaving, closing or changing the user cancels it.
+   * Identifies the latest `#open()`. Leaving, closing or changing the user cancels it.
    * @type {{ isReading: boolean } | undefined}
    */
   #attempt
-  /** The user for whom it has looked, as JSON. */
+  /** The user for whom that has looked, as JSON. */
   openedAs = ''
   /**
-   * Resolves when that has ended, or else when the next one begins.
+   * The latest `#open()`, or the wait for the next one.
    * @type {Promise<unknown>}
    */
   #opening
