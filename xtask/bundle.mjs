@@ -16,6 +16,7 @@ const SHARED = {
   './platform.js': 'browser',
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
   './backoff.js': 'backoff',
+  './bytetext.js': 'toBytes, toText',
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
@@ -24,7 +25,7 @@ const SHARED = {
   './journal.js': 'lockName',
   './journal-state.js': 'transition',
   './user.js': 'User',
-  './tails.js': 'keysWith, queueName, readAll, readTails, removeTail, toBytes, toText, writeTail',
+  './tails.js': 'keysWith, queueName, readAll, readTails, removeTail, writeTail',
   './weblock.js': 'tryLock',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */

@@ -1,6 +1,7 @@
 // A debugging panel: the members, pending performs, committed actions with their changes, and
 // simulated network faults. It is a custom element. In development it can also start over.
 import { isDevelopment } from '../common/development.js'
+import { make } from '../common/dom.js'
 import { invalid } from '../common/options.js'
 import { canStartOver, followStartOver, startOver } from './startover.js'
 
@@ -51,20 +52,6 @@ const STYLE = `
   ins { color: var(--accent); text-decoration: none; }
   p { color: var(--soft); }
 `
-
-/**
- * Makes an element.
- * @template {keyof HTMLElementTagNameMap} T
- * @param {T} tag
- * @param {Record<string, unknown>} [properties]
- * @param {(string | Node)[]} children
- * @returns {HTMLElementTagNameMap[T]}
- */
-const make = (tag, properties = {}, ...children) => {
-  const element = Object.assign(document.createElement(tag), properties)
-  element.append(...children)
-  return element
-}
 
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => typeof value === 'object' && value !== null

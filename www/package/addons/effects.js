@@ -6,18 +6,10 @@ import { contextOf } from '../common/hostof.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
 
 /** @import { Runner, Step } from '../common/finishing.js' */
+/** @import { EffectOptions } from '../types/effects.js' */
 /** @import { Node } from '../types/index.js' */
 /** @typedef {{ id: string | number }} Item */
-/**
- * @typedef {object} Options
- * @property {(state: any) => Iterable<Item>} outbox
- * @property {(item: any, signal: AbortSignal) => unknown} run
- * @property {string} done
- * @property {(item: any) => number | string | undefined} [due]
- * @property {boolean} [cancelable]
- * @property {number} [attempts]
- * @property {string} [failed]
- */
+/** @typedef {EffectOptions<any, any, any>} Options */
 
 const RETRIES = { first: 1000, longest: 60_000 }
 const LONGEST_TIMER = 60_000

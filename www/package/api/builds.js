@@ -4,6 +4,7 @@
 // If a server judges, its reducer is the current one. Among pages, the majority or the judge may
 // well be the old build, so they compare when they started, and all but the newest
 // emit `outdated`.
+import { emit } from './events.js'
 
 /** @import { Context } from './context.js' */
 
@@ -12,7 +13,6 @@ const STARTED = 'started '
 
 export class Builds {
   #context
-  #emitOutdated
   /** When the page got its code. */
   #startedAt
   #isTold = false
@@ -22,12 +22,10 @@ export class Builds {
   /**
    * @param {Context} context
    * @param {boolean} isHot The code can be newer than the page.
-   * @param {() => void} emitOutdated
    */
-  constructor(context, isHot, emitOutdated) {
+  constructor(context, isHot) {
     this.#startedAt = globalThis.document && !isHot ? performance.timeOrigin : Date.now()
     this.#context = context
-    this.#emitOutdated = emitOutdated
   }
 
   /** In a room, on the relay's clock. */
@@ -69,6 +67,6 @@ export class Builds {
   #tell() {
     if (this.#isTold) return
     this.#isTold = true
-    this.#emitOutdated()
+    emit(this.#context, 'outdated', this.#context.options.version ?? 1)
   }
 }

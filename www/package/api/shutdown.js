@@ -5,7 +5,7 @@ import { crashed } from './guard.js'
 import { stoppedCore } from './stoppedcore.js'
 
 /** @import { Status } from '../types/index.js' */
-/** @import { Callback, Context } from './context.js' */
+/** @import { Context } from './context.js' */
 
 /**
  * Disconnects a channel, if this is one, and makes the object's functions do nothing from now on.

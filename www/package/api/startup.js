@@ -5,7 +5,7 @@ import { checkFunction } from '../common/options.js'
 import { appOf } from '../storage/owner.js'
 import { Records } from '../storage/records.js'
 import { Builds } from './builds.js'
-import { emit, notice } from './events.js'
+import { notice } from './events.js'
 import { crashed, guard } from './guard.js'
 import { createHooks } from './hooks.js'
 import { JournalHost } from './host.js'
@@ -68,9 +68,7 @@ const NOWHERE = {
 export const start = (context, options) => {
   const checked = context.options
   context.replays = new Replays(context)
-  context.builds = new Builds(context, Boolean(options.hot), () =>
-    emit(context, 'outdated', checked.version ?? 1),
-  )
+  context.builds = new Builds(context, Boolean(options.hot))
   const { state: initial, json } = /** @type {NonNullable<Machine['first']>} */ (
     context.machine.first
   )

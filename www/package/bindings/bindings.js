@@ -11,7 +11,6 @@ export { Mutable } from './mutable.js'
 export { avatars } from './people/avatars.js'
 export { cursors } from './people/cursors.js'
 
-/** @import { Conflux } from '../api/context.js' */
 /** @import { Node, Status } from '../types/index.js' */
 /** @typedef {Node<any, any>} AnyNode */
 /** @typedef {(state: any) => unknown} Selector */

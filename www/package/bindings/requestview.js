@@ -1,6 +1,6 @@
 // One request for a private view: to the app's server (server/viewroute.js), or to a memory room.
 import { fail } from '../common/errors.js'
-import { apiUrl, fetchApi } from '../common/relayhttp.js'
+import { apiUrl, fetchApi, parseJson } from '../common/relayhttp.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 
 /** @import { NodeHost } from '../api/host.js' */
@@ -17,15 +17,6 @@ import { VIEW_ROUTE } from '../common/viewer.js'
 /** The server answers within its own limits. After this long the request is lost, in ms. */
 const TIMEOUT = 60_000
 
-/** @param {string} text */
-const parse = (text) => {
-  try {
-    return Object(JSON.parse(text))
-  } catch {
-    return {}
-  }
-}
-
 /** @type {(why: string) => Answer} */
 const outage = (why) => ({
   isTransient: true,
@@ -40,7 +31,7 @@ const overHttp = async ({ channelOptions, options }, token, signal) => {
   // No cache or service worker stores the response to a POST.
   const response = await fetchApi(channel, address, token, { method: 'POST', signal })
   const { status } = response
-  const { view, version, error } = parse(await response.text())
+  const { view, version, error } = Object(parseJson(await response.text()))
   if (view !== undefined) return { view, isOtherVersion: version !== (options.version ?? 1) }
   const isOwn = typeof error?.code === 'string' && error.code !== 'NOT_FOUND'
   const why = `${address.origin}${address.pathname} responded with ${status}`

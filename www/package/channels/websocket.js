@@ -1,11 +1,11 @@
 // Connects nodes through a relay. The core decides when to connect and when a line counts as lost;
 // this file has the socket, the timer and the words for the user. What the relay says in text is
 // described in relay/src/socket.rs.
-import { GATE, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
+import { GATE, REFUSALS, bytes, drawSecret, joined, place, unreachable } from '../common/channel.js'
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
 import { loginStamp, subjectOf } from '../common/login.js'
-import { httpUrl } from '../common/relayhttp.js'
+import { httpUrl, parseJson } from '../common/relayhttp.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
 import { Tokens } from './tokens.js'
@@ -18,11 +18,6 @@ import { Tokens } from './tokens.js'
 
 /** The relay's close code for a connection that gave way to another client with the same id. */
 const REPLACED = 4409
-/**
- * The relay's close codes for a guest of a room that it does not let in, or not any more.
- * @type {Record<number, string>}
- */
-const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
 /**
  * The close codes for a room that is deleted, and for one that has been created again since this
  * node has seen it.
@@ -345,7 +340,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       reason = undefined
       wasRefused = false
       tokenProblem = ''
-      const notice = typeof data === 'string' && parse(data)
+      const notice = typeof data === 'string' && parseJson(data)
       // The relay sends notices even while the room does not work.
       if (worksSince === Infinity && !(isRoom && notice)) worksSince = performance.now()
       if (notice) return heed(notice)
@@ -544,17 +539,5 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     },
     send,
     broadcast: (frame) => send('', frame),
-  }
-}
-
-/**
- * What a text says; `undefined` if it is no JSON.
- * @param {string} text
- */
-const parse = (text) => {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
   }
 }

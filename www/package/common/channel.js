@@ -242,3 +242,9 @@ export const joined = (parts) => {
 /** 128 random bits, by which the relay knows a guest again: who has them is taken for it. */
 export const drawSecret = () =>
   Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-')
+
+/**
+ * The relay's close codes for a guest or service that it does not let in, or not any more.
+ * @type {Record<number, string>}
+ */
+export const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }

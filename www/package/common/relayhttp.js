@@ -27,3 +27,15 @@ export const fetchApi = ({ token, WebSocket }, address, bearer, init) => {
   const headers = { ...init.headers, ...(bearer ? { [name]: `Bearer ${bearer}` } : {}) }
   return (Object(WebSocket).fetch ?? fetch)(address, { ...init, headers })
 }
+
+/**
+ * Returns `undefined` if the text is not JSON.
+ * @param {string} text
+ */
+export const parseJson = (text) => {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}

@@ -1,4 +1,5 @@
 // An element that moves through a history. It uses only the public API.
+import { make } from '../common/dom.js'
 
 /** @import { Entry, History, Range, TimelineOptions } from '../types/history.js' */
 /**
@@ -49,19 +50,6 @@ const STYLE = `
   li small:last-child { margin-inline-start: auto; }
   li p { padding: 4px 8px; font-style: italic; }
 `
-
-/**
- * @type {<T extends keyof HTMLElementTagNameMap>(
- *   tag: T,
- *   properties?: Record<string, unknown>,
- *   ...children: (string | Node)[]
- * ) => HTMLElementTagNameMap[T]}
- */
-const make = (tag, properties = {}, ...children) => {
-  const element = Object.assign(document.createElement(tag), properties)
-  element.append(...children)
-  return element
-}
 
 /** @type {(time: number, timeStyle: 'short' | 'medium') => string} */
 const format = (time, timeStyle) => {

@@ -1,7 +1,7 @@
 // A service's connection to `/ws/judges`, on which the relay announces rooms.
 // docs/internals/server.md has the protocol.
 import { backoff } from '../common/backoff.js'
-import { place } from '../common/channel.js'
+import { REFUSALS, place } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 
 /** @import { Settings } from './settings.js' */
@@ -18,11 +18,6 @@ import { fail } from '../common/errors.js'
 const HEARTBEAT = 2_000
 const MAX_UNANSWERED = 5
 const RETRIES = { first: 100, longest: 5_000 }
-/**
- * Close codes with which the relay refuses a service.
- * @type {Record<number, string>}
- */
-const REFUSALS = { 4401: 'UNAUTHORIZED', 4403: 'FORBIDDEN', 4419: 'EXPIRED' }
 
 export class Announcements {
   #settings

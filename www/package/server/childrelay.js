@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
+import { parseJson } from '../common/relayhttp.js'
 import { RETRIES } from './runhook.js'
 
 /** @import { ChildProcess } from 'node:child_process' */
@@ -63,13 +64,7 @@ export const storeKey = (data, key) => {
  * @param {string} line
  * @returns {{ level: string, message: string, timestamp: string } | undefined}
  */
-const parseLog = (line) => {
-  try {
-    return line.startsWith('{') ? JSON.parse(line) : undefined
-  } catch {
-    return undefined
-  }
-}
+const parseLog = (line) => (line.startsWith('{') ? parseJson(line) : undefined)
 
 export class ChildRelay {
   #settings

@@ -4,11 +4,12 @@
 //
 // Once a journal is stored, its page needs its Web Lock to add to it. It gives the lock up before
 // it may be frozen, and `acquire` finds out whether the journal is still its own afterwards.
+import { toText } from '../../common/bytetext.js'
 import { drawSecret } from '../../common/channel.js'
 import { local } from '../../common/local.js'
 import { tryLock } from '../../common/weblock.js'
 import { transition } from './journal-state.js'
-import { TAIL_PREFIX, removeTail, toText, writeTail } from './tails.js'
+import { TAIL_PREFIX, removeTail, writeTail } from './tails.js'
 
 /** @import { JournalEvent, State } from './journal-state.js' */
 /** @import { Log, Queues } from './queue.js' */

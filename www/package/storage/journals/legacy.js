@@ -1,11 +1,12 @@
 // Reads what release 65ffa68 has left in localStorage: its outbox, and the backups of its offline
 // queues.
+import { toBytes } from '../../common/bytetext.js'
 import { joined } from '../../common/channel.js'
 import { fail } from '../../common/errors.js'
 import { tryLock } from '../../common/weblock.js'
 import { claim } from '../indexeddb.js'
 import { migratePerform } from './migration.js'
-import { readAll, removeTail, toBytes } from './tails.js'
+import { readAll, removeTail } from './tails.js'
 
 /** @import { JournalHost } from '../../api/host.js' */
 /** @import { JournalSet } from './journal-set.js' */

@@ -1,10 +1,11 @@
 // A stored journal that the core has: the tickets of its performs, and the writing of its records.
 import { encodeArgs, withNulls } from '../../common/args.js'
+import { toBytes, toText } from '../../common/bytetext.js'
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
 import { migratePerform } from './migration.js'
 import { callsOf } from './stored-journals.js'
-import { removeTail, toBytes, toText, writeTail } from './tails.js'
+import { removeTail, writeTail } from './tails.js'
 
 /** @import { JournalHost } from '../../api/host.js' */
 /** @import { JournalSet } from './journal-set.js' */

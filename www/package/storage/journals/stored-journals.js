@@ -1,9 +1,10 @@
 // Reads and deletes the stored journals of a room or cluster. Each has a log (queue.js), a tail
 // (tails.js) or both.
 import { decodeArgs } from '../../common/args.js'
+import { toBytes } from '../../common/bytetext.js'
 import { removeBackup, withBackup } from './legacy.js'
 import { Queues } from './queue.js'
-import { readTails, removeTail, toBytes } from './tails.js'
+import { readTails, removeTail } from './tails.js'
 
 /** @import { Head, Header } from './queue.js' */
 /** @import { Tail } from './tails.js' */

@@ -427,10 +427,10 @@ export class Connection {
 
   /** @type {(action: Action, error: any, isStored: boolean) => void} */
   #handleFailure(action, error, isStored) {
-    // A logout withholds what is pending for its user's next login.
-    const isWithheld =
+    // A logout keeps what is pending for its user's next login.
+    const isKeptForOwner =
       error.code === 'OUTCOME_UNKNOWN' && this.closed && !this.node?.status().connected
-    if (isStored && (INTERRUPTIONS.includes(error.code) || isWithheld))
+    if (isStored && (INTERRUPTIONS.includes(error.code) || isKeptForOwner))
       this.#session?.scheduler.cancel()
     // A node on a server only renders.
     else if (this.#hasState || error.code !== 'UNSUPPORTED') this.#reject(action, error)
