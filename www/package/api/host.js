@@ -102,7 +102,12 @@ export class NodeHost {
     return this.#context.core.state()
   }
 
-  /** The same with pending performs. A node that stops keeps showing it. */
+  /** That state as it was last read or announced. It lags while the node catches up. */
+  get announced() {
+    return this.#context.state
+  }
+
+  /** The committed state with pending performs. A node that stops keeps showing it. */
   provisional() {
     return (this.#context.provisional = this.#context.core.provisional())
   }

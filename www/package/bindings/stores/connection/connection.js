@@ -285,7 +285,7 @@ export class Connection {
     const action = this.#onlyOwn
     if (!action || !this.#session || this.#session.options.deserialize) return
     const { node } = this.#session
-    if (provisionalOf(node) !== hostOf(node)?.committed() || isEqual(shown, values)) return
+    if (provisionalOf(node) !== hostOf(node)?.announced || isEqual(shown, values)) return
     this.#host.warn(
       `${action.label ?? action.type} had a different result in the store than in the shared state, so the store was corrected. A shared ` +
         'reducer must be pure and store only JSON, and no root reducer may change its slice. Name a logout in `logout`, or use `sync`',
@@ -401,7 +401,7 @@ export class Connection {
     const { node, options } = this.#session ?? {}
     return {
       freshness: this.freshness,
-      committed: /** @type {Slices | undefined} */ (hostOf(node)?.committed()),
+      committed: /** @type {Slices | undefined} */ (hostOf(node)?.announced),
       isConnected: this.#freshness === 'live' && Boolean(node?.status().connected),
       maxBytes: Math.min(
         options?.maxActionBytes ?? MAX_ACTION_BYTES,
