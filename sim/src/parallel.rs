@@ -1,6 +1,6 @@
 //! Runs seeds on all cores, and turns panics into failures.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::ops::RangeFrom;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -9,23 +9,29 @@ use crate::invariants::Check;
 
 thread_local! {
     static PANIC: RefCell<Option<String>> = const { RefCell::new(None) };
+    static IS_CAUGHT: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Keeps panics from being printed. Each is reported by `failure`, with the place where it
-/// happened. Where a panic ends the process, as in WebAssembly, nothing can report it later, so it
-/// is printed.
+/// Keeps the panics of simulated runs from being printed. Each is reported by `failure`, with the
+/// place where it happened. Where a panic ends the process, as in WebAssembly, nothing can report it
+/// later, so it is printed.
 pub fn quiet_panics() {
     if cfg!(panic = "abort") {
         return;
     }
-    std::panic::set_hook(Box::new(|info| {
-        PANIC.with(|panic| *panic.borrow_mut() = Some(info.to_string()));
+    std::panic::set_hook(Box::new(|info| match IS_CAUGHT.get() {
+        true => PANIC.set(Some(info.to_string())),
+        // Such as a test's own panic, which names the seed that has failed.
+        false => eprintln!("{info}"),
     }));
 }
 
 /// Calls `run`. Gives the reason if it fails: what did not hold, or a panic.
 pub(crate) fn failure(run: impl FnOnce() -> Check) -> Option<String> {
-    match catch_unwind(AssertUnwindSafe(run)) {
+    let was_caught = IS_CAUGHT.replace(true);
+    let result = catch_unwind(AssertUnwindSafe(run));
+    IS_CAUGHT.set(was_caught);
+    match result {
         Ok(check) => check.err(),
         Err(payload) => {
             let text = payload.downcast_ref::<String>().cloned();
