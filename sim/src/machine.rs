@@ -142,6 +142,8 @@ pub struct Registers {
     pub notified: Index,
     /// Whether an action was reported twice, or after a newer one.
     pub notified_twice: bool,
+    /// Whether `migrate` has made a state since the last report.
+    pub has_migrated: bool,
     /// The reducer fails on every so many-th perform, and on no other process.
     pub fails_on: Option<OpId>,
     /// The version of the application that the process runs.
@@ -163,6 +165,7 @@ impl Default for Registers {
             provisional: State::default(),
             notified: 0,
             notified_twice: false,
+            has_migrated: false,
             fails_on: None,
             version: 1,
             salt: 0,
@@ -301,6 +304,7 @@ impl Machine for Registers {
 
     fn migrate(&mut self, state: &State, _from: u32) -> Result<Vec<u8>, Failure> {
         assert!(state.0.release < self.version, "a state of an older version is migrated");
+        self.has_migrated = true;
         let mut next = state.0.as_ref().clone();
         (next.release, next.hash) = (self.version, mix(next.hash, self.salt));
         self.save(&State(Rc::new(next)))
@@ -316,8 +320,10 @@ impl Machine for Registers {
     }
 
     fn committed(&mut self, index: Index) {
-        // A wrong state may be replaced by a right one without a new action.
-        let again = index == self.notified && self.fails_on.is_none();
+        // A wrong state may be replaced by a right one without a new action. So may a state that a
+        // guest has migrated from its cached copy, once it has the relay's snapshot.
+        let has_migrated = std::mem::take(&mut self.has_migrated);
+        let again = index == self.notified && self.fails_on.is_none() && !has_migrated;
         self.notified_twice |= index < self.notified || again;
         self.notified = self.notified.max(index);
     }

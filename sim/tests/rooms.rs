@@ -11,7 +11,7 @@ use crate::seeds::{pass, seeds};
 /// Seeds that once showed a bug, and the bug. A change of the simulator also changes what happens
 /// in a seed, so each bug of a guest or of the relay has a test of its own in `tests/core/room_guest.rs`
 /// or `tests/golden/room`.
-const ONCE_FAILED: [(u64, &str); 11] = [
+const ONCE_FAILED: [(u64, &str); 13] = [
     (138, "a guest that judged waited for a snapshot of the judge before it, and its timer spun"),
     (1410, "a guest took another one's session for its own, after an older log was restored"),
     (5288, "a guest whose state was suspect waited for a check that was over for the judge"),
@@ -26,6 +26,8 @@ const ONCE_FAILED: [(u64, &str); 11] = [
     (30_005_112, "a judge was replaced while one large perform reached it"),
     (30_011_400, "a judge was replaced in the middle of its snapshot"),
     (40_001_320, "the four queues of presence and bulk delayed a perform by over 500 ms"),
+    (10_000_409, "the simulator did not expect a guest to migrate again after it has reloaded"),
+    (40_000_800, "the simulator took a link for idle before the judge had saved its state"),
 ];
 
 #[test]

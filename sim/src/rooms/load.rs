@@ -14,6 +14,8 @@ const MAX_EXTRA_DELAY: Micros = 500_000;
 const JITTER: Micros = 30_000;
 /// The time between two moves of a cursor.
 const MOVE: Micros = 33_000;
+/// By then the judge has begun to save the largest state of these runs, if nothing happens.
+const REST: Micros = 20_000_000;
 /// Nothing takes longer than this.
 const PATIENCE: Micros = 120_000_000;
 
@@ -51,6 +53,7 @@ impl World {
         self.check_busy_delay(page, floor)?;
         self.pass(2_000_000)?;
         self.check_cursors()?;
+        self.pass(REST)?;
         self.wait_for_silence()?;
         let delay = self.time_perform(page, false)?;
         if delay > floor + JITTER {
