@@ -934,6 +934,14 @@ describe('locks', () => {
     assert.deepEqual([one.heard(), world.locks.names()], [[], []])
   })
 
+  it('stay released with their databases, also if a write was about to be tried again', async () => {
+    const one = await founded()
+    one.write(1, 'a', 1, 1, 'hard-2')
+    close(one.page, 'conflux:c:a')
+    await one.ask('unlockAll', 2)
+    assert.equal(one.page.connections.size, 0)
+  })
+
   it('are all released when the node closes, and the core hears nothing any more', async () => {
     const one = open()
     await one.ask('try', 1, 'a')

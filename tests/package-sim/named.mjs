@@ -192,7 +192,6 @@ export const NAMED = [
   },
   {
     name: 'database-opened-after-release',
-    seed: 9,
     why: 'a page that may be frozen holds a database that others want to delete',
     file: 'database.js',
     from: '    this.isOver = true\n',
