@@ -174,9 +174,12 @@ describe('docs/relay*.md', () => {
     const node = join(`ws://${relay.address}/ws`)
     t.after(() => node.close())
     await node.perform('append', ['old'])
+    // Otherwise the judge could save its state between the backup and the list.
+    node.simulate({ paused: true })
     await sh(backup.replace('../', ''))
     assert.match(await sh(list), /^\d+\t0\t\d+\tboard\n$/)
     assert.equal(await sh(`${list} --data backup`), await sh(list))
+    node.simulate({ paused: false })
     await sh(save)
     await node.perform('append', ['new'])
     await assert.rejects(sh(restore), /already/)

@@ -172,6 +172,14 @@ const IN_BOTH = [
     ],
   },
   {
+    reason: 'internals',
+    why: 'It assumes that a judge appends nothing in the second after an action, when it now saves its state.',
+    patch: [
+      ['node/relay-page', 'await sh(backup.', 'node.simulate({ paused: true }); await sh(backup.'],
+      ['node/relay-page', 'await sh(save)', 'node.simulate({ paused: false }); await sh(save)'],
+    ],
+  },
+  {
     reason: 'wording',
     why: "It compares the version in the release's docs with the package's.",
     patch: [['docs/quick-start.md', 'conflux-wasm@0.2.0', 'conflux-wasm@0.3.0']],
