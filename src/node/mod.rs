@@ -189,6 +189,7 @@ impl<S: Clone + PartialEq> Node<S> {
                 }
             }
             Input::Rest => self.rest(true),
+            Input::Snapshot(snapshot) => self.store.take_over_snapshot(&snapshot),
             Input::Tick => {}
             Input::Receive { from, packet } => {
                 self.receive(now, from, packet, client.as_deref_mut(), &mut out);

@@ -88,6 +88,8 @@ pub enum Input<S> {
     Transfer(Option<NodeId>),
     /// [`Input::Close`] follows: store the state first ([`super::Node::rest_progress`]).
     Rest,
+    /// For an adopted node: the snapshot of its host's own node.
+    Snapshot(raft::Snapshot),
     /// The node is about to stop, and its client has ended: hand leadership over.
     Close,
 }

@@ -226,10 +226,11 @@ impl<S: Clone + PartialEq> Store<S> {
 
     /// The next snapshot, if there is one to make. A leader waits until every live follower has the
     /// entries that the snapshot replaces, so that one that lacks a few is not sent all of the state;
-    /// but not for longer than the log takes to grow as much again.
+    /// but not for longer than the log takes to grow as much again, and not when it closes.
     pub(super) fn take_confirmed(&mut self, order: &dyn Order) -> Option<Step<S>> {
         let is_needed = |last: Position| {
-            self.checks.log_bytes < self.snapshot_threshold() && order.is_missed(last.index)
+            let may_wait = self.checks.log_bytes < self.snapshot_threshold();
+            may_wait && !self.rest.is_closing && order.is_missed(last.index)
         };
         if self.checks.confirmed.as_ref().is_some_and(|(last, _)| is_needed(*last)) {
             return None;

@@ -9,7 +9,7 @@ use conflux::host::core::Host;
 use conflux::host::transport::Message;
 use conflux::host::types::{Effect, Input, Kind, Notice, Phase, Role, Settings};
 use conflux::node::Durability;
-use conflux::raft::{Keeps, NodeId, Saved, Time};
+use conflux::raft::{Entry, Keeps, Members, NodeId, Payload, Position, Saved, Time};
 use conflux::store::{self};
 use conflux::wire::{self, FrameWriter, Header, hash64};
 
@@ -235,6 +235,30 @@ fn the_status_says_which_nodes_are_hidden_and_how_many_tabs_are_present() {
     let frame = frame_from_another_tab(&tab, body);
     tab.handle(&mut browser, Input::Frame(frame));
     assert_eq!((tab.host.status().present, tab.notices), (2, vec![Notice::Status]));
+}
+
+#[test]
+fn adopted_nodes_store_the_state_when_the_tab_is_hidden_or_closes() {
+    for closes in [false, true] {
+        let (mut tab, mut browser) = (Tab::open(1), Browser::default());
+        let mut saved = Saved::default();
+        let payload = Payload::Members(Members::voters(1..=3));
+        (saved.hard.term, saved.entries) = (1, vec![Entry { at: Position::new(1, 1), payload }]);
+        browser.nodes = (1..=3).map(|node| (node, (7, 1, saved.clone()))).collect();
+        browser.registry = Some(Registry { incarnation: 7, nodes: vec![1, 2, 3] });
+        tab.handle(&mut browser, Input::Start);
+        tab.wait(&mut browser, 20);
+        tab.append(&mut browser, 1, "a");
+        tab.wait(&mut browser, 20);
+        assert_eq!(tab.code(1), Some("action"));
+        let last = tab.host.status().applied;
+        tab.handle(&mut browser, if closes { Input::Close } else { Input::Visible(false) });
+        tab.wait(&mut browser, 30);
+        assert_eq!(tab.notices.contains(&Notice::Closed), closes);
+        for (node, (_, _, saved)) in &browser.nodes {
+            assert!(saved.snapshot.as_ref().is_some_and(|it| it.last.index > last), "node {node}");
+        }
+    }
 }
 
 #[test]

@@ -104,6 +104,18 @@ fn hosts_that_close_together_all_store_the_state() {
 }
 
 #[test]
+fn a_closing_leader_does_not_keep_a_long_log_for_a_slow_follower() {
+    let mut cluster = Cluster::with(3, |cluster| cluster.config.compact_bytes = 1_000);
+    cluster.loses = Box::new(|_, to, _| to == 3);
+    cluster.append(2, &"x".repeat(600));
+    cluster.handle(1, Input::Rest);
+    while cluster.node(1).node.rest_progress().is_some() {
+        cluster.run(1);
+    }
+    assert_eq!(cluster.node(1).snapshots.len(), 1);
+}
+
+#[test]
 fn without_a_majority_nothing_is_stored_and_closing_does_not_wait() {
     let mut cluster = Cluster::of(3);
     cluster.append(2, "a");

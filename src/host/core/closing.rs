@@ -51,7 +51,8 @@ impl<S: Clone + PartialEq> Host<S> {
     pub(super) fn advance_closing(&mut self, now: Time) -> bool {
         match self.handover {
             Some((Handover::State { since, progress: before }, mut by)) => {
-                let progress = self.own().and_then(Node::rest_progress);
+                let nodes = self.nodes.values().filter_map(|it| it.node.rest_progress());
+                let progress = nodes.reduce(|sum, it| sum + it);
                 if let Some(progress) = progress.filter(|it| *it != before) {
                     by = (now + self.patience).min(since + MAX_STEPS * self.patience);
                     self.handover = Some((Handover::State { since, progress }, by));

@@ -57,6 +57,8 @@ struct HostedNode<S> {
     /// The epoch under which the node writes: storage refuses its writes once another host has
     /// raised the epoch.
     epoch: u64,
+    /// The end of the last snapshot that it was given ([`Host::share_snapshot`]).
+    shared: raft::Index,
 }
 
 /// One thing to do. Each message of a frame is work of its own, because each may call user code.
@@ -251,7 +253,7 @@ impl<S: Clone + PartialEq> Host<S> {
                 break;
             } else if self.cluster.wants_review(now, &nodes) {
                 self.queue.push_back(Work::Cluster(Event::Changed));
-            } else if !self.advance_closing(now) {
+            } else if !self.share_snapshot() && !self.advance_closing(now) {
                 break;
             }
         }

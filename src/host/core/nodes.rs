@@ -64,11 +64,31 @@ impl<S: Clone + PartialEq> Host<S> {
             min_window,
             ..config
         };
-        self.nodes.insert(id, HostedNode { node, epoch });
+        self.nodes.insert(id, HostedNode { node, epoch, shared: 0 });
         if own {
             self.begin_own(now, id, out);
         }
         self.feed(now, id, node::Input::Start { config, saved }, out);
+    }
+
+    /// Gives the own node's snapshot to an adopted node that lacks it, and returns whether there was
+    /// one. Any node may be the next page's own, or the only one that is kept, and without the snapshot
+    /// it would replay actions with that page's reducer.
+    pub(super) fn share_snapshot(&mut self) -> bool {
+        if self.nodes.len() < 2 || self.settings.store.rest_after.is_none() {
+            return false;
+        }
+        let own = self.own().and_then(Node::raft).and_then(|raft| raft.log().snapshot());
+        let Some(snapshot) = own else { return false };
+        let lacks = |it: &HostedNode<S>| {
+            let base = it.node.raft().map_or(0, |raft| raft.log().base().index);
+            base.max(it.shared) < snapshot.last.index
+        };
+        let Some((&id, _)) = self.nodes.iter().find(|(_, it)| lacks(it)) else { return false };
+        let snapshot = snapshot.clone();
+        self.nodes.get_mut(&id).into_iter().for_each(|it| it.shared = snapshot.last.index);
+        self.queue.push_back(Work::Node(id, node::Input::Snapshot(snapshot)));
+        true
     }
 
     /// Shows the first state again: the next user of this browser must not see what was there.
@@ -83,7 +103,7 @@ impl<S: Clone + PartialEq> Host<S> {
     /// Runs the own node as a guest of a room.
     pub(super) fn join(&mut self, now: Time, saved: Saved, out: &mut Output<S>) {
         let node = self.new_node(true, out);
-        self.nodes.insert(GUEST, HostedNode { node, epoch: 0 });
+        self.nodes.insert(GUEST, HostedNode { node, epoch: 0, shared: 0 });
         self.begin_own(now, GUEST, out);
         self.feed(now, GUEST, node::Input::Visible(self.visible), out);
         self.feed(now, GUEST, node::Input::Join { id: GUEST, saved }, out);
