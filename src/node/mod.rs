@@ -189,7 +189,7 @@ impl<S: Clone + PartialEq> Node<S> {
                 }
             }
             Input::Rest => self.rest(true),
-            Input::Snapshot(snapshot) => self.store.take_over_snapshot(&snapshot),
+            Input::Snapshot(snapshot) => self.take_over_snapshot(now, snapshot, &mut out),
             Input::Tick => {}
             Input::Receive { from, packet } => {
                 self.receive(now, from, packet, client.as_deref_mut(), &mut out);
@@ -229,6 +229,22 @@ impl<S: Clone + PartialEq> Node<S> {
         if self.guest().is_none_or(|guest| guest.is_leader() || guest.has_copy() && is_small) {
             self.store.rest_now(is_closing);
         }
+    }
+
+    /// Whether this node should get [`Input::Snapshot`] for a snapshot that ends at `last`. If its
+    /// log lacks that entry, it cannot be elected, and a leader will bring it up to date.
+    pub fn needs_snapshot(&self, last: raft::Position) -> bool {
+        let Some(raft) = self.raft() else { return false };
+        // A leader answers performs as it applies their entries, so it must not skip any.
+        let must_apply = raft.is_leader() && self.store.applied() < last.index;
+        raft.log().base().index < last.index && raft.log().contains(last) && !must_apply
+    }
+
+    fn take_over_snapshot(&mut self, now: Time, snapshot: raft::Snapshot, out: &mut Output<S>) {
+        let (last, data) = (snapshot.last, snapshot.data.clone());
+        self.feed(now, raft::Input::Committed(last), out);
+        self.feed(now, raft::Input::Compact { last, data }, out);
+        self.store.take_over_snapshot(snapshot);
     }
 
     /// While the state is being stored after [`Input::Rest`]: a number that changes with each step.

@@ -299,6 +299,7 @@ impl Raft {
             Input::Confirm { id, at_least } => self.confirm(id, at_least),
             Input::Persisted(seq) => self.persisted(seq),
             Input::Transfer(to) => self.transfer(to),
+            Input::Committed(at) => self.learn_commit(at),
             Input::Compact { last, data } => self.compact(last, data),
             Input::Offer { last, data } => self.offer(last, data),
         }

@@ -43,6 +43,8 @@ pub enum Input {
     Wake,
     /// Ask for a write even if nothing has changed, so that storage can record the commit index.
     Write,
+    /// Another node of this host has committed this entry. Ignored unless the log has it.
+    Committed(Position),
     /// Compact the log up to `last`: the state machine's state there replaces the entries.
     Compact {
         /// The last entry that the state includes.

@@ -13,6 +13,13 @@ use super::types::{Blob, MAX_INDEX, NodeId, Position};
 use crate::mistakes::{Mistake, made};
 
 impl Raft {
+    /// A log that has a committed entry also has all committed entries before it (paper §5.3).
+    pub(super) fn learn_commit(&mut self, at: Position) {
+        if at.index > self.commit && self.log.contains(at) {
+            self.set_commit(at.index);
+        }
+    }
+
     /// Replaces the entries up to `last` by a snapshot with the state machine's bytes `data`.
     pub(super) fn compact(&mut self, last: Position, data: Blob) {
         // The log may be compacted further already, by a snapshot from the leader.
@@ -187,9 +194,9 @@ impl Raft {
                     return Err(Invalid::Entries);
                 }
                 let overwrite = last.index > self.commit && made(Mistake::SnapshotOverNewerLog);
-                if last.index > self.commit && self.log.contains(last) && !overwrite {
-                    // The log has all entries that the snapshot covers, and perhaps more.
-                    self.set_commit(last.index);
+                if !overwrite {
+                    // The log may have all entries that the snapshot covers, and perhaps more.
+                    self.learn_commit(last);
                 }
                 let have = last.index <= self.commit && !overwrite;
                 Ok(have.then_some(AppendResult::Accepted { matched: last.index }))

@@ -6,7 +6,6 @@
 //! or whose page is hidden, does not wait for the pause.
 
 use super::check::OwnState;
-use super::fetch::{Fetch, Purpose};
 use super::release::Relation;
 use super::{Step, Store};
 use crate::order::Order;
@@ -31,17 +30,16 @@ impl<S: Clone + PartialEq> Store<S> {
         self.checks.send_at = 0;
     }
 
-    /// A caretaker runs no reducer, so it stores the snapshot that its host's own node has made.
-    pub fn take_over_snapshot(&mut self, snapshot: &Snapshot) {
-        let (at, data) = (Some(snapshot.last), snapshot.data.as_slice().to_vec());
-        self.fetch = Some(Fetch { at, data, complete: true, ..Fetch::new(Purpose::Compact) });
+    /// The log now starts with a snapshot that another node of this host has made.
+    pub fn take_over_snapshot(&mut self, snapshot: Snapshot) {
+        (self.checks.snapshot_bytes, self.checks.log_bytes) = (snapshot.data.len(), 0);
+        if self.replica.applied < snapshot.last.index {
+            self.handle_snapshot(snapshot);
+        }
     }
 
-    /// Whether [`Self::rest_now`] or [`Self::take_over_snapshot`] has work left that can still succeed.
+    /// Whether [`Self::rest_now`] has work left that can still succeed.
     pub fn is_resting(&self, order: &dyn Order, may_commit: bool) -> bool {
-        if self.fetch.as_ref().is_some_and(|it| it.complete && it.purpose == Purpose::Compact) {
-            return may_commit;
-        }
         let is_checking =
             self.replica.meta.open_check.is_some() || self.replica.meta.check <= self.rest.urgent;
         let is_saving = self.unsaved.as_ref().is_some_and(|it| it.right.is_some());

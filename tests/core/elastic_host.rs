@@ -20,6 +20,8 @@ struct Browser {
     /// By node: founding, epoch, and what it must not forget.
     nodes: BTreeMap<NodeId, (u64, u64, Saved)>,
     locks: BTreeSet<NodeId>,
+    /// These nodes keep their logs instead, as if their tabs were killed before the save.
+    loses_snapshots: BTreeSet<NodeId>,
 }
 
 /// The only tab of the browser.
@@ -99,7 +101,7 @@ impl Browser {
                 let (_, stored, saved) = self.nodes.get_mut(&node).expect("it has a record");
                 assert_eq!(*stored, epoch, "nobody else has taken the node over");
                 saved.hard = persist.hard.unwrap_or(saved.hard);
-                if persist.snapshot.is_some() {
+                if persist.snapshot.is_some() && !self.loses_snapshots.contains(&node) {
                     (saved.snapshot, saved.entries) = (persist.snapshot, Vec::new());
                 }
                 if let Some(first) = persist.entries.first() {
@@ -237,20 +239,51 @@ fn the_status_says_which_nodes_are_hidden_and_how_many_tabs_are_present() {
     assert_eq!((tab.host.status().present, tab.notices), (2, vec![Notice::Status]));
 }
 
+/// A tab that has adopted two of three nodes, and appended a value.
+fn with_adopted_nodes() -> (Tab, Browser) {
+    let (mut tab, mut browser) = (Tab::open(1), Browser::default());
+    let mut saved = Saved::default();
+    let payload = Payload::Members(Members::voters(1..=3));
+    (saved.hard.term, saved.entries) = (1, vec![Entry { at: Position::new(1, 1), payload }]);
+    browser.nodes = (1..=3).map(|node| (node, (7, 1, saved.clone()))).collect();
+    browser.registry = Some(Registry { incarnation: 7, nodes: vec![1, 2, 3] });
+    tab.handle(&mut browser, Input::Start);
+    tab.wait(&mut browser, 20);
+    tab.append(&mut browser, 1, "a");
+    tab.wait(&mut browser, 20);
+    assert_eq!(tab.code(1), Some("action"));
+    (tab, browser)
+}
+
+#[test]
+fn a_node_stores_the_state_as_soon_as_it_is_adopted() {
+    for has_leader in [false, true] {
+        let (mut tab, mut browser) = with_adopted_nodes();
+        let own = tab.host.elastic().and_then(|it| it.own()).expect("its own node");
+        browser.loses_snapshots = (1..=3).filter(|node| *node != own).collect();
+        tab.handle(&mut browser, Input::Close);
+        tab.wait(&mut browser, 30);
+        let saved_at = |it: &Browser, node| it.nodes[&node].2.snapshot.as_ref().map(|it| it.last);
+        let last = saved_at(&browser, own).expect("a snapshot");
+        let others = std::mem::take(&mut browser.loses_snapshots);
+        browser.locks.clear();
+
+        let mut tab = Tab::open(1);
+        tab.handle(&mut browser, Input::Start);
+        tab.wait(&mut browser, if has_leader { 20 } else { 0 });
+        tab.handle(&mut browser, Input::Close);
+        tab.wait(&mut browser, 30);
+        assert!(tab.notices.contains(&Notice::Closed));
+        for node in others {
+            assert_eq!(saved_at(&browser, node), Some(last), "with a leader: {has_leader}");
+        }
+    }
+}
+
 #[test]
 fn adopted_nodes_store_the_state_when_the_tab_is_hidden_or_closes() {
     for closes in [false, true] {
-        let (mut tab, mut browser) = (Tab::open(1), Browser::default());
-        let mut saved = Saved::default();
-        let payload = Payload::Members(Members::voters(1..=3));
-        (saved.hard.term, saved.entries) = (1, vec![Entry { at: Position::new(1, 1), payload }]);
-        browser.nodes = (1..=3).map(|node| (node, (7, 1, saved.clone()))).collect();
-        browser.registry = Some(Registry { incarnation: 7, nodes: vec![1, 2, 3] });
-        tab.handle(&mut browser, Input::Start);
-        tab.wait(&mut browser, 20);
-        tab.append(&mut browser, 1, "a");
-        tab.wait(&mut browser, 20);
-        assert_eq!(tab.code(1), Some("action"));
+        let (mut tab, mut browser) = with_adopted_nodes();
         let last = tab.host.status().applied;
         tab.handle(&mut browser, if closes { Input::Close } else { Input::Visible(false) });
         tab.wait(&mut browser, 30);

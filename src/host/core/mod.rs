@@ -57,8 +57,6 @@ struct HostedNode<S> {
     /// The epoch under which the node writes: storage refuses its writes once another host has
     /// raised the epoch.
     epoch: u64,
-    /// The end of the last snapshot that it was given ([`Host::share_snapshot`]).
-    shared: raft::Index,
 }
 
 /// One thing to do. Each message of a frame is work of its own, because each may call user code.

@@ -64,7 +64,7 @@ impl<S: Clone + PartialEq> Host<S> {
             min_window,
             ..config
         };
-        self.nodes.insert(id, HostedNode { node, epoch, shared: 0 });
+        self.nodes.insert(id, HostedNode { node, epoch });
         if own {
             self.begin_own(now, id, out);
         }
@@ -80,14 +80,9 @@ impl<S: Clone + PartialEq> Host<S> {
         }
         let own = self.own().and_then(Node::raft).and_then(|raft| raft.log().snapshot());
         let Some(snapshot) = own else { return false };
-        let lacks = |it: &HostedNode<S>| {
-            let base = it.node.raft().map_or(0, |raft| raft.log().base().index);
-            base.max(it.shared) < snapshot.last.index
-        };
-        let Some((&id, _)) = self.nodes.iter().find(|(_, it)| lacks(it)) else { return false };
-        let snapshot = snapshot.clone();
-        self.nodes.get_mut(&id).into_iter().for_each(|it| it.shared = snapshot.last.index);
-        self.queue.push_back(Work::Node(id, node::Input::Snapshot(snapshot)));
+        let found = self.nodes.iter().find(|(_, it)| it.node.needs_snapshot(snapshot.last));
+        let Some((&id, _)) = found else { return false };
+        self.queue.push_back(Work::Node(id, node::Input::Snapshot(snapshot.clone())));
         true
     }
 
@@ -103,7 +98,7 @@ impl<S: Clone + PartialEq> Host<S> {
     /// Runs the own node as a guest of a room.
     pub(super) fn join(&mut self, now: Time, saved: Saved, out: &mut Output<S>) {
         let node = self.new_node(true, out);
-        self.nodes.insert(GUEST, HostedNode { node, epoch: 0, shared: 0 });
+        self.nodes.insert(GUEST, HostedNode { node, epoch: 0 });
         self.begin_own(now, GUEST, out);
         self.feed(now, GUEST, node::Input::Visible(self.visible), out);
         self.feed(now, GUEST, node::Input::Join { id: GUEST, saved }, out);
