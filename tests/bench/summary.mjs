@@ -23,6 +23,7 @@ export const YJS = 'Yjs with y-indexeddb'
 export const IMPORT = 'import, 5,000 rows'
 export const SLOW = '1/5 Mbit/s'
 const TOOLKIT = 'Conflux, Toolkit'
+const MERGE = 'Conflux, `merge`, Toolkit'
 export const WORKLOADS = [
   'drag, 1,000 shapes',
   'drag, 10,000 shapes',
@@ -74,8 +75,11 @@ const BESIDE_HOCUSPOCUS = { Conflux: 'Conflux', Hocuspocus: 'Hocuspocus' }
 const workloads = (find) => {
   /** @type {(workload: string, tab: string, who: string) => string} */
   const paint = (workload, tab, who) => rounded(find('apps', paintIn(workload, tab), who))
+  /** @type {(workload: string, who: string) => string} */
+  const both = (workload, who) =>
+    `${paint(workload, 'own', who)} / ${paint(workload, 'other', who)}`
   return table(
-    ['Workload', 'Conflux', 'Conflux, Toolkit with `shared`', YJS, 'Redux, not shared'],
+    ['Workload', 'Conflux', 'Conflux, `shared`', 'Conflux, `merge`', YJS, 'Redux, not shared'],
     [
       ['Send a chat message, 5,000 in the list', WORKLOADS[3]],
       ['Type in a text of 10,000 characters', WORKLOADS[2]],
@@ -86,9 +90,10 @@ const workloads = (find) => {
       ['Import 5,000 rows, one action each', IMPORT],
     ].map(([label, workload]) => [
       label,
-      ...['Conflux', TOOLKIT, YJS].map(
-        (who) => `${paint(workload, 'own', who)} / ${paint(workload, 'other', who)}`,
-      ),
+      both(workload, 'Conflux'),
+      both(workload, TOOLKIT),
+      COLLECTIONS.includes(workload) ? '' : both(workload, MERGE),
+      both(workload, YJS),
       COLLECTIONS.includes(workload) ? '' : paint(workload, 'own', 'Redux'),
     ]),
   )

@@ -100,6 +100,7 @@ it('the performance page says who is ahead as the recorded run does', async () =
     ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
     ['CPU per move, 10,000 shapes', 'Yjs', 'conflux-wasm, collection'],
     ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux'],
+    ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `merge`, Toolkit'],
     ['CPU per key, last 500 keys', socket, 'Conflux'],
     ['upload per key', socket, 'Conflux'],
     ['open a small room: time', 'Hocuspocus', 'Conflux'],
@@ -125,7 +126,7 @@ it("the README's figures agree with the recorded run", async () => {
     contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who)
   const times = [
     find('drag, 10,000 shapes: paint in the other tab', 'Conflux'),
-    find('drag, collection of 100,000: paint in the other tab', 'Conflux'),
+    find('drag, collection of 10,000: paint in the other tab', 'Conflux'),
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux'),
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus'),
   ]
