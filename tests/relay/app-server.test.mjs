@@ -1,6 +1,6 @@
 // `createServer`: its options, its relay, and what reaches its users.
 import assert from 'node:assert/strict'
-import { readFileSync, statSync } from 'node:fs'
+import { linkSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import * as Y from 'yjs'
@@ -237,10 +237,14 @@ describe('createServer', { timeout: 180_000 }, () => {
   it('says why its relay cannot start, and leaves no process', { skip: needsUnix }, async (t) => {
     const [data, taken] = [folderWith({ file: '' }), folderWith()]
     await appServer(t, { data: taken })
+    // Locked, but without a database yet: the relay reports that in a response, and does not exit.
+    const starting = folderWith()
+    linkSync(path.join(taken, 'relay.lock'), path.join(starting, 'relay.lock'))
     for (const [options, message] of [
       [{ relayArgs: ['--nonsense'] }, /unexpected argument '--nonsense'/],
       [{ data: path.join(data, 'file/data') }, /cannot write to .*file.data/],
       [{ data: taken }, /another relay uses.*`waitForData`.*`database`/],
+      [{ data: starting }, /another relay uses.*`waitForData`.*`database`/],
       [
         { database: `postgres://ann:hunter2@127.0.0.1:${await freePort()}/app` },
         /^(?!.*hunter2).*cannot use the database/,
@@ -248,7 +252,7 @@ describe('createServer', { timeout: 180_000 }, () => {
       [{ key: 'short' }, /32 bytes/],
     ])
       await assert.rejects(appServer(t, { data, ...options }), { code: 'RELAY', message })
-    assert.deepEqual([relaysOf(data), relaysOf(taken).length], [[], 1])
+    assert.deepEqual([relaysOf(data), relaysOf(starting), relaysOf(taken).length], [[], [], 1])
     // None of this has damaged the folder's own key.
     await appServer(t, { data })
   })

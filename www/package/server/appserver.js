@@ -11,7 +11,7 @@ import { VIEW_ROUTE } from '../common/viewer.js'
 import { OWN_OPTIONS, covers, readOptions } from './appoptions.js'
 import { toAppState } from './appstate.js'
 import { attach } from './attach.js'
-import { ChildRelay, storeKey } from './childrelay.js'
+import { ChildRelay, relayError, storeKey } from './childrelay.js'
 import { createClient } from './client.js'
 import { Gateway } from './gateway.js'
 import { fetchDirectly, socketClassFor } from './loopback.js'
@@ -245,7 +245,7 @@ export class AppServer {
       throw Object.assign(fail('RELAY', `${exit.message} (it did not answer: ${cause})`), { cause })
     })
     const { error } = await answer.json()
-    if (error) throw fail('RELAY', `the relay cannot open its rooms: ${error.message}`)
+    if (error) throw relayError(`the relay cannot open its rooms: ${error.message}`)
     relay.keepRunning()
   }
 

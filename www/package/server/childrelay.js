@@ -34,6 +34,14 @@ const WAYS_OUT =
   '. If your deployment starts the new server before it stops the old one, set `waitForData`. Servers that run side by side need `database`, `bus` and `key`'
 
 /**
+ * An error for a reason that the relay gave, at its exit or in a response. The relay does not know
+ * the server's options, so this adds those that help.
+ * @param {string} message
+ */
+export const relayError = (message) =>
+  fail('RELAY', message.includes('another relay uses') ? message + WAYS_OUT : message)
+
+/**
  * Returns the path of a file in the data folder with this key, for the relay. Without a key, the
  * file has the folder's own, which is created once.
  * @param {string} data
@@ -105,12 +113,7 @@ export class ChildRelay {
     this.exited = new Promise((resolve) =>
       child.on('close', (code, signal) => {
         const why = reasons.join(' ').trim() || (signal ?? `code ${code}`)
-        resolve(
-          fail(
-            'RELAY',
-            `the relay has exited: ${why}${why.includes('another relay uses') ? WAYS_OUT : ''}`,
-          ),
-        )
+        resolve(relayError(`the relay has exited: ${why}`))
       }),
     )
     const listening = new Promise((resolve) => {
