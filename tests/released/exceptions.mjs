@@ -33,7 +33,7 @@ export const REASONS = [
 
 const FILE_ROUTES = "['', '/states', '/cleanup'].map((end) => '/api/rooms/{room}/files' + end)"
 
-const IN_BOTH = [
+const BEFORE_802B3C9 = [
   {
     reason: 'internals',
     why: "It selects the demo's own elements for cursors and avatars, which are now the package's.",
@@ -179,10 +179,14 @@ const IN_BOTH = [
       ['node/relay-page', 'await sh(save)', 'node.simulate({ paused: false }); await sh(save)'],
     ],
   },
+]
+
+/** `version` is the one that the release reports. */
+const inAll = (version) => [
   {
     reason: 'wording',
     why: "It compares the version in the release's docs with the package's.",
-    patch: [['docs/quick-start.md', 'conflux-wasm@0.2.0', 'conflux-wasm@0.3.0']],
+    patch: [['docs/quick-start.md', `conflux-wasm@${version}`, 'conflux-wasm@0.4.0']],
   },
   {
     reason: 'internals',
@@ -215,20 +219,41 @@ const IN_BOTH = [
   },
 ]
 
+const SINCE_4DCC88E = {
+  reason: 'internals',
+  why: 'They test single modules, or need builds of still earlier releases.',
+  exclude: [
+    'node/journal-state',
+    'node/mirror',
+    'node/ownership',
+    'node/sync-releases',
+    'node/yjs-releases',
+  ],
+}
+
+const OUTSIDE_THE_GATE = {
+  reason: 'outside the gate',
+  why: 'The full run has their current versions.',
+  exclude: [
+    'browser/conformance',
+    'browser/lab',
+    'browser/last-click',
+    'browser/recipe-faults',
+    'browser/recipes',
+    'browser/slow-disk',
+    'browser/static-room',
+    'browser/tabs',
+    'browser/tutorial',
+  ],
+}
+
 export const EXCEPTIONS = {
+  '802b3c9': [...inAll('0.3.0'), SINCE_4DCC88E, OUTSIDE_THE_GATE],
   '4dcc88e': [
-    ...IN_BOTH,
-    {
-      reason: 'internals',
-      why: 'They test single modules, or need builds of still earlier releases.',
-      exclude: [
-        'node/journal-state',
-        'node/mirror',
-        'node/ownership',
-        'node/sync-releases',
-        'node/yjs-releases',
-      ],
-    },
+    ...inAll('0.2.0'),
+    ...BEFORE_802B3C9,
+    SINCE_4DCC88E,
+    OUTSIDE_THE_GATE,
     {
       reason: 'a list has grown',
       why: 'The devtools have a source map.',
@@ -253,22 +278,7 @@ export const EXCEPTIONS = {
       ],
     },
     {
-      reason: 'outside the gate',
-      why: 'The full run has their current versions.',
-      exclude: [
-        'browser/conformance',
-        'browser/lab',
-        'browser/last-click',
-        'browser/recipe-faults',
-        'browser/recipes',
-        'browser/slow-disk',
-        'browser/static-room',
-        'browser/tabs',
-        'browser/tutorial',
-      ],
-    },
-    {
-      reason: 'corrected result',
+      reason: 'conflict',
       why: 'Production builds have their guards again. The option keeps all that these tests expect.',
       patch: [
         [
@@ -298,7 +308,8 @@ export const EXCEPTIONS = {
     },
   ],
   d5a1734: [
-    ...IN_BOTH,
+    ...inAll('0.2.0'),
+    ...BEFORE_802B3C9,
     {
       reason: 'internals',
       why: 'The lab shows the simulator, and uses neither the package nor the rooms of a relay.',

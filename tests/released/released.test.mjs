@@ -15,7 +15,7 @@ const here = path.dirname(fileURLToPath(import.meta.url))
 const releases = (await readdir(here, { withFileTypes: true })).filter((entry) =>
   entry.isDirectory(),
 )
-assert.ok(releases.length >= 6)
+assert.ok(releases.length >= 7)
 
 /** Runs a script of this folder on the data of a release, and returns its output. */
 const check = async (script, release, more) => {
@@ -75,5 +75,10 @@ for (const { name } of releases) {
   if (!existsSync(path.join(here, name, 'server-data'))) continue
   it(`opens the merged changes, files and archive of ${name}`, async () => {
     assert.match(await check('server-formats.mjs', name), /^ok +imported: one more change/m)
+  })
+
+  if (!existsSync(path.join(here, name, 'shared-data'))) continue
+  it(`opens the documents, saved states and sealed value of ${name}`, async () => {
+    assert.match(await check('shared-formats.mjs', name), /^ok +a sealed value/m)
   })
 }
