@@ -1,6 +1,6 @@
 // `createServer`: its options, its relay, and what reaches its users.
 import assert from 'node:assert/strict'
-import { linkSync, readFileSync, statSync } from 'node:fs'
+import { linkSync, readFileSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
 import * as Y from 'yjs'
@@ -13,12 +13,13 @@ import {
   entry,
   listening,
   methods,
+  project,
   relaysOf,
   requestToken,
   visitor,
 } from './app-server.mjs'
 import { secured } from './backend.mjs'
-import { eventually, folderWith, secret } from './support.mjs'
+import { eventually, folderWith, run, secret } from './support.mjs'
 
 const { serverOnly, withArgs } = await entry('methods.js')
 
@@ -39,6 +40,27 @@ describe('createServer', { timeout: 180_000 }, () => {
     await bob.ready
     assert.deepEqual([bob.getState(), readFileSync(path.join(data, 'relay.key'))], [[action], key])
     assert.deepEqual([...first.errors, ...second.errors], [])
+  })
+
+  it('starts after a full disk has stopped its first start', { skip: needsUnix }, async (t) => {
+    const cwd = project({
+      'start.js': `import { createServer } from 'conflux-wasm/server'
+        await createServer({ shared: {}, authorize() {}, data: '.' }).catch(({ message }) => console.log(message))`,
+    })
+    const limited = ['-c', 'ulimit -f 0; exec "$0" start.js', process.execPath]
+    assert.match(await run('sh', limited, { cwd }), /cannot write/)
+    assert.doesNotMatch(readdirSync(cwd).join(), /key/)
+    await appServer(t, { data: cwd })
+  })
+
+  it('replaces the empty keys that an earlier release has left', async (t) => {
+    t.mock.method(console, 'warn', () => {})
+    const data = folderWith({ 'relay.key': '', 'seal.key': '' })
+    const hide = function (value) {
+      return this.unseal(this.seal(value, 'place'), 'place')
+    }
+    const server = await appServer(t, { data, methods: { hide } })
+    assert.equal(await server.perform('r', 'hide', ['ace']), 'ace')
   })
 
   it("gives a page's `undefined` argument to the schema", async (t) => {

@@ -1,13 +1,13 @@
 // Runs the packaged relay as a child process on loopback, and restarts it if it exits.
 import { spawn } from 'node:child_process'
-import { randomBytes } from 'node:crypto'
-import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
 import { parseJson } from '../common/relayhttp.js'
+import { ensureKeyFile, writeKeyFile } from './keyfile.js'
 import { RETRIES } from './runhook.js'
 
 /** @import { ChildProcess } from 'node:child_process' */
@@ -49,17 +49,11 @@ export const relayError = (message) =>
  */
 export const storeKey = (data, key) => {
   const file = path.join(data, key === undefined ? KEY_FILE : `${KEY_FILE}.given`)
-  const options = { mode: 0o600, flush: true }
   try {
     if (mkdirSync(data, { recursive: true, mode: 0o700 }))
       writeFileSync(path.join(data, '.gitignore'), '*\n')
-    if (key !== undefined) {
-      // Another server's relay may be reading the file.
-      writeFileSync(`${file}.${process.pid}`, key, options)
-      renameSync(`${file}.${process.pid}`, file)
-    } else if (!existsSync(file)) {
-      writeFileSync(file, randomBytes(32).toString('hex'), { ...options, flag: 'wx' })
-    }
+    if (key === undefined) ensureKeyFile(file)
+    else writeKeyFile(file, key)
   } catch (/** @type {any} */ cause) {
     const message = `cannot write to ${data} (${cause.message}): check its owner, or set \`data\``
     throw Object.assign(fail('RELAY', message), { cause })

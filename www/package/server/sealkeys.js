@@ -1,10 +1,10 @@
 // The keys for private values: the app's `sealKeys`, or in development one in the data folder.
-import { randomBytes } from 'node:crypto'
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDevelopment, isProduction } from '../common/development.js'
 import { invalid } from '../common/options.js'
 import { deriveKey } from '../common/sealer.js'
+import { ensureKeyFile } from './keyfile.js'
 
 /** @import { SealKey } from '../common/sealer.js' */
 /** @typedef {() => SealKey[]} GetKeys */
@@ -53,8 +53,7 @@ export const developmentKey = ({ data, url, database, relayArgs }) => {
     return undefined
   const file = path.resolve(data, SEAL_KEY_FILE)
   const load = () => {
-    if (!existsSync(file))
-      writeFileSync(file, randomBytes(32).toString('hex'), { mode: 0o600, flush: true, flag: 'wx' })
+    ensureKeyFile(file)
     if (!isDevelopment())
       console.warn(
         `conflux: sealing with the development key in ${file}, which backups do not include: set \`sealKeys\` before you deploy`,
