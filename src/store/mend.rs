@@ -202,7 +202,10 @@ impl<S: Clone + PartialEq> Store<S> {
                 self.answer(order, &asked, snapshot.last, &snapshot.data);
             }
         }
-        if self.giving.asked.is_empty() {
+        // A judge that is about to migrate the room answers once that has succeeded or failed.
+        // Otherwise the first read after a release would get the old version's state.
+        let is_migrating = order.vouches_for_senders() && order.is_leader() && self.can_migrate();
+        if self.giving.asked.is_empty() || is_migrating {
             return None;
         }
         let has_own = self.is_fit() && self.replica.meta.release == Some(self.config.version);

@@ -117,6 +117,35 @@ it("the gateway forwards a backend's requests only on request, and only for a se
   }
 })
 
+it("connectServer names its key if that differs from the server's", async (t) => {
+  const server = await listening(t, { ...app, allowBackend: true })
+  const rooms = CLIENTS.connectServer(server, { key: `"${key}"` })
+  for (const call of [() => rooms.read('r'), () => rooms.perform('r', 'whoami')])
+    await assert.rejects(call, { code: 'UNAUTHORIZED', message: /`key` must be exactly/ })
+})
+
+it('read waits until a migration has finished or failed', async (t) => {
+  const [data, rooms] = [path.join(folderWith(), 'data'), ['r1', 'r2', 'r3', 'r4']]
+  const old = await appServer(t, { ...app, data })
+  for (const room of rooms) await old.perform(room, 'append', ['milk'])
+  await old.close()
+  const migrate = (texts) => {
+    if (texts[0] === 'r4') throw new Error('no')
+    return { texts }
+  }
+  const next = { data, version: 2, migrate, seed: undefined, reduce: (state = {}) => state }
+  const server = await appServer(t, { ...app, ...next })
+  for (const room of rooms.slice(0, 3)) {
+    const { state, version } = await server.read(room)
+    assert.deepEqual([state, version], [{ texts: [room, 'milk'] }, 2])
+  }
+  for (let i = 0; i < 2; i++) {
+    const { state, version } = await server.read('r4')
+    assert.deepEqual([state, version], [['r4', 'milk'], 1])
+  }
+  await eventually(() => server.errors.some(({ code }) => code === 'MIGRATION_FAILED'))
+})
+
 it('connectServer needs no other file, and repeats only what is safe to repeat', async (t) => {
   const [port, file] = [await freePort(), path.join(folderWith(), 'alone.mjs')]
   copyFileSync(path.join(packageDir, 'backend.js'), file)

@@ -22,6 +22,8 @@ const [TIMEOUT, MAX_TIMEOUT] = [10_000, 60_000]
 const GRACE = 2_000
 /** After these errors, the same request may succeed. The first one may have had an effect. */
 const TRANSIENT = ['RELAY', 'RUNNING', 'STORAGE_FAILED']
+const BAD_TOKEN =
+  "the token is invalid: `key` must be exactly the server's, without the quotes of an env file. If it is, compare `kid`, `audience`, `issuer` and the clocks"
 const SERVICE = { sub: 'conflux-service' }
 
 /** @param {Response} response */
@@ -32,8 +34,10 @@ const readAnswer = async (response) => {
   if (text.startsWith('{"error":{"code"')) {
     const { code, message } = JSON.parse(text).error
     const isVerdict = status === 422
+    // The relay does not tell a caller what is wrong with a token, and this client has signed it.
+    const isBadToken = status === 401 && message.startsWith('the token is invalid')
     return {
-      error: fail(code, message),
+      error: fail(code, isBadToken ? BAD_TOKEN : message),
       isVerdict,
       isTransient: !isVerdict && TRANSIENT.includes(code),
     }

@@ -87,7 +87,7 @@ export interface Rooms<State = any, M extends Methods = any> {
   read(room: never): Promise<any>
   /**
    * The state, with every action that was committed before the call. A new room is created and
-   * seeded first.
+   * seeded first, and one of an older version is migrated. If that fails, it has its old `version`.
    */
   read(room: string, options?: ReadOptions): Promise<FirstView<State>>
   /**
