@@ -131,6 +131,23 @@ it('a guest keeps a generated name, a color and one cursor through an outage and
   await noCursor(bob)
 })
 
+it("another user's color may be a theme's variable, and never loads an image", async (t) => {
+  const [ann, bob] = await openTwo(t)
+  const generated = /^oklch\(0.53/
+  for (const [i, [color, expected]] of [
+    ['var(--none, url(/chosen))', generated],
+    ['var(--none, image-set("/chosen" 1x))', generated],
+    ['var(--none, \\75 rl(/chosen))', generated],
+    ['env(none,/**/URL(/chosen))', generated],
+    ['var(--brand, rgb(1 2 3))', /^var\(--brand/],
+    ['color-mix(in srgb, teal, hsl(calc(10 * (2 + 3)) 50% 50%))', /^color-mix/],
+  ].entries()) {
+    await ann.evaluate((it) => globalThis.node.presence.update(it), { name: `Ann ${i}`, color })
+    const avatar = bob.locator(`[part=avatar][title="Ann ${i}"]`)
+    assert.match(await avatar.evaluate((it) => it.style.getPropertyValue('--color')), expected)
+  }
+})
+
 it('two users with one name have two avatars, and a user with two tabs has one', async (t) => {
   const { site } = await listening(t, {
     allowOrigins: [origin],

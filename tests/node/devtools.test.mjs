@@ -68,6 +68,16 @@ describe('devtools', () => {
     assert.equal(entry.querySelector('pre').textContent, '[0]: "<b>milk</b>"\n')
   })
 
+  it('shows a user whose name is no text by their id', async () => {
+    const { id } = leader.status()
+    leader.presence.set({ name: { toString: 1 } })
+    await new Promise((resolve) => node.on('presence', resolve))
+    await leader.perform('append', ['eggs'])
+    await node.read()
+    await frame()
+    assert.equal(text('.log summary span')[1], id)
+  })
+
   it('cuts the node off and connects it again', async () => {
     const button = [...panel.shadowRoot.querySelectorAll('button')].find(
       ({ textContent }) => textContent === 'Offline',

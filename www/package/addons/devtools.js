@@ -53,6 +53,17 @@ const STYLE = `
   p { color: var(--soft); }
 `
 
+/**
+ * The names that users have given themselves, by node. A presence value may be anything.
+ * @param {AnyNode} node
+ */
+const namesIn = (node) =>
+  new Map(
+    node.presence
+      .all()
+      .map(({ id, value }) => [id, typeof value?.name === 'string' ? value.name : undefined]),
+  )
+
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => typeof value === 'object' && value !== null
 /** @param {unknown} value */
@@ -296,7 +307,7 @@ const define = () => {
       const news = this.#entries.filter(({ commit }) => commit.index > this.#newest)
       if (this.#newest === 0) this.#log.replaceChildren()
       this.#newest = news.at(-1)?.commit.index ?? this.#newest
-      const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
+      const names = namesIn(node)
       this.#log.prepend(...news.reverse().map((entry) => this.#entry(entry, names)))
       while (this.#log.childElementCount > ENTRIES) this.#log.lastChild?.remove()
       if (this.#log.childElementCount === 0)
@@ -308,7 +319,7 @@ const define = () => {
      * @param {ReturnType<AnyNode['status']>} status
      */
     #members(node, status) {
-      const names = new Map(node.presence.all().map(({ id, value }) => [id, value?.name]))
+      const names = namesIn(node)
       // A room has no members: who says something about itself is known.
       const ids =
         status.members.length > 0
@@ -323,11 +334,10 @@ const define = () => {
           status.adopted.includes(id) && 'adopted from a closed tab',
           status.hidden.includes(id) && 'hidden',
         ]
-        const name = typeof names.get(id) === 'string' ? names.get(id) : id
         return make(
           'li',
           {},
-          make('b', { textContent: name, title: id }),
+          make('b', { textContent: names.get(id) ?? id, title: id }),
           make('span', { textContent: doing.filter(Boolean).join(', ') }),
         )
       })
@@ -335,7 +345,7 @@ const define = () => {
 
     /**
      * @param {Entry} entry
-     * @param {Map<string, unknown>} names
+     * @param {Map<string, string | undefined>} names
      */
     #entry({ commit, before, after }, names) {
       const { index, term, action, performer, isOwn } = commit

@@ -27,6 +27,19 @@ const wordOf = (words, seed) => words.split(' ')[seed % words.split(' ').length]
 /** @param {unknown} value */
 const textOf = (value) => (typeof value === 'string' && value.trim()) || undefined
 
+/** The functions that a color may have. */
+const COLOR_FUNCTION =
+  /^(rgba?|hsla?|hwb|(ok)?(lab|lch)|color(-mix)?|light-dark|calc|min|max|clamp|var|)\($/i
+
+/**
+ * `CSS.supports` alone accepts anything inside `var()`, such as the URL of an image.
+ * @type {(text: string) => boolean}
+ */
+const isColor = (text) =>
+  CSS.supports('color', text) &&
+  (text.match(/[^\s(),/*]*\(/g) ?? []).every((name) => COLOR_FUNCTION.test(name)) &&
+  !text.includes('\\')
+
 /**
  * What the server has verified counts first. The value comes from another page, and may be anything.
  * @type {(present: Present) => Person}
@@ -39,7 +52,7 @@ export const personOf = ({ id, name, profile, value }) => {
     key,
     name: textOf(name) ?? textOf(value?.name) ?? `${wordOf(TRAITS, seed)} ${wordOf(ANIMALS, seed)}`,
     // At this lightness, white text is readable on every hue.
-    color: color && CSS.supports('color', color) ? color : `oklch(0.53 0.15 ${seed % 360})`,
+    color: color && isColor(color) ? color : `oklch(0.53 0.15 ${seed % 360})`,
     picture: textOf(profile?.picture),
   }
 }
