@@ -2,6 +2,7 @@
 // the room.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import { entry } from './documents.mjs'
 import { imported as conflux, until } from './support.mjs'
 
 const methods = { add: (text) => text }
@@ -126,6 +127,22 @@ it('a new nested field without a new version logs a warning', async (t) => {
   assert.equal(warn.mock.callCount(), 0)
   await open({ theme: 'dark', language: 'en' })
   assert.match(warn.mock.calls[0].arguments[0], /lacks a field/)
+})
+
+it('a collection that has grown logs no such warning', async (t) => {
+  const warn = t.mock.method(console, 'warn', () => {})
+  const { empty, set } = await entry('collection')
+  const reduce = (state = { shapes: empty }, count) => ({
+    shapes: Array.from({ length: count }).reduce((all, _, i) => set(all, i, i), state.shapes),
+  })
+  const first = join(t, 'write', { methods, reduce })
+  await first.perform('add', [100])
+  await join(t, 'read', { methods, reduce }).ready
+  // This saves the state, which the next node loads.
+  await first.close()
+  const second = join(t, 'write', { methods, reduce })
+  await second.ready
+  assert.deepEqual([second.getState().shapes.size, warn.mock.callCount()], [100, 0])
 })
 
 it("a reader converts the old room's actions as they arrive", async (t) => {

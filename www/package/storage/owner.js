@@ -1,6 +1,7 @@
 // Whose a cluster is. Two applications of one site may use the same name for their clusters, such
 // as one from the docs on a port of localhost. Each would destroy the other's state, so the
 // registry has a mark of the application.
+import { isCollection } from '../common/iscollection.js'
 
 /**
  * What is known of an application: the names of its methods, the version of its state, and what its
@@ -33,11 +34,12 @@ const kindOf = (value) =>
  */
 
 /**
- * Skips keys with digits: those are usually ids or dates, which may differ on every visit.
+ * Skips keys with digits: those are usually ids or dates, which may differ on every visit. A
+ * collection's fields depend on its size.
  * @type {(value: any) => Fields}
  */
 const fieldsOf = (value) =>
-  kindOf(value) === 'an object'
+  kindOf(value) === 'an object' && !isCollection(value)
     ? Object.fromEntries(
         Object.keys(value)
           .filter((name) => !/\d/.test(name))
