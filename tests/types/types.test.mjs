@@ -6,3 +6,5 @@ it('the type tests and the examples in the docs compile', () => {
   compile('typescript-7', 'tsconfig.json')
   compile('typescript-7', 'tsconfig.stores.json')
 })
+
+it("a server's types need no DOM library", () => compile('typescript-7', 'tsconfig.node.json'))

@@ -82,6 +82,12 @@ export interface HookContext {
   signal: AbortSignal
 }
 
+/**
+ * `seed` can use the functions of a `Sealer`, and a test that calls it need not pass them: `Keys` is
+ * never inferred, so it has its default there.
+ */
+export type SeedContext<Keys = Sealer> = HookContext & [Keys][Keys extends unknown ? 0 : never]
+
 /** Which perform a verdict or an error belongs to. Its arguments are left out: they may be private. */
 export interface PerformDetails {
   /** The room's name. */
@@ -130,7 +136,9 @@ export interface ServiceOptions<State, M extends Methods> extends Pick<
    * state. It may run more than once, but only one result is committed. Until then, no method and no
    * `mirror` runs, and a page's `ready` waits.
    */
-  seed?(context: HookContext & Sealer): State | null | void | Promise<State | null | void>
+  seed?<Keys extends Sealer = any>(
+    context: SeedContext<Keys>,
+  ): State | null | void | Promise<State | null | void>
   /**
    * Saves the committed state elsewhere. The newest state is mirrored at least once, even after a
    * crash. A later state of the room has a higher `index`, even if the room was replaced, reset or

@@ -29,7 +29,10 @@ export interface DocumentRules<State> {
   ): boolean | string | Error | undefined | void
   /** The app's version. Default 1. */
   version?: number
-  /** Converts the data of an older `version`. A key that nobody has edited is absent. */
+  /**
+   * Converts the data of an older `version`. A key that nobody has edited is absent. A page also runs
+   * it to convert unsent edits, so it must have no side effects.
+   */
   migrate?(stored: any, fromVersion: number): object
 }
 
@@ -50,7 +53,10 @@ export interface SharedOptions<State>
   room?: string
   /** More about the connection, such as the `url` of a server on another origin. */
   channel?: Partial<NodeOptions<any>['channel']>
-  /** Called when a change was rolled back. The default logs a warning. */
+  /**
+   * Called when a change was rolled back. The default logs a warning. If several calls share a
+   * connection, this is that of the latest one that is still open.
+   */
   onRejected?(error: ConfluxError, change: RejectedChange): void
   /** The engine, which a page loads by itself. Pass it to open a document in Node.js or a worker. */
   conflux?: typeof conflux
@@ -121,7 +127,8 @@ export interface Shared<State> {
 
 /**
  * Opens a document that tabs or devices share. Calls with the same name, room and user share one
- * connection in a page. During server rendering, it opens nothing and has only `initial`.
+ * connection in a page. Elsewhere, a call with a function in `channel` has its own.
+ * During server rendering, it opens nothing and has only `initial`.
  */
 export declare function createShared<Initial extends object = {}>(
   options: SharedOptions<Initial>,
@@ -146,6 +153,11 @@ export interface CursorsOptions extends AvatarsOptions {
   area?: string | undefined
 }
 
+/** `HTMLElement`, without needing the DOM library: a server's types import this file. */
+type PageElement = typeof globalThis extends { HTMLElement: { prototype: infer Element } }
+  ? Element
+  : never
+
 /** Has the shape of a Svelte action's result. */
 export interface Widget<Options> {
   update(options: Options): void
@@ -154,12 +166,12 @@ export interface Widget<Options> {
 
 /** Shares the pointer while it is over this element, and shows the pointers of other users there. */
 export declare function cursors(
-  element: HTMLElement,
+  element: PageElement,
   options: CursorsOptions,
 ): Widget<CursorsOptions>
 
 /** Shows an avatar for each user who is present, at the end of this element. */
 export declare function avatars(
-  element: HTMLElement,
+  element: PageElement,
   options: AvatarsOptions,
 ): Widget<AvatarsOptions>

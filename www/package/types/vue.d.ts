@@ -3,6 +3,12 @@ import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } f
 import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus } from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
+/** A node, or the result of `withFirstView`. Unlike `StateSource`, it also fits a node inside a `ref`. */
+export interface Readable<State> {
+  getState(): State
+  getProvisionalState(): State
+}
+
 /**
  * Ties a node to a component's lifetime:
  * `const node = useNode(() => conflux({ … }), () => props.room)`. Calls `make` on mount, and closes
@@ -56,22 +62,22 @@ export declare function usePending(
 
 /** The committed state, or `undefined` without a node. */
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeRefOrGetter<StateSource<State, M>>,
+  node: MaybeRefOrGetter<Readable<State>>,
 ): Readonly<ShallowRef<State>>
 export declare function useConflux<State, M extends Methods>(
-  node: MaybeRefOrGetter<StateSource<State, M> | null | undefined>,
+  node: MaybeRefOrGetter<Readable<State> | null | undefined>,
 ): Readonly<ShallowRef<State | undefined>>
 /**
  * Selects from the committed state, and updates only when the selection changes. `isEqual` defaults
  * to `Object.is`, so pass your own if the selector returns a new object each time.
  */
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeRefOrGetter<StateSource<State, M>>,
+  node: MaybeRefOrGetter<Readable<State>>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected>>
 export declare function useConflux<State, M extends Methods, Selected>(
-  node: MaybeRefOrGetter<StateSource<State, M> | null | undefined>,
+  node: MaybeRefOrGetter<Readable<State> | null | undefined>,
   selector: (state: State) => Selected,
   isEqual?: (a: Selected, b: Selected) => boolean,
 ): Readonly<ShallowRef<Selected | undefined>>
@@ -118,7 +124,7 @@ export declare const Avatars: DefineComponent<AvatarsOptions>
  * their content changes.
  */
 export declare function useView<View = unknown, State = any>(
-  node: MaybeRefOrGetter<StateSource<State> | null | undefined>,
+  node: MaybeRefOrGetter<Readable<State> | null | undefined>,
   select: (state: State, user: Viewer) => unknown,
 ): Readonly<ShallowRef<View | undefined>>
 
