@@ -8,8 +8,8 @@ import { launch, openPage } from '../browser/support.mjs'
 import { edit, startNpm, usesNextTemplate } from '../install/next-app.mjs'
 import { npm } from '../install/project.mjs'
 import { freePort } from '../node/support.mjs'
-import { listening } from '../relay/app-server.mjs'
-import { run } from '../relay/support.mjs'
+import { block, listening } from '../relay/app-server.mjs'
+import { run, secret } from '../relay/support.mjs'
 
 const browser = await launch()
 after(() => browser.close())
@@ -140,6 +140,25 @@ it('a route still runs a node with `serverExternalPackages`', async (t) => {
   const port = await freePort()
   await serve(t, 'start', port, { cwd, env })
   assert.equal(await (await fetch(`http://127.0.0.1:${port}/`)).json(), 7)
+})
+
+it('docs/nextjs.md: a public page reads its room for each request', async (t) => {
+  const rooms = await listening(t, {
+    key: secret,
+    allowBackend: true,
+    methods: { rename: (title) => ({ title }) },
+    reduce: (state = { title: 'At build time' }, action) => action ?? state,
+  })
+  const cwd = createApp({
+    'jsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
+    'lib/rooms.js': `import { connectServer } from 'conflux-wasm/backend'
+      export const rooms = connectServer(${JSON.stringify({ url: `${rooms.site}/conflux`, key: secret })})`,
+    'app/board/page.jsx': await block('nextjs', 'connection()', 'jsx'),
+  })
+  const port = await freePort()
+  await serve(t, 'start', port, { cwd, env })
+  await rooms.perform('board', 'rename', ['Later'])
+  assert.match(await (await fetch(`http://127.0.0.1:${port}/board`)).text(), /<h1>Later</)
 })
 
 it('the template', async (t) => {
