@@ -13,13 +13,16 @@ let count = 0
 export const openDocuments = async (t, common) => {
   const room = `document-${++count}`
   const create = (options) => {
-    const rejected = []
+    const [rejected, messages] = [[], []]
     const channel = { name: 'memory', claims: { sub: `user ${++count}` } }
-    const onRejected = ({ code }, { dropped }) => rejected.push(dropped ? [code, dropped] : code)
+    const onRejected = ({ code, message }, { dropped }) => {
+      rejected.push(dropped ? [code, dropped] : code)
+      messages.push(message)
+    }
     const all = { conflux, room, channel, onRejected, ...common, ...options }
     const page = createShared(all)
     t.after(page.close)
-    return Object.assign(page, { rejected, options: all })
+    return Object.assign(page, { rejected, messages, options: all })
   }
   const open = async (options) => {
     const page = create(options)

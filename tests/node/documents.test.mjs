@@ -67,6 +67,7 @@ describe('defaults', () => {
     })
     const dropped = [{ path: ['cards', 'generated', 'text'], value: 'mine' }]
     assert.deepEqual(bob.rejected, [['SYNC_CONFLICT', dropped]])
+    assert.match(bob.messages[0], /`initial` differs between pages/)
   })
 
   it('may have an id, dates and local properties', async (t) => {
@@ -104,6 +105,7 @@ describe('edits before the data has arrived', () => {
       assert.deepEqual([title, likes, color, idsOf(ann)], ['Stored', 41, 'blue', ['a', 'b']])
       assert.deepEqual(late.get(), ann.get())
       assert.deepEqual(late.rejected, [['SYNC_CONFLICT', [{ path: ['title'], value: 'x' }]]])
+      assert.doesNotMatch(late.messages[0], /`initial`/)
     })
   }
 
@@ -153,6 +155,24 @@ it('calls with the same name, room and user share one node until the last one cl
   assert.equal(node.status().phase, 'closed')
 })
 
+it('onRejected is that of the latest handle that is still open', async (t) => {
+  const { ann } = await openDocuments(t, { ...board, validate: () => false })
+  const told = []
+  const open = async (name) => {
+    const page = createShared({ ...ann.options, onRejected: () => told.push(name) })
+    t.after(page.close)
+    await page.ready()
+    return page
+  }
+  const [route, dialog] = [await open('route'), await open('dialog')]
+  for (const closing of [dialog, route, undefined]) {
+    like(ann)
+    await settle(ann)
+    await closing?.close()
+  }
+  assert.deepEqual([told, ann.rejected], [['dialog', 'route'], ['REJECTED']])
+})
+
 it('other rules need a version, also in a hot reload', async (t) => {
   warnings(t)
   const { ann, create } = await openDocuments(t, board)
@@ -191,6 +211,18 @@ it('bad input has a code, and names what is wrong', async (t) => {
   ann.set('title', NaN)
   await new Promise((resolve) => ann.subscribe(() => ann.get().title === '' && resolve()))
   assert.deepEqual(ann.rejected, ['NOT_JSON'])
+})
+
+it('a value that is nested too deeply is rejected with the limit', async (t) => {
+  inDevelopment(t)
+  const { ann } = await openDocuments(t, board)
+  for (const [i, length] of [600, 20_000].entries()) {
+    const tree = Array.from({ length }).reduce((child) => ({ child }), 1)
+    ann.set('tree', tree)
+    await new Promise((resolve) => ann.subscribe(() => !ann.get().tree && resolve()))
+    assert.equal(ann.rejected[i], 'NOT_JSON')
+    assert.match(ann.messages[i], /^`tree\.child.* nested more than 500 levels deep/)
+  }
 })
 
 it('development warns about a shared change before any user input', async (t) => {

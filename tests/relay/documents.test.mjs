@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import WebSocket from 'ws'
 import { createShared } from '../node/documents.mjs'
+import { warnings } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { listening } from './app-server.mjs'
 import { eventually } from './support.mjs'
@@ -34,6 +35,62 @@ it('validate sees the user and the defaults, and a deleted room shows in the sta
   assert.deepEqual([bob.get().title, rejected], ['Plan', ['title is locked']])
   await server.fetch('/api/rooms/r', { method: 'DELETE' })
   await eventually(() => ann.status().error?.code === 'ROOM_DELETED')
+})
+
+it('outside a page, users with their own token or headers never share a connection', async (t) => {
+  t.mock.method(console, 'warn', () => {})
+  const authors = []
+  const server = await serve(t, {
+    shared: board,
+    authorize: ({ headers: { cookie } }) => ({ sub: cookie, role: ROLES[cookie] }),
+    onPerform: ({ user, error }) => error || authors.push(user),
+  })
+  const ROLES = { ann: 'write', bob: 'read' }
+  // Without a function for the socket, the credentials are all that tells the calls apart.
+  const { WebSocket: builtIn } = globalThis
+  globalThis.WebSocket = WebSocket
+  t.after(() => (globalThis.WebSocket = builtIn))
+  for (const [title, credentials] of Object.entries({
+    first: (cookie) => ({ headers: () => ({ cookie }) }),
+    second: (sub) => ({ token: () => server.token('r', { sub, role: ROLES[sub] }) }),
+  })) {
+    const rejected = []
+    const [ann, bob] = ['ann', 'bob'].map((user) => {
+      const channel = { url: `${server.site}/conflux`, ...credentials(user) }
+      const onRejected = ({ code }) => rejected.push([user, code])
+      return createShared({ ...board, conflux, channel, onRejected })
+    })
+    await Promise.all([ann.ready(), bob.ready()])
+    ann.set('title', title)
+    await ann.node.settled()
+    bob.set('title', 'From the reader')
+    await eventually(() => rejected.length > 0)
+    assert.deepEqual(
+      [rejected, (await server.read('r')).state.title],
+      [[['bob', 'FORBIDDEN']], title],
+    )
+    await Promise.all([ann.close(), bob.close()])
+  }
+  assert.deepEqual(authors, ['ann', 'ann'])
+})
+
+it('a server names the typos in a document, also in production, and starts', async (t) => {
+  const { env } = process
+  t.after(() => (process.env = env))
+  process.env = { ...env, NODE_ENV: 'production' }
+  const warned = warnings(t)
+  const no = () => false
+  for (const [options, expected] of [
+    [{ shared: { ...board, validator: no } }, /no option `validator`.* mean `validate`/],
+    [{ shared: createShared({ ...board, Validate: no }) }, /`Validate`.* mean `validate`/],
+    [{ shared: board, validate: { parse: no } }, /`validate` must be a function, and is an object/],
+    [{ shared: { initial: { likes: 0 }, merge: { likes: 'counter' } } }, /{ kind: 'counter' }/],
+  ]) {
+    const server = await serve(t, options)
+    await server.read('r')
+    assert.equal(warned.length, 1, warned.join())
+    assert.match(warned.pop(), expected)
+  }
 })
 
 it('refuses options that it would ignore', async (t) => {

@@ -4,7 +4,7 @@
 // Components hold on to items, so a view follows its object through other users' edits and moves.
 import { follow, recordsIn } from './follow.js'
 import { internalsOf } from './handle.js'
-import { isContainer, map } from './stores/data/values.js'
+import { MAX_DEPTH, isContainer, map } from './stores/data/values.js'
 
 /** @import { Shared } from '../types/shared.js' */
 /**
@@ -36,16 +36,16 @@ const copyOf = (value) => (Array.isArray(value) ? [...value] : { ...value })
 
 /**
  * Replaces views, and Vue's reactive objects, with their current data.
- * @type {(value: any) => any}
+ * @type {(value: any, depth?: number) => any}
  */
-export const withoutViews = (value) => {
+export const withoutViews = (value, depth = 0) => {
   if (value?.[DATA] || value?.__v_isReactive) return toData(value)
-  if (!isContainer(value) || checked.has(value)) return value
-  // First, so that a cycle ends here. The engine reports it.
+  // The engine reports a cycle, and data that is too deep.
+  if (!isContainer(value) || checked.has(value) || depth > MAX_DEPTH) return value
   checked.add(value)
   const parts = Object.values(value)
-  if (parts.every((part) => Object.is(withoutViews(part), part))) return value
-  const result = map(value, withoutViews)
+  if (parts.every((part) => Object.is(withoutViews(part, depth + 1), part))) return value
+  const result = map(value, (part) => withoutViews(part, depth + 1))
   checked.delete(value)
   return result
 }
@@ -56,7 +56,7 @@ export const withoutViews = (value) => {
  */
 const toData = (value, above = []) => {
   if (value?.[DATA]) return value[DATA]()
-  if (!isContainer(value) || above.includes(value)) return value
+  if (!isContainer(value) || above.includes(value) || above.length > MAX_DEPTH) return value
   return map(value, (part) => toData(part, [...above, value]))
 }
 

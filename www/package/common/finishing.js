@@ -10,6 +10,7 @@ import { contextOf } from './hostof.js'
  * @property {AnyNode} node
  * @property {boolean} [isResend] It sends what a closed node has left in storage.
  * @property {() => void} end Closes the node without waiting any longer.
+ * @property {() => boolean} [cancel] See `resume`.
  * @property {Promise<void>} closed
  * @property {(options: PlainOptions) => Promise<void> | false} blocks Called for each new node,
  *   which waits for the returned promise.
@@ -72,9 +73,19 @@ export const finish = (node, done, timeout, onLoss) => {
   journals?.user.pin()
   /** A logout or a new node has made this one's stored performs somebody else's concern. */
   let isRelieved = false
+  /**
+   * `due` once it closes, or a new node waits for that.
+   * @type {'finishing' | 'due' | 'cancelled'}
+   */
+  let phase = 'finishing'
   /** @type {(value?: unknown) => void} */
-  let close = () => {}
-  const closed = new Promise((resolve) => (close = resolve)).then(async () => {
+  let startClosing = () => {}
+  const close = () => {
+    if (phase === 'cancelled') return
+    phase = 'due'
+    startClosing()
+  }
+  const closed = new Promise((resolve) => (startClosing = resolve)).then(async () => {
     clearTimeout(timer)
     const isStored = journals?.database && (await journals.stored())
     if (!isStored) onLoss?.()
@@ -92,14 +103,23 @@ export const finish = (node, done, timeout, onLoss) => {
       isRelieved = true
       close()
     },
+    cancel() {
+      if (phase !== 'finishing' || context.closing) return false
+      phase = 'cancelled'
+      clearTimeout(timer)
+      journals?.user.unpin()
+      return jobs().delete(job)
+    },
     blocks(next) {
       if (journals?.database && isOtherUser(options, next)) job.end()
       else if (journals?.database && isSameRoom(options, next)) {
+        phase = 'due'
         isRelieved ||= Boolean(next.offline)
         const handOver = async () => (await journals.stored()) && close()
         setTimeout(handOver, node.status().connected ? HANDOVER : 0)
       }
       if (address(next) !== address(options)) return false
+      phase = 'due'
       // The new node reads the room's copy now, before this one closes.
       if (storage) page?.writeCopy?.()
       return closed
@@ -109,6 +129,13 @@ export const finish = (node, done, timeout, onLoss) => {
   done.then(close)
   return closed
 }
+
+/**
+ * Keeps a finishing node open, unless it is too late for that. Returns whether it stays. The promise
+ * of `finish` then never resolves.
+ * @param {AnyNode} node
+ */
+export const resume = (node) => [...jobs()].some((job) => job.node === node && job.cancel?.())
 
 /**
  * Reopens the room of a closed node, and sends its stored performs whenever a connection succeeds.

@@ -138,6 +138,8 @@ const FUNCTIONS = [
   'hot',
 ]
 
+export const NODE_OPTIONS = /* @__PURE__ */ FUNCTIONS.concat(/* @__PURE__ */ Object.keys(OPTIONS))
+
 /**
  * Copies the options for the core, plain values only, with the kind of the cluster. Warns of
  * unknown options.
@@ -176,7 +178,7 @@ export const plain = (options) => {
       throw invalid(`\`${name}\` must be true or false, and is ${describe(options[name])}`)
   }
   for (const name of Object.keys(options)) {
-    if (!(name in OPTIONS) && !FUNCTIONS.includes(name)) {
+    if (!NODE_OPTIONS.includes(name)) {
       console.warn(`conflux: there is no option \`${name}\`: it is ignored`)
     }
   }

@@ -3,7 +3,7 @@ import { internalsOf } from '../bindings/handle.js'
 import { Converter } from '../bindings/stores/data/converter.js'
 import { defaultsOf, withDefaults } from '../bindings/stores/data/defaults.js'
 import { partsOf } from '../bindings/stores/data/parts.js'
-import { META } from '../bindings/stores/data/values.js'
+import { META, isPlain } from '../bindings/stores/data/values.js'
 
 /** @type {(json: any, options: Record<string, any>) => unknown} */
 export const toAppState = (json, { shared, deserialize }) => {
@@ -15,5 +15,5 @@ export const toAppState = (json, { shared, deserialize }) => {
   // See document-model.js.
   if (rules?.doc !== META) return converted
   const { initial = {} } = internalsOf(shared)?.options ?? shared ?? {}
-  return withDefaults(converted.doc, defaultsOf(initial))
+  return withDefaults(isPlain(converted.doc) ? converted.doc : {}, defaultsOf(initial))
 }

@@ -99,7 +99,7 @@ const check = (options, caller) => {
  * @param {Caller} [caller]
  */
 export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
-  const options = expandShared(given)
+  const options = expandShared(given, (message) => console.warn(`conflux: ${message}`))
   check(options, caller)
   const {
     rooms,

@@ -23,6 +23,7 @@ import { ENDED } from '../../common/login.js'
  * @property {'none' | 'fixed' | 'function'} tokens What `channel.token` is.
  * @property {boolean} adopts Its work outlasts a change of `sub` without a logout, as with
  *   `offline: true` in an open document.
+ * @property {boolean} adoptsWhenOpen
  * @property {string | null} subject The `sub` of the last token, or the presumed one.
  * @property {'presumed' | 'settled' | 'confirmed'} certainty `presumed` until the first attempt to
  *   get a token has ended, and `settled` if that has failed.
@@ -38,8 +39,9 @@ import { ENDED } from '../../common/login.js'
  * - `miss`: the token function has failed or returned nothing.
  * - `token`: the node uses a token of `subject` from now on.
  * - `pin`: the node sends only this subject's work, whatever its tokens say later.
+ * - `unpin`: the node is no longer in the background.
  * @typedef {{ type: 'login', id: string, logins: Logins }
- *   | { type: 'leave' | 'forget' | 'miss' }
+ *   | { type: 'leave' | 'forget' | 'miss' | 'unpin' }
  *   | { type: 'token', subject: string, logins: Logins }
  *   | { type: 'pin', subject?: string | null }} OwnerEvent
  */
@@ -50,6 +52,7 @@ export const firstOwner = (url, offline, token, login) => ({
   name: typeof offline === 'string' ? offline : undefined,
   tokens: !token ? 'none' : typeof token === 'function' ? 'function' : 'fixed',
   adopts: offline === true,
+  adoptsWhenOpen: offline === true,
   subject: token ? null : '',
   certainty: token ? 'presumed' : 'confirmed',
   login,
@@ -98,6 +101,8 @@ export const nextOwner = (owner, event) => {
       const login = isLeftover(owner, event.subject, event.logins) ? ENDED : owner.newest
       return { ...owner, subject: event.subject, certainty: 'confirmed', login }
     }
+    case 'unpin':
+      return { ...owner, adopts: owner.adoptsWhenOpen }
     case 'pin': {
       const { subject } = event
       if (owner.tokens !== 'function' || !subject) return { ...owner, adopts: false }

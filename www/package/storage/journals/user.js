@@ -83,6 +83,11 @@ export class User {
     this.#handle({ type: 'pin', subject })
   }
 
+  /** The app uses the node again. */
+  unpin() {
+    this.#handle({ type: 'unpin' })
+  }
+
   /** @param {Partial<Stamp>} stamp */
   authorOf(stamp) {
     return authorOf(this.#owner, stamp, readLogin())

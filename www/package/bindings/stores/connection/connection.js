@@ -6,7 +6,7 @@
 //   what it has sent, or will send at the end of the running handler.
 // - Whatever is taken back from the store is reported: as a rejection, or with a warning.
 import { INTERRUPTIONS, call, fail } from '../../../common/errors.js'
-import { finish, jobs } from '../../../common/finishing.js'
+import { finish, jobs, resume } from '../../../common/finishing.js'
 import { hostOf } from '../../../common/hostof.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
@@ -14,7 +14,7 @@ import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isEmpty, map, pick } from '../data/values.js'
-import { provisionalOf } from '../node/judge.js'
+import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
 import { Outbox } from './outbox.js'
 import { Scheduler } from './scheduler.js'
@@ -225,7 +225,7 @@ export class Connection {
   #compare(shown) {
     const node = this.closed ? undefined : this.node
     if (this.#isPreloaded || !(node || this.closed)) return [shown]
-    const stored = node && provisionalOf(node)
+    const stored = node && repairRoot(this.model, provisionalOf(node))[0]
     const state = stored && withDefaults(stored, this.model.defaults)
     if (state && !this.#unshared.allows(state, shown, this.#hasState)) return [shown]
     const values = this.model.parts
@@ -459,6 +459,17 @@ export class Connection {
     this.#session?.scheduler.cancel()
     const finishing = this.closed ?? (this.#session && this.#finish(this.#session))
     return (this.closed = Promise.all([finishing, cleanup]).then(() => this.#unshared.close()))
+  }
+
+  /**
+   * Cancels `close()` while the node has pending actions and is not closing yet. Returns whether the
+   * connection is open again. The caller must then `diverge()`.
+   */
+  reopen() {
+    if (!this.node?.status().pending || !resume(this.node)) return false
+    this.closed = undefined
+    this.#outbox.open()
+    return true
   }
 
   /** @param {Session} session */

@@ -5,7 +5,7 @@ import { fail } from '../../../common/errors.js'
 import { CHANGE } from '../data/change.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
-import { getIn, isContainer } from '../data/values.js'
+import { META, getIn, isContainer } from '../data/values.js'
 import { MergeWriter } from '../merge/merge-writer.js'
 import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
@@ -213,7 +213,9 @@ export class SyncedPaths {
     }
     if (!written || written.names.length === 0) return written && Promise.resolve()
     const { names } = written
-    const isFirst = this.#sendsFirstValues && unwritten.some(({ name }) => names.includes(name))
+    // A document lacks its first value only if it was deleted, and then migrated by an old release.
+    const sendsFirstValues = this.#sendsFirstValues || status.committed?.[META].unused.length > 0
+    const isFirst = sendsFirstValues && unwritten.some(({ name }) => names.includes(name))
     if (isFirst && !this.#outbox.isClosed) {
       // Preloaded paths may refer to each other, so they are sent together.
       const defaults = readParts(unwritten, this.#page.defaults())

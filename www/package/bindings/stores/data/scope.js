@@ -1,6 +1,6 @@
 // A position in synced data: its path, and the patterns of `local` and `merge` that apply below it.
 import { fail } from '../../../common/errors.js'
-import { isPlain, isSameKind, own } from './values.js'
+import { MAX_DEPTH, isPlain, isSameKind, own } from './values.js'
 
 /** @import { MergeRule } from '../../../types/stores.js' */
 /**
@@ -27,8 +27,6 @@ export const RESERVED = ['__proto__', '@@conflux']
  * Redux's guide to normalized state.
  */
 const ID_LISTS = ['ids', 'allIds']
-/** Deeper data is taken for a cycle. */
-const MAX_DEPTH = 500
 
 /** @type {(pattern: Pattern, key: string | number) => boolean} */
 const matches = ({ path }, key) => path[0] === '*' || path[0] === `${key}`
@@ -149,11 +147,14 @@ export const isEqual = (a, b, scope = scopeAt([])) => {
 /** @type {(a: unknown, b: unknown, list: Scope) => boolean} */
 export const isEqualItem = (a, b, list) => a === b || isEqual(a, b, enterItem(list, a, '*'))
 
-/** @type {(scope: Scope, what: string) => Error} */
-const cannotSync = (scope, what) =>
+const STORE_JSON =
+  'store JSON there, give a Date, Map or Set its kind in `merge`, or name the property in `local`'
+
+/** @type {(scope: Scope, what: string, remedy?: string) => Error} */
+const cannotSync = (scope, what, remedy = STORE_JSON) =>
   fail(
     'NOT_JSON',
-    `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: store JSON there, give a Date, Map or Set its kind in \`merge\`, or name the property in \`local\``,
+    `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: ${remedy}`,
   )
 
 /**
@@ -171,7 +172,12 @@ export const enterShared = (scope, key) => {
  */
 export const toShared = (value, scope) => {
   if (value === null || typeof value === 'boolean' || isId(value)) return value
-  if (scope.depth > MAX_DEPTH) throw cannotSync(scope, 'a cycle')
+  if (scope.depth > MAX_DEPTH)
+    throw cannotSync(
+      scope,
+      `a cycle, or nested more than ${MAX_DEPTH} levels deep`,
+      'store its parts side by side, and refer to them by id',
+    )
   if (Array.isArray(value))
     return Array.from(value, (item, i) => toShared(item, enterItem(scope, item, i)))
   if (isPlain(value))

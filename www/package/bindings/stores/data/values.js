@@ -7,6 +7,8 @@
 export const META = '@@conflux'
 /** The action that gives slices which are shared by actions their first value. */
 export const IMPORT = '@@conflux/import'
+/** Shared data has at most so many levels, which also ends a cycle. */
+export const MAX_DEPTH = 500
 
 /**
  * @param {any} value

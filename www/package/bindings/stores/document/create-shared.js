@@ -1,11 +1,11 @@
 // `createShared`: the app's handle on a document. A page has one document for each name, room and
-// user, however many handles there are.
+// user, however many handles there are. Elsewhere, calls share one only if they are the same user.
 import { fail } from '../../../common/errors.js'
 import { jobs } from '../../../common/finishing.js'
 import { badArgument, checkFunction, describe, invalid } from '../../../common/options.js'
 import { INTERNALS } from '../../handle.js'
 import { withoutViews } from '../../mutable.js'
-import { isPlain } from '../data/values.js'
+import { isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
 import { FIRST_STATUS, SharedDocument } from './shared-document.js'
 
@@ -19,6 +19,7 @@ import { FIRST_STATUS, SharedDocument } from './shared-document.js'
  * @type {Map<string, WeakRef<SharedDocument>>}
  */
 const documents = new Map()
+let handles = 0
 
 /** @param {SharedOptions<any>} options */
 const check = (options) => {
@@ -33,9 +34,19 @@ const check = (options) => {
     if (options[name] !== undefined) checkFunction(name, options[name])
 }
 
+/**
+ * Whether JSON would lose a part of a value, such as a function that returns a token.
+ * @type {(value: any) => boolean}
+ */
+const isOpaque = (value) =>
+  isContainer(value) ? Object.values(value).some(isOpaque) : Object(value) === value
+
 /** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => SharedDocument} */
 const findDocument = (options, loadEngine) => {
   const { name, room, channel, offline, id } = options
+  // A page has one user at a time. A server's modules are shared by the requests of all users.
+  if (!globalThis.document && (!options.conflux || isOpaque(channel)))
+    return new SharedDocument(options, loadEngine)
   const key = JSON.stringify([name, id, room && [room, channel, offline, jobs().logouts]])
   const document = documents.get(key)?.deref() ?? new SharedDocument(options, loadEngine)
   documents.set(key, new WeakRef(document))
@@ -64,18 +75,16 @@ const onServer = () =>
 /** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => Shared<any>} */
 export const createHandle = (options, loadEngine) => {
   check(options)
-  // A server's modules are shared by the requests of all users.
   const isOnServer = !globalThis.document && !options.conflux
-  const document = isOnServer
-    ? new SharedDocument(options, loadEngine)
-    : findDocument(options, loadEngine)
-  document.define(options)
+  const document = findDocument(options, loadEngine)
+  const handle = { options, number: ++handles, isClosed: false }
+  document.define(handle)
   /** @type {Set<Attachment>} */
   const attachments = new Set()
   /** @type {(() => Promise<void>) | undefined} */
   let release
   let opensItself = !isOnServer
-  const open = () => void (opensItself && (release ??= document.retain()))
+  const open = () => void (opensItself && (release ??= document.retain(handle)))
   queueMicrotask(open)
 
   /** @type {Internals} */
@@ -88,7 +97,7 @@ export const createHandle = (options, loadEngine) => {
     },
     own() {
       opensItself = false
-      return () => (isOnServer ? async () => {} : document.retain())
+      return () => (isOnServer ? async () => {} : document.retain(handle))
     },
   }
   const collected = () => {
@@ -133,6 +142,7 @@ export const createHandle = (options, loadEngine) => {
     loaded,
     ready: async () => (await loaded()).ready,
     async close() {
+      handle.isClosed = true
       for (const attachment of attachments) attachment.detach()
       // Edits of this turn must still be sent.
       open()

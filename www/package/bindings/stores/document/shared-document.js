@@ -6,6 +6,9 @@
 // | `loading` | the same, until the engine has come  | waits in memory   |
 // | `open`    | the node's, with the defaults        | is sent           |
 // | `closed`  | the defaults                         | is rejected       |
+//
+// A closed document's node finishes its pending changes in the background. If a component opens the
+// document again meanwhile, it takes that node back: a new one would not show those changes.
 import { call, fail, report } from '../../../common/errors.js'
 import { jobs } from '../../../common/finishing.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
@@ -20,6 +23,13 @@ import { defaultsOf, withDefaults } from '../data/defaults.js'
 /** @typedef {(document: SharedDocument) => DocumentLink} Connect */
 /** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
 /** @typedef {{ base: Slices, values: Slices }} Edits New values, and the state that they replace. */
+
+/**
+ * @typedef {object} Handle One call of `createShared`.
+ * @property {SharedOptions<any>} options
+ * @property {number} number Later calls have higher ones.
+ * @property {boolean} isClosed The app has called its `close()`.
+ */
 
 /** @type {SharedStatus} */
 export const FIRST_STATUS = {
@@ -49,13 +59,24 @@ const closed = () => fail('CLOSED', 'the document is closed')
 export class SharedDocument {
   /** @type {'idle' | 'loading' | 'open' | 'closed'} */
   #phase = 'idle'
-  #users = 0
+  /** @type {Set<{ handle: Handle }>} */
+  #users = new Set()
+  /**
+   * Whose `onRejected` is called: the latest handle that is open, or else the last one that was.
+   * @type {Handle | undefined}
+   */
+  #handle
   #loadEngine
   /** @type {Promise<void> | undefined} */ #loading
   /** @type {Connect | undefined} */ #connect
   /** @type {DocumentLink | undefined} */ link
-  /** That of the link. */
+  /** The format that the current or last link was opened with. */
   #format = ''
+  /**
+   * The link that this handle was the last to release.
+   * @type {{ link: DocumentLink, handle: Handle } | undefined}
+   */
+  #released
   /** @type {SharedStatus['error']} */ #error = null
   /**
    * The edits that wait for the engine. An edit of a first view starts a group with another base.
@@ -89,10 +110,12 @@ export class SharedDocument {
   /**
    * Takes the options of the latest `createShared`. That may run during a render, so listeners hear
    * of it later.
-   * @param {SharedOptions<any>} options
+   * @param {Handle} handle
    */
-  define(options) {
+  define(handle) {
+    const { options } = handle
     if (this.#phase === 'closed') this.#phase = 'idle'
+    if (this.#users.size === 0) this.#handle = handle
     this.options = options
     this.addDefaults(defaultsOf(options.initial ?? {}))
   }
@@ -121,13 +144,35 @@ export class SharedDocument {
     })
   }
 
-  /** Opens the document, and returns a function that releases it. */
-  retain() {
-    this.#users++
+  /**
+   * Opens the document, and returns a function that releases it.
+   * @param {Handle} handle
+   */
+  retain(handle) {
+    const user = { handle }
+    this.#users.add(user)
+    this.#chooseHandle()
+    this.#reopen()
     if (this.#phase === 'idle' || this.#phase === 'closed') this.#loading = this.#load()
     /** @type {Promise<void> | undefined} */
     let released
-    return () => (released ??= this.#release())
+    return () => (released ??= this.#release(user))
+  }
+
+  #chooseHandle() {
+    const open = [...this.#users].map(({ handle }) => handle)
+    this.#handle = open.sort((a, b) => b.number - a.number)[0] ?? this.#handle
+  }
+
+  /** Takes the released link back, if its node still has pending changes of the same user. */
+  #reopen() {
+    const released = this.#released
+    this.#released = undefined
+    if (!released || released.handle.isClosed) return
+    if (this.#format !== formatOf(this.options) || !released.link.reopen()) return
+    this.link = released.link
+    this.#phase = 'open'
+    this.#attempt(() => this.link?.updateDefaults())
   }
 
   async #load() {
@@ -137,7 +182,7 @@ export class SharedDocument {
     this.#phase = 'idle'
     if (!connect) return
     this.#connect = connect
-    if (this.#users > 0 || this.#early) this.#attempt(() => this.#open())
+    if (this.#users.size > 0 || this.#early) this.#attempt(() => this.#open())
   }
 
   #open() {
@@ -157,16 +202,21 @@ export class SharedDocument {
     }
   }
 
-  async #release() {
-    this.#users--
+  /** @param {{ handle: Handle }} user */
+  async #release(user) {
+    this.#users.delete(user)
+    this.#chooseHandle()
     // Also lets unmount handlers edit, and lets a component mount again with the same node.
     await this.#loading
-    if (this.#users > 0) return
+    if (this.#users.size > 0) return
     this.#phase = 'closed'
     if (this.#early) this.#dropEarly(this.#error ?? closed())
+    const { link } = this
+    if (link || user.handle.isClosed) this.#released = link && { link, handle: user.handle }
     const closing = this.#unlink()
     this.notify()
     await closing
+    if (this.#released?.link === link) this.#released = undefined
   }
 
   #unlink() {
@@ -208,7 +258,7 @@ export class SharedDocument {
 
   /** @type {(error: any, change: RejectedChange) => void} */
   reject(error, change) {
-    const { onRejected } = this.options
+    const { onRejected } = this.#handle?.options ?? {}
     if (onRejected) call(onRejected, error, change)
     else console.warn(`conflux: a change was rolled back: ${error.message}. Handle \`onRejected\``)
   }
@@ -234,6 +284,8 @@ export class SharedDocument {
    * @param {EditedView} [view] A first view that the user has edited. Only the difference is sent.
    */
   edit(getChanges, view) {
+    // A component's children can edit before it has opened the document.
+    if (this.#phase === 'idle') this.#reopen()
     this.#applyDefinition()
     const shown = /** @type {Slices | undefined} */ (view?.state)
     const changes = getChanges(shown ?? this.state)

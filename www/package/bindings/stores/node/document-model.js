@@ -4,6 +4,7 @@ import { internalsOf } from '../../handle.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { partsOf, rulesOf } from '../data/parts.js'
 import { META, isPlain } from '../data/values.js'
+import { optionWarnings } from './document-warnings.js'
 import { nodeOptions } from './node-options.js'
 
 /** @import { DocumentRules } from '../../../types/shared.js' */
@@ -27,7 +28,7 @@ const inDocument = (option) => {
  * @returns {[Model, Pick<StoreOptions, 'validate' | 'migrate'>]}
  */
 export const documentModel = (rules, defaults) => {
-  const { merge, local, validate } = rules()
+  const { merge, local, validate, migrate } = rules()
   // No data has the key `META`, so an `id` at the top is a value like any other.
   const all = { ...inDocument(rulesOf(merge)), doc: META }
   /** @type {Model} */
@@ -40,7 +41,7 @@ export const documentModel = (rules, defaults) => {
     accepts: () => false,
     encode: (action) => action,
     defaults: [],
-    root: { name: 'doc', read: (doc) => withDefaults(doc, defaults()) },
+    root: { name: 'doc', read: (doc) => withDefaults(isPlain(doc) ? doc : {}, defaults()) },
   }
   return [
     model,
@@ -54,16 +55,23 @@ export const documentModel = (rules, defaults) => {
             performer,
             next,
           )),
-      migrate: ({ doc }, from) => ({ doc: rules().migrate?.(doc, from) ?? doc }),
+      migrate:
+        migrate &&
+        (({ doc }, from) => {
+          const stored = isPlain(doc) ? doc : {}
+          const migrated = rules().migrate?.(stored, from) ?? stored
+          if (isPlain(migrated)) return { doc: migrated }
+          throw new Error(`it must return a plain object, and returned ${describe(migrated)}`)
+        }),
     },
   ]
 }
 
 /**
  * Replaces a server's option `shared` with the methods and the reducer that it stands for.
- * @type {<Options>(options: Options) => Options}
+ * @type {<Options>(options: Options, warn?: (message: string) => void) => Options}
  */
-export const expandShared = (options) => {
+export const expandShared = (options, warn) => {
   const { shared: given, ...rest } = /** @type {Slices} */ (options ?? {})
   if (given === undefined) return options
   const shared = internalsOf(given)?.options ?? given
@@ -78,6 +86,7 @@ export const expandShared = (options) => {
   )
   if (twice) throw invalid(`\`${twice}\` is both in \`shared\` and beside it: keep one`)
   const { validate = shared.validate, migrate = shared.migrate } = rest
+  if (warn) for (const text of optionWarnings({ ...shared, validate, migrate })) warn(text)
   const { initial = {}, version, maxActionBytes } = shared
   const [model, rules] = documentModel(
     () => ({ ...shared, validate, migrate }),

@@ -2,8 +2,9 @@
 import { fail } from '../../../common/errors.js'
 import { hostOf } from '../../../common/hostof.js'
 import { CHANGE } from '../data/change.js'
-import { IMPORT, META, clone, decode, pick, setIn } from '../data/values.js'
+import { IMPORT, META, clone, decode, isPlain, pick, setIn } from '../data/values.js'
 import { judgeEdits } from '../merge/merge-judge.js'
+import { applyEdits } from '../merge/merge-state.js'
 import { applyChange, checkChange, pathsBetween } from '../patches/patch-change.js'
 import { fitChange } from '../patches/patch-fit.js'
 import { convertChange } from './old-patches.js'
@@ -12,6 +13,7 @@ import { convertChange } from './old-patches.js'
 /** @import { SharingOptions } from '../../../types/stores.js' */
 /** @import { Writer } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
+/** @import { Edit } from '../merge/operations.js' */
 /** @import { Model } from './node-options.js' */
 /**
  * @typedef {{ change: Action, names: string[], after: () => Slices }} Judged What to commit, the
@@ -41,12 +43,27 @@ const refusal = (verdict, name) => {
   )
 }
 
+const notAnObject = () => fail('REJECTED', 'a change must leave the document an object')
+
+/**
+ * The judge of an earlier release may have let a change replace a document with another value.
+ * Returns the state with an empty document in its place, and the edits that lead there.
+ * @type {(model: Model, state: Slices) => [Slices, Edit[]]}
+ */
+export const repairRoot = ({ root }, state) => {
+  if (!root || isPlain(state[root.name]) || state[META].unused.length > 0) return [state, []]
+  /** @type {Edit[]} */
+  const edits = [{ op: 'set', path: [root.name], value: {}, isDefault: true }]
+  return [applyEdits(state, edits), edits]
+}
+
 /** @type {(model: Model, action: Action, state: Slices) => Judged | undefined} */
-const judgeLoad = ({ parts }, action, state) => {
+const judgeLoad = ({ parts, root }, action, state) => {
   const { unused } = state[META]
   const change = checkChange(action, parts)
   const names = Object.keys(change.changes).filter((name) => unused.includes(name))
   change.changes = pick(change.changes, names)
+  if (root && names.some((name) => !isPlain(change.changes[name].value))) throw notAnObject()
   return names.length > 0
     ? { change, names, after: () => applyChange(state, change, unused) }
     : undefined
@@ -91,12 +108,14 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
     return { type: IMPORT, payload: pick(encoded.payload, keys) }
   }
 
-  /** @type {(node: Judge, action: any, state: Slices) => Judged} */
-  const judgeMerge = (node, action, state) => {
+  /** @type {(node: Judge, action: any, state: Slices, repair: Edit[]) => Judged} */
+  const judgeMerge = (node, action, state, repair) => {
     const old =
       action.edits === undefined && convertChange(action, state, model.parts, node.performId)
     const judge = (node.optimistic && predict) || judgeEdits
     const [change, draft] = judge(old || action, state, model.parts)
+    if (model.root && !draft.root(model.root.name).isObject) throw notAnObject()
+    change.edits.unshift(...repair)
     if (old && old.dropped) change.dropped = old.dropped
     return { change, names: draft.names, after: () => draft.state }
   }
@@ -104,10 +123,12 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
   /** @type {(node: Judge, action: Action) => unknown} */
   const judgeChange = (node, action) => {
     const validates = validate && !node.optimistic
-    const state = validates ? node.getProvisionalState() : provisionalOf(node)
+    const current = validates ? node.getProvisionalState() : provisionalOf(node)
+    const [state, repair] = repairRoot(model, current)
     let judged
     if (action.isLoad) judged = judgeLoad(model, action, state)
-    else judged = model.merge ? judgeMerge(node, action, state) : judgePatches(model, action, state)
+    else if (model.merge) judged = judgeMerge(node, action, state, repair)
+    else judged = judgePatches(model, action, state)
     if (!judged || !validates) return judged?.change
 
     const { change, names } = judged
