@@ -12,19 +12,36 @@ export const appOf = ({ version = 1, price = 1, isReordered = false, types = [] 
   reduce(state = { items: [], migrations: [] }, action) {
     if (!action) return state
     const { id, type = 'add' } = action
+    const note = `note${version}`
+    if (type === 'note' || type === 'remove') {
+      const edit = (item) => (type === 'note' ? { ...item, [note]: action.text } : [])
+      return { ...state, items: state.items.flatMap((it) => (it.id === id ? edit(it) : it)) }
+    }
     if (type !== 'add' && !types.includes(type)) {
       // Apps do either with an action that they do not know.
       if (id % 2) throw Object.assign(new Error(`unknown action ${type}`), { code: 'UNKNOWN' })
       return state
     }
     const item = isReordered ? { price, type, id } : { id, type, price }
-    return { ...state, items: [...state.items, item] }
+    return { ...state, items: [...state.items, { ...item, [note]: '' }] }
   },
   migrate: ({ items, migrations }, from) => ({
-    items: items.map((item) => ({ ...item, migratedTo: version })),
+    items: items.map(({ [`note${from}`]: note, ...item }) => ({
+      ...item,
+      [`note${version}`]: note ?? '',
+      migratedTo: version,
+    })),
     migrations: [...migrations, from],
   }),
 })
+
+/** Each version has its own name for an item's note. */
+export const assertShape = ({ items }, version, message) => {
+  for (const item of items) {
+    const notes = Object.keys(item).filter((key) => key.startsWith('note'))
+    assert.deepEqual(notes, [`note${version}`], `${JSON.stringify(item)}\n${message}`)
+  }
+}
 
 const CHANGES = {
   redeploy: (build) => build,
@@ -40,6 +57,8 @@ const CHANGES = {
  * - `perform(action)` and `read()`
  * - `takeReports()`: what the app was told since the last call
  * - `meanwhile(life)`, if other users do something in each release
+ * - `leaveUnsent(actions)`, if a page can store edits that the next release sends
+ * - `takeStates()`, if it records each state that pages have shown since the last call
  */
 export const liveThroughReleases = async (seed, deployment) => {
   let random = Math.imul(seed, 0x9e3779b1)
@@ -62,16 +81,25 @@ export const liveThroughReleases = async (seed, deployment) => {
       applied(action)
     }
     assert.deepEqual(await deployment.read(), expected, story.join('\n'))
+    for (const state of [expected, ...((await deployment.takeStates?.()) ?? [])])
+      assertShape(state, build.version, story.join('\n'))
     if (release === RELEASES) return deployment.stop(deployment.stops[0])
 
     const [how, change] = [pick(deployment.stops), pick(Object.keys(CHANGES))]
+    if (deployment.leaveUnsent) {
+      const [id, text, old] = [nextId(), `release ${release}`, () => pick(expected.items).id]
+      const actions = [{ id }, { type: 'note', id, text }, { type: 'note', id: old(), text }]
+      if (pick([true, false])) actions.push({ type: 'remove', id: old() })
+      await deployment.leaveUnsent(actions)
+      actions.forEach(applied)
+    }
     await deployment.stop(how)
     deployment.takeReports()
     ;[before, build] = [build, CHANGES[change](build, before)]
     const isKill = how.startsWith('kill')
     // Across versions, a reducer that fails on a stored action is refused with `MIGRATION_FAILED`.
     const mayMigrate = !isKill || before.types.length <= build.types.length
-    if (pick([true, false, false]) && mayMigrate) {
+    if (pick([true, Boolean(deployment.leaveUnsent), false]) && mayMigrate) {
       build = { ...build, version: build.version + 1 }
       expected = appOf(build).migrate(expected, before.version)
     }

@@ -166,10 +166,11 @@ impl CoreNode {
         Ok(crate::storage::merge(values.iter().map(Vec::as_slice))?)
     }
 
-    /// What these stored nodes of tabs have: the app's version, a state, and the actions after it.
+    /// What these stored nodes of tabs have, or this cached copy of a room: the app's version, a
+    /// state, and the actions after it. An upgrade to a version above `newest` is left out.
     #[wasm_bindgen(js_name = lastSaved)]
-    pub fn last_saved(&self, nodes: Vec<JsValue>) -> Vec<JsValue> {
-        let Some(last) = read_last_saved(&nodes) else { return Vec::new() };
+    pub fn last_saved(&self, logs: Vec<JsValue>, newest: u32) -> Vec<JsValue> {
+        let Some(last) = read_last_saved(&logs, newest) else { return Vec::new() };
         let texts = [&last.state].into_iter().chain(&last.actions).map(|it| it.text().into());
         [last.version.into()].into_iter().chain(texts).collect()
     }

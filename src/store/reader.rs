@@ -48,11 +48,13 @@ pub struct LastState {
 }
 
 impl LastState {
-    /// Reads a snapshot, which ends at the given index, and the entries after it.
+    /// Reads a snapshot, which ends at the given index, and the entries after it. It stops before an
+    /// upgrade to a version above `newest`.
     pub fn read<'a>(
         snapshot: Option<(Index, Blob)>,
         entries: impl Iterator<Item = &'a Entry>,
         max_sessions: usize,
+        newest: u32,
     ) -> Option<Self> {
         let mut meta = Meta::new(Sessions::with_limit(max_sessions));
         let (mut state, mut actions) = (None, Vec::new());
@@ -63,6 +65,9 @@ impl LastState {
         for entry in entries {
             let Payload::Command(data) = &entry.payload else { continue };
             let Ok(command) = postcard::from_bytes::<Command>(data.as_slice()) else { continue };
+            if matches!(command, Command::Upgrade { version, .. } if version > newest) {
+                break;
+            }
             if !meta.apply(entry.at.index, &command) {
                 continue;
             }

@@ -43,7 +43,7 @@ impl<S: Clone + PartialEq> Store<S> {
         let snapshot = self.checks.adopted.clone().filter(|it| it.0 > log.base().index).or(stored);
         let entries = log.iter_from(snapshot.as_ref().map_or(0, |it| it.0) + 1);
         let entries = entries.take_while(|entry| entry.at.index <= until);
-        let last = LastState::read(snapshot, entries, self.config.max_sessions)?;
+        let last = LastState::read(snapshot, entries, self.config.max_sessions, u32::MAX)?;
         Some((last.state, last.actions))
     }
 

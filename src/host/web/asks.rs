@@ -77,16 +77,20 @@ pub(super) fn read_answer(what: &str, node: &str, value: &JsValue) -> Option<ela
     })
 }
 
-/// The contents of the most recent log of these stored nodes, which has every committed entry.
-pub fn read_last_saved(nodes: &[JsValue]) -> Option<LastState> {
+/// The contents of the most recent of these logs, which has every committed entry. Each is a stored
+/// node of a tab, or the bytes of a room's cached copy.
+pub fn read_last_saved(logs: &[JsValue], newest: u32) -> Option<LastState> {
     let end = |saved: &Saved| {
         let last = saved.entries.last().map(|entry| entry.at);
         last.or(saved.snapshot.as_ref().map(|it| it.last)).map(|at| (at.term, at.index))
     };
-    let saved =
-        nodes.iter().filter_map(|node| Some(read_record(node).ok()?.saved)).max_by_key(end)?;
+    let read = |log: &JsValue| match bytes(log) {
+        Some(copy) => Some(storage::file::read(&copy).ok()?.saved),
+        None => Some(read_record(log).ok()?.saved),
+    };
+    let saved = logs.iter().filter_map(read).max_by_key(end)?;
     let snapshot = saved.snapshot.map(|it| (it.last.index, it.data));
-    LastState::read(snapshot, saved.entries.iter(), Sessions::MAX)
+    LastState::read(snapshot, saved.entries.iter(), Sessions::MAX, newest)
 }
 
 fn get(object: &JsValue, key: &str) -> JsValue {

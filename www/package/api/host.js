@@ -1,6 +1,7 @@
 // What the package's extensions may use of a node, besides its public API. Files, history, stores
 // and the other bindings get it from `hostOf`, and never see the node's `Context`.
 import { emit, emitPending, emitRefused } from './events.js'
+import { readSaved } from './saved.js'
 
 /** @import { Channel } from '../common/channel.js' */
 /** @import { AppOptions, ChannelOptions, PlainOptions } from '../common/options.js' */
@@ -173,5 +174,7 @@ export class JournalHost extends NodeHost {
     this.core = () => context.core
     /** @type {(refusal: Refusal) => void} Emits `refused`. */
     this.refuse = (refusal) => emitRefused(context, refusal)
+    /** @param {number} version */
+    this.readSaved = (version) => readSaved(context, version)
   }
 }

@@ -60,7 +60,8 @@ export class Machine {
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action. A store's `flush` performs what it
    * has held back, `ready` delays the node's promise, and `plain` turns a state into the app's.
-   * `isChange` says that an action needs none of the app's code.
+   * `isChange` says that an action needs none of the app's code, and `migrateChanges` converts those
+   * that an older version has not sent.
    * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
    * it instead of a replay that cannot be undone, and `patience` is how long `close()` waits for each
    * answer, in ms. `sealer` has its keys.
@@ -78,6 +79,7 @@ export class Machine {
    *   cannotCopy?(why: string): void,
    *   patience?(): number,
    *   isChange?(action: unknown): boolean,
+   *   migrateChanges?: import('../storage/journals/migration.js').MigrateChanges,
    *   load?(state: unknown): void,
    *   call?(node: AnyNode, name: string, args: unknown[]): void,
    *   replay?(action: unknown, isMigrated: boolean): void,

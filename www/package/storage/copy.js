@@ -58,7 +58,11 @@ export class RoomCopy {
   /**
    * @param {PlainOptions} options
    * @param {Core} core
-   * @param {{ isConnected(): boolean | undefined, catchUp(): Promise<boolean> }} node
+   * @param {{
+   *   isConnected(): boolean | undefined,
+   *   isOutdated(): boolean,
+   *   catchUp(): Promise<boolean>,
+   * }} node
    * @param {Journals} [journals]
    */
   constructor({ channel: { url, room }, durability }, core, node, journals) {
@@ -90,10 +94,7 @@ export class RoomCopy {
       )
     })
     // What cannot be read is of no use, and the relay has it.
-    const file = await Promise.race([
-      this.#storage.read((label) => this.#mayShow(label)).catch(() => undefined),
-      late,
-    ])
+    const file = await Promise.race([this.read().catch(() => undefined), late])
     clearInterval(look)
     this.#core.restored(/** @type {Uint8Array | undefined} */ (file))
     if (this.#state === 'stopped') return
@@ -104,6 +105,11 @@ export class RoomCopy {
       [document, 'resume', () => this.#acquire()],
     ])
     this.#lock('ifAvailable')
+  }
+
+  /** The stored copy, if it is this user's. */
+  read() {
+    return this.#storage.read((label) => this.#mayShow(label))
   }
 
   /** Waits for the lock. A visible page steals it, once its state is known to be the newest. */
@@ -177,10 +183,13 @@ export class RoomCopy {
       (label && JSON.parse(label).login !== stamp?.login)
     )
       return
+    const store = () => {
+      // The app's next version needs this version's state to convert the queued changes.
+      if (this.#journals?.database && this.#node.isOutdated()) return undefined
+      return begins ? this.#storage.replace(bytes, label) : this.#storage.append(bytes)
+    }
     // After a write that failed there would be a gap, so the next one that counts begins anew.
-    this.#written = begins
-      ? this.#written.catch(() => {}).then(() => this.#storage.replace(bytes, label))
-      : this.#written.then(() => this.#storage.append(bytes))
+    this.#written = (begins ? this.#written.catch(() => {}) : this.#written).then(store)
     this.#written.catch(() => {})
   }
 
@@ -191,9 +200,7 @@ export class RoomCopy {
   refuse(isDeleted) {
     this.#core.forget()
     clearFiles(['cached', this.#name]).catch(() => {})
-    const clear = async () =>
-      (isDeleted || (await this.#storage.read((label) => this.#mayShow(label)))) &&
-      this.#storage.clear()
+    const clear = async () => (isDeleted || (await this.read())) && this.#storage.clear()
     this.#written = this.#written.catch(() => {}).then(clear)
     this.#written.catch(() => {})
   }

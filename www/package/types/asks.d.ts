@@ -146,7 +146,8 @@ export interface CoreNode extends Core {
   destroy(ticket: number): void
   approveReplay(hasCopy: boolean): void
   lastSaved(
-    nodes: (StoredNode | undefined)[],
+    logs: (StoredNode | Uint8Array | undefined)[],
+    newest: number,
   ): [] | [version: number, state: string, ...actions: string[]]
   showSaved(state: unknown): void
   close(patience?: number): void

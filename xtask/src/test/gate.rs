@@ -53,6 +53,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
     "tests/node/documents.test.mjs",
+    "tests/node/document-migrations.test.mjs",
+    "tests/relay/documents.test.mjs",
     "tests/node/gestures.test.mjs",
     // The package's layout, and the docs' links.
     "tests/node/bundles.test.mjs",

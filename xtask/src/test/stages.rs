@@ -39,7 +39,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 16] = [
+const SEEDS: [(&str, &str); 17] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -54,6 +54,7 @@ const SEEDS: [(&str, &str); 16] = [
     ("node/yjs-compaction.", "50"),
     ("relay/conformance.", "10"),
     ("relay/app-life.", "10"),
+    ("browser/app-life.", "5"),
     ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
 ];
@@ -75,6 +76,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/background.",
     "browser/users.",
     "browser/documents.",
+    "browser/app-life.",
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",

@@ -3,13 +3,14 @@ import { encodeArgs, withNulls } from '../../common/args.js'
 import { toBytes, toText } from '../../common/bytetext.js'
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
-import { migratePerform } from './migration.js'
+import { migratePerform, withConversion } from './migration.js'
 import { callsOf } from './stored-journals.js'
 import { removeTail, writeTail } from './tails.js'
 
 /** @import { JournalHost } from '../../api/host.js' */
 /** @import { JournalSet } from './journal-set.js' */
 /** @import { Call, Stored, StoredJournals } from './stored-journals.js' */
+/** @import { Conversion } from './migration.js' */
 /** @import { State } from './journal-state.js' */
 
 /**
@@ -91,22 +92,28 @@ export class LoadedJournal {
   /**
    * Must run before the core's next write, which stores every perform as one of this version.
    * @param {Call[]} calls
+   * @param {Map<Call, Conversion>} [conversions]
    */
-  migrate(calls) {
-    if (this.#host.migratePerform) calls.forEach((call, i) => this.#migrate(this.tickets[i], call))
+  migrate(calls, conversions) {
+    if (!this.#host.migratePerform && !conversions?.size) return
+    calls.forEach((call, i) => this.#migrate(this.tickets[i], call, conversions?.get(call)))
   }
 
   /**
    * @param {number} ticket
    * @param {Call} call
+   * @param {Conversion} [conversion]
    */
-  #migrate(ticket, call) {
+  #migrate(ticket, call, conversion) {
     const { core, tickets } = this.#host
     if (!tickets.waits(ticket)) return
     let error = null
     try {
       const migrated = migratePerform(this.#host, call)
-      if (migrated) return core().amend(ticket, migrated[0], encodeArgs(migrated[1]))
+      if (migrated) {
+        const [name, args] = withConversion(migrated, call, conversion)
+        return core().amend(ticket, name, encodeArgs(args))
+      }
     } catch (/** @type {any} */ thrown) {
       error = thrown
     }

@@ -11,6 +11,7 @@ import { lockName } from './journal.js'
 import { transition } from './journal-state.js'
 import { recoverOutbox, removeOutbox } from './legacy.js'
 import { LoadedJournal } from './loaded.js'
+import { migrateChanges } from './migration.js'
 import { noteOwner, reportGuestWork, keepForOwner } from './others.js'
 import { StoredJournals, byAge, callsOf } from './stored-journals.js'
 import { keysWith, readAll, readTails, removeTail } from './tails.js'
@@ -18,6 +19,7 @@ import { keysWith, readAll, readTails, removeTail } from './tails.js'
 /** @import { JournalEvent, Observation, State } from './journal-state.js' */
 /** @import { JournalHost } from '../../api/host.js' */
 /** @import { JournalSet } from './journal-set.js' */
+/** @import { Conversion } from './migration.js' */
 /** @import { Call, Found, Stored } from './stored-journals.js' */
 /** @typedef {() => Promise<unknown>} Unlock */
 /**
@@ -32,6 +34,7 @@ import { keysWith, readAll, readTails, removeTail } from './tails.js'
  * @property {Observation} observation
  * @property {Stored} [stored]
  * @property {Call[]} calls
+ * @property {Map<Call, Conversion>} [conversions]
  * @property {() => boolean} isValid This page has not changed the journal since it was read.
  */
 
@@ -230,6 +233,7 @@ export class Recovery {
           )
         findings.push(...(await this.#inspect(found, comesFirst)))
       }
+      const conversions = await this.#convert(findings)
       // After a logout, only a connection shows that the user is still there.
       const isThere = !user.hasLoggedOut || this.#host.channel.connected
       if (!isCurrent() || !isThere || owner !== user.stamp.user) return true
@@ -238,13 +242,29 @@ export class Recovery {
         valid.length < findings.length || valid.some(({ observation }) => observation.isLocked)
       // A listener may close the node.
       for (const finding of valid)
-        if (isCurrent()) this.#handle(finding.secret, finding.observation, finding)
+        if (isCurrent())
+          this.#handle(finding.secret, finding.observation, { ...finding, conversions })
       for (const { id, stored } of this.#loaded())
         this.#host.core().postpone(id, this.#journals.isYounger(stored.header))
     } finally {
       for (const secret of this.#entries.keys()) this.#tidy(secret)
     }
     return (await recoverOutbox(this.#host, this.#journals, isCurrent)) || isPending
+  }
+
+  /**
+   * Converts the older versions' changes in the journals that are about to be loaded.
+   * @param {Finding[]} findings Youngest first.
+   */
+  #convert(findings) {
+    /** @param {Finding} finding */
+    const isLoaded = ({ secret, observation }) =>
+      transition(this.#entry(secret).state, observation)[1] === 'load'
+    const oldestFirst = findings.filter(isLoaded).reverse()
+    return migrateChanges(
+      this.#host,
+      oldestFirst.flatMap(({ calls }) => calls),
+    )
   }
 
   /**
@@ -310,7 +330,7 @@ export class Recovery {
    * @param {JournalEvent} event
    * @param {Finding} [finding]
    */
-  #handle(secret, event, { stored, calls = [] } = /** @type {Finding} */ ({})) {
+  #handle(secret, event, { stored, calls = [], conversions } = /** @type {Finding} */ ({})) {
     const [entry, core] = [this.#entry(secret), this.#host.core()]
     const [state, effect] = transition(entry.state, event)
     const { loaded } = entry
@@ -320,7 +340,7 @@ export class Recovery {
       if (effect !== 'watch' && effect !== 'delete') loaded?.unload()
       else if (loaded) core.watchJournal(loaded.id)
     }
-    if (stored && effect === 'load') this.#load(entry, stored, calls)
+    if (stored && effect === 'load') this.#load(entry, stored, calls).migrate(calls, conversions)
     if (stored && effect === 'keepForOwner')
       keepForOwner(this.#host, this.#journals.user, stored, calls)
     if (entry.loaded && effect && state === 'followed') core.follow(entry.loaded.id)
@@ -345,8 +365,7 @@ export class Recovery {
         if (isInterrupted) queueMicrotask(() => run === this.#run && this.stop())
       },
     })
-    entry.loaded = loaded
-    loaded.migrate(calls)
+    return (entry.loaded = loaded)
   }
 
   /**

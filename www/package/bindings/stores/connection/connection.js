@@ -16,6 +16,7 @@ import { isEqual } from '../data/scope.js'
 import { isEmpty, map, pick } from '../data/values.js'
 import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
+import { changeMigrator } from './old-changes.js'
 import { Outbox } from './outbox.js'
 import { Scheduler } from './scheduler.js'
 import { SharedSlices } from './shared-slices.js'
@@ -159,6 +160,7 @@ export class Connection {
       defaults: this.#host.defaults,
       predict: this.#paths.writer.predict,
       flush: () => this.flush(),
+      changeMigrator,
       // So that the store has the state when the app's `await node.ready` continues.
       ready: () => this.#unshared.settle(() => receive('live')),
     }

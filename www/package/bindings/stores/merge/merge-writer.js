@@ -29,6 +29,10 @@ import { suggestRule } from './suggestions.js'
 /** @param {Edit[]} edits */
 const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(joinRuns(edits))).length
 
+/** @param {PackedEdit[]} edits */
+const pathsOf = (edits) =>
+  edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
+
 /** @type {(edit: SetEdit, cell: Cell) => boolean} */
 const isCounting = ({ value }, cell) =>
   typeof value === 'number' &&
@@ -49,12 +53,12 @@ const guarded = (edit, before, freshness) => {
 }
 
 /**
- * The defaults that these paths lead into. Each change brings them until they are committed, because
+ * The defaults that these edits lead into. Each change brings them until they are committed, because
  * the one before it may be rejected.
- * @type {(defaults: Defaults, paths: unknown[][], committed?: Slices) => Defaults}
+ * @type {(defaults: Defaults, edits: PackedEdit[], committed?: Slices) => Defaults}
  */
-const neededDefaults = (defaults, paths, committed) => {
-  const keys = new Set(paths.map(([, key]) => key))
+export const neededDefaults = (defaults, edits, committed) => {
+  const keys = new Set(pathsOf(edits).map(([, key]) => key))
   return defaults.filter(({ path }) => keys.has(path[1]) && getIn(committed, path) === undefined)
 }
 
@@ -63,7 +67,7 @@ export class MergeWriter {
   #model
   #parts
   #rules
-  #newKey = keySource([Math.random(), Math.random()])
+  #newKey
   #warn
   #longValues = new LongValues()
   /** The state that the store has last taken over, with the page's edits since. */
@@ -95,8 +99,10 @@ export class MergeWriter {
   /**
    * @param {{ parts: Part[], merge?: Rules, defaults?: Defaults }} model
    * @param {(message: string) => void} warn
+   * @param {() => string} [newKey]
    */
-  constructor(model, warn) {
+  constructor(model, warn, newKey = keySource([Math.random(), Math.random()])) {
+    this.#newKey = newKey
     const { parts, merge = {} } = (this.#model = model)
     this.#warn = isDevelopment() ? warn : undefined
     this.#parts = parts
@@ -221,14 +227,13 @@ export class MergeWriter {
       editor.apply(edit)
       return { sent, settle }
     })
-    const paths = edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
-    const names = [...new Set(paths.map(([name]) => `${name}`))]
+    const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
     const packed = joinRuns(prepared.map(({ sent }) => sent))
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
     const needsBases = packed.some(({ op }) => op !== 'delta')
-    const defaults = neededDefaults(this.#model.defaults ?? [], paths, link.committed)
+    const defaults = neededDefaults(this.#model.defaults ?? [], edits, link.committed)
     const fields = {
       edits: packed,
       ...(needsBases && { bases: pick(this.#bases, names) }),

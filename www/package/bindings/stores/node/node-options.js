@@ -76,6 +76,7 @@ export const invertSync = (action, before) => {
  *   predict?: Writer['predict'],
  *   flush?: () => void,
  *   ready?: () => Promise<void>,
+ *   changeMigrator?: (model: Model, migrate: any, reduce: any) => unknown,
  * }} page What a store adds. `defaults` returns the app's whole state before any action. A
  *   server has that in `constants` too, because it cannot have come from a user's storage.
  * @returns {Options<any, any>}
@@ -186,6 +187,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     [Symbol.for('conflux.hooks')]: {
       flush: page.flush,
       ready: page.ready,
+      migrateChanges: migrate && page.changeMigrator?.(model, migrate, apply),
       plain,
       /** @param {Slices} state */
       mirror: (state) =>

@@ -1,0 +1,254 @@
+// How an unsent change of an older version is converted. Only browsers store such changes, so these
+// tests hand them over as a journal does. tests/browser/app-life.test.mjs has the whole way.
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { describe, it } from 'node:test'
+import { createShared } from './documents.mjs'
+import { openStore, settle, warnings } from './stores.mjs'
+import { imported as conflux } from './support.mjs'
+
+const contextOf = ({ node }) => node[Symbol.for('conflux.context')]
+
+/**
+ * Version 1 stores `data`, and then makes `edits` without a connection. Version 2 migrates the room,
+ * and sends what it has converted them to. `meanwhile` is another user's edit before that.
+ */
+const release = async (t, { data, edits, meanwhile, v1, v2, library }) => {
+  warnings(t)
+  const room = randomUUID()
+  const open = async (options) => {
+    const channel = { name: 'memory', room, claims: { sub: randomUUID() } }
+    const page = library
+      ? openStore(t, library, options.initial, { ...options, channel })
+      : createShared({ conflux, room, channel, ...options })
+    if (!library) t.after(page.close)
+    await settle({ node: page.node ?? (await page.loaded()) })
+    return page
+  }
+  const [judge, old] = [await open(v1 ?? {}), await open(v1 ?? {})]
+  if (data) judge.set(() => data)
+  await settle(judge, old)
+  const saved = { version: 1, json: JSON.stringify(old.node.getState()), actions: [] }
+  old.node.simulate({ isolated: true })
+  for (const edit of edits) await old.set(edit)
+  await undefined
+  const unsent = [...contextOf(old).tickets.performs.values()].map(({ args }) => args[0])
+  await old.node.close()
+
+  const page = await open({ version: 2, ...v2 })
+  if (meanwhile) page.set(meanwhile)
+  await settle(page)
+  const before = page.get()
+  const results = await contextOf(page)
+    .machine.hooks.migrateChanges(saved, unsent)
+    .catch((error) => unsent.map(() => ({ error })))
+  const dropped = []
+  for (const [i, { change = unsent[i] }] of results.entries())
+    dropped.push(...((await page.node.perform('dispatch', [change]))?.dropped ?? []))
+  await settle(page)
+  const errors = results.flatMap(({ error }) => error?.message ?? [])
+  return { before, after: page.get(), errors, dropped, results, unsent }
+}
+
+const expectState = ({ after, errors, dropped }, expected) =>
+  assert.deepEqual({ after, errors, dropped }, { after: expected, errors: [], dropped: [] })
+
+const cards = [
+  { id: 'a', text: 'one' },
+  { id: 'b', text: 'two' },
+]
+const add = (card) => (state) => ({ cards: [...state.cards, card] })
+const change = (index, fields) => (state) => ({
+  cards: state.cards.with(index, { ...state.cards[index], ...fields }),
+})
+const forEachCard = (convert) => ({
+  migrate: (stored) => ({ ...stored, cards: stored.cards?.map(convert) }),
+})
+
+describe('an unsent edit gets the new shape', () => {
+  it('of a new item, beside what another user has added', async (t) => {
+    const result = await release(t, {
+      data: { cards },
+      edits: [add({ id: 'c', text: '' }), change(2, { text: 'three' })],
+      v2: forEachCard(({ text, ...card }) => ({ ...card, title: text.toUpperCase(), tags: [] })),
+      meanwhile: add({ id: 'd', title: 'FOUR', tags: ['x'] }),
+    })
+    expectState(result, { cards: [...result.before.cards, { id: 'c', title: 'THREE', tags: [] }] })
+  })
+
+  it('when a list becomes a map under another key', async (t) => {
+    const result = await release(t, {
+      data: { cards },
+      edits: [add({ id: 'c', text: 'three' }), (state) => ({ cards: state.cards.slice(1) })],
+      v2: { migrate: (old) => ({ texts: Object.fromEntries(old.cards.map(Object.values)) }) },
+      meanwhile: ({ texts }) => ({ texts: { ...texts, b: 'mine' } }),
+    })
+    expectState(result, { texts: { b: 'mine', c: 'three' } })
+  })
+
+  it('with the defaults that nobody has stored', async (t) => {
+    const result = await release(t, {
+      v1: { initial: { cards } },
+      edits: [change(1, { text: 'mine' })],
+      v2: forEachCard((card) => ({ ...card, tags: [] })),
+    })
+    const expected = [cards[0], { id: 'b', text: 'mine' }].map((card) => ({ ...card, tags: [] }))
+    expectState(result, { cards: expected })
+  })
+
+  it('and still adds to a counter', async (t) => {
+    const like = (key) => (state) => ({ [key]: state[key] + 1 })
+    const result = await release(t, {
+      v1: { merge: { likes: { kind: 'counter' } } },
+      data: { likes: 5 },
+      edits: [like('likes'), like('likes')],
+      v2: { merge: { votes: { kind: 'counter' } }, migrate: ({ likes }) => ({ votes: likes }) },
+      meanwhile: like('votes'),
+    })
+    expectState(result, { votes: 8 })
+  })
+
+  it('and stays as it is if the migration does not concern it', async (t) => {
+    const result = await release(t, {
+      data: { cards, title: '' },
+      edits: [{ title: 'Plan' }, change(0, { text: 'mine' })],
+      v2: forEachCard((card) => ({ ...card, stamp: Math.random() })),
+    })
+    assert.deepEqual(
+      result.results.map((it) => it.change),
+      result.unsent,
+    )
+  })
+
+  it("and does not overwrite another user's item that has got the same number", async (t) => {
+    const { after, before, dropped } = await release(t, {
+      data: { cards: [{ text: 'one' }] },
+      edits: [add({ text: 'mine' })],
+      v2: forEachCard((card, i) => ({ ...card, id: i })),
+      meanwhile: add({ id: 1, text: 'theirs' }),
+    })
+    assert.deepEqual([after, dropped[0].value], [before, [{ id: 1, text: 'mine' }]])
+  })
+
+  for (const library of ['redux', 'zustand']) {
+    for (const [from, to] of [
+      [true, true],
+      [false, true],
+      [false, false],
+    ]) {
+      it(`in ${library}, with its first value, from merge: ${from} to ${to}`, async (t) => {
+        const result = await release(t, {
+          library,
+          v1: { initial: { cards }, merge: from },
+          edits: [add({ id: 'c', text: 'three' }), change(0, { text: 'mine' })],
+          v2: {
+            initial: { notes: [] },
+            merge: to,
+            migrate: (old) => ({ notes: old.cards?.map(({ id, text }) => ({ id, body: text })) }),
+          },
+        })
+        const notes = Object.entries({ a: 'mine', b: 'two', c: 'three' })
+        expectState(result, { notes: notes.map(([id, body]) => ({ id, body })) })
+      })
+    }
+  }
+})
+
+describe('a conversion changes nothing else, although `migrate` uses', () => {
+  const many = Array.from({ length: 300 }, (_, i) => ({ id: i, text: `card ${i}` }))
+  let count = 0
+  for (const [name, generate] of Object.entries({
+    'random numbers': () => Math.random(),
+    'a coin': () => Math.random() < 0.5,
+    'a fast clock': () => performance.now(),
+    'a clock that ticks now and then': () => Math.floor(++count / 1_000),
+    'random ids': () => randomUUID(),
+  })) {
+    for (const key of name === 'random ids' ? ['id', 'token'] : ['stamp']) {
+      it(`${name} for \`${key}\``, async (t) => {
+        const strip = ({ id, ...card }) => (key === 'id' ? card : { id, ...card })
+        // Without an id, an item's text is what identifies it in the migrated list.
+        const text = key === 'id' ? 'text' : 'title'
+        const { before, after, errors, dropped } = await release(t, {
+          data: { cards: many.map(strip) },
+          edits: [
+            (state) => ({ cards: [strip({ id: 'new', text: '' }), ...state.cards] }),
+            change(0, { text: 'first' }),
+            change(6, { text: 'edited' }),
+            (state) => ({ cards: state.cards.toSpliced(10, 1) }),
+          ],
+          v2: forEachCard(({ text: old, ...card }) => ({
+            ...card,
+            [text]: old,
+            [key]: generate(),
+          })),
+        })
+        const [added, ...rest] = after.cards
+        const expected = before.cards.with(5, { ...before.cards[5], [text]: 'edited' })
+        assert.deepEqual([rest, errors, dropped], [expected.toSpliced(9, 1), [], []])
+        assert.deepEqual([added[text], typeof added[key]], ['first', typeof generate()])
+      })
+    }
+  }
+
+  it('random ids for items that it also reshapes, whose edits are then reported', async (t) => {
+    const { before, after, dropped } = await release(t, {
+      data: { cards: [{ text: 'one' }, { text: 'two' }] },
+      edits: [change(0, { text: 'mine' }), add({ text: 'three' })],
+      v2: forEachCard(({ text }) => ({ id: randomUUID(), title: text })),
+    })
+    assert.deepEqual([after.cards.slice(0, 2), after.cards[2].title], [before.cards, 'three'])
+    assert.deepEqual([dropped.length, dropped[0].value], [1, 'mine'])
+  })
+
+  it('random values in an item that moves to another list', async (t) => {
+    const stamp = (card) => ({ ...card, stamp: Math.random() })
+    const result = await release(t, {
+      data: { todo: cards, done: [] },
+      edits: [{ todo: [cards[1]], done: [cards[0]] }],
+      v2: { migrate: ({ todo, done }) => ({ open: todo.map(stamp), closed: done.map(stamp) }) },
+    })
+    const [moved, other] = result.before.open
+    expectState(result, { open: [other], closed: [moved] })
+  })
+
+  it('a random value where the user has none, and the edit sets one', async (t) => {
+    const result = await release(t, {
+      data: { cards },
+      edits: [change(0, { hue: 10, text: 'mine' })],
+      v2: forEachCard(({ id, text, hue }) => ({ id, title: text, hue: hue ?? Math.random() })),
+    })
+    expectState(result, { cards: [{ id: 'a', title: 'mine', hue: 10 }, result.before.cards[1]] })
+  })
+})
+
+describe('an edit is sent as it is if', () => {
+  const card = { id: 'c', text: 'three' }
+  let turns = 0
+  for (const [name, migrate, expected] of [
+    [
+      '`migrate` throws for it',
+      (old) => (old.cards.length > 2 ? assert.fail('too many') : old),
+      /too many/,
+    ],
+    [
+      '`migrate` shuffles the items',
+      (old) => ({ cards: turns++ % 2 ? old.cards : old.cards.toReversed() }),
+      /differently each time/,
+    ],
+    [
+      'it would refer to an id that `migrate` generates',
+      (old, _from, id = randomUUID()) => ({
+        columns: [{ id }],
+        cards: old.cards.map((it) => ({ ...it, column: id })),
+      }),
+      /refer to an id/,
+    ],
+  ]) {
+    it(name, async (t) => {
+      const result = await release(t, { data: { cards }, edits: [add(card)], v2: { migrate } })
+      assert.match(result.errors.join(), expected)
+      assert.deepEqual(result.after, { ...result.before, cards: [...result.before.cards, card] })
+    })
+  }
+})
