@@ -177,14 +177,14 @@ it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons
   }
 })
 
-it('createShared with its hooks, cursors and avatars is at most 10 KB before its engine', (t) => {
+it('createShared with its hooks, cursors and avatars is at most 11 KB before its engine', (t) => {
   assert.doesNotMatch(read('shared.js'), /^(import|await) /m)
   for (const name of FRAMEWORKS) {
     const people = ['react', 'vue'].includes(name) ? 'Avatars, Cursors' : 'avatars, cursors'
     const bytes = sizeOf(`export { createShared } from './shared.js'
       export { ${people}, useDocument, useShared, useStatus } from './${name}.js'`)
     t.diagnostic(`${name}: ${bytes} bytes`)
-    assert.ok(bytes <= 10_000, `${name}: ${bytes}`)
+    assert.ok(bytes <= 11_000, `${name}: ${bytes}`)
   }
 })
 

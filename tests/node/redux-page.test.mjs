@@ -319,9 +319,9 @@ it('routes zundo and redux-undo, so that an undo leaves the work of others alone
 
 it('each way to share a store stays within its size in a bundle', (t) => {
   for (const [names, entry, limit] of [
-    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 34_000],
+    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 36_500],
     ['createStore, reduxOptions', 'redux', 10_000],
-    ['shared', 'zustand', 33_000],
+    ['shared', 'zustand', 35_500],
   ]) {
     const stdin = { contents: `export { ${names} } from './${entry}.js'`, resolveDir: packageDir }
     const bytes = gzipped(

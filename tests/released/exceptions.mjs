@@ -248,7 +248,20 @@ const OUTSIDE_THE_GATE = {
 }
 
 export const EXCEPTIONS = {
-  '802b3c9': [...inAll('0.3.0'), SINCE_4DCC88E, OUTSIDE_THE_GATE],
+  '802b3c9': [
+    ...inAll('0.3.0'),
+    SINCE_4DCC88E,
+    OUTSIDE_THE_GATE,
+    {
+      reason: 'size',
+      why: 'The entries for stores now convert unsent changes, and a document tracks its handles.',
+      patch: [
+        ['node/redux-page', '34_000', '36_500'],
+        ['node/redux-page', '33_000', '35_500'],
+        ['node/bundles', 'bytes <= 10_000', 'bytes <= 11_000'],
+      ],
+    },
+  ],
   '4dcc88e': [
     ...inAll('0.2.0'),
     ...BEFORE_802B3C9,
@@ -302,8 +315,8 @@ export const EXCEPTIONS = {
       reason: 'size',
       why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
       patch: [
-        ['node/redux-page', '27_000', '34_000'],
-        ['node/redux-page', '26_000', '33_000'],
+        ['node/redux-page', '27_000', '36_500'],
+        ['node/redux-page', '26_000', '35_500'],
       ],
     },
   ],
@@ -390,7 +403,7 @@ export const EXCEPTIONS = {
       reason: 'size',
       why: 'The entries for stores now include the merge engine, and the one for history has grown.',
       patch: [
-        ['node/redux-page', 'bytes < 10_000', 'bytes < 34_000'],
+        ['node/redux-page', 'bytes < 10_000', 'bytes < 36_500'],
         ['node/bundles', '? 10_000', '? 11_100'],
       ],
     },
