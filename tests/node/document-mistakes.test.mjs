@@ -36,7 +36,7 @@ describe('a typo is named once, and the document opens', () => {
     [{ colour: 'red' }, /no option `colour`, so it is ignored$/],
     [{ merge: { likes: 'counter' } }, /`likes` the rule 'counter'.* `{ kind: 'counter' }`/],
     [{ merge: { likes: 'count' } }, /{ kind: 'counter' }/],
-    [{ merge: { 'days.*.due': 'date' } }, /{ kind: 'date' }/],
+    [{ merge: { title: 'date' } }, /{ kind: 'date' }/],
     [{ merge: { days: 'positional' } }, /{ kind: 'positional' }/],
     [{ merge: { Likes: counter } }, /`merge` has `Likes`.* mean `likes`\? .* higher `version`/],
     [{ merge: { 'cards.*.lieks': counter } }, /mean `cards\.\*\.likes`/],
@@ -60,7 +60,14 @@ describe('a typo is named once, and the document opens', () => {
 it('right options and values get no warning', async (t) => {
   inDevelopment(t)
   const options = {
-    initial: { ...initial, due: null, seats: new Map(), tags: new Set(), kept: empty },
+    initial: {
+      ...initial,
+      due: null,
+      scores: { team1: 0 },
+      seats: new Map(),
+      tags: new Set(),
+      kept: empty,
+    },
     merge: {
       likes: counter,
       days: 'date',
@@ -70,6 +77,8 @@ it('right options and values get no warning', async (t) => {
       tags: { kind: 'set' },
       kept: { kind: 'whole' },
       'cards.a.likes': counter,
+      'days.*.entries': 'date',
+      'scores.team2': counter,
       'attached.steps': { kind: 'positional' },
     },
     local: ['cards.*.selected', 'cards.*.y', 'box.y', 'draft'],

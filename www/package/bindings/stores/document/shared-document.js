@@ -164,15 +164,19 @@ export class SharedDocument {
     this.#handle = open.sort((a, b) => b.number - a.number)[0] ?? this.#handle
   }
 
-  /** Takes the released link back, if its node still has pending changes of the same user. */
+  /**
+   * Takes the released link back, if its node still has pending changes of the same user. Returns
+   * whether it has.
+   */
   #reopen() {
     const released = this.#released
     this.#released = undefined
-    if (!released || released.handle.isClosed) return
-    if (this.#format !== formatOf(this.options) || !released.link.reopen()) return
+    if (!released || released.handle.isClosed) return false
+    if (this.#format !== formatOf(this.options) || !released.link.reopen()) return false
     this.link = released.link
     this.#phase = 'open'
     this.#attempt(() => this.link?.updateDefaults())
+    return true
   }
 
   async #load() {
@@ -284,8 +288,9 @@ export class SharedDocument {
    * @param {EditedView} [view] A first view that the user has edited. Only the difference is sent.
    */
   edit(getChanges, view) {
-    // A component's children can edit before it has opened the document.
-    if (this.#phase === 'idle') this.#reopen()
+    // A component's children can edit before it opens the document, which it may also never do.
+    if (this.#phase === 'idle' && this.#handle && this.#reopen())
+      setTimeout(this.retain(this.#handle))
     this.#applyDefinition()
     const shown = /** @type {Slices | undefined} */ (view?.state)
     const changes = getChanges(shown ?? this.state)

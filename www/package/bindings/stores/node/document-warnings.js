@@ -58,6 +58,12 @@ const partsOf = (value) => {
 }
 
 /**
+ * How many differences a mistyped key may have. Short and numbered keys are often similar.
+ * @param {string} key
+ */
+const toleranceFor = (key) => (key.length > 3 && !/\d/.test(key) ? 1 : 0)
+
+/**
  * Follows a path through `initial`, and corrects the steps that cannot be meant. A key that is only
  * missing is no mistake: it may have no default, or belong to an attached store.
  * @type {(steps: string[], value: any) => { steps: string[], value: unknown }}
@@ -69,7 +75,7 @@ const follow = ([step, ...rest], value) => {
     if (!item) return follow(['*', step, ...rest], value)
   }
   const keys = isPlain(value) && step !== '*' ? Object.keys(value) : []
-  const key = keys.includes(step) ? step : (closest(step, keys, Number(step.length > 3)) ?? step)
+  const key = keys.includes(step) ? step : (closest(step, keys, toleranceFor(step)) ?? step)
   const inner = follow(rest, step === '*' ? partsOf(value)[0] : own(value, key))
   return { steps: [key, ...inner.steps], value: inner.value }
 }
@@ -90,8 +96,9 @@ const kindMeant = (rule, value) => {
   const records = Array.isArray(value) ? value : [value]
   if (records.some((record) => own(record, rule) !== undefined)) return undefined
   const kind = closest(rule, KINDS, value === undefined || isContainer(value) ? 0 : 2)
-  // A list is never one of these, and its items may well be identified by a `date`.
-  return Array.isArray(value) && /counter|date|map/.test(`${kind}`) ? undefined : kind
+  // The items of a list may well be identified by a `date`.
+  const mayBeList = value === undefined || Array.isArray(value)
+  return mayBeList && (kind === 'date' || kind === 'map') ? undefined : kind
 }
 
 /**
@@ -110,7 +117,7 @@ export const optionWarnings = (options) => {
           `\`${option}\` has \`${name}\`, which matches nothing in \`initial\`: did you mean \`${meant}\`?${version}`,
         )
       const rule = option === 'merge' && paths[name]
-      const kind = typeof rule === 'string' && kindMeant(rule, value)
+      const kind = typeof rule === 'string' && meant === name && kindMeant(rule, value)
       if (kind)
         warnings.push(
           `\`merge\` gives \`${name}\` the rule '${rule}', which is read as the name of an id: did you mean \`{ kind: '${kind}' }\`?${version}`,
