@@ -1,12 +1,16 @@
 // A document's pending edits: when its component comes back, and when the next version finds them.
-/* global board, show, warned */
+/* global board, render, show, warned */
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { buildSync } from 'esbuild'
-import { packageDir } from '../node/support.mjs'
+import WebSocket from 'ws'
+import { createShared } from '../node/documents.mjs'
+import { imported as conflux, packageDir } from '../node/support.mjs'
 import { appServer, siteOf } from '../relay/app-server.mjs'
 import { folderWith } from '../relay/support.mjs'
+import { hasCachedCopy } from './cached-copy.mjs'
 import { startConnection } from './connection.mjs'
 import { serve } from './static.mjs'
 import { closePage, eventually, launch, openContext, openPage, unlocked } from './support.mjs'
@@ -14,7 +18,7 @@ import { closePage, eventually, launch, openContext, openPage, unlocked } from '
 const browser = await launch()
 after(() => browser.close())
 
-const contents = `import { StrictMode, createElement, useEffect } from 'react'
+const contents = `import { StrictMode, Suspense, createElement, useEffect } from 'react'
   import { flushSync } from 'react-dom'
   import { createRoot } from 'react-dom/client'
   import { useDocument, useShared } from './react.js'
@@ -32,6 +36,16 @@ const contents = `import { StrictMode, createElement, useEffect } from 'react'
     const [value, set] = useShared(note, 'text')
     useEffect(() => void onMount?.(note), [note])
     return createElement('textarea', { value, onChange: ({ target }) => set(target.value) })
+  }
+  const Suspended = ({ room }) => {
+    const channel = { url: globalThis.url, headers }
+    globalThis.rendered = useDocument(() => createShared({ room, channel, initial: { text: '' } }))
+    throw new Promise(() => {})
+  }
+  globalThis.render = (props) => {
+    const element = createElement(Suspense, null, createElement(Suspended, props))
+    flushSync(() => createRoot(document.createElement('div')).render(element))
+    return rendered
   }
   const root = createRoot(document.body)
   globalThis.show = (props) =>
@@ -66,6 +80,18 @@ const setUp = async (t) => {
     server = await deploy(rules)
     await server.listen(Number(new URL(site).port))
   }
+  /** Another user edits until the relay has only a snapshot for a page that returns. */
+  const cutLog = async (rules) => {
+    const channel = { url: `${site}/conflux`, WebSocket }
+    const other = createShared({ ...rules, conflux, room: 'a', channel })
+    await other.ready()
+    for (let i = 0; i < 4; i++) {
+      other.set('filler', randomBytes(100_000).toString('hex'))
+      await other.node.settled()
+    }
+    await other.close()
+    await redeploy(rules)
+  }
   const [connection, context] = [await startConnection(t, site), await openContext(t, browser)]
   const open = async () => {
     const page = await openPage(context, origin)
@@ -77,6 +103,7 @@ const setUp = async (t) => {
     open,
     connection,
     redeploy,
+    cutLog,
     textOf: async (room) => (await server.read(room)).state.text,
   }
 }
@@ -133,6 +160,14 @@ describe('coming back to a document during an outage', () => {
     assert.deepEqual([await textOf('a'), await page.evaluate('rejected')], ['saved one!', []])
   })
 
+  it('closes the node again if the component that has edited never mounts', async (t) => {
+    const { page, reconnect, textOf } = await leave(t)
+    await page.evaluate(() => render({ room: 'a' }).set('text', (text) => `${text}!`))
+    await reconnect()
+    await eventually(page, "first.node.status().phase === 'closed'")
+    assert.equal(await textOf('a'), 'saved one!')
+  })
+
   for (const [name, script] of Object.entries({
     'other headers': 'void (globalThis.headers = () => ({}))',
     'a logout': "import('/background.js').then(({ logout }) => logout())",
@@ -156,8 +191,12 @@ describe('an unsent edit of an older version', () => {
     const { name } = (await indexedDB.databases()).find((it) => it.name.startsWith('conflux:room:'))
     await new Promise((resolve) => (indexedDB.deleteDatabase(name).onsuccess = resolve))
   }
-  for (const [name, { options = '', prepare, text, warning = /^$/ }] of Object.entries({
+  for (const [name, { options = '', isLeftOpen, prepare, text, warning = /^$/ }] of Object.entries({
     'is converted with `migrate`': { text: 'SAVED UNSENT' },
+    'also if its page has seen the migrated room, whose log has been cut': {
+      isLeftOpen: true,
+      text: 'SAVED UNSENT',
+    },
     'also if `migratePerform` leaves it as it is': {
       options: 'migratePerform: (name, args) => [name, args]',
       text: 'SAVED UNSENT',
@@ -177,17 +216,23 @@ describe('an unsent edit of an older version', () => {
     },
   })) {
     it(name, async (t) => {
-      const { open, redeploy, textOf } = await setUp(t)
+      const { open, redeploy, cutLog, textOf } = await setUp(t)
       const old = await open()
       await old.evaluate(() => show({ room: 'a', offline: 'ann' }))
       await settled(old)
       await type(old, 'saved')
       await settled(old)
+      await hasCachedCopy(old)
       await old.evaluate('board.node.simulate({ isolated: true })')
       await type(old, ' unsent')
+      await redeploy({ version: 2, migrate })
+      if (isLeftOpen) {
+        await cutLog({ version: 2, migrate })
+        await old.evaluate('board.node.simulate({ isolated: false }), board.node.reconnect()')
+        await eventually(old, () => board.node.status().phase === 'outdated')
+      }
       await old.evaluate('board.node.close()')
       await closePage(old)
-      await redeploy({ version: 2, migrate })
       const page = await open()
       await unlocked(page)
       if (prepare) await page.evaluate(prepare)

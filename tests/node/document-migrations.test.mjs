@@ -11,9 +11,10 @@ const contextOf = ({ node }) => node[Symbol.for('conflux.context')]
 
 /**
  * Version 1 stores `data`, and then makes `edits` without a connection. Version 2 migrates the room,
- * and sends what it has converted them to. `meanwhile` is another user's edit before that.
+ * and sends what it has converted them to. `unseen` and `meanwhile` are another user's edits before
+ * and after the migration.
  */
-const release = async (t, { data, edits, meanwhile, v1, v2, library }) => {
+const release = async (t, { data, edits, unseen, meanwhile, v1, v2, library }) => {
   warnings(t)
   const room = randomUUID()
   const open = async (options) => {
@@ -34,6 +35,8 @@ const release = async (t, { data, edits, meanwhile, v1, v2, library }) => {
   await undefined
   const unsent = [...contextOf(old).tickets.performs.values()].map(({ args }) => args[0])
   await old.node.close()
+  if (unseen) judge.set(unseen)
+  await settle(judge)
 
   const page = await open({ version: 2, ...v2 })
   if (meanwhile) page.set(meanwhile)
@@ -94,6 +97,25 @@ describe('an unsent edit gets the new shape', () => {
     })
     const expected = [cards[0], { id: 'b', text: 'mine' }].map((card) => ({ ...card, tags: [] }))
     expectState(result, { cards: expected })
+  })
+
+  it('with a default that moves into a stored object', async (t) => {
+    const result = await release(t, {
+      v1: { initial: { cards: [] } },
+      data: { board: { title: 'Plan' } },
+      edits: [add(cards[0])],
+      v2: { migrate: ({ board, cards }) => ({ board: { ...board, cards } }) },
+    })
+    expectState(result, { board: { title: 'Plan', cards: [cards[0]] } })
+  })
+
+  it('when ids become strings', async (t) => {
+    const result = await release(t, {
+      data: { cards: cards.map((card, id) => ({ ...card, id })) },
+      edits: [change(1, { text: 'mine' }), (state) => ({ cards: state.cards.toReversed() })],
+      v2: forEachCard((card) => ({ ...card, id: `${card.id}` })),
+    })
+    expectState(result, { cards: [{ id: '1', text: 'mine' }, result.before.cards[0]] })
   })
 
   it('and still adds to a counter', async (t) => {
@@ -191,14 +213,46 @@ describe('a conversion changes nothing else, although `migrate` uses', () => {
     }
   }
 
-  it('random ids for items that it also reshapes, whose edits are then reported', async (t) => {
-    const { before, after, dropped } = await release(t, {
-      data: { cards: [{ text: 'one' }, { text: 'two' }] },
-      edits: [change(0, { text: 'mine' }), add({ text: 'three' })],
-      v2: forEachCard(({ text }) => ({ id: randomUUID(), title: text })),
+  it('the positions of items as their ids', async (t) => {
+    const texts = ['one', 'two', 'three'].map((text) => ({ text }))
+    const result = await release(t, {
+      data: { cards: texts },
+      edits: [{ cards: texts.slice(1) }, change(1, { text: 'mine' })],
+      v2: forEachCard(({ text }, id) => ({ id, title: text })),
+      meanwhile: change(1, { done: true }),
     })
-    assert.deepEqual([after.cards.slice(0, 2), after.cards[2].title], [before.cards, 'three'])
-    assert.deepEqual([dropped.length, dropped[0].value], [1, 'mine'])
+    expectState(result, { cards: [result.before.cards[1], { id: 2, title: 'mine' }] })
+  })
+
+  it("such ids, and they name other items than in the page's older copy", async (t) => {
+    const { before, after, dropped } = await release(t, {
+      data: { cards: ['one', 'two', 'three'].map((text) => ({ text })) },
+      edits: [change(1, { text: 'mine' })],
+      unseen: (state) => ({ cards: state.cards.slice(1) }),
+      v2: forEachCard(({ text }, id) => ({ id, title: text })),
+    })
+    assert.deepEqual([after, dropped.map(({ value }) => value)], [before, ['mine']])
+  })
+
+  it('a clock for the items that are done, and the edit ticks one and unticks another', async (t) => {
+    const { after, errors } = await release(t, {
+      data: { cards: cards.map((card, i) => ({ ...card, done: i === 0 })) },
+      edits: [change(0, { done: false }), change(1, { done: true, text: 'mine' })],
+      v2: forEachCard(({ done, ...card }) => ({ ...card, at: done ? performance.now() : null })),
+    })
+    const [first, { text, at }] = after.cards
+    assert.deepEqual([first.at, text, typeof at, errors], [null, 'mine', 'number', []])
+  })
+
+  it('a random color that other items have already', async (t) => {
+    let turns = 0
+    const pick = () => ['red', 'blue', 'green', 'teal', 'gray'][turns++ % 5]
+    const { before, after, errors } = await release(t, {
+      data: { cards: [{ ...cards[0], color: 'red' }, cards[1]] },
+      edits: [add({ id: 'c' })],
+      v2: forEachCard((card) => ({ color: card.color ?? pick(), ...card, tags: [] })),
+    })
+    assert.deepEqual([after.cards.slice(0, 2), after.cards[2].tags, errors], [before.cards, [], []])
   })
 
   it('random values in an item that moves to another list', async (t) => {
@@ -222,7 +276,38 @@ describe('a conversion changes nothing else, although `migrate` uses', () => {
   })
 })
 
+it('a long queue needs few runs of a deterministic `migrate`', async (t) => {
+  const migrate = t.mock.fn(({ text }) => ({ title: text }))
+  const edits = Array.from({ length: 100 }, (_, i) => ({ text: `${i}` }))
+  expectState(await release(t, { data: { text: '' }, edits, v2: { migrate } }), { title: '99' })
+  assert.ok(migrate.mock.callCount() < 400, `${migrate.mock.callCount()}`)
+})
+
 describe('an edit is sent as it is if', () => {
+  for (const [name, options] of Object.entries({
+    'its item gets a random id and another shape': {
+      v2: forEachCard(({ text }) => ({ id: randomUUID(), title: text })),
+    },
+    'its item gets a random id in a store without `merge`': {
+      library: 'zustand',
+      v1: { initial: { cards: [] } },
+      v2: { initial: { cards: [] }, ...forEachCard((card) => ({ ...card, id: randomUUID() })) },
+    },
+    'its list gets a parent with a random id': {
+      v2: { migrate: (old) => ({ boards: [{ id: randomUUID(), ...old }] }) },
+    },
+  })) {
+    it(name, async (t) => {
+      const data = { cards: [{ text: 'one' }, { text: 'two' }] }
+      const { errors } = await release(t, {
+        data,
+        edits: [change(0, { text: 'mine' })],
+        ...options,
+      })
+      assert.match(errors.join(), /refer to an id that `migrate` generates/)
+    })
+  }
+
   const card = { id: 'c', text: 'three' }
   let turns = 0
   for (const [name, migrate, expected] of [

@@ -141,7 +141,6 @@ export const start = (context, options) => {
       context.core,
       {
         isConnected: () => context.channel?.connected,
-        isOutdated: () => context.core.status().phase === 'outdated',
         catchUp: () =>
           context.catchUp().then(
             () => true,

@@ -41,7 +41,7 @@ export class RoomCopy {
   #release
   /** Cancels the request that waits for the lock. */
   #request = new AbortController()
-  /** @type {'reading' | 'read' | 'stopped'} */
+  /** @type {'reading' | 'read' | 'stopped' | 'kept'} */
   #state = 'reading'
   #mayWrite = false
   #node
@@ -58,11 +58,7 @@ export class RoomCopy {
   /**
    * @param {PlainOptions} options
    * @param {Core} core
-   * @param {{
-   *   isConnected(): boolean | undefined,
-   *   isOutdated(): boolean,
-   *   catchUp(): Promise<boolean>,
-   * }} node
+   * @param {{ isConnected(): boolean | undefined, catchUp(): Promise<boolean> }} node
    * @param {Journals} [journals]
    */
   constructor({ channel: { url, room }, durability }, core, node, journals) {
@@ -184,8 +180,7 @@ export class RoomCopy {
     )
       return
     const store = () => {
-      // The app's next version needs this version's state to convert the queued changes.
-      if (this.#journals?.database && this.#node.isOutdated()) return undefined
+      if (this.#state === 'kept') return undefined
       return begins ? this.#storage.replace(bytes, label) : this.#storage.append(bytes)
     }
     // After a write that failed there would be a gap, so the next one that counts begins anew.
@@ -211,6 +206,15 @@ export class RoomCopy {
     this.#unlisten()
     this.#unlock()
     return this.#written.catch(() => {})
+  }
+
+  /**
+   * Writes nothing more, not even what this turn has brought. The page is outdated, and the app's
+   * next version needs this version's state to convert the queued changes.
+   */
+  keep() {
+    this.stop()
+    this.#state = 'kept'
   }
 
   async close() {

@@ -11,7 +11,8 @@ import { Draft } from '../merge/draft.js'
 import { isGlobal, keySource } from '../merge/identity.js'
 import { adopt, applyEdits, editsTo } from '../merge/merge-state.js'
 import { MergeWriter, neededDefaults } from '../merge/merge-writer.js'
-import { MigrationRuns, valuesAfter } from '../merge/migrated-edit.js'
+import { valuesAfter } from '../merge/migrated-edit.js'
+import { MigrationRuns } from '../merge/migration-runs.js'
 import { Editor } from '../merge/operations.js'
 import { splitRuns } from '../merge/runs.js'
 import { applyChange } from '../patches/patch-change.js'
@@ -20,7 +21,9 @@ import { replacement } from '../patches/patch.js'
 
 /** @import { MigrateChanges } from '../../../storage/journals/migration.js' */
 /** @import { Freshness, Written } from '../data/change.js' */
+/** @import { Defaults } from '../data/defaults.js' */
 /** @import { Action, Slices } from '../data/values.js' */
+/** @import { Migration } from '../merge/migration-runs.js' */
 /** @import { Edit } from '../merge/operations.js' */
 /** @import { Model } from '../node/node-options.js' */
 
@@ -71,18 +74,30 @@ const reuseKeys = (edits) => {
   return () => `${keys.shift() ?? newKey()}`
 }
 
+/**
+ * The values of `state` that `other` lacks, as defaults.
+ * @type {(state: any, other: any, parent: string[]) => Defaults}
+ */
+const missingIn = (state, other, parent) =>
+  defaultsOf(state, parent).flatMap(({ path, value }) => {
+    const known = getIn(other, path.slice(-1))
+    if (known === undefined) return { path, value }
+    return isPlain(value) && isPlain(known) ? missingIn(value, known, path) : []
+  })
+
 class Conversion {
   #model
   #parts
-  #migrate
+  /** @type {Migration} */
+  #migration
   /** The older version's state as it is stored. */
   #stored
   /** That state with the changes so far. */
   #old
   #runs
-  /** The migrated state before any change. */
-  #first
-  /** That state with the converted changes so far. It has keys even without the option `merge`. */
+  /** The runs on that state before any change, from which the migrated state is made. */
+  #firstRuns
+  /** The migrated state with the converted changes so far. It has keys even without `merge`. */
   #state
 
   /**
@@ -93,25 +108,31 @@ class Conversion {
    */
   constructor(model, migrate, stored, changes) {
     const synced = model.parts.filter(({ isSynced }) => isSynced)
-    /** @param {Slices} state */
-    this.#migrate = (state) => {
-      const migrated = migrate(structuredClone(setIn(state, [META], undefined)))
-      const values = new Converter(synced).toJson(readParts(synced, migrated))
+    /** @param {string} json */
+    const run = (json) => {
+      const values = new Converter(synced).toJson(readParts(synced, migrate(JSON.parse(json))))
       const written = synced.filter(({ name }) => values[name] !== undefined)
       return Object.fromEntries(
         written.map(({ name, scope }) => [name, toShared(values[name], scope)]),
       )
     }
+    const idNames = Object.values(model.merge ?? {}).filter((rule) => typeof rule === 'string')
+    this.#migration = { run, idNames: ['id', ...idNames], sameRuns: 0 }
     this.#model = model
     this.#stored = stored
     this.#old = changes.reduce(withFirstValues, stored)
-    this.#runs = new MigrationRuns(this.#old, this.#migrate)
+    this.#runs = this.#firstRuns = this.#runsOn(this.#old)
     const { first } = this.#runs
     this.#parts = synced.filter(({ name }) => name in first)
     const slices = writeParts(this.#parts, {}, first)
-    const old = setIn(this.#old, [META, 'unused'], [])
+    const old = model.merge && setIn(this.#old, [META, 'unused'], [])
     const [, merge] = adopt(slices, this.#parts, model.merge ?? {}, old)
-    this.#state = this.#first = { ...slices, [META]: { merge, unused: [] } }
+    this.#state = { ...slices, [META]: { merge, unused: [] } }
+  }
+
+  /** @param {Slices} state */
+  #runsOn(state) {
+    return new MigrationRuns(setIn(state, [META], undefined), this.#migration)
   }
 
   /**
@@ -124,33 +145,37 @@ class Conversion {
     if (change.isLoad) return this.#convertLoad(change)
     const old = tryChange(this.#old, change)
     if (!old || old === this.#old) throw new Error('it does not fit the state in this browser')
-    const after = new MigrationRuns(old, this.#migrate)
+    const after = this.#runsOn(old)
     if (Object.keys(after.first).length !== this.#parts.length)
       throw new Error('it changes which synced paths have a value')
     const [converted, state] = this.#rewrite(change, after)
+    const defaults = change.defaults && { defaults: this.#defaultsFor(converted) }
     ;[this.#old, this.#runs, this.#state] = [old, after, state]
-    return change.defaults
-      ? { ...converted, defaults: this.#defaults(change, converted) }
-      : converted
+    return { ...converted, ...defaults }
   }
 
   /** @type {(change: Action, after: MigrationRuns) => [Action, Slices]} */
   #rewrite(change, after) {
     const parts = this.#parts
-    const edits = splitRuns(change.edits ?? [])
+    const original = splitRuns(change.edits ?? [])
     const unchanged = this.#tryUnchanged(change)
     /** @param {Slices} values */
     const staysRight = (values) => unchanged && isEqual(readParts(parts, unchanged), values)
     // Most edits are not affected, and then need no further runs of `migrate`.
     if (unchanged && staysRight(after.first)) return [change, unchanged]
-    const idNames = ['id', ...Object.values(this.#model.merge ?? {})]
-    const values = valuesAfter(this.#state, parts, { before: this.#runs, after, edits }, idNames)
+    if (!this.#firstRuns.isRepeated) this.#firstRuns.repeat()
+    const { values, ids } = valuesAfter(this.#state, parts, { before: this.#runs, after, original })
     if (unchanged && staysRight(values)) return [change, unchanged]
 
-    /** @type {Action} */
-    const converted = { type: CHANGE, label: change.label, ...this.#write(change, edits, values) }
-    const applied = converted.edits ?? editsTo(this.#state, parts, values, Math.random())
-    return [converted, applyEdits(this.#state, applied)]
+    const { randomIds, derivedIds } = this.#firstRuns
+    if (ids.some((id) => randomIds.has(id)))
+      throw new Error('the edit would refer to an id that `migrate` generates')
+    // If the room had other items than this browser's copy, such an id may name another one there.
+    const isBlind = ids.some((id) => derivedIds.has(id))
+    const freshness = isBlind ? 'early' : freshnessOf(change, original)
+    const fields = this.#write(values, freshness, reuseKeys(original))
+    const applied = fields.edits ?? editsTo(this.#state, parts, values, Math.random())
+    return [{ type: CHANGE, label: change.label, ...fields }, applyEdits(this.#state, applied)]
   }
 
   /**
@@ -163,46 +188,42 @@ class Conversion {
     return tryChange(this.#state, change)
   }
 
-  /** @type {(change: Action, edits: Edit[], values: Slices) => object} */
-  #write(change, edits, values) {
+  /** @type {(after: Slices, freshness: Freshness, newKey: () => string) => { edits?: Edit[] }} */
+  #write(after, freshness, newKey) {
     const [parts, { merge }] = [this.#parts, this.#model]
-    const dispatch = { before: readParts(parts, this.#state), after: values, label: change.label }
-    const link = { freshness: freshnessOf(change, edits), isConnected: false }
-    const options = { ...link, unwritten: [], isGesture: false }
+    const dispatch = { before: readParts(parts, this.#state), after, label: '' }
+    const options = { freshness, isConnected: false, unwritten: [], isGesture: false }
     if (!merge) return Object(new PatchWriter(() => {}).write(parts, dispatch, options)?.fields)
 
-    const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, reuseKeys(edits))
+    const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, newKey)
     writer.show(this.#state, dispatch.before)
     const written = /** @type {Written} */ (writer.write(parts, dispatch, options))
     /** @type {{ edits?: Edit[] }} */
-    const { edits: converted = [] } = written.fields
-    // `migrate` may number items, and then another page's new item has the same id.
-    const guarded = converted.map((it) => (it.op === 'add' ? { ...it, isGuarded: true } : it))
-    // Without `bases`, the judge reports every edit whose item it does not find.
-    return { edits: guarded }
+    const { edits = [] } = written.fields
+    // `migrate` may number items, and then another page's new item has the same id. Without `bases`,
+    // the judge reports every edit whose item it does not find.
+    return { edits: edits.map((edit) => (edit.op === 'add' ? { ...edit, isGuarded: true } : edit)) }
   }
 
   /**
-   * The migrated defaults that a converted change leads into.
-   * @type {(change: Action, converted: Action) => unknown}
+   * What `migrate` has made of a document's defaults, as far as a change needs it.
+   * @param {Action} change
    */
-  #defaults(change, converted) {
-    // An attached store has a default for each of its keys.
-    const isNested = change.defaults.some((/** @type {Edit} */ { path }) => path.length > 2)
-    const all = this.#parts
-      .flatMap(({ path }) => defaultsOf(getIn(this.#first, path), path))
-      .flatMap((it) => [
-        it,
-        ...(isNested && isPlain(it.value) ? defaultsOf(it.value, it.path) : []),
-      ])
-    return neededDefaults(all, converted.edits, this.#stored)
+  #defaultsFor({ edits }) {
+    const { first } = this.#firstRuns
+    try {
+      return neededDefaults(missingIn(first, this.#runsOn(this.#stored).first, []), edits)
+    } catch {
+      // `migrate` needs a key that somebody else has stored since this browser's copy was made.
+      return neededDefaults(missingIn(first, this.#stored, []), edits)
+    }
   }
 
   /** @type {(load: Action) => Action} */
   #convertLoad(load) {
     const changes = this.#parts
       .filter(({ path }) => getIn(this.#stored, path) === undefined)
-      .map(({ name, path, scope }) => [name, replacement(getIn(this.#first, path), scope)])
+      .map(({ name, scope }) => [name, replacement(this.#firstRuns.first[name], scope)])
     return { ...load, changes: Object.fromEntries(changes) }
   }
 }

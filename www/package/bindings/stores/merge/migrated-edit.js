@@ -1,97 +1,20 @@
-// Finds what an edit of an older version means in this one, by migrating the state before and after
-// the edit.
-//
-// `migrate` may use clocks and random numbers, so its two results can also differ where the edit
-// has done nothing. Both states are therefore migrated several times. A property on which those runs
-// disagree is masked: existing data keeps its value there, and new data takes that of one run.
+// Finds what an edit of an older version means in this one, by comparing the migrated states before
+// and after it. Where `migrate` generates a value (migration-runs.js), existing data keeps its own,
+// and new data takes that of one run.
 import { isEqual } from '../data/scope.js'
 import { isContainer, isSameKind, map } from '../data/values.js'
 import { compareParts } from './compare.js'
 import { Draft } from './draft.js'
 import { keySource } from './identity.js'
+import { MASK } from './migration-runs.js'
 import { Editor } from './operations.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
+/** @import { MigrationRuns } from './migration-runs.js' */
 /** @import { Edit } from './operations.js' */
-
-const MASK = '\0'
-/**
- * Migrating ends when so many runs in a row have found no further property that varies. A coin toss
- * is then taken for the edit's effect less than once in a million times.
- */
-const QUIET_RUNS = 10
-const MAX_RUNS = 100
-
-const unpredictable = () => new Error('`migrate` arranges the data differently each time')
-
-/** @type {(value: unknown, found?: Set<unknown>) => Set<unknown>} */
-const stringsIn = (value, found = new Set()) => {
-  if (typeof value === 'string') found.add(value)
-  if (isContainer(value)) for (const part of Object.values(Object(value))) stringsIn(part, found)
-  return found
-}
-
-/** The runs of `migrate` on one state. */
-export class MigrationRuns {
-  #state
-  #migrate
-  /** @type {Set<unknown> | undefined} */
-  #strings
-  /** How many properties are masked. */
-  masks = 0
-
-  /**
-   * @param {Slices} state
-   * @param {(state: Slices) => Slices} migrate Returns new values for the synced paths, by name.
-   */
-  constructor(state, migrate) {
-    this.#state = state
-    this.#migrate = migrate
-    this.first = migrate(state)
-    this.masked = migrate(state)
-    this.#mask(this.masked, this.first)
-  }
-
-  /** Migrates once more, and returns whether that has masked anything. */
-  repeat() {
-    const { masks } = this
-    this.#mask(this.masked, this.#migrate(this.#state))
-    return this.masks > masks
-  }
-
-  /** @type {(masked: any, other: any) => void} */
-  #mask(masked, other) {
-    const keys = Object.keys(masked)
-    if (!isSameKind(masked, other) || keys.length !== Object.keys(other).length)
-      throw unpredictable()
-    for (const key of keys) {
-      const [known, value] = [masked[key], other[key]]
-      if (known === value || known === MASK) continue
-      if (isContainer(known) || isContainer(value)) {
-        this.#mask(known, value)
-        continue
-      }
-      // If the users' own text changes places, equal positions no longer mean the same item.
-      const isShuffled = (this.#strings ??= stringsIn(this.#state)).has(value)
-      if (isShuffled || Array.isArray(masked) || value === undefined) throw unpredictable()
-      masked[key] = MASK
-      this.masks++
-    }
-  }
-}
-
-/**
- * In turns, so that a clock cannot seem to stand still at two different times.
- * @param {MigrationRuns[]} runs
- */
-const repeatUntilQuiet = (runs) => {
-  for (let [count, quiet] = [0, 0]; quiet < QUIET_RUNS; count++) {
-    if (count === MAX_RUNS) throw unpredictable()
-    quiet = runs.filter((it) => it.repeat()).length > 0 ? 0 : quiet + 1
-  }
-}
+/** @typedef {{ before: MigrationRuns, after: MigrationRuns, original: Edit[] }} OldEdit */
 
 /**
  * What values with the shape of a cell's draft have in its place.
@@ -104,60 +27,79 @@ const valueAt = (values, cell) => {
 }
 
 /**
- * Leaves out an edit of a property that varies on either side. A slow clock may have been masked on
- * one side only.
- * @type {(edit: Edit, draft: Draft, before: Slices, original: Edit[]) => boolean}
+ * A property may be masked on one side only. That is chance if this side has also had the other's
+ * value, as with a slow clock. Otherwise it is the edit's effect, as with `done ? Date.now() : null`.
+ * @type {(edit: Edit, draft: Draft, old: OldEdit) => boolean}
  */
-const isCausedByUser = (edit, draft, before, original) => {
+const isCausedByUser = (edit, draft, { before, after, original }) => {
   const cell = edit.op === 'set' && edit.value !== undefined && draft.find(edit.path)
   if (!cell) return true
-  const old = valueAt(before, cell)
+  const [old, key] = [valueAt(before.masked, cell), `${cell.key}`]
   if (isSameKind(old, edit.value) && !isEqual(old, cell.value))
     throw new Error('the edit would overwrite a value that `migrate` generates')
-  if (edit.value === MASK || edit.value === old) return false
-  return old !== MASK || original.some(({ path }) => isEqual(path, edit.path))
+  // An item that has moved is compared with its real values.
+  if (edit.value === old) return false
+  if (edit.value === MASK) return !after.varied.get(key)?.has(old)
+  const isChance = old === MASK && before.varied.get(key)?.has(edit.value)
+  return !isChance || original.some(({ path }) => isEqual(path, edit.path))
 }
 
 /**
  * Fills the masks in new data with the values of the first run.
- * @type {(values: Slices, after: MigrationRuns, idNames: unknown[]) => Slices}
+ * @type {(values: Slices, after: MigrationRuns) => Slices}
  */
-const unmask = (values, after, idNames) => {
-  const [written, foreignIds] = [new Set(), new Set()]
-  /** @type {(value: any, masked: any, first: any, key?: string) => any} */
-  const visit = (value, masked, first, key) => {
+const unmask = (values, { masked, first, randomIds, derivedIds }) => {
+  const [written, existing] = [new Set(), new Set()]
+  /** @type {(value: any, masked: any, first: any) => any} */
+  const visit = (value, masked, first) => {
     if (isContainer(value))
-      return map(value, (part, key) => visit(part, masked?.[key], first?.[key], key))
+      return map(value, (part, key) => visit(part, masked?.[key], first?.[key]))
     if (masked !== MASK) return value
     if (value === MASK) written.add(first)
-    else if (idNames.includes(key)) foreignIds.add(first)
+    // The room has another id here than this run.
+    else if (value !== first) existing.add(first).add(value)
     return value === MASK ? first : value
   }
-  const result = visit(values, after.masked, after.first)
-  // The real migration has generated other ids for the existing data.
-  if ([...written].some((value) => foreignIds.has(value)))
+  const result = visit(values, masked, first)
+  if ([...written].some((it) => existing.has(it) && (randomIds.has(it) || derivedIds.has(it))))
     throw new Error('the edit would refer to an id that `migrate` generates')
   return result
 }
 
 /**
- * The values of the synced paths after an edit. Throws if they cannot be told.
+ * The ids by which an edit finds existing items.
+ * @param {Edit} edit
+ */
+const idsIn = (edit) => [
+  ...[...edit.path, ...(edit.op === 'move' ? edit.to : [])].flatMap((step) => {
+    if (typeof step === 'string') return []
+    return Array.isArray(step) ? step : step.id
+  }),
+  ...(edit.op === 'order' ? edit.places.flatMap(({ ids }) => ids) : []),
+]
+
+/**
+ * The values of the synced paths after an edit, and the ids of the items that it changes. Throws if
+ * the values cannot be told.
  * @param {Slices} state What was migrated from the state before the edit.
  * @param {Part[]} parts
- * @param {{ before: MigrationRuns, after: MigrationRuns, edits: Edit[] }} edit
- * @param {unknown[]} idNames
+ * @param {OldEdit} old
  */
-export const valuesAfter = (state, parts, { before, after, edits: original }, idNames) => {
-  repeatUntilQuiet([before, after])
+export const valuesAfter = (state, parts, old) => {
+  const { before, after } = old
+  // `after` has run once already. In this order, a clock that stands still during its runs has the
+  // same time in a run of `before`.
+  before.repeat()
+  after.repeat()
   const draft = new Draft(state, parts)
   const context = { draft, newKey: keySource(Math.random()) }
   const edits = compareParts(parts, before.masked, after.masked, context).filter((edit) =>
-    isCausedByUser(edit, draft, before.masked, original),
+    isCausedByUser(edit, draft, old),
   )
-  if (edits.length === 0 && after.masks > 0)
+  if (edits.length === 0 && !isEqual(before.first, after.first))
     throw new Error('the edit cannot be told from the values that `migrate` generates')
   const editor = new Editor(draft)
   for (const edit of edits) editor.apply(edit)
   const values = Object.fromEntries(parts.map(({ name }) => [name, draft.root(name).value]))
-  return unmask(values, after, idNames)
+  return { values: unmask(values, after), ids: edits.flatMap(idsIn) }
 }
