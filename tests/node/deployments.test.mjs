@@ -250,6 +250,9 @@ describe('a rolling update', { timeout: 120_000 }, () => {
 })
 
 describe('a folder that is restored from an old copy', { timeout: 120_000 }, () => {
+  // If the member with the lost action won an election, the other two would report the rollback.
+  const NEVER_LEADS = { electionTimeout: { min: 60_000, max: 61_000 } }
+
   it('reports STORAGE_ROLLED_BACK and rejoins empty', async (test) => {
     const site = new Site(test)
     // Only this leader knows what the member has acknowledged, so it must outlast a busy machine.
@@ -281,7 +284,7 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
     await restore()
     const [restored] = await site.startAll(['blue1', 'blue3'])
     await restored.perform('append', ['wednesday'])
-    const witness = site.start('blue2')
+    const witness = site.start('blue2', NEVER_LEADS)
     await assert.rejects(witness.ready, { code: 'CLUSTER_ROLLED_BACK' })
     await witness.close()
     const folder = site.folder('blue2')
@@ -305,7 +308,7 @@ describe('a folder that is restored from an old copy', { timeout: 120_000 }, () 
     await restore()
     for (const day of ['wednesday', 'thursday']) await work(['blue1', 'blue3'], Array(10).fill(day))
     await site.startAll(['blue1', 'blue3'])
-    await assert.rejects(site.start('blue2').ready, { code: 'CLUSTER_ROLLED_BACK' })
+    await assert.rejects(site.start('blue2', NEVER_LEADS).ready, { code: 'CLUSTER_ROLLED_BACK' })
   })
 })
 

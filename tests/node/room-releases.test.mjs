@@ -146,7 +146,9 @@ for (const { name, skip, conflux: released } of RELEASES)
         await join(t, old === 'judge' ? released : current, newUrl, 'judge').ready
         const page = join(t, old === 'page' ? released : current, newUrl, 'write')
         assert.deepEqual(await page.perform('show', [1, undefined]), ['1', 'null'])
-        assert.deepEqual(await page.perform('parse', [undefined, undefined]), ['undefined', 'null'])
+        // 802b3c9 is the first release that lets a schema tell them apart.
+        const second = name === '802b3c9' ? 'undefined' : 'null'
+        assert.deepEqual(await page.perform('parse', [undefined, undefined]), ['undefined', second])
       },
     )
 

@@ -253,6 +253,17 @@ export const EXCEPTIONS = {
     SINCE_4DCC88E,
     OUTSIDE_THE_GATE,
     {
+      reason: 'internals',
+      why: 'It assumes that a returning member loses an election, and at times hangs with 802b3c9 too.',
+      patch: [
+        [
+          'node/deployments',
+          "site.start('blue2')",
+          "site.start('blue2', { electionTimeout: { min: 60_000, max: 61_000 } })",
+        ],
+      ],
+    },
+    {
       reason: 'size',
       why: 'The entries for stores now convert unsent changes, and a document tracks its handles.',
       patch: [
