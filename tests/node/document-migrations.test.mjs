@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { describe, it } from 'node:test'
+import { createStore } from 'zustand/vanilla'
 import { createShared } from './documents.mjs'
 import { openStore, settle, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
@@ -31,7 +32,7 @@ const release = async (t, { data, edits, unseen, meanwhile, v1, v2, library }) =
   await settle(judge, old)
   const saved = { version: 1, json: JSON.stringify(old.node.getState()), actions: [] }
   old.node.simulate({ isolated: true })
-  for (const edit of edits) await old.set(edit)
+  for (const edit of edits) await (edit.run ? edit.run(old) : old.set(edit))
   await undefined
   const unsent = [...contextOf(old).tickets.performs.values()].map(({ args }) => args[0])
   await old.node.close()
@@ -107,6 +108,45 @@ describe('an unsent edit gets the new shape', () => {
       v2: { migrate: ({ board, cards }) => ({ board: { ...board, cards } }) },
     })
     expectState(result, { board: { title: 'Plan', cards: [cards[0]] } })
+  })
+
+  it('also if it is an undo, a gesture, or a part of a long text', async (t) => {
+    const long = 'word '.repeat(100)
+    const drag = async (page) => {
+      const end = page.gesture()
+      for (let x = 1; x <= 5; x++) await page.set(change(1, { x }))
+      end()
+    }
+    const result = await release(t, {
+      data: { cards },
+      edits: [
+        change(0, { text: long }),
+        change(0, { text: `${long}!` }),
+        add({ id: 'c', text: 'undone' }),
+        { run: (page) => void page.undo() },
+        { run: drag },
+      ],
+      v2: forEachCard(({ id, text, x = 0 }) => ({ id, title: text, at: { x } })),
+    })
+    assert.ok(result.unsent.some(({ label }) => label === '@@conflux/undo'))
+    assert.ok(result.unsent.some(({ edits }) => edits[0].op === 'splice'))
+    const expected = [
+      { id: 'a', title: `${long}!`, at: { x: 0 } },
+      { id: 'b', title: 'two', at: { x: 5 } },
+    ]
+    expectState(result, { cards: expected })
+  })
+
+  it('in an attached store', async (t) => {
+    const store = createStore(() => ({ cards: [], filter: 'all' }))
+    const result = await release(t, {
+      edits: [
+        { run: (page) => void page.attach('todos', store) },
+        { run: () => store.setState(add(cards[0])) },
+      ],
+      v2: { migrate: ({ todos }) => (todos ? { todos: { items: todos.cards } } : {}) },
+    })
+    expectState(result, { todos: { items: [cards[0]] } })
   })
 
   it('when ids become strings', async (t) => {
