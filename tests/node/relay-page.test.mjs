@@ -183,9 +183,8 @@ describe('docs/relay*.md', () => {
     await sh(save)
     await node.perform('append', ['new'])
     await assert.rejects(sh(restore), /already/)
-    await sh(remove)
     // This blocks, so the node sends its next perform before it can notice that the relay has closed the room.
-    execSync(restore, { cwd: folder, env })
+    execSync(`${remove}\n${restore}`, { cwd: folder, env })
     const told = errorOf(node, 'ROOM_ROLLED_BACK')
     await assert.rejects(node.perform('append', ['waiting']), { code: 'OUTCOME_UNKNOWN' })
     await told
