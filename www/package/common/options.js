@@ -178,7 +178,7 @@ export const plain = (options) => {
       throw invalid(`\`${name}\` must be true or false, and is ${describe(options[name])}`)
   }
   for (const name of Object.keys(options)) {
-    if (!NODE_OPTIONS.includes(name)) {
+    if (!(name in OPTIONS) && !FUNCTIONS.includes(name)) {
       console.warn(`conflux: there is no option \`${name}\`: it is ignored`)
     }
   }
