@@ -7,7 +7,7 @@ import { clearFiles } from './filedatabase.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { PlainOptions } from '../common/options.js' */
-/** @import { Core } from '../types/asks.js' */
+/** @import { CoreNode } from '../types/asks.js' */
 /** @import { Journals } from './journals/journals.js' */
 
 export const COPY_PREFIX = 'conflux:room:'
@@ -41,7 +41,7 @@ export class RoomCopy {
   #release
   /** Cancels the request that waits for the lock. */
   #request = new AbortController()
-  /** @type {'reading' | 'read' | 'stopped' | 'kept'} */
+  /** @type {'reading' | 'read' | 'stopped'} */
   #state = 'reading'
   #mayWrite = false
   #node
@@ -54,10 +54,15 @@ export class RoomCopy {
    * @type {string | undefined}
    */
   #label
+  /**
+   * See `keepVersion`.
+   * @type {number | undefined}
+   */
+  #keptVersion
 
   /**
    * @param {PlainOptions} options
-   * @param {Core} core
+   * @param {CoreNode} core
    * @param {{ isConnected(): boolean | undefined, catchUp(): Promise<boolean> }} node
    * @param {Journals} [journals]
    */
@@ -179,12 +184,16 @@ export class RoomCopy {
       (label && JSON.parse(label).login !== stamp?.login)
     )
       return
-    const store = () => {
-      if (this.#state === 'kept') return undefined
-      return begins ? this.#storage.replace(bytes, label) : this.#storage.append(bytes)
+    const replace = () => {
+      const version = this.#keptVersion
+      if (version && this.#core.lastSaved([bytes], version)?.[0] !== version)
+        throw new Error("the new copy lacks this version's state")
+      return this.#storage.replace(bytes, label)
     }
     // After a write that failed there would be a gap, so the next one that counts begins anew.
-    this.#written = (begins ? this.#written.catch(() => {}) : this.#written).then(store)
+    this.#written = begins
+      ? this.#written.catch(() => {}).then(replace)
+      : this.#written.then(() => this.#storage.append(bytes))
     this.#written.catch(() => {})
   }
 
@@ -209,12 +218,12 @@ export class RoomCopy {
   }
 
   /**
-   * Writes nothing more, not even what this turn has brought. The page is outdated, and the app's
-   * next version needs this version's state to convert the queued changes.
+   * From now on, the copy is replaced only with one that still has this version's state. The page is
+   * outdated, and the app's next version needs that state to convert the queued changes.
+   * @param {number} version
    */
-  keep() {
-    this.stop()
-    this.#state = 'kept'
+  keepVersion(version) {
+    this.#keptVersion = version
   }
 
   async close() {
