@@ -99,9 +99,10 @@ const deployment = async (t, kind, { offline, isInTabs }) => {
       await unlocked(tab)
       await tab.addScriptTag({ content: `${library}; window.rulesOf = ${rulesOf}` })
       await tab.evaluate(`void (window.app = (${appOf})(${JSON.stringify(build)}))`)
-      const where = isInTabs
-        ? { name: 'board' }
-        : { room: 'board', channel: { url: `http://127.0.0.1:${port}/conflux` } }
+      // Firefox's driver takes a failed request for a token for an exception.
+      const token = await server?.token('board', { sub: 'ann', role: 'write' })
+      const channel = { url: `http://127.0.0.1:${port}/conflux`, token }
+      const where = isInTabs ? { name: 'board' } : { room: 'board', channel }
       await tab.evaluate(startPage, { kind, where, offline })
     },
     perform: (action) => edit(action).then(settle),
@@ -114,6 +115,8 @@ const deployment = async (t, kind, { offline, isInTabs }) => {
       return { ...state, items: state.items.map(({ stamp: _, ...item }) => item) }
     },
     async leaveUnsent(actions) {
+      // A page does this within a second, or when it closes. WebKit's driver closes it abruptly.
+      if (server) await tab.evaluate("page.node[Symbol.for('conflux.context')].page.writeCopy()")
       // A single tab needs no connection to commit.
       await tab.evaluate((paused) => page.node.simulate({ isolated: true, paused }), !server)
       await server?.close()

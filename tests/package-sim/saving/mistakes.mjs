@@ -8,7 +8,7 @@ export const MISTAKES = [
     why: 'a recovered perform is performed again, and gets a new id',
     failure: /changed its performId|applied twice|shows an operation twice/,
     file: 'recovery.js',
-    from: "    if (stored && effect === 'load') this.#load(entry, stored, calls)\n",
+    from: "    if (stored && effect === 'load') this.#load(entry, stored, calls).migrate(calls, conversions)\n",
     to: `    if (stored && state === 'taken') {
       this.#storage.remove(stored)
       for (const call of calls) this.#host.node.perform(call.name, call.args, (error) => error && this.#host.refuse({ ...call, error }))
@@ -54,7 +54,7 @@ export const MISTAKES = [
     failure: /another user/,
     conditions: { isRoom: true, users: 'switch', offline: 'named', isPrivate: true },
     file: 'copy.js',
-    from: 'this.#storage.read((label) => this.#mayShow(label)).catch(',
+    from: 'this.read().catch(',
     to: 'this.#storage.read().catch(',
   },
   {
