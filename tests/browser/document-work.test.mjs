@@ -64,6 +64,8 @@ const setUp = async (t) => {
     '/page.js': script.text,
   })
   const data = path.join(folderWith(), 'data')
+  let user = 'ann'
+  const logIn = (next) => (user = next)
   const deploy = (rules) =>
     appServer(t, {
       methods: undefined,
@@ -71,7 +73,7 @@ const setUp = async (t) => {
       shared: { initial: { text: '' }, ...rules },
       data,
       allowOrigins: [origin],
-      authorize: () => ({ sub: 'ann', role: 'write' }),
+      authorize: () => ({ sub: user, role: 'write' }),
     })
   let server = await deploy()
   const site = siteOf(await server.listen(0))
@@ -102,19 +104,28 @@ const setUp = async (t) => {
   return {
     open,
     connection,
+    logIn,
     redeploy,
     cutLog,
     textOf: async (room) => (await server.read(room)).state.text,
   }
 }
 
-const type = async (page, text) => page.fill('textarea', (await page.inputValue('textarea')) + text)
+const textIn = (page) => page.evaluate(() => document.querySelector('textarea').value)
+/** Appends text with an input event, which works with the drivers of all engines. */
+const type = (page, text) =>
+  page.evaluate((text) => {
+    const field = document.querySelector('textarea')
+    const { set } = Object.getOwnPropertyDescriptor(HTMLTextAreaElement.prototype, 'value')
+    set.call(field, field.value + text)
+    field.dispatchEvent(new Event('input', { bubbles: true }))
+  }, text)
 const settled = (page) => page.evaluate('board.ready().then(() => board.node.settled())')
 
 describe('coming back to a document during an outage', () => {
   /** Leaves the note `a` with a pending edit. */
   const leave = async (t, options) => {
-    const { open, connection, textOf } = await setUp(t)
+    const { open, connection, logIn, textOf } = await setUp(t)
     const page = await open()
     await page.evaluate((it) => show({ room: 'a', ...it }), options)
     await settled(page)
@@ -131,7 +142,7 @@ describe('coming back to a document during an outage', () => {
       await page.evaluate('first.node.reconnect(), board.node.reconnect()')
       await settled(page)
     }
-    return { page, reconnect, textOf }
+    return { page, reconnect, logIn, textOf }
   }
 
   for (const options of [{}, { offline: 'ann' }]) {
@@ -139,7 +150,7 @@ describe('coming back to a document during an outage', () => {
       const { page, reconnect, textOf } = await leave(t, options)
       await page.evaluate((it) => show({ room: 'a', ...it }), options)
       await eventually(page, () => board.status().hasState)
-      assert.equal(await page.inputValue('textarea'), 'saved one')
+      assert.equal(await textIn(page), 'saved one')
       await type(page, ' two')
       await reconnect()
       assert.deepEqual([await textOf('a'), await page.evaluate('rejected')], ['saved one two', []])
@@ -175,11 +186,13 @@ describe('coming back to a document during an outage', () => {
     '`close()`': 'first.board.close()',
   })) {
     it(`opens another connection after ${name}`, async (t) => {
-      const { page } = await leave(t)
+      const { page, logIn } = await leave(t)
       await page.evaluate(script)
+      // Ann's next login would rightly get the edit that her logout has stored.
+      logIn('bob')
       await page.evaluate(() => show({ room: 'a' }))
       assert.equal(await page.evaluate('board.loaded().then((it) => it === first.node)'), false)
-      assert.doesNotMatch(await page.inputValue('textarea'), /one/)
+      assert.doesNotMatch(await textIn(page), /one/)
     })
   }
 })

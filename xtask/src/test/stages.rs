@@ -77,6 +77,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/users.",
     "browser/documents.",
     "browser/app-life.",
+    "browser/document-work.",
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",
