@@ -167,7 +167,7 @@ const sizeOf = (contents) =>
 const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
 
 it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons stay within their limits", (t) => {
-  const limits = { undo: 3000, text: 11_000, history: 11_100, files: 15_000 }
+  const limits = { undo: 3000, text: 11_000, history: 11_500, files: 15_000 }
   const hooks =
     '{ useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo }'
   for (const name of [...FRAMEWORKS, ...Object.keys(limits)]) {
@@ -177,14 +177,14 @@ it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons
   }
 })
 
-it('createShared with its hooks, cursors and avatars is at most 11 KB before its engine', (t) => {
+it('createShared with its hooks, cursors and avatars is at most 12 KB before its engine', (t) => {
   assert.doesNotMatch(read('shared.js'), /^(import|await) /m)
   for (const name of FRAMEWORKS) {
     const people = ['react', 'vue'].includes(name) ? 'Avatars, Cursors' : 'avatars, cursors'
     const bytes = sizeOf(`export { createShared } from './shared.js'
       export { ${people}, useDocument, useShared, useStatus } from './${name}.js'`)
     t.diagnostic(`${name}: ${bytes} bytes`)
-    assert.ok(bytes <= 11_000, `${name}: ${bytes}`)
+    assert.ok(bytes <= 12_000, `${name}: ${bytes}`)
   }
 })
 

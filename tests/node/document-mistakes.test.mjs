@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { add, createShared, entry, openDocuments } from './documents.mjs'
-import { inDevelopment, settle, warnings } from './stores.mjs'
+import { inDevelopment, redux, settle, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 
 const { empty, set } = await entry('collection')
@@ -145,21 +145,23 @@ describe('a document stays an object', () => {
     await assert.rejects(next.ready(), { code: 'MIGRATION_FAILED', message: /returned a list/ })
   })
 
-  // A method returns its action unchecked, as the judges of 802b3c9 did with such a change.
+  // A store's method returns its action unchecked, as the judges of 802b3c9 did with such a change.
   for (const root of ROOTS) {
     for (const version of [1, 2]) {
       it(`and an edit in version ${version} repairs one that is ${JSON.stringify(root)}`, async (t) => {
         warnings(t)
         const seen = []
         const validate = ({ paths }, state) => void seen.push([paths[0][0], state])
-        const options = {
-          initial: { cards: [] },
-          methods: { damage: () => replacing(root) },
-          validate,
-        }
-        const { ann, open } = await openDocuments(t, options)
-        await ann.node.perform('damage')
-        assert.deepEqual(ann.node.getState().doc, root, 'the log reduces as before')
+        const { ann, open } = await openDocuments(t, { initial: { cards: [] }, validate })
+        const store = { sync: ['doc'], merge: { doc: '@@conflux' } }
+        const oldJudge = conflux({
+          ...redux.sharedOptions({ ...store, methods: { damage: () => replacing(root) } }),
+          channel: { name: 'memory', room: ann.options.room, role: 'judge' },
+        })
+        await oldJudge.perform('damage')
+        assert.deepEqual(oldJudge.getState().doc, root, 'the log reduces as before')
+        await oldJudge.close()
+        await open({ channel: { name: 'memory', role: 'judge' }, version })
         const [bob, cy] = [await open({ version }), await open({ version })]
         assert.deepEqual(bob.get(), { cards: [] })
         add(bob, 'a')

@@ -2,11 +2,15 @@
 // simulated network faults. It is a custom element. In development it can also start over.
 import { isDevelopment } from '../common/development.js'
 import { make } from '../common/dom.js'
+import { hostOf } from '../common/hostof.js'
+import { claimsOf } from '../common/login.js'
 import { invalid } from '../common/options.js'
+import { isShared, nodeOf, watchNode } from '../common/source.js'
 import { canStartOver, followStartOver, startOver } from './startover.js'
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
 /** @typedef {ConfluxNode<any, any>} AnyNode */
+/** @import { Shared } from '../types/shared.js' */
 /** @typedef {{ commit: Commit<any>, before: any, after: any }} Entry */
 
 /** How many entries the panel keeps. */
@@ -54,15 +58,43 @@ const STYLE = `
 `
 
 /**
- * The names that users have given themselves, by node. A presence value may be anything.
+ * The users' names, by node: from the token, or else from presence, where a value may be anything.
  * @param {AnyNode} node
+ * @returns {Map<string, string | undefined>}
  */
-const namesIn = (node) =>
-  new Map(
-    node.presence
-      .all()
-      .map(({ id, value }) => [id, typeof value?.name === 'string' ? value.name : undefined]),
+const namesIn = (node) => {
+  const { token = '', claims = claimsOf(token) } = hostOf(node)?.admission ?? {}
+  const own = { id: node.status().id, name: claims.name, value: undefined }
+  return new Map(
+    [own, ...node.presence.all()].map(({ id, name, value }) => [
+      id,
+      [name, value?.name].find((it) => typeof it === 'string'),
+    ]),
   )
+}
+
+/**
+ * What a document's change is called: its method, or how it came about, and the paths that it edits.
+ * @type {(change: any) => [title: string, details: string]}
+ */
+const describeChange = ({ method, label, edits = [] }) => {
+  // An item without an id has a generated key, which starts with `~`.
+  /** @param {any} step */
+  const nameOf = (step) => (Array.isArray(step) ? `${step[0]}`.replace(/^~.*/, '*') : step)
+  const all = /** @type {{ path: unknown[], isDefault?: true }[]} */ (edits)
+  const shown = all.some(({ isDefault }) => !isDefault)
+    ? all.filter(({ isDefault }) => !isDefault)
+    : all
+  const paths = shown.map(({ path }) =>
+    path
+      .slice(1)
+      .map(nameOf)
+      .filter((it) => typeof it === 'string')
+      .join('.'),
+  )
+  const title = method ?? /^(?:@@conflux\/)?(undo|add|load)$/.exec(label)?.[1] ?? 'set'
+  return [title, [...new Set(paths)].join(', ')]
+}
 
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => typeof value === 'object' && value !== null
@@ -114,12 +146,12 @@ const ROLES = {
  */
 const define = () => {
   class ConfluxDevtools extends HTMLElement {
-    /** @type {AnyNode | undefined} */
-    #node
+    /** @type {AnyNode | Shared<any> | undefined} */
+    #source
     /** @type {Entry[]} */
     #entries = []
-    /** @type {(() => void)[]} */
-    #stops = []
+    /** @type {(() => void) | undefined} */
+    #stop
     #isDue = false
     /** The index of the newest entry in the list. */
     #newest = 0
@@ -185,18 +217,30 @@ const define = () => {
       )
     }
 
-    /** The node that the panel shows. */
+    get #node() {
+      return nodeOf(this.#source)
+    }
+
+    /**
+     * The node that the panel shows.
+     * @returns {AnyNode | undefined}
+     */
     get node() {
       return this.#node
     }
 
-    set node(node) {
+    /** @param {AnyNode | Shared<any> | undefined} source */
+    set node(source) {
       this.#leave()
-      this.#node = node
+      this.#source = source
+      this.#clear()
+      if (this.isConnected) this.#watch()
+    }
+
+    #clear() {
       this.#entries = []
       this.#log.replaceChildren()
       this.#newest = 0
-      if (this.isConnected) this.#watch()
     }
 
     /**
@@ -211,7 +255,8 @@ const define = () => {
         if (
           other !== this &&
           other instanceof ConfluxDevtools &&
-          other.#node?.status().phase.startsWith('clos')
+          (other.#node?.status().phase.startsWith('clos') ||
+            (isShared(other.#source) && other.#node === this.#node))
         )
           other.remove()
       }
@@ -248,16 +293,23 @@ const define = () => {
     }
 
     #leave() {
-      for (const stop of this.#stops) stop()
-      this.#stops = []
+      this.#stop = void this.#stop?.()
     }
 
     #watch() {
-      const node = this.#node
-      if (!node || this.#stops.length > 0) return
+      this.#stop ??= watchNode(
+        this.#source,
+        (node) => this.#watchNode(node),
+        () => this.#clear(),
+      )
+      this.#drawSoon()
+    }
+
+    /** @param {AnyNode} node */
+    #watchNode(node) {
       let before = node.getState()
       const draw = () => this.#drawSoon()
-      this.#stops = [
+      const stops = [
         node.on('commit', (commit) => {
           const after = node.getState()
           this.#entries.push({ commit, before, after })
@@ -270,8 +322,12 @@ const define = () => {
         node.on('pending', draw),
       ]
       this.#data.hidden = !isDevelopment() || !canStartOver(node)
-      if (!this.#data.hidden) this.#stops.push(followStartOver(node))
+      if (!this.#data.hidden) stops.push(followStartOver(node))
       draw()
+      return () => {
+        for (const stop of stops) stop()
+        draw()
+      }
     }
 
     #startOver() {
@@ -286,6 +342,7 @@ const define = () => {
       requestAnimationFrame(() => {
         this.#isDue = false
         if (this.#node) this.#draw(this.#node)
+        else Object.assign(this.#state, { className: 'state bad', textContent: 'not open' })
       })
     }
 
@@ -350,10 +407,12 @@ const define = () => {
     #entry({ commit, before, after }, names) {
       const { index, term, action, performer, isOwn } = commit
       const { type, ...rest } = isObject(action) ? action : { type: undefined }
+      const { isDocument, mirror } = hostOf(this.#node)?.machine.hooks ?? {}
+      const [title, more] = isDocument && type ? describeChange(action) : [type, write(rest)]
       // What an action is called comes first, as in Redux.
       const text =
-        typeof type === 'string'
-          ? [make('b', { textContent: type }), ` ${write(rest)}`]
+        typeof title === 'string'
+          ? [make('b', { textContent: title }), ` ${more}`]
           : [action === undefined ? 'a snapshot' : write(action)]
       const by = isOwn
         ? 'you'
@@ -370,7 +429,8 @@ const define = () => {
       details.ontoggle = () => {
         if (details.childElementCount > 1) return
         const all = []
-        for (const change of changes(before, after)) {
+        const [old, now] = [before, after].map((state) => (isDocument ? mirror?.(state) : state))
+        for (const change of changes(old, now)) {
           if (all.length === CHANGES) break
           // A shared text's history means nothing to a reader.
           if (
@@ -399,8 +459,8 @@ const define = () => {
 let Panel
 
 /**
- * Creates the panel of a node.
- * @param {AnyNode} node
+ * Creates the panel of a node or a document.
+ * @param {AnyNode | Shared<any>} node
  * @param {{ open?: boolean, shortcut?: string }} [options]
  */
 export const devtools = (node, { open = true, shortcut = 'D' } = {}) => {

@@ -4,6 +4,7 @@ import { backoff } from '../common/backoff.js'
 import { fail, report } from '../common/errors.js'
 import { contextOf } from '../common/hostof.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
+import { followNode } from '../common/source.js'
 
 /** @import { Runner, Step } from '../common/finishing.js' */
 /** @import { EffectOptions } from '../types/effects.js' */
@@ -58,6 +59,8 @@ const withDefaults = (options) => {
 /** @implements {Runner} */
 class Effects {
   #node
+  /** The node, or its document. */
+  #source
   #options
   /** A service's `onError`. */
   #onError
@@ -81,11 +84,13 @@ class Effects {
 
   /**
    * @param {Node<any, any>} node
-   * @param {Options} options
+   * @param {{ getState(): unknown }} source
+   * @param {Required<Options>} options
    */
-  constructor(node, options) {
-    this.#options = withDefaults(options)
+  constructor(node, source, options) {
+    this.#options = options
     this.#node = node
+    this.#source = source
     this.#onError = contextOf(node)?.machine.hooks.onError
   }
 
@@ -134,7 +139,7 @@ class Effects {
   /** Never throws, because a service asks for these where an exception would end all its rooms. */
   #items() {
     try {
-      const items = [...this.#options.outbox(this.#node.getState())]
+      const items = [...this.#options.outbox(this.#source.getState())]
       if (items.some((item) => item === null || item === undefined))
         throw invalid('`outbox` must return items with an `id`, but an item is null or undefined')
       this.#hasOutboxFailed = false
@@ -303,19 +308,22 @@ class Effects {
 }
 
 /**
- * @param {Node<any, any>} node
- * @param {Options} options
+ * @param {{ getState(): unknown }} source A node or a document.
+ * @param {Options} given
  */
-export const runEffects = (node, options) => {
-  const effects = new Effects(node, options)
-  const runners = contextOf(node)?.effects
-  runners?.add(effects)
-  const update = () => effects.update()
-  const unsubscribes = [node.subscribe(update), node.on('status', update)]
-  update()
-  return () => {
-    unsubscribes.forEach((unsubscribe) => unsubscribe())
-    runners?.delete(effects)
-    effects.stop()
-  }
+export const runEffects = (source, given) => {
+  const options = withDefaults(given)
+  return followNode(source, (node) => {
+    const effects = new Effects(node, source, options)
+    const runners = contextOf(node)?.effects
+    runners?.add(effects)
+    const update = () => effects.update()
+    const unsubscribes = [node.subscribe(update), node.on('status', update)]
+    update()
+    return () => {
+      unsubscribes.forEach((unsubscribe) => unsubscribe())
+      runners?.delete(effects)
+      effects.stop()
+    }
+  })
 }

@@ -123,6 +123,11 @@ export class NodeHost {
     return this.#context.catchUp()
   }
 
+  /** @param {Error} error Returns whether its perform stays stored, and will still be sent. */
+  isStored(error) {
+    return this.#context.tickets.stored.has(error)
+  }
+
   /** @param {Refusal} refusal */
   emitRejected(refusal) {
     emit(this.#context, 'rejected', refusal)

@@ -59,7 +59,8 @@ export class Machine {
    * What the package's own bindings add: `start` gets the new node, `found` may replace a cluster's
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action. A store's `flush` performs what it
-   * has held back, `ready` delays the node's promise, and `plain` turns a state into the app's.
+   * has held back, `ready` delays the node's promise, `plain` turns a state into the app's, and
+   * `mirror` into its JSON. `isDocument` marks the node of `createShared`.
    * `isChange` says that an action needs none of the app's code, and `migrateChanges` converts those
    * that an older version has not sent.
    * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
@@ -71,6 +72,8 @@ export class Machine {
    *   flush?(): void,
    *   ready?(): Promise<void>,
    *   plain?(state: unknown): unknown,
+   *   mirror?(state: unknown): unknown,
+   *   isDocument?: boolean,
    *   greeted?(greeting: Greeting): void,
    *   onError?(error: Error): void,
    *   judged?(method: string, claims: string, performId: string, error?: Error): void,

@@ -2,7 +2,7 @@
 // the same value.
 import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
-import { internalsOf, isShared, nodeOf, watchPresence } from './handle.js'
+import { internalsOf, isShared, nodeOf, watchPresence } from '../common/source.js'
 
 export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
@@ -35,7 +35,7 @@ const rendered = (what, watch, read) => ({
   watch,
   read,
   first(node) {
-    const first = hostOf(node)?.rendered
+    const first = internalsOf(node)?.first ?? hostOf(node)?.rendered
     return first ? first[what] : read(node)
   },
 })
@@ -48,6 +48,7 @@ const committed = rendered(
 const provisional = rendered(
   'state',
   (node, callback) => {
+    if (isShared(node)) return node.subscribe(callback)
     let last = node.getProvisionalState()
     return node.on('provisional', (/** @type {unknown} */ state) => {
       const isRepeat = state === last
@@ -125,23 +126,24 @@ const pending = {
 }
 
 /**
- * One key of a document.
+ * One key of a document, or of its history.
  * @type {(key: string) => Source}
  */
 export const keyOf = (key) => {
   if (typeof key !== 'string') throw badArgument('useShared', 'a key of `initial`', key)
-  /** @param {unknown} shared */
-  const checked = (shared) => {
-    if (isShared(shared)) return shared
-    throw badArgument('useShared', 'the result of createShared()', shared)
+  /** @param {any} shared */
+  const read = (shared) => {
+    if (isShared(shared) || shared?.goTo) return shared.get()[key]
+    throw badArgument('useShared', 'the result of createShared() or openHistory()', shared)
   }
   return {
     watch(shared, callback) {
       let last = shared.get()[key]
       return shared.subscribe(() => Object.is(last, (last = shared.get()[key])) || callback())
     },
-    read: (shared) => checked(shared).get()[key],
-    first: (shared) => Object(internalsOf(checked(shared))?.first.state)[key],
+    read,
+    first: (shared) =>
+      isShared(shared) ? Object(internalsOf(shared)?.first.state)[key] : read(shared),
   }
 }
 

@@ -2,11 +2,11 @@
 // never sees that state, so it cannot store or send it.
 import { CONNECTING } from '../common/connecting.js'
 import { badArgument } from '../common/options.js'
-import { INTERNALS, internalsOf, isShared, nodeOf } from './handle.js'
+import { INTERNALS, internalsOf, isShared, nodeOf } from '../common/source.js'
 
 /** @import { FirstView } from '../types/index.js' */
 /** @import { Shared } from '../types/shared.js' */
-/** @import { AnyNode, Internals } from './handle.js' */
+/** @import { AnyNode, Internals } from '../common/source.js' */
 
 /**
  * The nodes and documents that have shown their own state. They never go back.
@@ -64,9 +64,12 @@ const ofNode = (node, first) => {
 const ofDocument = (shared, first) => {
   const internals = /** @type {Internals} */ (internalsOf(shared))
   const state = { ...internals.first.state, ...first.state }
+  const get = () => (isLive(shared, first) ? shared.get() : state)
   return Object.assign(Object.create(shared), {
-    [INTERNALS]: { ...internals, first: { ...internals.first, state } },
-    get: () => (isLive(shared, first) ? shared.get() : state),
+    [INTERNALS]: { ...internals, first: { ...internals.first, state }, rendered: first },
+    get,
+    getProvisionalState: get,
+    getState: () => (isLive(shared, first) ? shared.getState() : state),
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
       // The edit is pending work, although the status says so only after this turn.

@@ -3,10 +3,10 @@
 //
 // Components hold on to items, so a view follows its object through other users' edits and moves.
 import { follow, recordsIn } from './follow.js'
-import { internalsOf } from './handle.js'
+import { internalsOf } from '../common/source.js'
 import { MAX_DEPTH, isContainer, map } from './stores/data/values.js'
 
-/** @import { Shared } from '../types/shared.js' */
+/** @import { SharedSource } from '../types/shared.js' */
 /**
  * @typedef {object} View
  * @property {any} data
@@ -84,7 +84,7 @@ export class Mutable {
   /** @type {WeakMap<object, View>} */ #views = new WeakMap()
 
   /**
-   * @param {Shared<any>} shared
+   * @param {SharedSource<any>} shared
    * @param {string} key
    * @param {() => unknown} track Runs for each access, so that the framework sees it.
    */

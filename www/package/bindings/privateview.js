@@ -10,6 +10,7 @@ import { hostOf } from '../common/hostof.js'
 import { listen } from '../common/listen.js'
 import { LOGIN_KEY, claimsOf, loginStamp } from '../common/login.js'
 import { badArgument } from '../common/options.js'
+import { isShared } from '../common/source.js'
 import { viewerOf } from '../common/viewer.js'
 import { requestView } from './requestview.js'
 import { isEqual } from './stores/data/scope.js'
@@ -205,13 +206,24 @@ class PrivateView {
   }
 }
 
+/**
+ * Gives a document's selector the state that the server's `view` gets. The selector of its bare node
+ * gets the stored form, and so cannot tell what `view` has read: there, every change counts.
+ * @type {(source: unknown, select: Select) => Select}
+ */
+export const selectorFor = (source, select) => {
+  if (isShared(source)) return (_, user) => select(source.getState(), user)
+  const isBare = hostOf(hostOf(source)?.node)?.machine.hooks.isDocument
+  return isBare ? (state, user) => [select(state, user), state] : select
+}
+
 /** @type {WeakMap<NodeHost, PrivateView>} */
 const views = /* @__PURE__ */ new WeakMap()
 
 /** @type {(caller: string, node: unknown, select: unknown) => PrivateView} */
 export const privateViewOf = (caller, node, select) => {
   const host = hostOf(node)
-  if (!host?.onAdmission) throw badArgument(caller, 'a node', node)
+  if (!host?.onAdmission) throw badArgument(caller, 'a node or a document', node)
   if (typeof select !== 'function')
     throw badArgument(caller, "a function that selects what the server's `view` reads", select)
   if (host.options.kind !== 'room')

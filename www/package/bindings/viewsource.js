@@ -1,7 +1,8 @@
 // What `useView` shows: a node's private view, or until that arrives, one that a server has rendered.
 import { hostOf } from '../common/hostof.js'
 import { loginStamp } from '../common/login.js'
-import { privateViewOf } from './privateview.js'
+import { internalsOf, nodeOf, watchNode } from '../common/source.js'
+import { privateViewOf, selectorFor } from './privateview.js'
 
 /** @import { Source } from './bindings.js' */
 /** @import { Select } from './privateview.js' */
@@ -21,19 +22,23 @@ const isStillValid = (rendered, isLoading) => {
 }
 
 /**
- * Takes a node, or the result of `withFirstView`.
- * @type {(select: Select) => Source}
+ * Takes a node, a document, or the result of `withFirstView`.
+ * @type {(select: Select, caller?: string) => Source}
  */
-export const viewOf = (select) => {
+export const viewOf = (select, caller = 'useView') => {
   /** @param {any} source */
   const find = (source) => {
-    const { node } = hostOf(source) ?? { node: source }
-    return node ? privateViewOf('useView', node, select) : undefined
+    const { node } = hostOf(source) ?? { node: nodeOf(source) }
+    return node ? privateViewOf(caller, node, select) : undefined
   }
   /** @type {(source: unknown) => { view?: unknown } | undefined} */
-  const renderedOf = (source) => /** @type {object | undefined} */ (hostOf(source)?.rendered)
+  const renderedOf = (source) =>
+    internalsOf(source)?.rendered ?? /** @type {object | undefined} */ (hostOf(source)?.rendered)
   return {
-    watch: (source, callback) => find(source)?.watch(select, callback) ?? (() => {}),
+    watch(source, callback) {
+      const watch = () => find(source)?.watch(selectorFor(source, select), callback) ?? (() => {})
+      return watchNode(source, watch, callback)
+    },
     read(source) {
       const [own, rendered] = [find(source), renderedOf(source)]
       return rendered && isStillValid(rendered, own?.isLoading ?? true) ? rendered.view : own?.value

@@ -1,15 +1,16 @@
 // The entry `conflux-wasm/view`: a user's private view, without a framework.
-import { privateViewOf } from '../bindings/privateview.js'
+import { viewOf } from '../bindings/viewsource.js'
 import { badArgument } from '../common/options.js'
 
 /** @type {typeof import('../types/view.js').watchView} */
-export const watchView = (node, select, callback) => {
-  const view = privateViewOf('watchView', node, select)
+export const watchView = (source, select, callback) => {
+  if (!source) throw badArgument('watchView', 'a node or a document', source)
+  const { read, watch } = viewOf(select, 'watchView')
   if (typeof callback !== 'function') throw badArgument('watchView', 'a callback', callback)
   /** @type {any} */
   let last
-  const notify = () => Object.is(last, (last = view.value)) || callback(last)
-  const stop = view.watch(select, notify)
+  const notify = () => Object.is(last, (last = read(source))) || callback(last)
+  const stop = watch(source, notify)
   // Another watcher may have the view already.
   notify()
   return stop

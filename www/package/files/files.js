@@ -2,7 +2,9 @@
 import { call, fail } from '../common/errors.js'
 import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
+import { isShared } from '../common/source.js'
 import { checkReference, idOf, toBlob } from './content.js'
+import { documentFiles } from './documentfiles.js'
 import { showImage } from './images.js'
 import { memoryFiles, tabFiles } from './localfiles.js'
 import { roomFiles } from './roomfiles.js'
@@ -197,14 +199,15 @@ class Files {
 }
 
 /** @type {typeof api.openFiles} */
-export const openFiles = (node, options) => {
-  const host = hostOf(node)
-  if (!host) throw badArgument('openFiles', 'a node', node)
+export const openFiles = (source, options) => {
   // A server has many rooms, and no disk for their caches.
   const cacheByDefault = globalThis.document ? MAX_CACHE_BYTES : 0
   const { maxFileBytes = MAX_FILE_BYTES, maxCacheBytes = cacheByDefault } = options ?? {}
   for (const [name, bytes] of Object.entries({ maxFileBytes, maxCacheBytes }))
     if (typeof bytes !== 'number' || !(bytes >= 0))
       throw badArgument('openFiles', `\`${name}\` to be a number of bytes`, bytes)
+  if (isShared(source)) return documentFiles(source, (node) => openFiles(node, options))
+  const host = hostOf(source)
+  if (!host) throw badArgument('openFiles', 'a node or a document', source)
   return (host.files ??= new Files(host, { maxFileBytes, maxCacheBytes }))
 }

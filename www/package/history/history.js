@@ -2,13 +2,13 @@
 import { call, fail, withApplied } from '../common/errors.js'
 import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
+import { followNode, isShared } from '../common/source.js'
 import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
 import { Replay } from './replay.js'
 import { RoomHistory } from './roomhistory.js'
 import { TabHistory } from './tabhistory.js'
-
-export { timeline } from './timeline.js'
+import { createTimeline } from './timeline.js'
 
 /** @import { AnyNode, Callback } from '../api/context.js' */
 /** @import { NodeHost, TabHost } from '../api/host.js' */
@@ -36,23 +36,28 @@ const recorders = new WeakMap()
  */
 const hostFor = (method, node) => {
   const host = hostOf(node)
-  if (!host) throw badArgument(method, 'a node', node)
+  if (!host) throw badArgument(method, 'a node or a document', node)
   return host
 }
 
-/**
- * @param {AnyNode} node
- * @param {{ maxBytes?: number }} [options]
- */
-export const recordHistory = (node, { maxBytes = MAX_BYTES } = {}) => {
-  const host = hostFor('recordHistory', node)
+/** @type {typeof api.recordHistory} */
+export const recordHistory = (source, { maxBytes = MAX_BYTES } = {}) => {
+  if (!isShared(source)) hostFor('recordHistory', source)
   if (!(maxBytes > 0)) throw badArgument('recordHistory', '`maxBytes` to be above 0', maxBytes)
-  if (host.tabs && !recorders.has(node))
-    recorders.set(node, new Recorder(/** @type {TabHost} */ (host), maxBytes))
+  followNode(source, (node) => {
+    const host = hostOf(node)
+    if (host?.tabs && !recorders.has(node))
+      recorders.set(node, new Recorder(/** @type {TabHost} */ (host), maxBytes))
+  })
 }
 
-/** @param {AnyNode} node */
-export const openHistory = async (node) => {
+/** @type {typeof api.timeline} */
+export const timeline = (source, options) =>
+  createTimeline(isShared(source) ? openHistory(source) : source, options)
+
+/** @param {unknown} given A node or a document. */
+export const openHistory = async (given) => {
+  const node = isShared(given) ? await given.loaded() : /** @type {AnyNode} */ (given)
   const host = hostFor('openHistory', node)
   const hasRelay = host.options.kind === 'room' && host.channelOptions.name === 'websocket'
   if (!hasRelay && !host.tabs)
@@ -238,8 +243,18 @@ class History {
     return this.getState()
   }
 
+  /** This and `set` let `useShared` show a history. */
+  get() {
+    return this.getState()
+  }
+
+  /** @param {unknown[]} _edit */
+  set(..._edit) {
+    console.warn('conflux: an edit was ignored, because a history is read-only (FORBIDDEN)')
+  }
+
   /** @param {() => void} callback */
-  subscribe(callback) {
+  subscribe = (callback) => {
     if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
     const listener = { callback }
     this.#listeners.add(listener)

@@ -98,9 +98,16 @@ const groupsOf = (entries, { nameOf, colorOf }) => {
   return groups.sort((a, b) => b.last.index - a.last.index)
 }
 
-/** @type {(history: History<any, any>, options?: TimelineOptions) => HTMLElement} */
-export const timeline = (history, options = {}) => {
-  const element = document.createElement('conflux-timeline')
+/**
+ * @param {History<any, any> | Promise<History<any, any>>} opening
+ * @param {TimelineOptions} [options]
+ */
+export const createTimeline = (opening, options = {}) => {
+  const element = Object.assign(document.createElement('conflux-timeline'), {
+    history: Promise.resolve(opening),
+  })
+  /** @type {History<any, any>} Set before the controls are shown. */
+  let history
   const play = make('button', { className: 'play', ariaLabel: 'Play' })
   const slider = make('input', { type: 'range', ariaLabel: 'Moment' })
   const bands = make('div', { className: 'bands', ariaHidden: 'true' })
@@ -274,16 +281,18 @@ export const timeline = (history, options = {}) => {
   more.onclick = () => attempt(loadEarlier)
   restore.onclick = () => {
     setPlaying(undefined)
-    attempt(() => options.onRestore?.())
+    attempt(() => options.onRestore?.(history))
   }
-  history.subscribe(() => {
+  const follow = () => {
     if (jumps === 0 && history.moment) {
       setPlaying(undefined)
       slider.valueAsNumber = history.moment.index
     }
     showMoment()
-  })
+  }
   attempt(async () => {
+    history = await opening
+    history.subscribe(follow)
     range = await history.range()
     if (!range) throw new Error('There is no history yet.')
     Object.assign(slider, {

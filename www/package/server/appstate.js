@@ -1,5 +1,5 @@
 // Turns the JSON of a room's state into the state that the app's pages show.
-import { internalsOf } from '../bindings/handle.js'
+import { internalsOf } from '../common/source.js'
 import { Converter } from '../bindings/stores/data/converter.js'
 import { defaultsOf, withDefaults } from '../bindings/stores/data/defaults.js'
 import { partsOf } from '../bindings/stores/data/parts.js'

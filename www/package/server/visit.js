@@ -4,6 +4,7 @@ import { fail } from '../common/errors.js'
 import { contextOf } from '../common/hostof.js'
 import { Mirror } from './mirror.js'
 import { runHook } from './runhook.js'
+import { servedDocument } from './serveddocument.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */
@@ -144,8 +145,12 @@ export class Visit {
       () => (isReplaying = false),
       () => {},
     )
+    const document = servedDocument(node)
     const open = () =>
-      runHook(settings, 'onOpen', { room, node }).then(() => (this.#hasOpened = true), report)
+      runHook(settings, 'onOpen', { room, node, ...(document && { document }) }).then(
+        () => (this.#hasOpened = true),
+        report,
+      )
     this.#opened = whenLoaded(node).then(open, () => {})
   }
 

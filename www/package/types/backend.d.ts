@@ -1,6 +1,6 @@
 import type { FirstView, Methods } from './index.js'
 import type { PublicProfile, SigningKey, TokenSettings } from './server.js'
-import type { Shared, SharedOptions } from './shared.js'
+import type { Performed, Shared, SharedOptions } from './shared.js'
 
 /** A user of your app. Other properties are ignored. */
 export interface Identity {
@@ -135,6 +135,10 @@ export interface ConnectOptions<State = any> extends Pick<
   deserialize?(json: any): State
 }
 
+/** A client for the documents of `createShared`: `connectServer<State, typeof methods>({ shared, … })`. */
+export declare function connectServer<State = any, M extends Methods = any>(
+  options: ConnectOptions<State> & { shared: object },
+): Rooms<State, Performed<M>>
 /**
  * A client for a `createServer` with `allowBackend` in another process:
  * `connectServer<State, typeof methods>({ url, key })`. Each call is one HTTP request, so there is

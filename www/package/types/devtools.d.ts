@@ -1,4 +1,5 @@
 import type { Methods, Node } from './index.js'
+import type { Shared } from './shared.js'
 
 /** The panel: a custom element, `<conflux-devtools>`. */
 export interface ConfluxDevtools extends HTMLElement {
@@ -20,6 +21,6 @@ export interface DevtoolsOptions {
  * In a development build, its button "Start over" deletes the shared state. Browsers only.
  */
 export declare function devtools<State, M extends Methods>(
-  node: Node<State, M>,
+  source: Node<State, M> | Shared<State, M>,
   options?: DevtoolsOptions,
 ): ConfluxDevtools

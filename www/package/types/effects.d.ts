@@ -1,4 +1,5 @@
 import type { Methods, Node } from './index.js'
+import type { DocumentSource, Shared } from './shared.js'
 
 /** The names of the methods that take only an item's id. */
 type TakesId<M, Id> = {
@@ -51,10 +52,10 @@ export interface EffectOptions<State, M extends Methods, Item extends { id: stri
  * that may lead or judge: only the current leader or judge runs effects, and its successor
  * continues them. With `createServer`, call it in `onOpen`. For several kinds of effects, call it
  * once for each outbox. Throws `INVALID_OPTIONS` if an option is missing.
- * @returns a function that stops running effects on this node
+ * @returns a function that stops running effects here
  */
 export declare function runEffects<State, M extends Methods, Item extends { id: string | number }>(
-  node: Node<State, M>,
+  source: Node<State, M> | Shared<State, M> | DocumentSource<State, M>,
   options: EffectOptions<State, M, Item>,
 ): () => void
 

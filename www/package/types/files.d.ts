@@ -1,4 +1,5 @@
 import type { Node, WebsocketChannel } from './index.js'
+import type { DocumentSource } from './shared.js'
 
 /** Identifies a file. It is plain JSON, so you can put it into actions and the state. */
 export interface FileReference {
@@ -91,7 +92,11 @@ export interface Files {
 }
 
 /**
- * Returns a node's files, and resumes the uploads that earlier pages have left. Later calls for the
- * node return the same object. Throws `UNSUPPORTED` for a fixed cluster.
+ * Returns the files of a node or a document, and resumes the uploads that earlier pages have left.
+ * Later calls for it return the same object. Throws `UNSUPPORTED` for a fixed cluster. A document's
+ * files wait for its engine, and report a refused upload to its `onRejected`.
  */
-export function openFiles(node: Node<any, any>, options?: FilesOptions): Files
+export function openFiles(
+  source: Node<any, any> | DocumentSource<any>,
+  options?: FilesOptions,
+): Files

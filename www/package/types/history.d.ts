@@ -1,4 +1,5 @@
 import type { Methods, Node } from './index.js'
+import type { DocumentSource, Shared, SharedSource } from './shared.js'
 
 /** A point in a history. */
 export interface Moment {
@@ -25,9 +26,10 @@ export interface Range {
 
 /**
  * A read-only node that shows a past state. Framework bindings accept it like any node. Its
- * performs reject with `FORBIDDEN`, `destroy()` throws `UNSUPPORTED`, and its presence stays empty.
+ * performs reject with `FORBIDDEN`, `set` is ignored, `destroy()` throws `UNSUPPORTED`, and its presence stays empty.
  */
-export interface History<State, M extends Methods = Methods> extends Node<State, M> {
+export interface History<State, M extends Methods = Methods>
+  extends Node<State, M>, SharedSource<State> {
   /**
    * The moment whose state is shown, or `null` while the history has none. `isMigrated` is `true`
    * if the moment belongs to an older app `version`. Its actions cannot be replayed, so the history
@@ -58,15 +60,18 @@ export interface History<State, M extends Methods = Methods> extends Node<State,
  * `FORBIDDEN` if the token lacks the claim `history: true`.
  */
 export declare function openHistory<State, M extends Methods>(
-  node: Node<State, M>,
+  source: Node<State, M> | Shared<State, M> | DocumentSource<State, M>,
 ): Promise<History<State, M>>
 
 /**
  * Keeps the history of a cluster of tabs in IndexedDB, until the node closes. Call it in each tab,
- * right after creating the node. It does nothing in a room or on a server. Beyond `maxBytes`, 50 MB
+ * right after creating the node or document. It does nothing in a room or on a server. Beyond `maxBytes`, 50 MB
  * by default, the oldest part is deleted.
  */
-export declare function recordHistory(node: Node<any, any>, options?: { maxBytes?: number }): void
+export declare function recordHistory(
+  source: Node<any, any> | DocumentSource<any>,
+  options?: { maxBytes?: number },
+): void
 
 export interface TimelineOptions {
   /** A name for the entry's author. By default it is the token's `name`, or "Someone". */
@@ -74,12 +79,16 @@ export interface TimelineOptions {
   /** A CSS color for the entry's author. */
   colorOf?: (entry: Entry) => string | undefined
   /** Adds a button that calls this. Perform your own method here, with `history.getState()`. */
-  onRestore?: () => unknown
+  onRestore?(history: History<any, any>): unknown
 }
 
 /**
  * Creates a `<conflux-timeline>` element: a slider, a play button, and the changes grouped by
  * person and time. It lists the changes that exist when it is created, and follows `goTo` and the
- * page's `color-scheme`. Browsers only.
+ * page's `color-scheme`. Given a document, it opens its history. The element's `history` resolves with
+ * the one that it moves. Browsers only.
  */
-export declare function timeline(history: History<any, any>, options?: TimelineOptions): HTMLElement
+export declare function timeline<State>(
+  source: History<State, any> | Shared<State>,
+  options?: TimelineOptions,
+): HTMLElement & { readonly history: Promise<History<State>> }

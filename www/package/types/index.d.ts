@@ -193,7 +193,7 @@ export interface ViewContext extends Pick<Sealer, 'unseal'> {
   signal: AbortSignal
 }
 
-/** What `useConflux` and `useProvisional` read: a node, or the result of `withFirstView`. */
+/** What `useConflux` and `useProvisional` read: a node, a document, or the result of `withFirstView`. */
 export type StateSource<State, M extends Methods = any> =
   Node<State, M> | { getState(): State; getProvisionalState(): State }
 

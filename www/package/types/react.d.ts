@@ -1,5 +1,12 @@
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
-import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
+import type {
+  AvatarsOptions,
+  CursorsOptions,
+  Shared,
+  SharedSource,
+  SharedStatus,
+  Update,
+} from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /**
@@ -86,7 +93,7 @@ export declare function useUndo(
 
 /** Like `useState`, for one key of a document. */
 export declare function useShared<State, Key extends keyof State & string>(
-  shared: Shared<State>,
+  shared: SharedSource<State>,
   key: Key,
 ): [State[Key], (update: Update<State[Key]>) => void]
 
@@ -94,10 +101,10 @@ export declare function useShared<State, Key extends keyof State & string>(
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }), [room])`.
  * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
  */
-export declare function useDocument<State>(
-  create: () => Shared<State>,
+export declare function useDocument<State, M extends Methods = any>(
+  create: () => Shared<State, M>,
   keys?: readonly unknown[],
-): Shared<State>
+): Shared<State, M>
 
 /** The attributes of a `div`. They are not React's own types, which an app need not have installed. */
 export interface DivProps {
@@ -134,7 +141,7 @@ export declare function withFirstView<State>(
   first: FirstView<State>,
 ): StateSource<State>
 /** The same for `useShared`. */
-export declare function withFirstView<State>(
-  shared: Shared<State>,
+export declare function withFirstView<State, M extends Methods = any>(
+  shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
-): Shared<State>
+): Shared<State, M>

@@ -6,6 +6,7 @@ import type {
   Inferred,
   InferredMethods,
   InferredOptions,
+  Json,
   Methods,
   Node,
   Options,
@@ -14,7 +15,7 @@ import type {
   ViewContext,
   Viewer,
 } from './index.js'
-import type { Shared, SharedOptions } from './shared.js'
+import type { DocumentSource, InlineMethods, Performed, Shared, SharedOptions } from './shared.js'
 
 /**
  * The contents of the relay's secret file (HS256), or a private key as PEM, JWK or `KeyObject`:
@@ -234,8 +235,8 @@ type InferredRules<State, M extends Methods, Declared, This> = {
 } & Pick<InferredOptions<State, M, Declared, This>, Rules>
 
 /** Serves the documents of `createShared` on a relay that you run yourself. */
-export declare function serveRooms<State = any>(
-  options: DocumentOptions<State> & ServiceOptions<State, any>,
+export declare function serveRooms<State = any, M extends Methods = any, Own extends Methods = {}>(
+  options: DocumentOptions<State, M, Own> & Omit<ServiceOptions<State, any>, 'onOpen'>,
 ): Service
 /**
  * Runs the methods of rooms on a relay that you run yourself. An app whose backend is Node.js can use
@@ -353,8 +354,11 @@ type ServerHooks<State, M extends Methods> = Omit<Hooks<State, M>, Timeouts> &
   Partial<Record<Timeouts, Duration>>
 type RoomKind<State = any, M extends Methods = any> = ServerHooks<State, M> &
   Pick<Options<State, M>, Rules> & { methods: M & ThisType<Serving<State>> }
-type DocumentKind<State = any> = ServerHooks<State, any> &
-  Pick<DocumentOptions<State>, 'shared' | 'validate'>
+type DocumentKind<State = any, M extends Methods = any, Own extends Methods = any> = Omit<
+  ServerHooks<State, any>,
+  'onOpen'
+> &
+  Pick<DocumentOptions<State, M, Own>, 'shared' | 'methods' | 'validate' | 'onOpen'>
 type AnySettings<Request> = Omit<ServerSettings, 'authorize' | 'waitForData'> & {
   waitForData?: Duration | undefined
   authorize?: Authorize<Request>
@@ -365,11 +369,28 @@ export type RoomOptions<State = any, M extends Methods = any> = Hooks<State, M> 
   Pick<Options<State, M>, Rules> & { methods: M & ThisType<Serving<State>> }
 
 /** One kind of room, whose pages use `createShared`. */
-export interface DocumentOptions<State = any>
-  extends Hooks<State, any>, Pick<SharedOptions<State>, 'validate'> {
+export interface DocumentOptions<State = any, M extends Methods = any, Own extends Methods = any>
+  extends Omit<Hooks<State, any>, 'onOpen'>, Pick<SharedOptions<State>, 'validate'> {
   /** The result of `createShared`, or its options. `merge` and `version` must be those of the pages. */
-  shared: Shared<State> | SharedOptions<State>
+  shared: Shared<State, M> | SharedOptions<State, M>
+  /** More methods, which pages never download. They replace those of `shared` with the same name. */
+  methods?: Own & InlineMethods<State>
+  /**
+   * Called each time the server has opened a room and has its state, for example to start
+   * `runEffects(document, …)`. `node` has the stored form of the state, as the HTTP API does.
+   */
+  onOpen?(
+    context: HookContext & {
+      document: DocumentSource<State, M & Own>
+      node: Node<Stored<State>, any>
+    },
+  ): unknown
 }
+
+/** `doc` has the JSON of the keys that somebody has written. */
+type Stored<State> = unknown extends State
+  ? any
+  : { doc: { [Key in keyof State]?: Json }; '@@conflux': unknown }
 
 /**
  * The options of `createServer`, for a module of their own:
@@ -384,8 +405,8 @@ export type ServerOptions<State = any, M extends Methods = any> = ServerSettings
 /**
  * The same for `createShared`: `export default { shared, authorize } satisfies SharedServerOptions`.
  */
-export type SharedServerOptions<State = any> = ServerSettings &
-  DocumentOptions<State> & { rooms?: string }
+export type SharedServerOptions<State = any, Own extends Methods = Methods> = ServerSettings &
+  DocumentOptions<State, any, Own> & { rooms?: string }
 
 /**
  * Like `ServerOptions`, and also allows timeouts with a unit, the `Request` of Fastify, and
@@ -397,7 +418,7 @@ export type ServerConfig<
   Request = IncomingMessage,
 > = AnySettings<Request> &
   (
-    | ((RoomKind<State, M> | DocumentKind<State>) & { rooms?: string })
+    | ((RoomKind<State, M> | DocumentKind<State, any, M>) & { rooms?: string })
     | (ServerHooks<State, M> & { rooms: Record<string, RoomKind | DocumentKind> })
   )
 
@@ -449,9 +470,14 @@ export declare function createServer<
     AnySettings<Request> & { rooms?: string },
 ): Promise<Server<Inferred<State, Declared>, M>>
 /** The same for the documents of `createShared`. */
-export declare function createServer<State = any, Request = IncomingMessage>(
-  options: AnySettings<Request> & DocumentKind<State> & { rooms?: string },
-): Promise<Server<State>>
+export declare function createServer<
+  State = any,
+  Request = IncomingMessage,
+  M extends Methods = any,
+  Own extends Methods = {},
+>(
+  options: AnySettings<Request> & DocumentKind<State, M, Own> & { rooms?: string },
+): Promise<Server<State, Performed<M & Own>>>
 /**
  * The same for several kinds of rooms. Each key of `rooms` is a name, or a prefix followed by `*`.
  * Hooks beside `rooms` are the defaults for all of them.

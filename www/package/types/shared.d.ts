@@ -1,5 +1,15 @@
-import type { ConfluxError, Node, Performer, conflux } from './index.js'
-import type { MergeRule, NodeOptions } from './stores.js'
+import type {
+  ConfluxError,
+  Judging,
+  Methods,
+  Node,
+  Options,
+  Performer,
+  Presence,
+  RunsOn,
+  conflux,
+} from './index.js'
+import type { MergeRule, NodeOptions, Unshared } from './stores.js'
 
 /** The type of a document for that of `initial`. An empty list without a type takes any item. */
 export type StateOf<Initial> = {
@@ -9,8 +19,62 @@ export type StateOf<Initial> = {
 /** A new value, or a function that returns it for the current one. */
 export type Update<Value> = Value | ((current: Value) => Value)
 
+/** The caller of a document's method, or the author of a change. */
+export interface DocumentPerformer extends Performer {
+  /** The `sub` of the user's token. Between tabs, and in a room without tokens, it is `anonymous`. */
+  user: string
+}
+
+/** What a document's method has as `this`. `getProvisionalState()` is the state that it changes. */
+export interface DocumentJudge<State> extends Judging<State> {
+  readonly performer: DocumentPerformer
+}
+
+/**
+ * The methods of a document. Each returns the top-level keys that change, nothing, or an Error. In a
+ * module of their own: `export const methods = { … } satisfies DocumentMethods<State>`.
+ */
+export type DocumentMethods<State> = InlineMethods<State, State>
+
+/**
+ * `Wrapped` is the state in `withArgs` and `serverOnly`, which cannot be one that is still being inferred.
+ * @internal
+ */
+export type InlineMethods<State, Wrapped = any> = ThisType<DocumentJudge<State>> & {
+  [name: string]: {
+    method(...args: unknown[]): Changes<State> | Error | null | undefined | void
+  }['method'] &
+    RunsOn<DocumentJudge<Wrapped>>
+}
+
+/**
+ * `State` is not inferred from it. No value has the second type: it only keeps TypeScript from widening
+ * a result such as `{ phase: 'closed' }` before it knows the state.
+ */
+type Changes<State> =
+  Partial<[State][State extends unknown ? 0 : never]> | (Literals & { '~hint': never })
+type Literals = { [key: string]: Uppercase<string> | Literals | Literals[] }
+
+/** A committed change: the result of `perform`, and the `action` of a history's entry. */
+export interface DocumentChange {
+  /** The method that has made it, if any. Pages cannot fake this. */
+  method?: string
+}
+
+/**
+ * A document's methods as `perform` sees them.
+ * @internal
+ */
+export type Performed<M> = 0 extends 1 & M
+  ? any
+  : {
+      [Name in keyof M]: (
+        ...args: M[Name] extends (...args: infer A) => unknown ? A : never
+      ) => DocumentChange
+    }
+
 /** The options that a page and its server have in common. The server takes them as `shared`. */
-export interface DocumentRules<State> {
+export interface DocumentRules<State, M extends Methods = Methods> {
   /** The value of each top-level key until somebody edits it. Keys can come and go without `version`. */
   initial?: State
   /** Rules for paths, such as `{ likes: { kind: 'counter' } }`. A change needs a higher `version`. */
@@ -18,13 +82,21 @@ export interface DocumentRules<State> {
   /** Properties that stay in the page, such as `'nodes.*.selected'`. An object gives their defaults. */
   local?: readonly string[] | Readonly<Record<string, unknown>>
   /**
-   * Runs on the server, or in the leading tab, before a change is committed. Return `false`, a message
-   * or an Error to reject it. Must be synchronous.
+   * Functions that `perform` runs on the server, or in the leading tab, one at a time. The page also
+   * runs them to show their result at once, so they must be synchronous and have no side effects.
    */
-  validate?(
+  methods?: M & InlineMethods<StateOf<State>>
+  /** The top-level keys that only methods can change. */
+  methodsOnly?: readonly string[]
+  /**
+   * Runs on the server, or in the leading tab, before a page's change is committed. Return `false`, a
+   * message or an Error to reject it. Must be synchronous. It does not run for methods.
+   */
+  validate?<Author extends DocumentPerformer = any>(
     change: { paths: string[][] },
     state: StateOf<State>,
-    performer: Performer,
+    // `Author` is never inferred, so a test that calls `validate` need not pass a `user`.
+    performer: Performer & [Author][Author extends unknown ? 0 : never],
     next: StateOf<State>,
   ): boolean | string | Error | undefined | void
   /** The app's version. Default 1. */
@@ -40,12 +112,16 @@ export interface DocumentRules<State> {
 export interface RejectedChange {
   /** The values that were not saved, if the error is `SYNC_CONFLICT` or they were never sent. */
   dropped?: { path: string[]; value?: unknown }[] | undefined
+  /** The name of a rejected method, or `files.add` for a refused upload. */
+  method?: string
+  args?: unknown
 }
 
 /** The options of `createShared`. It passes the others, such as `offline`, to its node. */
-export interface SharedOptions<State>
+export interface SharedOptions<State, M extends Methods = Methods>
   extends
-    DocumentRules<State>,
+    DocumentRules<State, M>,
+    Pick<Options<any, any>, 'migratePerform' | 'view'>,
     Pick<NodeOptions<any>, 'offline' | 'storage' | 'maxActionBytes' | 'id' | 'members'> {
   /** Tabs with the same name share one document. Required without `room`. */
   name?: string
@@ -54,10 +130,16 @@ export interface SharedOptions<State>
   /** More about the connection, such as the `url` of a server on another origin. */
   channel?: Partial<NodeOptions<any>['channel']>
   /**
-   * Called when a change was rolled back. The default logs a warning. If several calls share a
-   * connection, this is that of the latest one that is still open.
+   * Called when a change or a perform was rolled back. With it, the promise of `perform` needs no
+   * `catch`. The default logs a warning for a change. If several calls share a connection, the latest
+   * one that is still open gets the error.
    */
   onRejected?(error: ConfluxError, change: RejectedChange): void
+  /**
+   * Gets what `load` could not fill in, because the document has other data there. That stays in
+   * IndexedDB, and is offered on every visit until you add or discard it. The default logs a warning.
+   */
+  onUnshared?(unshared: Unshared<StateOf<State>>): void
   /** The engine, which a page loads by itself. Pass it to open a document in Node.js or a worker. */
   conflux?: typeof conflux
 }
@@ -71,6 +153,12 @@ export interface SharedStatus {
   readonly pending: number
   readonly canUndo: boolean
   readonly canRedo: boolean
+  /** What methods read as `this.performer.user`. `null` while it is unknown, or access is denied. */
+  readonly user: string | null
+  /** What the user may do. `null` until the server has answered. While `denied`, edits stay pending. */
+  readonly access: 'read' | 'write' | 'denied' | null
+  /** The document has a newer `version`, so this page gets no more changes: ask the user to reload. */
+  readonly outdated: boolean
   /** Why the engine could not load, or its node has stopped. */
   readonly error: ConfluxError | null
 }
@@ -86,17 +174,48 @@ export interface AttachableStore<State> {
   source?: object
 }
 
-/** A shared document. Its functions need no `this`. */
-export interface Shared<State> {
+/** What `useShared` reads: a document, or the result of `openHistory`, which ignores edits. */
+export interface SharedSource<State> {
   /** The state, with this page's unsaved changes. Do not mutate it. */
   get(): State
   /** Changes one key. The page shows the result at once. Throws `UNSUPPORTED` on a server. */
   set<Key extends keyof State & string>(key: Key, value: Update<State[Key]>): void
   /** Changes these keys, and keeps the others. */
   set(changes: Partial<State> | ((state: State) => Partial<State>)): void
-  /** Calls back when `get()`, `status()` or `node` has changed. Returns a function that stops that. */
   subscribe(callback: () => void): () => void
+}
+
+/** What add-ons take: a document of a page, or the one that a server's `onOpen` gets. */
+export interface DocumentSource<State, M extends Methods = any> {
+  /** The committed state, without unsaved changes and `local` properties. Do not mutate it. */
+  getState(): State
+  /**
+   * Runs a method, like a node's `perform`, but optimistic by default in a page. It keeps its order
+   * with `set`, waits for the engine, and is not an undo step.
+   */
+  perform: Node<State, Performed<M>>['perform']
+  /** Calls back when the state, `status()` or `node` has changed. Returns a function that stops that. */
+  subscribe(callback: () => void): () => void
+  /** Resolves with the node when the engine has loaded, also offline. */
+  loaded(): Promise<Node<any, any>>
+}
+
+/** A shared document. Its functions need no `this`. */
+export interface Shared<State, M extends Methods = any>
+  extends SharedSource<State>, DocumentSource<State, M> {
+  /** The same as `get()`. */
+  getProvisionalState(): State
+  /**
+   * Takes over data that this device has saved. It fills the top-level keys that nobody has written,
+   * and offers the rest to `onUnshared`. Only a device's first load of a key counts. Resolves once
+   * connected: with `true` if nothing is left to offer, so that you can delete your copy.
+   */
+  load(values: Partial<State> | null | undefined): Promise<boolean>
+  /** Resolves when every edit and perform so far is saved, or `onRejected` has it. Never rejects. */
+  settled(): Promise<void>
   status(): SharedStatus
+  /** This page's presence. A value that is set before the engine has loaded is sent then. */
+  readonly presence: Presence
   /** Reverts this page's last change, as far as others have not overwritten it. Never rejects. */
   undo(): Promise<void>
   redo(): Promise<void>
@@ -112,10 +231,8 @@ export interface Shared<State> {
     store: AttachableStore<Store>,
     keys?: readonly (keyof Store & string)[],
   ): () => void
-  /** For files, history and presence. It is `undefined` until the engine has loaded. */
+  /** For events and broadcasts. It has the stored form of the state, and is `undefined` until `loaded()`. */
   readonly node: Node<any, any> | undefined
-  /** Resolves with `node` when the engine has loaded, also offline. */
-  loaded(): Promise<Node<any, any>>
   /** Resolves when `get()` has caught up with the other tabs, or with the server. */
   ready(): Promise<void>
   /**
@@ -130,9 +247,9 @@ export interface Shared<State> {
  * connection in a page. Elsewhere, a call with a function in `channel` has its own.
  * During server rendering, it opens nothing and has only `initial`.
  */
-export declare function createShared<Initial extends object = {}>(
-  options: SharedOptions<Initial>,
-): Shared<StateOf<Initial>>
+export declare function createShared<Initial extends object = {}, M extends Methods = Methods>(
+  options: SharedOptions<Initial, M>,
+): Shared<StateOf<Initial>, M>
 
 export interface AvatarsOptions {
   /** A document or a node. */

@@ -1,6 +1,13 @@
 import type { Accessor } from 'solid-js'
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
-import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Update } from './shared.js'
+import type {
+  AvatarsOptions,
+  CursorsOptions,
+  Shared,
+  SharedSource,
+  SharedStatus,
+  Update,
+} from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 type MaybeAccessor<T> = T | Accessor<T>
@@ -90,7 +97,7 @@ export declare function useUndo(
 
 /** Like `createSignal`, for one key of a document. */
 export declare function useShared<State, Key extends keyof State & string>(
-  shared: MaybeAccessor<Shared<State>>,
+  shared: MaybeAccessor<SharedSource<State>>,
   key: Key,
 ): [Accessor<State[Key]>, (update: Update<State[Key]>) => void]
 
@@ -98,7 +105,9 @@ export declare function useShared<State, Key extends keyof State & string>(
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }))`.
  * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
  */
-export declare function useDocument<State>(create: () => Shared<State>): Accessor<Shared<State>>
+export declare function useDocument<State, M extends Methods = any>(
+  create: () => Shared<State, M>,
+): Accessor<Shared<State, M>>
 
 /** Shows the pointers of other users: `<div ref={cursors(() => ({ of: board }))}>`. */
 export declare function cursors(options: Accessor<CursorsOptions>): (element: HTMLElement) => void
@@ -127,7 +136,7 @@ export declare function withFirstView<State>(
   first: FirstView<State>,
 ): StateSource<State>
 /** The same for `useShared`. */
-export declare function withFirstView<State>(
-  shared: Shared<State>,
+export declare function withFirstView<State, M extends Methods = any>(
+  shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
-): Shared<State>
+): Shared<State, M>

@@ -1,5 +1,12 @@
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
-import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus, Widget } from './shared.js'
+import type {
+  AvatarsOptions,
+  CursorsOptions,
+  Shared,
+  SharedSource,
+  SharedStatus,
+  Widget,
+} from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 type MaybeGetter<T> = T | (() => T)
@@ -94,7 +101,7 @@ export declare function useUndo(
 
 /** Like `$state`, for one key of a document. Assign `current`, mutate it, or bind to it. */
 export declare function useShared<State, Key extends keyof State & string>(
-  shared: MaybeGetter<Shared<State>>,
+  shared: MaybeGetter<SharedSource<State>>,
   key: Key,
 ): { current: State[Key] }
 
@@ -102,10 +109,10 @@ export declare function useShared<State, Key extends keyof State & string>(
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }), () => room)`.
  * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
  */
-export declare function useDocument<State>(
-  create: () => Shared<State>,
+export declare function useDocument<State, M extends Methods = any>(
+  create: () => Shared<State, M>,
   keys?: () => unknown,
-): Current<Shared<State>>
+): Current<Shared<State, M>>
 
 /** For `use:cursors`: shares the pointer, and shows those of other users. */
 export declare function cursors(
@@ -140,7 +147,7 @@ export declare function withFirstView<State>(
   first: FirstView<State>,
 ): StateSource<State>
 /** The same for `useShared`. */
-export declare function withFirstView<State>(
-  shared: Shared<State>,
+export declare function withFirstView<State, M extends Methods = any>(
+  shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
-): Shared<State>
+): Shared<State, M>

@@ -1,4 +1,5 @@
 import type { Node, Viewer } from './index.js'
+import type { Shared } from './shared.js'
 
 /**
  * Calls `callback` with what the server's `view` returns for this user, and again when that changes.
@@ -8,7 +9,7 @@ import type { Node, Viewer } from './index.js'
  * @returns a function that stops watching
  */
 export declare function watchView<View = unknown, State = any>(
-  node: Node<State, any>,
+  source: Node<State, any> | Shared<State>,
   select: (state: State, user: Viewer) => unknown,
   callback: (view: View | undefined) => void,
 ): () => void

@@ -1,6 +1,12 @@
 import type { DefineComponent, MaybeRefOrGetter, Ref, ShallowRef } from 'vue'
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
-import type { AvatarsOptions, CursorsOptions, Shared, SharedStatus } from './shared.js'
+import type {
+  AvatarsOptions,
+  CursorsOptions,
+  Shared,
+  SharedSource,
+  SharedStatus,
+} from './shared.js'
 import type { Undo, UndoStatus } from './undo.js'
 
 /** A node, or the result of `withFirstView`. Unlike `StateSource`, it also fits a node inside a `ref`. */
@@ -98,7 +104,7 @@ export declare function useUndo(
 
 /** Like `ref`, for one key of a document. Assign it, mutate it, or use it with `v-model`. */
 export declare function useShared<State, Key extends keyof State & string>(
-  shared: MaybeRefOrGetter<Shared<State>>,
+  shared: MaybeRefOrGetter<SharedSource<State>>,
   key: Key,
 ): Ref<State[Key]>
 
@@ -106,9 +112,9 @@ export declare function useShared<State, Key extends keyof State & string>(
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }))`.
  * The first render has it already, with `initial`. Its unsaved changes are sent after an unmount.
  */
-export declare function useDocument<State>(
-  create: () => Shared<State>,
-): Readonly<ShallowRef<Shared<State>>>
+export declare function useDocument<State, M extends Methods = any>(
+  create: () => Shared<State, M>,
+): Readonly<ShallowRef<Shared<State, M>>>
 
 /** A `div` that shares the pointer, and shows those of other users over its children. */
 export declare const Cursors: DefineComponent<CursorsOptions>
@@ -137,7 +143,7 @@ export declare function withFirstView<State>(
   first: FirstView<State>,
 ): StateSource<State>
 /** The same for `useShared`. */
-export declare function withFirstView<State>(
-  shared: Shared<State>,
+export declare function withFirstView<State, M extends Methods = any>(
+  shared: Shared<State, M>,
   first: FirstView<Partial<State>>,
-): Shared<State>
+): Shared<State, M>

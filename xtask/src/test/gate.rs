@@ -54,6 +54,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/merge-format.test.mjs",
     "tests/node/documents.test.mjs",
     "tests/node/document-migrations.test.mjs",
+    "tests/node/document-methods.test.mjs",
     "tests/relay/documents.test.mjs",
     "tests/node/gestures.test.mjs",
     // The package's layout, and the docs' links.

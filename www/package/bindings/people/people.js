@@ -1,10 +1,10 @@
 // What cursors and avatars have in common: who somebody is, and an element that shows presence.
 import { badArgument } from '../../common/options.js'
-import { isShared, nodeOf, watchPresence } from '../handle.js'
+import { isShared, nodeOf, watchPresence } from '../../common/source.js'
 
 /** @import { Present } from '../../types/index.js' */
 /** @import { AvatarsOptions } from '../../types/shared.js' */
-/** @import { AnyNode } from '../handle.js' */
+/** @import { AnyNode } from '../../common/source.js' */
 /** @typedef {{ key: string, name: string, color: string, picture?: string }} Person */
 
 /** The field of a presence value, and the key in sessionStorage, that identifies a guest. */

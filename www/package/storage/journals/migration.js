@@ -26,7 +26,8 @@ export const migrateChanges = async ({ options, machine: { hooks }, readSaved },
   /** @type {Map<StoredCall, Conversion>} */
   const conversions = new Map()
   const old = calls.filter(
-    ({ args, version }) => version < (options.version ?? 1) && hooks.isChange?.(args[0]),
+    ({ name, args, version }) =>
+      version < (options.version ?? 1) && name === 'dispatch' && hooks.isChange?.(args[0]),
   )
   if (!hooks.migrateChanges) return conversions
   for (const version of new Set(old.map((call) => call.version))) {

@@ -126,7 +126,7 @@ export class Connection {
       defaults,
       toState: (json) => converter.stateFromJson(json),
       update: () => this.update(),
-      edit: (change) => this.#editShared(change),
+      edit: (change) => this.editShared(change),
     })
   }
 
@@ -182,10 +182,14 @@ export class Connection {
       if (action && !isOwn) this.#commits.push({ action: decodeAction(action), performer })
       else if (action?.type === CHANGE) this.#paths.committed(action, perform)
     })
-    node.on('refused', ({ args, error }) => this.#reject(decodeAction(args[0]), error))
+    node.on('refused', ({ name, args, error }) => {
+      const isMethod = this.model.root && name !== 'dispatch'
+      this.#reject(isMethod ? { method: name, args } : decodeAction(args[0]), error)
+    })
     this.#session = { node, undo: history, scheduler, options, logouts: jobs().logouts }
     this.undo = history && this.model.merge ? this.#flushing(history) : history
-    this.#unshared.open(node, onUnshared)
+    // A document loads single keys: see document-load.js.
+    if (!this.model.root) this.#unshared.open(node, onUnshared)
     this.#outbox.open()
   }
 
@@ -382,10 +386,10 @@ export class Connection {
    * Changes synced data beside the store, which then takes the result over.
    * @param {(shared: Slices) => [Slices, Dropped[]]} change
    */
-  async #editShared(change) {
+  async editShared(change) {
     this.flush()
     if (this.closed || !this.node) throw fail('CLOSED', 'the store is disconnected')
-    const state = provisionalOf(this.node)
+    const state = withDefaults(provisionalOf(this.node), this.model.defaults)
     const parts = this.model.parts.filter(({ isSynced }) => isSynced)
     const before = map(readParts(parts, state), (value, name) =>
       this.#paths.first.choose(name, state, value),

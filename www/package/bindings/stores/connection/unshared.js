@@ -46,7 +46,7 @@ const including = (list, entry) =>
   list.some((other) => isEqual(other, entry)) ? list : [...list, entry]
 
 /** @param {Unshared<Slices>} unshared */
-const warnOf = (unshared) =>
+export const warnOfUnshared = (unshared) =>
   console.warn(
     'conflux: the shared state has replaced data that this device had loaded, and lacks some of it. Handle `onUnshared` to add or discard it',
     unshared,
@@ -55,7 +55,7 @@ const warnOf = (unshared) =>
 export class UnsharedData {
   #model
   #page
-  /** @type {{ node: AnyNode, record: StoreRecord, tell: typeof warnOf } | undefined} */
+  /** @type {{ node: AnyNode, record: StoreRecord, tell: typeof warnOfUnshared } | undefined} */
   #opened
   /**
    * The loads that have not been compared with shared data yet.
@@ -92,8 +92,8 @@ export class UnsharedData {
     this.#page = page
   }
 
-  /** @type {(node: AnyNode, onUnshared?: typeof warnOf) => void} */
-  open(node, tell = warnOf) {
+  /** @type {(node: AnyNode, onUnshared?: typeof warnOfUnshared) => void} */
+  open(node, tell = warnOfUnshared) {
     const record = new StoreRecord(node, this.#model)
     this.#opened = { node, record, tell }
     record.reading?.then(() => {

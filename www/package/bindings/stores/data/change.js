@@ -44,3 +44,22 @@
 export const CHANGE = '@@conflux/change'
 /** The label of a change that reverts another. */
 export const UNDO = '@@conflux/undo'
+
+/**
+ * A document's app writes paths without the name of the synced path.
+ * @param {string} message
+ */
+export const withAppPaths = (message) => message.replace(/(['`])doc\./g, '$1')
+
+/**
+ * Runs a step whose errors name a document's paths.
+ * @type {<T>(step: () => T) => T}
+ */
+export const inAppTerms = (step) => {
+  try {
+    return step()
+  } catch (/** @type {any} */ error) {
+    // A TypeError, so that a server reports it as a bug.
+    throw Object.assign(new TypeError(withAppPaths(error.message)), { code: error.code })
+  }
+}

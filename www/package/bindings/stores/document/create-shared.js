@@ -1,16 +1,16 @@
 // `createShared`: the app's handle on a document. A page has one document for each name, room and
 // user, however many handles there are. Elsewhere, calls share one only if they are the same user.
-import { fail } from '../../../common/errors.js'
+import { call, fail } from '../../../common/errors.js'
 import { jobs } from '../../../common/finishing.js'
 import { badArgument, checkFunction, describe, invalid } from '../../../common/options.js'
-import { INTERNALS } from '../../handle.js'
+import { INTERNALS } from '../../../common/source.js'
 import { withoutViews } from '../../mutable.js'
-import { isContainer, isPlain } from '../data/values.js'
+import { clone, isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
 import { FIRST_STATUS, SharedDocument } from './shared-document.js'
 
 /** @import { Shared, SharedOptions } from '../../../types/shared.js' */
-/** @import { Internals } from '../../handle.js' */
+/** @import { Internals } from '../../../common/source.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { LoadEngine } from './shared-document.js' */
 
@@ -30,7 +30,13 @@ const check = (options) => {
     throw invalid(`\`${address}\` must be a non-empty string, and is ${describe(options[address])}`)
   if (!isPlain(options.initial ?? {}))
     throw invalid(`\`initial\` must be an object, and is ${describe(options.initial)}`)
-  for (const name of /** @type {const} */ (['validate', 'migrate', 'onRejected', 'conflux']))
+  for (const name of /** @type {const} */ ([
+    'validate',
+    'migrate',
+    'onRejected',
+    'onUnshared',
+    'conflux',
+  ]))
     if (options[name] !== undefined) checkFunction(name, options[name])
 }
 
@@ -90,6 +96,7 @@ export const createHandle = (options, loadEngine) => {
   /** @type {Internals} */
   const internals = {
     options,
+    document,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
     set(keyOrChanges, value, view) {
       if (isOnServer) throw onServer()
@@ -109,6 +116,32 @@ export const createHandle = (options, loadEngine) => {
     // `__v_skip` keeps Vue from wrapping this in a `ref`.
     ...{ [INTERNALS]: internals, __v_skip: true },
     get: () => document.state,
+    getProvisionalState: () => document.state,
+    getState: () => document.link?.committed() ?? document.initial,
+    /** @type {(method: string, ...rest: any[]) => any} */
+    perform(method, ...rest) {
+      const callback = typeof rest.at(-1) === 'function' && rest.pop()
+      const [args, how] = typeof rest[0] === 'number' ? [[], rest[0]] : rest
+      const performing = isOnServer
+        ? Promise.reject(onServer())
+        : document.perform(method, withoutViews(args), how)
+      if (!callback) return performing
+      return void performing.then(
+        (change) => call(callback, null, change),
+        (error) => call(callback, error),
+      )
+    },
+    async load(values) {
+      if (!isPlain(values ?? {})) throw badArgument('load', 'an object with top-level keys', values)
+      const saved = clone(withoutViews(values ?? {}))
+      await loaded()
+      return Boolean(await document.link?.saved.load(saved))
+    },
+    async settled() {
+      if (!document.link) await loaded().catch(() => {})
+      await collected()?.settled()
+    },
+    presence: document.presence,
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set: (keyOrChanges, value) => internals.set(keyOrChanges, value),
     subscribe(callback) {

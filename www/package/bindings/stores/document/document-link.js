@@ -1,25 +1,28 @@
 // Connects a document to the engine. A page loads this file, and all that it imports, on demand.
 import { isDevelopment } from '../../../common/development.js'
+import { hostOf } from '../../../common/hostof.js'
 import { loginStamp } from '../../../common/login.js'
+import { afterOthers } from '../../../common/schedule.js'
 import { Connection } from '../connection/connection.js'
 import { warnOnce } from '../connection/link.js'
+import { withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
-import { isEqual, toShared } from '../data/scope.js'
-import { getIn, isContainer, setIn } from '../data/values.js'
-import { documentModel } from '../node/document-model.js'
+import { isEqual } from '../data/scope.js'
+import { getIn, isContainer } from '../data/values.js'
+import { userOf } from '../node/document-methods.js'
+import { documentModel, storedDefaults } from '../node/document-model.js'
 import { OPTIONS, OWN_OPTIONS, optionWarnings, valueChecker } from '../node/document-warnings.js'
 import { invertSync } from '../node/node-options.js'
-import { withAppPaths } from './shared-document.js'
+import { DocumentLoad } from './document-load.js'
 
 /** @import { AnyNode, Conflux } from '../../../api/context.js' */
 /** @import { SharedOptions, SharedStatus } from '../../../types/shared.js' */
 /** @import * as undoEntry from '../../../types/undo.js' */
 /** @import { Dropped } from '../data/change.js' */
-/** @import { Defaults } from '../data/defaults.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
-/** @import { SharedDocument } from './shared-document.js' */
+/** @import { Call, SharedDocument } from './shared-document.js' */
 
 const DIFFERENT_DEFAULTS =
   'This also happens if `initial` differs between pages, for example by generated ids or dates'
@@ -34,6 +37,9 @@ const nodeOptionsOf = (given) => {
   if (room !== undefined) return { ...options, channel: { ...channel, room } }
   return { ...options, cluster: name, channel: channel ?? { name: 'broadcast' } }
 }
+
+/** A node whose token cannot change stops with one of these when the room refuses it. */
+const DENIALS = ['UNAUTHORIZED', 'FORBIDDEN']
 
 /**
  * What decides who a connection's user is, apart from the values in the document's key.
@@ -55,6 +61,12 @@ export class DocumentLink {
   #checkValues = isDevelopment() ? valueChecker(this.#warn) : undefined
   #converter
   /** @type {SharedStatus['error']} */ #error = null
+  #isOutdated = false
+  /**
+   * The last result of `committed`, and what it was made from.
+   * @type {{ stored: unknown, initial: Slices, state: Slices } | undefined}
+   */
+  #committed
   /** Changes when the node has caught up or is offline, which ends a first view. */
   progress = ''
 
@@ -86,8 +98,13 @@ export class DocumentLink {
     this.#readDefinition()
     /** @type {StoreOptions['undo']} */
     const undo = (node) => createUndo(node, { invert: invertSync })
-    this.#connection.open(conflux, { ...nodeOptionsOf(document.options), ...rules, undo })
+    const { view, ...options } = nodeOptionsOf(document.options)
+    /** @type {StoreOptions['view']} */
+    const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
+    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
     this.node = /** @type {AnyNode} */ (this.#connection.node)
+    this.host = hostOf(this.node)
+    this.saved = new DocumentLoad(document, this.#connection, this.node)
     /** @param {SharedStatus['error']} error */
     const stop = (error) => {
       this.#error ??= error
@@ -101,6 +118,11 @@ export class DocumentLink {
       notify()
     })
     this.node.on('pending', notify)
+    this.node.on('outdated', () => {
+      this.#isOutdated = true
+      notify()
+    })
+    this.host?.onAdmission(notify)
     this.#connection.undo?.subscribe(notify)
   }
 
@@ -121,6 +143,41 @@ export class DocumentLink {
       )
   }
 
+  /**
+   * The page shows the result after `refresh`.
+   * @param {Call} call
+   */
+  perform(call) {
+    const { method, args, options } = call
+    const how = options === null || typeof options !== 'object' ? { timeout: options } : options
+    const performing = this.node.perform(method, args, { optimistic: true, ...how })
+    performing.then(call.resolve, (error) => {
+      this.refresh()
+      call.reject(error, this.host?.isStored(error))
+    })
+  }
+
+  refresh() {
+    this.#connection.diverge()
+  }
+
+  /** The committed state, as the app knows it. */
+  committed() {
+    const [stored, { initial }] = [this.node.getState(), this.#document]
+    if (this.#committed?.stored === stored && this.#committed?.initial === initial)
+      return this.#committed.state
+    const state = { ...initial, ...Object(this.host?.machine.hooks.plain?.(stored)) }
+    this.#committed = { stored, initial, state }
+    return state
+  }
+
+  async settled() {
+    await this.node.settled()
+    // A conflict is reported after its commit, and may make the page send a value again.
+    await new Promise((resolve) => afterOthers(() => resolve(undefined)))
+    await this.node.settled()
+  }
+
   updateDefaults() {
     this.#connection.flush()
     this.#readDefinition()
@@ -130,7 +187,8 @@ export class DocumentLink {
   #readDefinition() {
     const { options, defaults, state } = this.#document
     for (const message of optionWarnings(options)) this.#warnOnce(message)
-    this.#connection.model.defaults = this.#toJson(defaults)
+    const { model } = this.#connection
+    model.defaults = storedDefaults(model, defaults, this.#converter)
     this.#check(state)
   }
 
@@ -153,12 +211,17 @@ export class DocumentLink {
 
   /** @returns {Partial<SharedStatus>} */
   status() {
-    const { connected, pending } = this.node.status()
+    const { connected, pending, access } = this.node.status()
+    const isDenied = this.host?.admission === null || DENIALS.includes(this.#error?.code ?? '')
+    const granted = access === 'judge' || !this.node.room ? 'write' : access
     return {
       hasState: this.#connection.freshness !== 'early',
       connected,
       pending,
       ...this.#connection.undo?.status(),
+      user: isDenied ? null : userOf(this.node),
+      access: isDenied ? 'denied' : granted,
+      outdated: this.#isOutdated,
       error: this.#error,
     }
   }
@@ -166,26 +229,13 @@ export class DocumentLink {
   close() {
     // The node may stay for a while, to finish its pending changes.
     if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)
-    return this.#connection.close()
+    return this.#connection.close().then(() => this.saved.close())
   }
 
   /** Cancels `close()` if the node is still finishing this user's changes, and says whether it is. */
   reopen() {
     const credentials = credentialsOf(this.#document.options)
     return credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
-  }
-
-  /**
-   * Throws `NOT_JSON`.
-   * @type {(defaults: Defaults) => Defaults}
-   */
-  #toJson(defaults) {
-    const { parts } = this.#connection.model
-    return defaults.flatMap(({ path, value }) => {
-      const { doc } = this.#converter.toJson({ doc: setIn({}, path, value) })
-      const json = getIn(toShared(doc, parts[0].scope), path)
-      return json === undefined ? [] : { path: ['doc', ...path], value: json }
-    })
   }
 
   #show() {

@@ -1,28 +1,43 @@
 // One document in one page: its state, and its connection while anybody uses it.
 //
-// | Phase     | The state is                         | An edit           |
-// | --------- | ------------------------------------ | ----------------- |
-// | `idle`    | the defaults, with the edits so far  | waits in memory   |
-// | `loading` | the same, until the engine has come  | waits in memory   |
-// | `open`    | the node's, with the defaults        | is sent           |
-// | `closed`  | the defaults                         | is rejected       |
+// | Phase     | The state is                         | An edit or perform |
+// | --------- | ------------------------------------ | ------------------ |
+// | `idle`    | the defaults, with the edits so far  | waits in memory    |
+// | `loading` | the same, until the engine has come  | waits in memory    |
+// | `open`    | the node's, with the defaults        | is sent            |
+// | `closed`  | the defaults                         | is rejected        |
 //
 // A closed document's node finishes its pending changes in the background. If a component opens the
 // document again meanwhile, it takes that node back: a new one would not show those changes.
-import { call, fail, report } from '../../../common/errors.js'
+import { call, fail, report, withApplied } from '../../../common/errors.js'
 import { jobs } from '../../../common/finishing.js'
+import { withAppPaths } from '../data/change.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
+import { clone } from '../data/values.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
+/** @import { Presence } from '../../../types/index.js' */
 /** @import { RejectedChange, SharedOptions, SharedStatus } from '../../../types/shared.js' */
-/** @import { EditedView } from '../../handle.js' */
+/** @import { EditedView } from '../../../common/source.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
 /** @import { DocumentLink } from './document-link.js' */
 /** @typedef {(document: SharedDocument) => DocumentLink} Connect */
 /** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
-/** @typedef {{ base: Slices, values: Slices }} Edits New values, and the state that they replace. */
+/**
+ * @typedef {{ base: Slices, values: Slices, calls: Call[] }} Edits New values, the state that they
+ *   replace, and the performs that follow them.
+ */
+/**
+ * @typedef {{
+ *   method: string,
+ *   args: any,
+ *   options: any,
+ *   resolve(change: unknown): void,
+ *   reject(error: any, isStored?: boolean): void,
+ * }} Call A perform. `isStored`: a later page will send it, although it has failed here.
+ */
 
 /**
  * @typedef {object} Handle One call of `createShared`.
@@ -38,6 +53,9 @@ export const FIRST_STATUS = {
   pending: 0,
   canUndo: false,
   canRedo: false,
+  user: null,
+  access: null,
+  outdated: false,
   error: null,
 }
 
@@ -45,14 +63,11 @@ export const FIRST_STATUS = {
  * The options that a node cannot change.
  * @param {SharedOptions<any>} options
  */
-const formatOf = ({ merge, local, version, validate }) =>
-  JSON.stringify([merge, local, version, Boolean(validate)])
+const formatOf = ({ merge, local, version, validate, methods }) =>
+  JSON.stringify([merge, local, version, Boolean(validate), Object.keys(methods ?? {})])
 
-/**
- * The app writes paths without the name of the synced path.
- * @param {string} message
- */
-export const withAppPaths = (message) => message.replace(/(['`])doc\./g, '$1')
+/** @type {readonly never[]} */
+const NOBODY = []
 
 const closed = () => fail('CLOSED', 'the document is closed')
 
@@ -79,14 +94,24 @@ export class SharedDocument {
   #released
   /** @type {SharedStatus['error']} */ #error = null
   /**
-   * The edits that wait for the engine. An edit of a first view starts a group with another base.
+   * What waits for the engine. An edit of a first view, or after a perform, starts a group.
    * @type {{ groups: Edits[], count: number, logouts?: number } | undefined}
    */
   #early
+  /**
+   * The presence that waits for the engine.
+   * @type {any}
+   */
+  #earlyPresence
   /** The link has not seen the latest options or defaults. */
   #isRedefined = false
   /** @type {Defaults} */ defaults = []
   /** @type {Slices} */ state = {}
+  /**
+   * The defaults as a state.
+   * @type {Slices}
+   */
+  initial = {}
   /** The state has begun as a first view. It is then better than a node's that has none yet. */
   hasEditedView = false
   status = FIRST_STATUS
@@ -126,6 +151,7 @@ export class SharedDocument {
       [...this.defaults, ...defaults].map((it) => [JSON.stringify(it.path), it]),
     )
     this.defaults = [...byPath.values()]
+    this.initial = withDefaults({}, this.defaults)
     const { base, values } = this.#early?.groups.at(-1) ?? {}
     this.state = withDefaults(this.link ? this.state : { ...base, ...values }, this.defaults)
     this.#isRedefined = true
@@ -199,11 +225,15 @@ export class SharedDocument {
     this.#format = formatOf(this.options)
     const groups = this.#early?.groups ?? []
     this.#early = undefined
-    for (const { base, values } of groups) {
+    for (const { base, values, calls } of groups) {
       const before = withDefaults(base, this.defaults)
       this.link?.edit(before, withDefaults({ ...before, ...values }, this.defaults))
       this.link?.flush()
+      for (const request of calls) this.link?.perform(request)
     }
+    if (groups.some(({ calls }) => calls.length > 0)) this.link?.refresh()
+    if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
+    this.#earlyPresence = undefined
   }
 
   /** @param {{ handle: Handle }} user */
@@ -227,16 +257,26 @@ export class SharedDocument {
     const closing = this.link?.close()
     this.link = undefined
     this.hasEditedView = false
-    this.state = withDefaults({}, this.defaults)
+    this.state = this.initial
     return closing
   }
 
   /** @param {any} error */
   #dropEarly(error) {
     const dropped = this.#early?.groups.flatMap(({ values }) => defaultsOf(values))
+    this.#rejectEarlyCalls(error)
     this.#early = undefined
-    this.state = withDefaults({}, this.defaults)
-    this.reject(error, { dropped })
+    this.state = this.initial
+    if (dropped?.length) this.reject(error, { dropped })
+  }
+
+  /** @param {any} error */
+  #rejectEarlyCalls(error) {
+    const early = this.#early
+    if (!early) return
+    const calls = early.groups.flatMap(({ calls }) => calls.splice(0))
+    early.count -= calls.length
+    for (const { reject } of calls) reject(error)
   }
 
   /**
@@ -257,6 +297,7 @@ export class SharedDocument {
     error.message = withAppPaths(error.message)
     this.#error = error
     report(error)
+    this.#rejectEarlyCalls(error)
     this.notify()
   }
 
@@ -283,15 +324,71 @@ export class SharedDocument {
     })
   }
 
+  /** Call this before an edit or a perform. */
+  #prepare() {
+    // A component's children can edit before it opens the document, which it may also never do.
+    if (this.#phase === 'idle' && this.#handle && this.#reopen())
+      setTimeout(this.retain(this.#handle))
+    this.#applyDefinition()
+  }
+
+  /**
+   * The group that takes the next early edit or perform.
+   * @param {(last: Edits) => boolean} fits
+   * @param {Slices} [shown] A first view.
+   */
+  #earlyGroup(fits, shown) {
+    const early = (this.#early ??= { groups: [], count: 0, logouts: jobs().logouts })
+    const last = early.groups.at(-1)
+    early.count++
+    if (last && !shown && fits(last)) return last
+    /** @type {Edits} */
+    const group = { base: shown ?? { ...last?.base, ...last?.values }, values: {}, calls: [] }
+    early.groups.push(group)
+    return group
+  }
+
+  /** @type {(method: string, args?: unknown[], options?: unknown) => Promise<unknown>} */
+  perform(method, args, options) {
+    this.#prepare()
+    this.collect()
+    /** @type {Promise<unknown>} */
+    const performing = new Promise((resolve, reject) => {
+      /** @type {Call['reject']} */
+      const failed = (error, isStored) => {
+        reject(withApplied(error))
+        // As with a node's `rejected` listener, the promise then needs no `catch`.
+        if (!this.#handle?.options.onRejected) return
+        queueMicrotask(() => performing.catch(() => {}))
+        if (!isStored) this.reject(error, { method, args: args ?? [] })
+      }
+      const request = { method, args: clone(args), options, resolve, reject: failed }
+      if (this.link) this.link.perform(request)
+      else if (this.#error || this.#phase === 'closed') failed(this.#error ?? closed())
+      else this.#earlyGroup(() => true).calls.push(request)
+    })
+    this.link?.refresh()
+    this.notify()
+    return performing
+  }
+
+  /** @type {Presence} */
+  presence = {
+    set: (value) =>
+      this.link ? this.link.node.presence.set(value) : void (this.#earlyPresence = value),
+    update: (changes) =>
+      this.link
+        ? this.link.node.presence.update(changes)
+        : this.presence.set({ ...this.#earlyPresence, ...changes }),
+    all: () => this.link?.node.presence.all() ?? NOBODY,
+  }
+
   /**
    * @param {(state: Slices) => Slices} getChanges Returns top-level keys.
    * @param {EditedView} [view] A first view that the user has edited. Only the difference is sent.
    */
   edit(getChanges, view) {
-    // A component's children can edit before it opens the document, which it may also never do.
-    if (this.#phase === 'idle' && this.#handle && this.#reopen())
-      setTimeout(this.retain(this.#handle))
-    this.#applyDefinition()
+    this.#prepare()
     const shown = /** @type {Slices | undefined} */ (view?.state)
     const changes = getChanges(shown ?? this.state)
     const before = shown ?? this.state
@@ -305,11 +402,8 @@ export class SharedDocument {
     if (this.link) {
       this.link.edit(before, this.state)
     } else {
-      const { groups } = (this.#early ??= { groups: [], count: 0, logouts: jobs().logouts })
-      if (shown || groups.length === 0) groups.push({ base: shown ?? {}, values: {} })
-      const group = groups[groups.length - 1]
+      const group = this.#earlyGroup(({ calls }) => calls.length === 0, shown)
       group.values = { ...group.values, ...changes }
-      this.#early.count++
     }
     this.notify()
   }
@@ -323,7 +417,7 @@ export class SharedDocument {
   show(take) {
     this.collect()
     // The node has its keys in the order of their first edits, and the app expects that of `initial`.
-    this.state = withDefaults({ ...withDefaults({}, this.defaults), ...take() }, this.defaults)
+    this.state = withDefaults({ ...this.initial, ...take() }, this.defaults)
     this.notify()
   }
 
@@ -343,6 +437,7 @@ export class SharedDocument {
       this.#phase,
       this.defaults,
       this.link?.progress,
+      this.link?.host?.announced,
     ]
     if (now.every((value, i) => value === this.#notified[i])) return
     this.#notified = now

@@ -1,9 +1,13 @@
 // A document of `createShared` as a store with one synced path. The app sees only what is inside.
 import { describe, invalid } from '../../../common/options.js'
-import { internalsOf } from '../../handle.js'
+import { internalsOf } from '../../../common/source.js'
+import { inAppTerms } from '../data/change.js'
+import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { partsOf, rulesOf } from '../data/parts.js'
-import { META, isPlain } from '../data/values.js'
+import { toShared } from '../data/scope.js'
+import { META, getIn, isPlain, own, setIn } from '../data/values.js'
+import { guardKeys, nodeMethods, withUser } from './document-methods.js'
 import { optionWarnings } from './document-warnings.js'
 import { nodeOptions } from './node-options.js'
 
@@ -23,9 +27,34 @@ const inDocument = (option) => {
 }
 
 /**
+ * A rule for a path inside a key would protect nothing.
+ * @type {(rules: DocumentRules<any>) => readonly string[]}
+ */
+const methodsOnlyOf = ({ methodsOnly = [], initial }) => {
+  /** @param {unknown} key */
+  const isKey = (key) =>
+    typeof key === 'string' && (!/[.*[]/.test(key) || own(initial, key) !== undefined)
+  if (Array.isArray(methodsOnly) && methodsOnly.every(isKey)) return methodsOnly
+  throw invalid(
+    `\`methodsOnly\` must be a list of top-level keys, such as ['votes'], and is ${JSON.stringify(methodsOnly)}`,
+  )
+}
+
+/**
+ * A document's defaults as they are stored. Throws `NOT_JSON`.
+ * @type {(model: Model, defaults: Defaults, converter?: Converter) => Defaults}
+ */
+export const storedDefaults = ({ parts }, defaults, converter = new Converter(parts)) =>
+  defaults.flatMap(({ path, value }) => {
+    const { doc } = converter.toJson({ doc: setIn({}, path, value) })
+    const json = getIn(toShared(doc, parts[0].scope), path)
+    return json === undefined ? [] : { path: ['doc', ...path], value: json }
+  })
+
+/**
  * @param {() => DocumentRules<any>} rules Read for each call, so that hot reloading replaces them.
  * @param {() => Defaults} defaults
- * @returns {[Model, Pick<StoreOptions, 'validate' | 'migrate'>]}
+ * @returns {[Model, Pick<StoreOptions, 'methods' | 'validate' | 'migrate'>]}
  */
 export const documentModel = (rules, defaults) => {
   const { merge, local, validate, migrate } = rules()
@@ -43,18 +72,19 @@ export const documentModel = (rules, defaults) => {
     defaults: [],
     root: { name: 'doc', read: (doc) => withDefaults(isPlain(doc) ? doc : {}, defaults()) },
   }
+  methodsOnlyOf(rules())
+  model.guard = guardKeys(model, () => methodsOnlyOf(rules()))
   return [
     model,
     {
+      methods: nodeMethods(model, () => rules().methods),
       validate:
         validate &&
-        (({ paths, ...change }, state, performer, next) =>
-          rules().validate?.(
-            { ...change, paths: paths?.map((path) => path.slice(1)) ?? [] },
-            state,
-            performer,
-            next,
-          )),
+        (({ paths, ...rest }, state, performer, next) => {
+          const change = { ...rest, paths: paths?.map((path) => path.slice(1)) ?? [] }
+          const verdict = rules().validate?.(change, state, withUser(performer), next)
+          return verdict === false ? 'the change was rejected' : verdict
+        }),
       migrate:
         migrate &&
         (({ doc }, from) => {
@@ -68,7 +98,8 @@ export const documentModel = (rules, defaults) => {
 }
 
 /**
- * Replaces a server's option `shared` with the methods and the reducer that it stands for.
+ * Replaces a server's option `shared` with the methods and the reducer that it stands for. The server's
+ * own methods are added, and replace those of the same name.
  * @type {<Options>(options: Options, warn?: (message: string) => void) => Options}
  */
 export const expandShared = (options, warn) => {
@@ -79,8 +110,7 @@ export const expandShared = (options, warn) => {
     throw invalid(
       `\`shared\` must be the result or the options of createShared(), and is ${describe(shared)}`,
     )
-  if (rest.methods || rest.reduce)
-    throw invalid('`shared` replaces `methods` and `reduce`: remove those')
+  if (rest.reduce) throw invalid('a document has its own reducer: remove `reduce` beside `shared`')
   const twice = ['validate', 'migrate'].find(
     (name) => rest[name] && shared[name] && rest[name] !== shared[name],
   )
@@ -88,10 +118,13 @@ export const expandShared = (options, warn) => {
   const { validate = shared.validate, migrate = shared.migrate } = rest
   if (warn) for (const text of optionWarnings({ ...shared, validate, migrate })) warn(text)
   const { initial = {}, version, maxActionBytes } = shared
+  const methods = { ...shared.methods, ...rest.methods }
   const [model, rules] = documentModel(
-    () => ({ ...shared, validate, migrate }),
+    () => ({ ...shared, methods, validate, migrate }),
     () => defaultsOf(initial),
   )
+  if (Object.keys(methods).length > 0 || shared.methodsOnly)
+    model.defaults = inAppTerms(() => storedDefaults(model, defaultsOf(initial)))
   const all = /** @type {StoreOptions} */ ({ version, maxActionBytes, ...rest, ...rules })
   return /** @type {any} */ (nodeOptions(model, all, {}))
 }

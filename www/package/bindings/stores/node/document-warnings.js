@@ -10,8 +10,20 @@ import { MAX_DEPTH, isContainer, isPlain, own } from '../data/values.js'
 /** @import { Slices } from '../data/values.js' */
 
 /** The options that a document does not pass to its node. */
-export const OWN_OPTIONS = ['name', 'room', 'initial', 'merge', 'local', 'conflux', 'onRejected']
-export const OPTIONS = [...OWN_OPTIONS, 'validate', 'allowImport', 'onUnshared', ...NODE_OPTIONS]
+export const OWN_OPTIONS = [
+  'name',
+  'room',
+  'initial',
+  'merge',
+  'local',
+  'methodsOnly',
+  'conflux',
+  'onRejected',
+  'onUnshared',
+]
+export const OPTIONS = [...OWN_OPTIONS, 'validate', 'allowImport', ...NODE_OPTIONS].filter(
+  (name) => name !== 'reduce',
+)
 
 /**
  * How many characters must be added, removed, replaced or swapped to turn one word into another.
@@ -46,6 +58,8 @@ const checkOption = (name, value) => {
   if (['validate', 'migrate'].includes(name) && typeof value !== 'function')
     return [`\`${name}\` must be a function, and is ${describe(value)}`]
   if (OPTIONS.includes(name)) return []
+  if (name === 'reduce')
+    return ['a document ignores `reduce`: let each method return the keys that change']
   const meant = closest(name, OPTIONS, name.length / 2)
   const hint = meant ? `: did you mean \`${meant}\`?` : ''
   return [`a document has no option \`${name}\`, so it is ignored${hint}`]
@@ -106,9 +120,9 @@ const kindMeant = (rule, value) => {
  * @param {Slices} options
  */
 export const optionWarnings = (options) => {
-  const { initial, merge, local } = options
+  const { initial, merge, local, methodsOnly } = options
   const warnings = Object.entries(options).flatMap(([name, value]) => checkOption(name, value))
-  for (const [option, paths] of Object.entries({ merge, local })) {
+  for (const [option, paths] of Object.entries({ merge, local, methodsOnly })) {
     for (const name of Array.isArray(paths) ? paths : Object.keys(isPlain(paths) ? paths : {})) {
       const { meant, value } = resolvePath(`${name}`, initial)
       const version = option === 'merge' ? ' Correcting it needs a higher `version`' : ''

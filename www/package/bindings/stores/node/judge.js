@@ -127,8 +127,10 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
     const [state, repair] = repairRoot(model, current)
     let judged
     if (action.isLoad) judged = judgeLoad(model, action, state)
-    else if (model.merge) judged = judgeMerge(node, action, state, repair)
+    else if (model.merge)
+      judged = judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
     else judged = judgePatches(model, action, state)
+    if (judged) model.guard?.check(state, judged.after)
     if (!judged || !validates) return judged?.change
 
     const { change, names } = judged

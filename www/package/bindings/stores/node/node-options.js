@@ -47,6 +47,10 @@ import { createJudge } from './judge.js'
  *   values. Such a page sends no first values.
  * @property {{ name: string, read(value: Slices): Slices }} [root] The app knows only what is inside
  *   this path, which starts as an empty object. `read` adds the defaults.
+ * @property {{
+ *   admit(change: Action): Action,
+ *   check(state: Slices, after: () => Slices): void,
+ * }} [guard] `admit` gives a page's change the judge's own defaults. `check` may throw to reject it.
  */
 
 /** @typedef {NodeOptions<any> & SharingOptions<any>} StoreOptions */
@@ -189,6 +193,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
       ready: page.ready,
       migrateChanges: migrate && page.changeMigrator?.(model, migrate, apply),
       plain,
+      isDocument: Boolean(root),
       /** @param {Slices} state */
       mirror: (state) =>
         root

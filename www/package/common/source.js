@@ -1,0 +1,84 @@
+// Resolves a source: the node or document that a hook or add-on is given. A document has no node
+// until its engine has loaded, and may get another one later.
+
+/** @import { ConfluxError, Node } from '../types/index.js' */
+/** @import { Shared, SharedOptions, SharedStatus } from '../types/shared.js' */
+/** @typedef {Node<any, any>} AnyNode */
+/** @typedef {{ state: object, end(): void }} EditedView */
+/**
+ * @typedef {object} Internals
+ * @property {SharedOptions<any>} options
+ * @property {{ reject(error: ConfluxError, change: {}): void }} document The same for all handles.
+ * @property {{ state: object, status: SharedStatus }} first What a server renders.
+ * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
+ * @property {(keyOrChanges: unknown, value: unknown, view?: EditedView) => void} set Like the handle's,
+ *   for an edit of a state that is shown in place of the document's.
+ * @property {() => () => () => unknown} own Keeps a new handle from opening its document. Returns a
+ *   function that opens it, which returns one that releases it.
+ */
+
+export const INTERNALS = Symbol.for('conflux.shared')
+
+/** @type {(value: any) => Internals | undefined} */
+export const internalsOf = (value) => value?.[INTERNALS]
+
+/**
+ * @param {unknown} value
+ * @returns {value is Shared<any>}
+ */
+export const isShared = (value) => internalsOf(value) !== undefined
+
+/** @type {(source: unknown) => AnyNode | undefined} */
+export const nodeOf = (source) =>
+  isShared(source) ? source.node : /** @type {AnyNode | undefined} */ (source ?? undefined)
+
+/**
+ * Calls `start` with each node that a source has, now or later. What it returns is called when that
+ * node goes. Returns a function that stops following.
+ * @type {(source: unknown, start: (node: AnyNode) => (() => void) | void) => () => void}
+ */
+export const followNode = (source, start) => {
+  /** @type {AnyNode | undefined} */
+  let node
+  /** @type {(() => void) | void} */
+  let stop
+  /** @param {AnyNode} [next] */
+  const switchTo = (next) => {
+    if (next === node) return
+    node = next
+    stop = void stop?.()
+    stop = next && start(next)
+  }
+  switchTo(nodeOf(source))
+  const unsubscribe = isShared(source) ? source.subscribe(() => switchTo(source.node)) : undefined
+  return () => {
+    unsubscribe?.()
+    switchTo(undefined)
+  }
+}
+
+/**
+ * Like `followNode`, for something that a component shows. `callback` also runs when a document has
+ * got or lost its node.
+ * @type {(source: unknown, watch: (node: AnyNode) => () => void, callback: () => void) => () => void}
+ */
+export const watchNode = (source, watch, callback) => {
+  let isWatching = false
+  const stop = followNode(source, (node) => {
+    const unwatch = watch(node)
+    if (isWatching) callback()
+    return () => {
+      unwatch()
+      if (isWatching) callback()
+    }
+  })
+  isWatching = true
+  return () => {
+    isWatching = false
+    stop()
+  }
+}
+
+/** @type {(source: unknown, callback: () => void) => () => void} */
+export const watchPresence = (source, callback) =>
+  watchNode(source, (node) => node.on('presence', callback), callback)
