@@ -2,7 +2,8 @@
 //
 // An adapter has:
 // - `mount(options, app)`, which returns `node`, `shown()`, `add(word)`, `remove(word)`, `remount()`
-//   and `unmount()`, and may return `logout()`, `isStopped()` and `loaded()`.
+//   and `unmount()`, and may return `logout()`, `isStopped()`, `loaded()`, and `source()`, which
+//   add-ons get in place of the node.
 //   It passes errors to `app.tell`, and
 //   gives a new room `app.content` in the way that its docs teach.
 // - `read(state)`, the words in a state of a history or a mirror.
@@ -30,7 +31,8 @@ export const createAdapters = (lib) => ({
   'Zustand, actions': zustand(lib, false),
   'Zustand, sync': zustand(lib, true),
   Yjs: yjs(lib),
-  createShared: sharedDocument(lib),
+  createShared: sharedDocument(lib, false),
+  'createShared, methods': sharedDocument(lib, true),
 })
 
 /** An adapter for a plain node. `bind(node)` returns what differs from the methods `add` and `remove`. */
@@ -210,13 +212,24 @@ const zustand = ({ conflux, redux: { sharedOptions }, zustand: { shared } }, isS
 
 let pages = 0
 
-const sharedDocument = ({ conflux, shared: { createShared } }) => {
+const itemMethods = {
+  add(id) {
+    const { items } = this.getProvisionalState()
+    return (!this.optimistic && refusal(id)) || { items: [...items, { id }] }
+  },
+  remove(word) {
+    return { items: this.getProvisionalState().items.filter(({ id }) => id !== word) }
+  },
+}
+
+const sharedDocument = ({ conflux, shared: { createShared } }, hasMethods) => {
+  const rules = hasMethods ? { methods: itemMethods, methodsOnly: ['items'] } : { validate }
   const mount = (options, { content = [], tell }) => {
     // In Node.js, one process has all pages.
     const address = { name: `page ${++pages}`, room: options.channel.room }
     const initial = { items: itemsOf(content) }
     const open = () =>
-      createShared({ conflux, ...address, initial, validate, onRejected: tell, ...options })
+      createShared({ conflux, ...address, initial, ...rules, onRejected: tell, ...options })
     let list = open()
     return {
       get node() {
@@ -226,6 +239,11 @@ const sharedDocument = ({ conflux, shared: { createShared } }) => {
       shown: () => idsOf(list.get().items),
       add: (id) => list.set('items', (items) => [...items, { id }]),
       remove: (word) => list.set('items', (items) => items.filter(({ id }) => id !== word)),
+      ...(hasMethods && {
+        add: (word) => void list.perform('add', [word]),
+        remove: (word) => void list.perform('remove', [word]),
+      }),
+      source: () => list,
       async remount() {
         // Opening it again at once would keep the node.
         await new Promise((resolve) => {
@@ -241,7 +259,7 @@ const sharedDocument = ({ conflux, shared: { createShared } }) => {
     mount,
     read: ({ items }) => idsOf(items),
     seed: (words) => ({ items: itemsOf(words) }),
-    server: { methods: undefined, reduce: undefined, shared: { validate } },
+    server: { methods: undefined, reduce: undefined, shared: { initial: { items: [] }, ...rules } },
     storesContent: false,
   }
 }

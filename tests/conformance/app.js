@@ -24,11 +24,15 @@ export class App {
     this.started = this.#watch()
   }
 
+  get #source() {
+    return this.#mounted.source?.() ?? this.#mounted.node
+  }
+
   async #watch() {
     if (this.#mounted.loaded) await this.#mounted.loaded()
     const { node } = this.#mounted
     this.#nodes.add(node)
-    this.#files = this.#lib.files.openFiles(node)
+    this.#files = this.#lib.files.openFiles(this.#source)
     node.ready.then(
       () => this.#ready.add(node),
       () => {},
@@ -92,7 +96,7 @@ export class App {
 
   /** The words at the history's first moment and after each action. With `keep`, forgets all but so many actions first. */
   async past(keep) {
-    const history = await this.#lib.history.openHistory(this.#mounted.node)
+    const history = await this.#lib.history.openHistory(this.#source)
     if (keep) await history.forget((await history.entries()).at(-keep).index)
     const moments = []
     for (const { index } of [(await history.range()).first, ...(await history.entries())]) {

@@ -1,4 +1,4 @@
-// `load` takes over the data that a device has saved. tests/browser/document-methods.test.mjs reloads.
+// `load` takes over the data that a device has saved. tests/browser/document-sources.test.mjs reloads.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { add, idsOf, openDocuments } from './documents.mjs'
@@ -61,12 +61,19 @@ it('add() overwrites nothing, and reports what it leaves out', async (t) => {
   assert.deepEqual([bob.get().title, bob.rejected], ['Shared', [['SYNC_CONFLICT', dropped]]])
 })
 
-it('a later load of a key brings back nothing that was deleted', async (t) => {
+it('a later load of the same data brings back nothing that was deleted', async (t) => {
   const { ann, offers } = await begin(t)
   await ann.load({ cards: cardsOf('ab') })
   ann.set('cards', cardsOf('a'))
   assert.equal(await ann.load({ cards: cardsOf('ab') }), true)
   assert.deepEqual([idsOf(ann), offers], [['a'], []])
+})
+
+it('a later load of other data counts', async (t) => {
+  const { ann, offers } = await begin(t)
+  for (const ids of ['', 'a']) assert.equal(await ann.load({ cards: cardsOf(ids) }), true)
+  assert.equal(await ann.load({ cards: cardsOf('b') }), false)
+  assert.deepEqual([idsOf(ann), offers[0].data], [['a'], { cards: cardsOf('b') }])
 })
 
 it('keeps what validate refuses, or a reader cannot write, until it is discarded', async (t) => {

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { z } from 'zod'
+import { fingerprint } from '../../www/package/bindings/stores/merge/identity.js'
 import { add, concurrently, createShared, entry, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
@@ -102,6 +103,15 @@ describe('a method', () => {
       assert.deepEqual([idsOf(bob), bob.get().title, ann.rejected], [[...'abc'], '2 cards', []])
     })
   }
+
+  it('leaves early edits of an item without an id in order', async (t) => {
+    const ann = (await openDocuments(t, retro)).create()
+    ann.set('cards', [{ n: 1 }])
+    ann.perform('count')
+    ann.set('cards', ([card]) => [{ ...card, n: 2 }])
+    await ann.settled()
+    assert.deepEqual([ann.getState().cards, ann.rejected], [[{ n: 2 }], []])
+  })
 
   it('lets an offline set edit the item that it has added', async (t) => {
     const { ann, bob } = await openDocuments(t, retro)
@@ -204,6 +214,11 @@ describe('a mistake', () => {
     list: () => [],
     date: () => ({ cards: [{ at: new Date() }] }),
     later: async () => ({ title: 'late' }),
+    assign() {
+      const state = this.getProvisionalState()
+      state.cards = [1]
+      return state
+    },
     push() {
       const { cards } = this.getProvisionalState()
       cards.push({ id: 'a' })
@@ -223,6 +238,7 @@ describe('a mistake', () => {
       message: /^`cards\.0\.at` is a Date/,
     })
     await assert.rejects(ann.perform('later'), { code: 'ASYNC_METHOD' })
+    await assert.rejects(ann.perform('assign'), /read only/)
     await assert.rejects(ann.perform('push'), /not extensible/)
     assert.deepEqual([ann.get(), initial], [{ cards: [] }, { cards: [] }])
   })
@@ -344,6 +360,52 @@ describe('a key in methodsOnly', () => {
     })
   }
 
+  // The judge used to check these edits in another order than the reducer applies them.
+  for (const guard of [
+    guarded,
+    { validate: (_change, _state, _user, next) => next.votes.length < 2 },
+  ]) {
+    it(`or under validate is checked as it is committed: ${Object.keys(guard)}`, async (t) => {
+      const { ann } = await openDocuments(t, { ...retro, ...guard })
+      await ann.perform('vote', ['c'])
+      const edits = [
+        { op: 'add', path, items: [['d', { id: 'd', user: 1 }]], after: 'c' },
+        { op: 'add', path, items: [['d', vote]], after: 'c', before: 'd' },
+        { op: 'set', path: [...path, ['d']], expects: fingerprint(vote) },
+      ]
+      await assert.rejects(ann.node.perform('dispatch', change({ edits })), { code: 'REJECTED' })
+    })
+  }
+
+  it('keeps the order of its keys', async (t) => {
+    const { ann } = await openDocuments(t, guarded)
+    await ann.perform('write', [{ votes: { bob: 1, ann: 1 } }])
+    const edits = [null, { ann: 1, bob: 1 }].map((value) => ({ op: 'set', path, value }))
+    await assert.rejects(ann.node.perform('dispatch', change({ edits })), { code: 'REJECTED' })
+  })
+
+  it('gets what a method returns, although a page has taken the key of its new item', async (t) => {
+    const { ann, bob } = await openDocuments(t, guarded)
+    await bob.perform('vote', ['a'])
+    await settle(ann)
+    await concurrently(bob, ann, async () => {
+      // With an id that repeats, the item gets a generated key.
+      let key
+      ann.perform('vote', ['a'], { onPredict: ({ action }) => ([[key]] = action.edits[0].items) })
+      const items = [[key, bob.get().votes[0]]]
+      const edits = [
+        { op: 'set', path: [...path, ['a']] },
+        { op: 'add', path, items },
+      ]
+      await bob.node.perform('dispatch', change({ edits }))
+    })
+    const users = [bob, ann].map((page) => page.status().user)
+    assert.deepEqual(
+      bob.get().votes.map(({ user }) => user),
+      users,
+    )
+  })
+
   it("has the judge's default, and no page can name a method", async (t) => {
     const { open, bob } = await openDocuments(t, guarded)
     const ann = await open({ initial: { ...retro.initial, votes: [vote] } })
@@ -353,4 +415,40 @@ describe('a key in methodsOnly', () => {
     await settle(bob)
     assert.deepEqual([votesOf(ann), votesOf(bob), committed.method], [['a'], ['a'], undefined])
   })
+})
+
+it('an open page says that it is outdated, without an error', async (t) => {
+  warnings(t)
+  const { ann, open } = await openDocuments(t, retro)
+  const told = new Promise((resolve) => ann.subscribe(() => ann.status().outdated && resolve()))
+  await open({ version: 2 })
+  await told
+  assert.equal(ann.status().error, null)
+})
+
+it('settled() waits until a conflict or a value that is not JSON is reported', async (t) => {
+  const { ann, create } = await openDocuments(t, retro)
+  await ann.perform('write', [{ title: 'Stored' }])
+  const late = create()
+  assert.equal(late.set('title', 'Early'), undefined)
+  await late.settled()
+  late.set('title', NaN)
+  await late.settled()
+  assert.deepEqual(late.rejected, [
+    ['SYNC_CONFLICT', [{ path: ['title'], value: 'Early' }]],
+    'NOT_JSON',
+  ])
+})
+
+it('settled() also waits for what is sent after close()', async (t) => {
+  const { ann } = await openDocuments(t, retro)
+  const { node } = ann
+  node.simulate({ isolated: true })
+  add(ann, 'a')
+  ann.close()
+  await new Promise((resolve) => ann.subscribe(() => ann.node ?? resolve()))
+  const settling = ann.settled()
+  node.simulate({ isolated: false })
+  await settling
+  assert.deepEqual(node.getState().doc.cards, [{ id: 'a' }])
 })

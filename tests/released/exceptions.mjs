@@ -265,12 +265,17 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entries for stores now convert unsent changes, and a document tracks its handles.',
+      why: 'The entries for stores now convert unsent changes, and a document has methods.',
       patch: [
         ['node/redux-page', '34_000', '36_500'],
         ['node/redux-page', '33_000', '35_500'],
-        ['node/bundles', 'bytes <= 10_000', 'bytes <= 11_000'],
+        ['node/bundles', 'bytes <= 10_000', 'bytes <= 12_000'],
       ],
+    },
+    {
+      reason: 'size',
+      why: 'The entry for history now takes a document.',
+      patch: [['node/bundles', 'history: 11_100', 'history: 11_500']],
     },
   ],
   '4dcc88e': [
@@ -319,8 +324,8 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entry for history was 10 bytes below its limit, and has two more methods.',
-      patch: [['node/bundles', 'history: 11_000', 'history: 11_100']],
+      why: 'The entry for history was 10 bytes below its limit, and has more methods.',
+      patch: [['node/bundles', 'history: 11_000', 'history: 11_500']],
     },
     {
       reason: 'size',
@@ -415,7 +420,7 @@ export const EXCEPTIONS = {
       why: 'The entries for stores now include the merge engine, and the one for history has grown.',
       patch: [
         ['node/redux-page', 'bytes < 10_000', 'bytes < 36_500'],
-        ['node/bundles', '? 10_000', '? 11_100'],
+        ['node/bundles', '? 10_000', '? 11_500'],
       ],
     },
     {

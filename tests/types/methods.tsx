@@ -90,13 +90,24 @@ const rules = {
 } satisfies DocumentRules<State>
 rules.validate({ paths: [] }, initial, { id: 'node' })
 
+const wrapped = {
+  initial,
+  methods: {
+    rename: withArgs([z.string()], function (title) {
+      // @ts-expect-error: the state is not `any`.
+      this.getProvisionalState().title satisfies number
+      return { title }
+    }),
+  },
+} satisfies DocumentRules<State>
+// @ts-expect-error
+createShared({ name: 'wrapped', ...wrapped }).perform('rename', [1])
+
 openFiles(board).uploads()
 recordHistory(board)
 devtools(board)
 runEffects(board, { outbox: ({ votes }) => votes, run: ({ card }) => card, done: 'rename' })
-;(
-  await timeline(board, { onRestore: (past) => past.getState() }).history
-).getState() satisfies State
+;(await timeline(board).history).getState() satisfies State
 watchView(board, ({ title }) => title satisfies string, console.log)
 const past = await openHistory(board)
 react.useShared(Math.random() ? board : past, 'title')[0] satisfies string
@@ -162,6 +173,17 @@ const options = {
   onOpen: ({ document }) => document.perform('drop', [document.getState().title]),
 } satisfies SharedServerOptions<State, typeof methods>
 createServer(options)
+// A test of 802b3c9 that calls its own `onOpen`.
+const hooks = {
+  shared: board,
+  authorize,
+  onOpen: ({ room }) => room,
+} satisfies SharedServerOptions<State>
+hooks.onOpen({ room: 'a', node: await board.loaded(), signal: AbortSignal.abort() })
 createServer({ shared: board, methods, authorize } satisfies ServerConfig<State, typeof methods>)
+createServer({
+  authorize,
+  rooms: { 'retro-*': { shared: wrapped, methods }, lobby: { shared: {} } },
+} satisfies ServerConfig)
 const backend = connectServer<State, typeof methods>({ url: '', key: '', shared: board })
 ;(await backend.perform('retro', 'drop', ['a']))?.method

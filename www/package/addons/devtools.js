@@ -5,7 +5,7 @@ import { make } from '../common/dom.js'
 import { hostOf } from '../common/hostof.js'
 import { claimsOf } from '../common/login.js'
 import { invalid } from '../common/options.js'
-import { isShared, nodeOf, watchNode } from '../common/source.js'
+import { internalsOf, nodeOf, watchNode } from '../common/source.js'
 import { canStartOver, followStartOver, startOver } from './startover.js'
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
@@ -78,9 +78,10 @@ const namesIn = (node) => {
  * @type {(change: any) => [title: string, details: string]}
  */
 const describeChange = ({ method, label, edits = [] }) => {
-  // An item without an id has a generated key, which starts with `~`.
+  // An item without an id has a generated key, which starts with `~`. A UUID would fill the row.
   /** @param {any} step */
-  const nameOf = (step) => (Array.isArray(step) ? `${step[0]}`.replace(/^~.*/, '*') : step)
+  const nameOf = (step) =>
+    Array.isArray(step) ? `${step[0]}`.replace(/^~.*/, '*').slice(0, 8) : step
   const all = /** @type {{ path: unknown[], isDefault?: true }[]} */ (edits)
   const shown = all.some(({ isDefault }) => !isDefault)
     ? all.filter(({ isDefault }) => !isDefault)
@@ -95,6 +96,13 @@ const describeChange = ({ method, label, edits = [] }) => {
   const title = method ?? /^(?:@@conflux\/)?(undo|add|load)$/.exec(label)?.[1] ?? 'set'
   return [title, [...new Set(paths)].join(', ')]
 }
+
+/**
+ * Whether `createShared` was called again for a document, as by hot reloading.
+ * @type {(source: unknown, old: unknown) => boolean}
+ */
+const isNewHandle = (source, old) =>
+  source !== old && internalsOf(source)?.document === (internalsOf(old)?.document ?? null)
 
 /** @type {(value: unknown) => boolean} */
 const isObject = (value) => typeof value === 'object' && value !== null
@@ -256,7 +264,7 @@ const define = () => {
           other !== this &&
           other instanceof ConfluxDevtools &&
           (other.#node?.status().phase.startsWith('clos') ||
-            (isShared(other.#source) && other.#node === this.#node))
+            isNewHandle(this.#source, other.#source))
         )
           other.remove()
       }

@@ -123,6 +123,11 @@ export class NodeHost {
     return this.#context.catchUp()
   }
 
+  /** @param {string} name Returns whether a perform of any other method is pending. */
+  hasPendingBesides(name) {
+    return [...this.#context.tickets.performs.values()].some((it) => it.name !== name)
+  }
+
   /** @param {Error} error Returns whether its perform stays stored, and will still be sent. */
   isStored(error) {
     return this.#context.tickets.stored.has(error)

@@ -21,7 +21,7 @@ export const documentFiles = (shared, filesOf) => {
   followNode(shared, (node) => {
     // That resumes the uploads of earlier pages.
     filesOf(node)
-    node.on('rejected', ({ name, args, error }) => {
+    return node.on('rejected', ({ name, args, error }) => {
       if (name === 'files.add') document.reject(error, { method: name, args })
     })
   })

@@ -51,7 +51,7 @@ export const recordHistory = (source, { maxBytes = MAX_BYTES } = {}) => {
   })
 }
 
-/** @type {typeof api.timeline} */
+/** @type {(source: any, options?: api.TimelineOptions) => ReturnType<typeof createTimeline>} */
 export const timeline = (source, options) =>
   createTimeline(isShared(source) ? openHistory(source) : source, options)
 

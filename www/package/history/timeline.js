@@ -281,7 +281,7 @@ export const createTimeline = (opening, options = {}) => {
   more.onclick = () => attempt(loadEarlier)
   restore.onclick = () => {
     setPlaying(undefined)
-    attempt(() => options.onRestore?.(history))
+    attempt(() => options.onRestore?.())
   }
   const follow = () => {
     if (jumps === 0 && history.moment) {

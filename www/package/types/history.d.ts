@@ -79,16 +79,17 @@ export interface TimelineOptions {
   /** A CSS color for the entry's author. */
   colorOf?: (entry: Entry) => string | undefined
   /** Adds a button that calls this. Perform your own method here, with `history.getState()`. */
-  onRestore?(history: History<any, any>): unknown
+  onRestore?: () => unknown
 }
 
+/** Opens a document's history, and creates its timeline. `history` resolves with the one that it moves. */
+export declare function timeline<State>(
+  shared: Shared<State>,
+  options?: TimelineOptions,
+): HTMLElement & { readonly history: Promise<History<State>> }
 /**
  * Creates a `<conflux-timeline>` element: a slider, a play button, and the changes grouped by
  * person and time. It lists the changes that exist when it is created, and follows `goTo` and the
- * page's `color-scheme`. Given a document, it opens its history. The element's `history` resolves with
- * the one that it moves. Browsers only.
+ * page's `color-scheme`. Browsers only.
  */
-export declare function timeline<State>(
-  source: History<State, any> | Shared<State>,
-  options?: TimelineOptions,
-): HTMLElement & { readonly history: Promise<History<State>> }
+export declare function timeline(history: History<any, any>, options?: TimelineOptions): HTMLElement

@@ -379,11 +379,11 @@ export interface DocumentOptions<State = any, M extends Methods = any, Own exten
    * Called each time the server has opened a room and has its state, for example to start
    * `runEffects(document, …)`. `node` has the stored form of the state, as the HTTP API does.
    */
-  onOpen?(
-    context: HookContext & {
-      document: DocumentSource<State, M & Own>
-      node: Node<Stored<State>, any>
-    },
+  onOpen?<Extra extends { document: DocumentSource<State, M & Own> } = any>(
+    // `Extra` is never inferred, so a test that calls `onOpen` need not pass a `document`.
+    context: HookContext & { node: Node<Stored<State>, any> } & [Extra][Extra extends unknown
+        ? 0
+        : never],
   ): unknown
 }
 

@@ -74,7 +74,7 @@ export type Performed<M> = 0 extends 1 & M
     }
 
 /** The options that a page and its server have in common. The server takes them as `shared`. */
-export interface DocumentRules<State, M extends Methods = Methods> {
+export interface DocumentRules<State, M extends Methods = Methods, Wrapped = StateOf<State>> {
   /** The value of each top-level key until somebody edits it. Keys can come and go without `version`. */
   initial?: State
   /** Rules for paths, such as `{ likes: { kind: 'counter' } }`. A change needs a higher `version`. */
@@ -85,7 +85,7 @@ export interface DocumentRules<State, M extends Methods = Methods> {
    * Functions that `perform` runs on the server, or in the leading tab, one at a time. The page also
    * runs them to show their result at once, so they must be synchronous and have no side effects.
    */
-  methods?: M & InlineMethods<StateOf<State>>
+  methods?: M & InlineMethods<StateOf<State>, Wrapped>
   /** The top-level keys that only methods can change. */
   methodsOnly?: readonly string[]
   /**
@@ -120,7 +120,7 @@ export interface RejectedChange {
 /** The options of `createShared`. It passes the others, such as `offline`, to its node. */
 export interface SharedOptions<State, M extends Methods = Methods>
   extends
-    DocumentRules<State, M>,
+    DocumentRules<State, M, any>,
     Pick<Options<any, any>, 'migratePerform' | 'view'>,
     Pick<NodeOptions<any>, 'offline' | 'storage' | 'maxActionBytes' | 'id' | 'members'> {
   /** Tabs with the same name share one document. Required without `room`. */
@@ -207,7 +207,7 @@ export interface Shared<State, M extends Methods = any>
   getProvisionalState(): State
   /**
    * Takes over data that this device has saved. It fills the top-level keys that nobody has written,
-   * and offers the rest to `onUnshared`. Only a device's first load of a key counts. Resolves once
+   * and offers the rest to `onUnshared`. A device's same value counts only once. Resolves once
    * connected: with `true` if nothing is left to offer, so that you can delete your copy.
    */
   load(values: Partial<State> | null | undefined): Promise<boolean>

@@ -78,6 +78,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/documents.",
     "browser/app-life.",
     "browser/document-work.",
+    "browser/document-sources.",
     "browser/sync.",
     "browser/sync-device.",
     "browser/history.",

@@ -219,6 +219,10 @@ export class Connection {
     return this.#paths.gesture()
   }
 
+  get reporting() {
+    return this.#paths.reporting
+  }
+
   /** Sends what the running handler has changed so far. */
   flush() {
     this.#paths.flush()
@@ -409,6 +413,7 @@ export class Connection {
       freshness: this.freshness,
       committed: /** @type {Slices | undefined} */ (hostOf(node)?.announced),
       isConnected: this.#freshness === 'live' && Boolean(node?.status().connected),
+      showsPrediction: Boolean(this.model.root && hostOf(node)?.hasPendingBesides('dispatch')),
       maxBytes: Math.min(
         options?.maxActionBytes ?? MAX_ACTION_BYTES,
         hostOf(node)?.maxMessage || Infinity,

@@ -81,6 +81,11 @@ export class SyncedPaths {
   /** @type {Gesture | undefined} */
   #gesture
   #watchForDrags
+  /**
+   * Resolves when the last change that could not be sent has been reported.
+   * @type {Promise<void> | undefined}
+   */
+  reporting
   first = new FirstValues((values) => this.#sendFirstValues(values))
 
   /**
@@ -326,7 +331,8 @@ export class SyncedPaths {
 
   /** @type {(fields: { label: string }, error: any) => Promise<never>} */
   #fail(fields, error) {
-    setTimeout(() => this.#page.reject({ type: CHANGE, ...fields, changes: {} }, error))
+    const change = { type: CHANGE, ...fields, changes: {} }
+    this.reporting = new Promise((done) => setTimeout(() => done(this.#page.reject(change, error))))
     const failed = Promise.reject(error)
     failed.catch(() => {})
     return failed

@@ -15,6 +15,7 @@
  * @property {Freshness} freshness
  * @property {boolean} isConnected
  * @property {Slices} [committed]
+ * @property {boolean} [showsPrediction] It shows a pending method, whose items may get other keys.
  */
 /** @typedef {Link & { unwritten: string[], isGesture: boolean, maxLength?: number }} WriteOptions */
 /**

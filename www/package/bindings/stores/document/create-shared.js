@@ -139,7 +139,7 @@ export const createHandle = (options, loadEngine) => {
     },
     async settled() {
       if (!document.link) await loaded().catch(() => {})
-      await collected()?.settled()
+      await document.settled()
     },
     presence: document.presence,
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */

@@ -173,6 +173,7 @@ export class DocumentLink {
 
   async settled() {
     await this.node.settled()
+    await this.#connection.reporting
     // A conflict is reported after its commit, and may make the page send a value again.
     await new Promise((resolve) => afterOthers(() => resolve(undefined)))
     await this.node.settled()
@@ -258,6 +259,8 @@ export class DocumentLink {
     /** @type {Dropped[] | undefined} */
     const dropped = change.dropped
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
+    if (error.code === 'SYNC_CONFLICT')
+      error.message = error.message.replace('`action.', '`change.')
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
     this.#document.hasEditedView = false

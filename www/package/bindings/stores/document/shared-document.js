@@ -324,6 +324,11 @@ export class SharedDocument {
     })
   }
 
+  async settled() {
+    this.collect()
+    await (this.link ?? this.#released?.link)?.settled()
+  }
+
   /** Call this before an edit or a perform. */
   #prepare() {
     // A component's children can edit before it opens the document, which it may also never do.

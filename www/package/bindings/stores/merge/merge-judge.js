@@ -172,8 +172,9 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   const drafts = { before: new Draft(state, parts), after: draft }
   /** @type {Pick<Change, 'dropped' | 'missed'>} */
   const reports = {}
-  const unpacked = isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits)
-  const judged = unpacked.map((edit) => {
+  // Joined first, because that can reorder hand-written edits, and the reducer gets the joined ones.
+  const packed = joinRuns(isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits))
+  const judged = splitRuns(packed).map((edit) => {
     checkValues(edit, draft)
     const outcome = editor.apply(edit)
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
@@ -187,5 +188,13 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   })
   if (isUndo && !editor.hasChanged)
     throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
-  return [{ type: CHANGE, label, edits: [...first, ...joinRuns(judged)], ...reports }, draft]
+  return [
+    {
+      type: CHANGE,
+      label,
+      edits: [...first, ...(wholeOf ? joinRuns(judged) : packed)],
+      ...reports,
+    },
+    draft,
+  ]
 }

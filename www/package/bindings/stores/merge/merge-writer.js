@@ -151,7 +151,10 @@ export class MergeWriter {
     for (const part of parts) {
       const { name, scope } = part
       const root = this.#draft.root(name)
-      if (unwritten.includes(name) || !Object.hasOwn(this.#bases, name)) {
+      // A document's early edits build on each other, with the keys that their items have got.
+      const continues = () =>
+        this.#model.defaults && isEqual(this.#shown[name], before[name], scope)
+      if ((unwritten.includes(name) && !continues()) || !Object.hasOwn(this.#bases, name)) {
         // The page sends this as the path's first value.
         root.set(before[name] === undefined ? undefined : toShared(before[name], scope))
         this.#bases[name] = baseOf({ rules: this.#rules }, root.value)
@@ -232,7 +235,8 @@ export class MergeWriter {
     const onSettled = () => prepared.splice(0).forEach(({ settle }) => settle?.())
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
-    const needsBases = packed.some(({ op }) => op !== 'delta')
+    // Without `bases`, the judge reports every edit whose item it does not find.
+    const needsBases = !link.showsPrediction && packed.some(({ op }) => op !== 'delta')
     const defaults = neededDefaults(this.#model.defaults ?? [], edits, link.committed)
     const fields = {
       edits: packed,

@@ -7,7 +7,7 @@ import { describe, invalid } from '../../../common/options.js'
 import { CHANGE, inAppTerms } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
-import { isEqual } from '../data/scope.js'
+import { enter, isEqual, isLocal, toShared } from '../data/scope.js'
 import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { shorten } from '../merge/long-values.js'
@@ -67,7 +67,7 @@ const thisFor = (node, model, provisional) => {
   // A new one, because a method may mutate a Map or Set that it has made.
   const converter = new Converter(model.parts)
   /** @param {Slices} state */
-  const read = (state) => converter.stateFromJson(state).doc
+  const read = ({ doc }) => converter.fromJson({ doc: Object.freeze({ ...doc }) }).doc
   const members = {
     // A page that has not connected yet knows no claims.
     performer: withUser(node.performer, node.optimistic ? userOf(node) : null),
@@ -92,12 +92,24 @@ const editsFor = (model, state, changes, seed) => {
   const after = complete(model, { doc: { ...state.doc, ...json } })
   const draft = new Draft(state, model.parts)
   const editor = new Editor(draft)
-  return splitRuns(editsTo(state, model.parts, after, seed)).map((edit) => {
+  const edits = splitRuns(editsTo(state, model.parts, after, seed)).map((edit) => {
     const cell = draft.find(edit.path)
     const short = cell ? shorten(edit, cell) : edit
     editor.apply(edit)
     return short
   })
+  // A page can give existing items the keys that these edits would use. The result must still be exact.
+  const { value: reached, scope } = draft.root('doc')
+  for (const key of Object.keys({ ...reached, ...after.doc })) {
+    const [wanted, inner] = [own(after.doc, key), enter(scope, key)]
+    if (isLocal(scope, key) || isEqual(own(reached, key), wanted, inner)) continue
+    edits.push({
+      op: 'set',
+      path: ['doc', key],
+      ...(wanted !== undefined && { value: toShared(wanted, inner) }),
+    })
+  }
+  return edits
 }
 
 /** @type {(node: Judge, model: Model, name: string, run: (self: Judge) => any) => unknown} */
@@ -167,7 +179,10 @@ export const guardKeys = (model, keys) => ({
   check(state, after) {
     if (keys().length === 0) return
     const [old, next] = [state, after()].map((it) => withDefaults(it, model.defaults).doc)
-    const key = keys().find((key) => !isEqual(own(old, key), own(next, key)))
+    // As JSON, because a method may rely on the order of an object's keys.
+    /** @type {(a: unknown, b: unknown) => boolean} */
+    const differ = (a, b) => a !== b && JSON.stringify(a) !== JSON.stringify(b)
+    const key = keys().find((key) => differ(own(old, key), own(next, key)))
     if (key !== undefined) throw fail('REJECTED', `only a method can change \`${key}\``)
   },
 })

@@ -117,7 +117,10 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
     if (model.root && !draft.root(model.root.name).isObject) throw notAnObject()
     change.edits.unshift(...repair)
     if (old && old.dropped) change.dropped = old.dropped
-    return { change, names: draft.names, after: () => draft.state }
+    /** @type {Slices | undefined} */
+    let after
+    // What is checked must be the reducer's own result, and not that of the judge's draft.
+    return { change, names: draft.names, after: () => (after ??= applyEdits(state, change.edits)) }
   }
 
   /** @type {(node: Judge, action: Action) => unknown} */
