@@ -1,5 +1,5 @@
 // A document with methods in real pages: its hooks and add-ons, reloads, and taking over saved data.
-/* global board, createShared, mount, past, shown, rejected */
+/* global board, mount, past, shown, rejected */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { after, describe, it } from 'node:test'

@@ -22,7 +22,16 @@ import { DocumentLoad } from './document-load.js'
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
-/** @import { Call, SharedDocument } from './shared-document.js' */
+/** @import { SharedDocument } from './shared-document.js' */
+/**
+ * @typedef {object} Call A perform.
+ * @property {string} method
+ * @property {any} args
+ * @property {any} options
+ * @property {(change: unknown) => void} resolve
+ * @property {(error: unknown) => void} reject
+ * @property {boolean} [isStored] It has failed here, but a later page will send it.
+ */
 
 const DIFFERENT_DEFAULTS =
   'This also happens if `initial` differs between pages, for example by generated ids or dates'
@@ -153,7 +162,8 @@ export class DocumentLink {
     const performing = this.node.perform(method, args, { optimistic: true, ...how })
     performing.then(call.resolve, (error) => {
       this.refresh()
-      call.reject(error, this.host?.isStored(error))
+      call.isStored = this.host?.isStored(error)
+      call.reject(error)
     })
   }
 

@@ -10,10 +10,10 @@
 // A closed document's node finishes its pending changes in the background. If a component opens the
 // document again meanwhile, it takes that node back: a new one would not show those changes.
 import { call, fail, report, withApplied } from '../../../common/errors.js'
-import { jobs } from '../../../common/finishing.js'
 import { withAppPaths } from '../data/change.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { clone } from '../data/values.js'
+import { EarlyWork } from './early-work.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
 /** @import { Presence } from '../../../types/index.js' */
@@ -22,22 +22,9 @@ import { clone } from '../data/values.js'
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
-/** @import { DocumentLink } from './document-link.js' */
+/** @import { Call, DocumentLink } from './document-link.js' */
 /** @typedef {(document: SharedDocument) => DocumentLink} Connect */
 /** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
-/**
- * @typedef {{ base: Slices, values: Slices, calls: Call[] }} Edits New values, the state that they
- *   replace, and the performs that follow them.
- */
-/**
- * @typedef {{
- *   method: string,
- *   args: any,
- *   options: any,
- *   resolve(change: unknown): void,
- *   reject(error: any, isStored?: boolean): void,
- * }} Call A perform. `isStored`: a later page will send it, although it has failed here.
- */
 
 /**
  * @typedef {object} Handle One call of `createShared`.
@@ -93,11 +80,7 @@ export class SharedDocument {
    */
   #released
   /** @type {SharedStatus['error']} */ #error = null
-  /**
-   * What waits for the engine. An edit of a first view, or after a perform, starts a group.
-   * @type {{ groups: Edits[], count: number, logouts?: number } | undefined}
-   */
-  #early
+  /** @type {EarlyWork | undefined} */ #early
   /**
    * The presence that waits for the engine.
    * @type {any}
@@ -152,8 +135,7 @@ export class SharedDocument {
     )
     this.defaults = [...byPath.values()]
     this.initial = withDefaults({}, this.defaults)
-    const { base, values } = this.#early?.groups.at(-1) ?? {}
-    this.state = withDefaults(this.link ? this.state : { ...base, ...values }, this.defaults)
+    this.state = withDefaults(this.link ? this.state : (this.#early?.state ?? {}), this.defaults)
     this.#isRedefined = true
     queueMicrotask(() => this.#applyDefinition())
   }
@@ -217,21 +199,15 @@ export class SharedDocument {
 
   #open() {
     this.#phase = 'idle'
-    if (this.#early && this.options.room && this.#early.logouts !== jobs().logouts) {
+    if (this.options.room && this.#early?.hasLoggedOut) {
       this.#dropEarly(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
     }
     this.link = this.#connect?.(this)
     this.#phase = 'open'
     this.#format = formatOf(this.options)
-    const groups = this.#early?.groups ?? []
+    const early = this.#early
     this.#early = undefined
-    for (const { base, values, calls } of groups) {
-      const before = withDefaults(base, this.defaults)
-      this.link?.edit(before, withDefaults({ ...before, ...values }, this.defaults))
-      this.link?.flush()
-      for (const request of calls) this.link?.perform(request)
-    }
-    if (groups.some(({ calls }) => calls.length > 0)) this.link?.refresh()
+    if (this.link) early?.send(this.link, this.defaults)
     if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
     this.#earlyPresence = undefined
   }
@@ -263,20 +239,11 @@ export class SharedDocument {
 
   /** @param {any} error */
   #dropEarly(error) {
-    const dropped = this.#early?.groups.flatMap(({ values }) => defaultsOf(values))
-    this.#rejectEarlyCalls(error)
+    const early = this.#early
     this.#early = undefined
     this.state = this.initial
-    if (dropped?.length) this.reject(error, { dropped })
-  }
-
-  /** @param {any} error */
-  #rejectEarlyCalls(error) {
-    const early = this.#early
-    if (!early) return
-    const calls = early.groups.flatMap(({ calls }) => calls.splice(0))
-    early.count -= calls.length
-    for (const { reject } of calls) reject(error)
+    early?.rejectPerforms(error)
+    if (early?.count) this.reject(error, { dropped: early.values })
   }
 
   /**
@@ -297,7 +264,7 @@ export class SharedDocument {
     error.message = withAppPaths(error.message)
     this.#error = error
     report(error)
-    this.#rejectEarlyCalls(error)
+    this.#early?.rejectPerforms(error)
     this.notify()
   }
 
@@ -337,41 +304,22 @@ export class SharedDocument {
     this.#applyDefinition()
   }
 
-  /**
-   * The group that takes the next early edit or perform.
-   * @param {(last: Edits) => boolean} fits
-   * @param {Slices} [shown] A first view.
-   */
-  #earlyGroup(fits, shown) {
-    const early = (this.#early ??= { groups: [], count: 0, logouts: jobs().logouts })
-    const last = early.groups.at(-1)
-    early.count++
-    if (last && !shown && fits(last)) return last
-    /** @type {Edits} */
-    const group = { base: shown ?? { ...last?.base, ...last?.values }, values: {}, calls: [] }
-    early.groups.push(group)
-    return group
-  }
-
   /** @type {(method: string, args?: unknown[], options?: unknown) => Promise<unknown>} */
   perform(method, args, options) {
     this.#prepare()
     this.collect()
-    /** @type {Promise<unknown>} */
-    const performing = new Promise((resolve, reject) => {
-      /** @type {Call['reject']} */
-      const failed = (error, isStored) => {
-        reject(withApplied(error))
-        // As with a node's `rejected` listener, the promise then needs no `catch`.
-        if (!this.#handle?.options.onRejected) return
-        queueMicrotask(() => performing.catch(() => {}))
-        if (!isStored) this.reject(error, { method, args: args ?? [] })
-      }
-      const request = { method, args: clone(args), options, resolve, reject: failed }
-      if (this.link) this.link.perform(request)
-      else if (this.#error || this.#phase === 'closed') failed(this.#error ?? closed())
-      else this.#earlyGroup(() => true).calls.push(request)
-    })
+    /** @type {Call} */
+    const request = { method, args: clone(args), options, resolve() {}, reject() {} }
+    const performing = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }))
+    // As with a node's `rejected` listener, the promise then needs no `catch`.
+    if (this.#handle?.options.onRejected)
+      performing.catch(
+        (error) => request.isStored || this.reject(error, { method, args: args ?? [] }),
+      )
+    if (this.link) this.link.perform(request)
+    else if (this.#error || this.#phase === 'closed')
+      request.reject(withApplied(this.#error ?? closed()))
+    else (this.#early ??= new EarlyWork()).perform(request)
     this.link?.refresh()
     this.notify()
     return performing
@@ -404,12 +352,8 @@ export class SharedDocument {
     view?.end()
     this.hasEditedView ||= Boolean(view)
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
-    if (this.link) {
-      this.link.edit(before, this.state)
-    } else {
-      const group = this.#earlyGroup(({ calls }) => calls.length === 0, shown)
-      group.values = { ...group.values, ...changes }
-    }
+    if (this.link) this.link.edit(before, this.state)
+    else (this.#early ??= new EarlyWork()).edit(changes, shown)
     this.notify()
   }
 
