@@ -13,6 +13,7 @@ use crate::releases;
 // These have stages of their own.
 const RELEASES: &[&str] = &[
     "browser/mixed-releases.",
+    "node/document-releases.",
     "node/room-releases.",
     "node/sync-releases.",
     "node/yjs-releases.",
