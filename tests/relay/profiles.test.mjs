@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import WebSocket from 'ws'
+import { startConnection } from '../browser/connection.mjs'
 import { reduce } from '../node/support.mjs'
 import { release } from '../releases.mjs'
 import { block, entry, listening, requestToken, visitor } from './app-server.mjs'
@@ -96,6 +97,33 @@ it('a renewed token changes or withdraws the profile', async (t) => {
       [ann, bob].every((node) => seenBy(node, 'ann')?.profile?.id === profile?.id),
     )
 })
+
+for (const isAway of [false, true]) {
+  it(`a new connection withdraws the name and the profile${isAway ? ' from who was away' : ''}`, async (t) => {
+    const server = await secured(t)
+    const connection = await startConnection(t, `http://${server.address}`)
+    let identity = { profile: { id: '1' } }
+    const ann = join(t, server, { token: () => tokenWith(identity) })
+    const bob = join(
+      t,
+      { url: `${connection.origin.replace('http', 'ws')}/ws` },
+      { token: tokenWith() },
+    )
+    bob.on('error', () => {})
+    ann.presence.set('before')
+    await eventually(() => seenBy(bob, 'before')?.profile)
+    if (isAway) connection.set('down')
+    identity = { name: undefined }
+    ann.reconnect()
+    await eventually(() => !seenBy(ann, 'before').profile)
+    ann.presence.set('after')
+    await ann.read()
+    connection.set('up')
+    await eventually(() => seenBy(bob, 'after'))
+    const { name, profile } = seenBy(bob, 'after')
+    assert.deepEqual([name, profile], [undefined, undefined])
+  })
+}
 
 const old = release('4dcc88e')
 it(`a page and a relay of ${old.name} read a log with profiles`, { skip: old.skip }, async (t) => {

@@ -25,6 +25,11 @@ type Attribute = (fn(&Visitor) -> Blob, fn(Vec<(GuestId, Blob)>) -> Note);
 const PUBLIC: [Attribute; 2] =
     [(|it| it.name.clone(), Note::Names), (Visitor::profile, Note::Profiles)];
 
+/// An empty value counts too if the guest has a token: others may remember what its last one said.
+fn is_worth_telling(visitor: &Visitor, read: fn(&Visitor) -> Blob) -> bool {
+    !visitor.claims.is_empty() || !read(visitor).is_empty()
+}
+
 /// How long a replay can delay a new snapshot, in ms.
 const MAX_REPLAY: Time = 5 * 60_000;
 /// A guest that lacks more recent records than this receives them merged.
@@ -233,8 +238,8 @@ impl Owner {
         self.members.insert(connection, member);
         for (read, note) in PUBLIC {
             let present = self.members.values().filter(|it| it.is_present);
-            let values = present.map(|it| (it.visitor.guest, read(&it.visitor)));
-            let values: Vec<_> = values.filter(|(_, value)| !value.is_empty()).collect();
+            let named = present.filter(|it| is_worth_telling(&it.visitor, read));
+            let values: Vec<_> = named.map(|it| (it.visitor.guest, read(&it.visitor))).collect();
             if !values.is_empty() {
                 self.notify(connection, note(values).into());
             }
@@ -245,7 +250,7 @@ impl Owner {
     fn publish_identity(&mut self, visitor: &Visitor, known: Option<&Visitor>) {
         for (read, note) in PUBLIC {
             let value = read(visitor);
-            if value != known.map(read).unwrap_or_default() {
+            if known.map_or(is_worth_telling(visitor, read), |known| read(known) != value) {
                 let frame = self.frames.one(0, note(vec![(visitor.guest, value)]).into());
                 self.broadcast(ToBranch::Others { except: visitor.connection, frame });
             }
