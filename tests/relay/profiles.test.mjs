@@ -125,6 +125,29 @@ for (const isAway of [false, true]) {
   })
 }
 
+it('a user learns the profile of one who arrives while it is still entering', async (t) => {
+  const server = await secured(t)
+  const held = []
+  let isHolding = true
+  class SlowSocket extends WebSocket {
+    send(...message) {
+      // The token is text, and lets it in.
+      if (isHolding && typeof message[0] !== 'string') held.push(() => super.send(...message))
+      else super.send(...message)
+    }
+  }
+  const bob = join(t, server, { token: tokenWith(), WebSocket: SlowSocket })
+  await eventually(() => bob.status().access && held.length > 0)
+  const ann = join(t, server, { token: tokenWith({ profile: { id: '1' } }) })
+  const cy = join(t, server, { token: tokenWith() })
+  ann.presence.set('ann')
+  await eventually(() => seenBy(cy, 'ann'))
+  isHolding = false
+  for (const send of held) send()
+  await eventually(() => seenBy(bob, 'ann'))
+  assert.deepEqual(seenBy(bob, 'ann').profile, { id: '1' })
+})
+
 const old = release('4dcc88e')
 it(`a page and a relay of ${old.name} read a log with profiles`, { skip: old.skip }, async (t) => {
   const token = tokenWith({ profile: { id: 7 } })

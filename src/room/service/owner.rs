@@ -236,6 +236,11 @@ impl Owner {
         let introduced = BTreeSet::new();
         let member = Member { visitor, relay, introduced, is_present, replay: None };
         self.members.insert(connection, member);
+    }
+
+    /// Tells a guest what is [`PUBLIC`] of those who use presence. Call it when the guest enters,
+    /// because it gets no [`Self::publish_identity`] until then.
+    fn list_identities(&mut self, connection: ConnectionId) {
         for (read, note) in PUBLIC {
             let present = self.members.values().filter(|it| it.is_present);
             let named = present.filter(|it| is_worth_telling(&it.visitor, read));
@@ -292,6 +297,7 @@ impl Owner {
 
     /// A guest starts following if the records after `at` are in memory, and replays the log if not.
     fn enter(&mut self, connection: ConnectionId, at: Position, has_read: bool) {
+        self.list_identities(connection);
         let Some(member) = self.members.get_mut(&connection) else { return };
         let relay = member.relay;
         let Some(records) = self.recent.behind(at) else {
