@@ -278,6 +278,7 @@ describe('the user', () => {
   const observing = (seen) => ({
     validate: (_change, _state, { user }) => void seen.add(`validate ${user}`),
     methods: {
+      clear: serverOnly(() => ({ title: '' })),
       whoami() {
         seen.add(`method ${this.performer.user}`)
         return { title: this.performer.id }
@@ -308,6 +309,7 @@ describe('the user', () => {
       assert.deepEqual([page.status().user, page.status().access], ['anonymous', 'write'])
     }
     assert.deepEqual([...seen].sort(), ['method anonymous', 'validate anonymous'])
+    for (const page of pages) await assert.rejects(page.perform('clear'), { code: 'FORBIDDEN' })
   })
 })
 
@@ -451,4 +453,21 @@ it('settled() also waits for what is sent after close()', async (t) => {
   node.simulate({ isolated: false })
   await settling
   assert.deepEqual(node.getState().doc.cards, [{ id: 'a' }])
+})
+
+it("a memory room's view gets the app's state, and replaces one that a server has rendered", async (t) => {
+  const [{ useConflux, useView, withFirstView }, { watchView }] = await Promise.all(
+    ['vue', 'view'].map(entry),
+  )
+  const { ann, create } = await openDocuments(t, { ...retro, view: ({ title }) => `${title}!` })
+  await ann.perform('write', [{ title: 'Plan' }])
+  const page = create()
+  const source = withFirstView(page, { state: { title: 'Old' }, index: 1, view: 'Old!' })
+  const titleOf = ({ title }) => title
+  const refs = [useConflux(source, titleOf), useView(source, titleOf)]
+  const shown = () => refs.map(({ value }) => value)
+  assert.deepEqual(shown(), ['Old', 'Old!'])
+  await new Promise((resolve) => t.after(watchView(page, titleOf, resolve)))
+  await page.ready()
+  assert.deepEqual(shown(), ['Plan', 'Plan!'])
 })

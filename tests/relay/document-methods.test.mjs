@@ -201,3 +201,14 @@ it('the status says who the user is, what they may do, and that a page is outdat
   pages[2].node.reconnect()
   await shows('null denied false null', reader, 'eve write false null', old)
 })
+
+it('the status says that a fixed token is denied', async (t) => {
+  t.mock.method(console, 'warn', () => {})
+  const server = await serve(t, { shared: rules })
+  const token = await server.token('another room', { sub: 'ann', role: 'write' })
+  const page = visit(t, server, 'ann', {
+    channel: { url: `${server.site}/conflux`, token, WebSocket },
+  })
+  await assert.rejects(page.ready(), { code: 'FORBIDDEN' })
+  await eventually(() => page.status().access === 'denied')
+})

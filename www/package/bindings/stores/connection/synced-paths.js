@@ -41,7 +41,7 @@ const conflictError = (dropped) => {
   const more = dropped.length > MAX_NAMED ? ` and ${dropped.length - MAX_NAMED} more` : ''
   return fail(
     'SYNC_CONFLICT',
-    `the change to ${named.join(', ')}${more} no longer fits the shared data, and was dropped: \`action.dropped\` has the values`,
+    `the change to ${named.join(', ')}${more} no longer fits the shared data, and was dropped: \`dropped\` has the values`,
   )
 }
 

@@ -269,8 +269,6 @@ export class DocumentLink {
     /** @type {Dropped[] | undefined} */
     const dropped = change.dropped
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
-    if (error.code === 'SYNC_CONFLICT')
-      error.message = error.message.replace('`action.', '`change.')
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
     this.#document.hasEditedView = false

@@ -3,7 +3,7 @@
 import { fail } from '../../../common/errors.js'
 import { hostOf } from '../../../common/hostof.js'
 import { claimsOf } from '../../../common/login.js'
-import { describe, invalid } from '../../../common/options.js'
+import { checkFunction, describe, invalid } from '../../../common/options.js'
 import { CHANGE, inAppTerms } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
@@ -149,8 +149,7 @@ export const nodeMethods = (model, current) => {
   return map(methods, (method, name) => {
     if (name === 'dispatch')
       throw invalid('a document uses the name `dispatch`: rename that method')
-    if (typeof method !== 'function')
-      throw invalid(`\`methods.${name}\` must be a function, and is ${describe(method)}`)
+    checkFunction(`methods.${name}`, method)
     /**
      * @this {Judge}
      * @param {unknown[]} args
