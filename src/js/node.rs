@@ -258,7 +258,17 @@ impl CoreNode {
         js_sys::JSON::parse(&self.status_json()).unwrap_or_default()
     }
 
-    /// The same as JSON.
+    /// The status's `pending`, which a page needs for each edit.
+    pub fn pending(&self) -> usize {
+        self.0.core().waiting()
+    }
+
+    /// The status's `connected`.
+    pub fn connected(&self) -> bool {
+        status::is_connected(&self.0)
+    }
+
+    /// The status as JSON.
     #[wasm_bindgen(js_name = statusJson)]
     pub fn status_json(&self) -> String {
         status::to_json(&self.0)

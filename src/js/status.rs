@@ -27,6 +27,10 @@ fn commas(items: impl Iterator<Item = String>) -> String {
     items.collect::<Vec<_>>().join(",")
 }
 
+pub(super) fn is_connected(host: &WebHost) -> bool {
+    host.is_connected() && !host.core().is_cut_off()
+}
+
 /// The status, as `www/package` documents it.
 pub(super) fn to_json(host: &WebHost) -> String {
     let core = host.core();
@@ -55,7 +59,7 @@ pub(super) fn to_json(host: &WebHost) -> String {
         [&status.members, &status.learners, &status.adopted, &status.hidden, &status.running]
             .map(|ids| commas(ids.iter().map(|id| Text(Some(id)).to_string())));
     let matched = commas(status.matched.iter().map(|(id, at)| format!("{}:{at}", Text(Some(id)))));
-    let (connected, has_state) = (host.is_connected() && !core.is_cut_off(), core.has_state());
+    let (connected, has_state) = (is_connected(host), core.has_state());
     let (paused, isolated) = host.faults();
     format!(
         r#"{{"id": {id}, "phase": "{phase}", "role": "{role}", "term": {term}, "leaderId": {leader},

@@ -310,7 +310,8 @@ impl<S: Clone + PartialEq> Host<S> {
         self.transport.take_frames()
     }
 
-    fn waiting(&self) -> usize {
+    /// How many performs and reads have not settled.
+    pub fn waiting(&self) -> usize {
         self.client.waiting()
     }
 

@@ -4,6 +4,8 @@
 // A pending perform has only a predicted action. Its inverse is shown and stored at once, but sent
 // only when the real action is known (`sendAs`): the judge may reject the perform, or give a new
 // item another id than predicted.
+import { hostOf } from '../common/hostof.js'
+import { wantsCopy, withoutCopy } from '../common/listeners.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
 
 /** @import { UndoOptions } from '../types/undo.js' */
@@ -75,7 +77,9 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
    * @type {{ step?: Step, kind?: string, until: number }}
    */
   let burst = { until: 0 }
-  let before = node.getState()
+  const host = wantsCopy(invert) ? undefined : hostOf(node)
+  const readState = () => (host ? host.committed() : node.getState())
+  let before = readState()
   let status = { canUndo: false, canRedo: false }
   /**
    * Set while an undo or redo waits for a perform without a prediction. Later ones queue behind it.
@@ -162,6 +166,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       if (replaced) step.delete(replaced)
       options.onPredict?.(prediction)
     }
+    if (host && !options.onPredict) withoutCopy(onPredict)
     step.add(entry)
     const promise = node.perform(name, args, { ...options, onPredict })
     entries.set(promise, entry)
@@ -250,11 +255,11 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       try {
         if (entry) commit(entry, action, before)
       } finally {
-        before = node.getState()
+        before = readState()
       }
     }),
     node.subscribe(() => {
-      before = node.getState()
+      before = readState()
     }),
   ]
   return {

@@ -144,7 +144,7 @@ export class Context {
   rejections = new Map()
   /**
    * While set, `judge` records a method's state and result here.
-   * @type {{ before?: unknown, action?: string } | undefined}
+   * @type {{ read(): unknown, before?: unknown, action?: string } | undefined}
    */
   localRun
   /**
@@ -268,11 +268,21 @@ export class Context {
     const reason = core.connected ? null : (this.channel?.reason ?? null)
     const status = { ...core, access: this.access, reason }
     status.waitingForJudge = status.role === 'guest' && status.connected && !status.leaderId
-    for (const ticket of this.ownReads)
-      if (status.pending > 0 && this.tickets.waits(ticket)) status.pending -= 1
-    const { uploads } = this.host
-    if (uploads && !this.closing) status.pending += uploads.size
+    status.pending = this.#userPending(core.pending)
     return status
+  }
+
+  /** `status().pending`, without the cost of the other fields. */
+  pending() {
+    const pending = this.#userPending(this.core.pending())
+    this.shownPending = Math.max(this.shownPending, pending)
+    return pending
+  }
+
+  /** @param {number} pending What the core has. */
+  #userPending(pending) {
+    for (const ticket of this.ownReads) if (pending > 0 && this.tickets.waits(ticket)) pending -= 1
+    return this.closing ? pending : pending + (this.host.uploads?.size ?? 0)
   }
 
   /** A read that does not count as pending, because the user has not asked for it. */

@@ -1,6 +1,6 @@
 // Calls subscribers and event listeners.
 import { call, fail, withApplied } from '../common/errors.js'
-import { wantsState } from '../common/listeners.js'
+import { wantsCopy } from '../common/listeners.js'
 
 /** @import { Context, EventName } from './context.js' */
 /** @typedef {{ name: string, args: unknown, version: number, error: Error }} Refusal */
@@ -73,7 +73,7 @@ export const emitProvisional = (context) => {
   const state = (context.provisional = context.core.provisional())
   if (state === context.emittedProvisional) return
   context.emittedProvisional = state
-  const isWanted = [...context.listeners.provisional].some(({ callback }) => wantsState(callback))
+  const isWanted = [...context.listeners.provisional].some(({ callback }) => wantsCopy(callback))
   context.isEmitting = true
   emit(context, 'provisional', isWanted ? context.machine.view(state) : undefined)
   context.isEmitting = false
@@ -118,12 +118,12 @@ export const emitPending = (context) => {
   const { listeners } = context
   if (listeners.pending.size === 0 && (context.shownPending === 0 || listeners.status.size === 0))
     return
-  const status = context.node.status()
-  if (status.pending !== context.emittedPending)
-    emit(context, 'pending', (context.emittedPending = status.pending))
-  if (status.pending < context.shownPending) emit(context, 'status', status)
+  const pending = context.pending()
+  if (pending !== context.emittedPending)
+    emit(context, 'pending', (context.emittedPending = pending))
+  if (pending < context.shownPending) emit(context, 'status', context.node.status())
   // Set last, so that a listener that performs does not trigger itself.
-  context.shownPending = status.pending
+  context.shownPending = pending
 }
 
 /** @type {(context: Context, id: string, isOwn: boolean, json: string) => void} */

@@ -35,9 +35,11 @@ export const createHooks = (context) => {
       context.performing = context.core.performer()
       try {
         if (context.node.optimistic) context.pacer.predictions++
-        const run = context.localRun ?? {}
-        if (context.localRun) run.before = context.node.getProvisionalState()
-        return (run.action = machine.judge(context.node, name, args))
+        const run = context.localRun
+        if (run) run.before = run.read()
+        const action = machine.judge(context.node, name, args)
+        if (run) run.action = action
+        return action
       } finally {
         context.performing = undefined
       }

@@ -52,6 +52,16 @@ export class NodeHost {
     return this.#context.status
   }
 
+  /** The fields of `node.status()` that each edit needs, without the cost of the others. */
+  get progress() {
+    const context = this.#context
+    return {
+      pending: context.pending(),
+      connected: context.core.connected(),
+      access: context.access,
+    }
+  }
+
   /** Why the node is stopping, which the status does not say. */
   get ending() {
     const { closing, destroying, wasDeleted } = this.#context
@@ -125,7 +135,9 @@ export class NodeHost {
 
   /** @param {string} name Returns whether a perform of any other method is pending. */
   hasPendingBesides(name) {
-    return [...this.#context.tickets.performs.values()].some((it) => it.name !== name)
+    for (const perform of this.#context.tickets.performs.values())
+      if (perform.name !== name) return true
+    return false
   }
 
   /** @param {Error} error Returns whether its perform stays stored, and will still be sent. */

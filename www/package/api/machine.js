@@ -1,6 +1,7 @@
 // The user's methods and reducer, as the core calls them. To the core actions are JSON, and states
 // are any values.
 import { decodeArgs, withNulls } from '../common/args.js'
+import { traitsOf } from '../common/builtin.js'
 import { isProduction, skipsGuards } from '../common/development.js'
 import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
@@ -38,6 +39,8 @@ const MAX_WARNINGS = 10
 export class Machine {
   #methods
   #reduce
+  /** Whether the reducer's result for an action needs no check. */
+  #keepsJson
   #migrate
   #migrateAction
   #serializer
@@ -129,12 +132,15 @@ export class Machine {
     this.hooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
     this.#methods = methods
     this.#reduce = reduce
+    const { isOwn, isImmutable } = traitsOf(reduce)
+    this.#keepsJson = options.serialize ? undefined : isOwn
     this.privateView = options.view
     this.#skipsGuards = skipsGuards(options)
     this.#serializer = serializer(options)
     this.saver = createSaver(this.#serializer.pieces)
     if (!options.deserialize)
-      this.#views = createViews(() => this.#views && this.#mutated('in a recent action'))
+      this.#views = createViews(
+() => this.#views && this.#mutated('in a recent action'), isImmutable)
     const state = this.reduce(undefined, null)
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)
@@ -268,7 +274,7 @@ export class Machine {
     } finally {
       this.#views?.invalidate()
     }
-    const next = this.#serializer.settle(reduced, state, isExact)
+    const next = this.#serializer.settle(reduced, state, isExact || this.#keepsJson?.(action))
     if (before !== undefined && before !== this.#tellApart(state))
       this.#mutated(`with the action ${JSON.stringify(action)}`.slice(0, 200))
     if (next === undefined)

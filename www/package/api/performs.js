@@ -2,6 +2,7 @@
 // (src/client/latest.rs and dependent.rs).
 import { decodeArgs, encodeArgs, keepUndefined, withNulls } from '../common/args.js'
 import { call, fail } from '../common/errors.js'
+import { wantsCopy } from '../common/listeners.js'
 import { badArgument } from '../common/options.js'
 import { emitProvisional, notice, resetField } from './events.js'
 
@@ -86,8 +87,11 @@ const combineArgs = (combine, earlier, later) => {
  * @type {(context: Context, onPredict: Callback, replaces?: Promise<unknown>) => void}
  */
 const predict = (context, onPredict, replaces) => {
-  const run = (context.localRun = /** @type {NonNullable<Context['localRun']>} */ ({}))
-  const state = context.node.getProvisionalState()
+  const { node, host } = context
+  const read = () => (wantsCopy(onPredict) ? node.getProvisionalState() : host.provisional())
+  /** @type {NonNullable<Context['localRun']>} */
+  const run = (context.localRun = { read })
+  const state = read()
   context.localRun = undefined
   if ('before' in run)
     call(onPredict, {

@@ -41,6 +41,8 @@ export const stoppedCore = (context, { error, status, close }) => {
     provisional: () => context.provisional,
     status,
     statusJson: () => JSON.stringify(status()),
+    pending: () => status().pending,
+    connected: () => status().connected,
     perform(ticket) {
       refuse(ticket)
       return 0

@@ -16,8 +16,11 @@ const BURST_PAUSE = 10
 /** @param {object} value */
 const shallowCopy = (value) => (Array.isArray(value) ? [...value] : { ...value })
 
-/** @param {() => void} onMutation Called when an original has changed since it was copied. */
-export const createViews = (onMutation) => {
+/**
+ * @param {() => void} onMutation Called when an original has changed since it was copied.
+ * @param {boolean} [isImmutable] No original ever changes, so each is visited only once.
+ */
+export const createViews = (onMutation, isImmutable) => {
   /**
    * Each object's copy, so that unchanged parts keep their identity.
    * @type {WeakMap<object, any>}
@@ -29,6 +32,11 @@ export const createViews = (onMutation) => {
    */
   const constant = new WeakSet()
   /**
+   * With `isImmutable`, how many values each object has.
+   * @type {WeakMap<object, number>}
+   */
+  const sizes = new WeakMap()
+  /**
    * The states that were compared with their copies since the reducer last ran.
    * @type {WeakSet<object> | undefined}
    */
@@ -39,6 +47,11 @@ export const createViews = (onMutation) => {
   let burstCount = 0
   let burstEnd = 0
 
+  /** @param {number} values */
+  const addToCount = (values) => {
+    if ((count += values) > MAX_VALUES && !isDevelopment) throw new RangeError()
+  }
+
   /**
    * Also visits the parts that have a copy, because a reducer may mutate any of them on any action.
    * Deeply frozen parts are visited once, and are their own copy.
@@ -48,13 +61,15 @@ export const createViews = (onMutation) => {
     if (typeof value !== 'object' || !value) return value
     const known = copies.get(value)
     if (known && constant.has(value)) return known
+    if (known && isImmutable) {
+      addToCount(sizes.get(value) ?? 0)
+      return known
+    }
     const isList = Array.isArray(value)
     if (!known && !isList && classOf(value)) return value
     const keys = isList ? value : Object.keys(value)
-    if ((count += keys.length) > MAX_VALUES) {
-      if (!isDevelopment) throw new RangeError()
-      count = -Infinity
-    }
+    const countBefore = count
+    addToCount(keys.length)
     let isConstant = Object.isFrozen(value)
     /** @type {any} */
     let result = known ?? value
@@ -78,6 +93,7 @@ export const createViews = (onMutation) => {
         (result = Object.freeze(result === value && !isConstant ? shallowCopy(value) : result)),
       )
     if (isConstant) constant.add(value)
+    else if (isImmutable) sizes.set(value, count - countBefore)
     return result
   }
 

@@ -1,4 +1,5 @@
 // Finds what the objects of one state have become in the next.
+import { differenceOf } from './stores/data/difference.js'
 import { isContainer, isSameKind } from './stores/data/values.js'
 
 /** @typedef {(item: any) => unknown} IdOf */
@@ -17,18 +18,14 @@ export const recordsIn = (value, idOf, found = new Map()) => {
 
 /** @type {(before: any, after: any, idOf: IdOf) => [old: any, next: any][]} */
 const pairsOf = (before, after, idOf) => {
-  if (!Array.isArray(before)) return Object.keys(before).map((key) => [before[key], after[key]])
-  const kept = new Set(after)
+  const { removed, added } = differenceOf(before, after)
+  if (!Array.isArray(before)) return [...removed].map(([key, old]) => [old, after[key]])
+  const kept = new Set(added.values())
   const byId = new Map([...kept].map((item) => [idOf(item), item]))
   // Without ids, only a single edit in place is certain.
-  const changed = after.filter(
-    /** @type {(it: any, i: number) => boolean} */ (it, i) => it !== before[i],
-  )
-  byId.set(
-    undefined,
-    before.length === after.length && changed.length === 1 ? changed[0] : undefined,
-  )
-  return before.filter((item) => !kept.has(item)).map((item) => [item, byId.get(idOf(item))])
+  const [index] = removed.keys()
+  byId.set(undefined, removed.size === 1 && added.size === 1 ? added.get(index) : undefined)
+  return [...removed.values()].flatMap((old) => (kept.has(old) ? [] : [[old, byId.get(idOf(old))]]))
 }
 
 /**

@@ -4,7 +4,8 @@
 // Components hold on to items, so a view follows its object through other users' edits and moves.
 import { follow, recordsIn } from './follow.js'
 import { internalsOf } from '../common/source.js'
-import { MAX_DEPTH, isContainer, map } from './stores/data/values.js'
+import { differenceOf } from './stores/data/difference.js'
+import { MAX_DEPTH, isContainer, isSameKind, map } from './stores/data/values.js'
 
 /** @import { SharedSource } from '../types/shared.js' */
 /**
@@ -35,18 +36,24 @@ const checked = new WeakSet()
 const copyOf = (value) => (Array.isArray(value) ? [...value] : { ...value })
 
 /**
- * Replaces views, and Vue's reactive objects, with their current data.
- * @type {(value: any, depth?: number) => any}
+ * Replaces views, and Vue's reactive objects, with their current data. It skips the parts that
+ * `current`, the value that is being replaced, has too.
+ * @type {(value: any, current?: any, depth?: number) => any}
  */
-export const withoutViews = (value, depth = 0) => {
+export const withoutViews = (value, current, depth = 0) => {
   if (value?.[DATA] || value?.__v_isReactive) return toData(value)
   // The engine reports a cycle, and data that is too deep.
   if (!isContainer(value) || checked.has(value) || depth > MAX_DEPTH) return value
   checked.add(value)
-  const parts = Object.values(value)
-  if (parts.every((part) => Object.is(withoutViews(part, depth + 1), part))) return value
-  const result = map(value, (part) => withoutViews(part, depth + 1))
-  checked.delete(value)
+  const old = isSameKind(value, current) ? current : undefined
+  let result = value
+  for (const [key, part] of old ? differenceOf(old, value).added : Object.entries(value)) {
+    const data = withoutViews(part, old?.[key], depth + 1)
+    if (Object.is(data, part)) continue
+    if (result === value) result = copyOf(value)
+    result[key] = data
+  }
+  if (result !== value) checked.delete(value)
   return result
 }
 

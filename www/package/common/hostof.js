@@ -1,7 +1,7 @@
 // The way from a public node to its inside. It uses a symbol, because each entry bundles its own
 // copy of this file.
 
-/** @import { Context } from '../api/context.js' */
+/** @import { AnyNode, Context } from '../api/context.js' */
 /** @import { NodeHost } from '../api/host.js' */
 
 /**
@@ -15,3 +15,9 @@ export const contextOf = (node) => Object(node)[Symbol.for('conflux.context')]
  * @type {(node: unknown) => NodeHost | undefined}
  */
 export const hostOf = (node) => contextOf(node)?.host
+
+/**
+ * The fields of a node's status that each edit needs.
+ * @type {(node: AnyNode) => NodeHost['progress']}
+ */
+export const progressOf = (node) => hostOf(node)?.progress ?? node.status()

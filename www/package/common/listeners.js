@@ -1,10 +1,10 @@
-// Lets a binding listen to `provisional` without the cost of the frozen copy that the event
-// otherwise carries (api/views.js).
+// Lets the package's own callbacks do without the frozen copy of a state (api/views.js). Such a
+// listener of `provisional` gets no state, and an `onPredict` or `invert` gets the node's own.
 
-const WITHOUT_STATE = Symbol.for('conflux.withoutState')
+const WITHOUT_COPY = Symbol.for('conflux.withoutState')
 
-/** @param {() => void} listener */
-export const withoutState = (listener) => Object.assign(listener, { [WITHOUT_STATE]: true })
+/** @type {<Listener extends Function>(listener: Listener) => Listener} */
+export const withoutCopy = (listener) => Object.assign(listener, { [WITHOUT_COPY]: true })
 
 /** @param {Function} listener */
-export const wantsState = (listener) => !(WITHOUT_STATE in listener)
+export const wantsCopy = (listener) => !(WITHOUT_COPY in listener)

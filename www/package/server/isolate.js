@@ -13,8 +13,9 @@ const SAFE = ['on', 'subscribe', 'seal', 'unseal']
  */
 export const isolate = (node) => {
   const { performer, performId, now } = node
-  const [state, provisional] = [node.getState(), node.getProvisionalState()]
   const context = /** @type {Context} */ (contextOf(node))
+  const { host, machine } = context
+  const [state, provisional] = [host.committed(), host.provisional()]
   // Few methods read the status, so it is parsed on demand.
   const json = context.core.statusJson()
   /** @type {Status | undefined} */
@@ -24,8 +25,9 @@ export const isolate = (node) => {
     performId,
     now,
     optimistic: false,
-    getState: () => state,
-    getProvisionalState: () => provisional,
+    getState: () => machine.view(state),
+    getProvisionalState: () => machine.view(provisional),
+    [Symbol.for('conflux.provisional')]: provisional,
     status: () => (status ??= context.completeStatus(JSON.parse(json))),
     [Symbol.for('conflux.context')]: undefined,
   }

@@ -6,8 +6,10 @@
 // a stack overflow in JavaScript, where it only fails its perform.
 //
 // The guard is expensive. So if the core is certain to have an action reduced next, the reducer runs
-// right after the method, in the same guard, and the core's call gets that result.
+// right after the method, in the same guard, and the core's call gets that result. A small change of a
+// document needs no guard at all, unless the app validates it.
 import { AssertionError } from 'node:assert'
+import { traitsOf, withTraits } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/hostof.js'
 import { isolate } from './isolate.js'
@@ -28,6 +30,12 @@ const BUGS = [
 ]
 /** So many performs are remembered that have been interrupted. */
 const MAX_REMEMBERED = 1_000
+/** A change with more edits, or more characters of JSON, lets its user decide how long it takes. */
+const [MAX_EDITS, MAX_LENGTH] = [8, 4096]
+
+/** @param {any} change */
+const isSmall = (change) =>
+  change.edits.length <= MAX_EDITS && JSON.stringify(change).length <= MAX_LENGTH
 
 /** @type {(error: unknown, code: string) => boolean} */
 const isBug = (error, code) =>
@@ -95,12 +103,16 @@ export class Watchdog {
     /**
      * @param {string | undefined} id
      * @param {() => unknown} step
+     * @param {number} timeout
      * @param {Parameters<typeof runLimited>[2]} [getNext]
      */
-    const run = (id, step, getNext) => {
+    const run = (id, step, timeout, getNext) => {
       const earlier = id && this.#interrupted.get(id)
-      return earlier ? [{ error: earlier }] : runLimited(step, this.#timeout, getNext)
+      return earlier ? [{ error: earlier }] : runLimited(step, timeout, getNext)
     }
+    /** @type {(code: Function, action: unknown) => number} */
+    const timeoutFor = (code, action) =>
+      traitsOf(code).isOwn?.(action) && isSmall(action) ? 0 : this.#timeout
     /** @type {(what: string, code: string, id: string | undefined, result: Result) => unknown} */
     const unwrap = (what, code, id, result) => {
       if (result !== 'interrupted') {
@@ -147,7 +159,8 @@ export class Watchdog {
           return () => reduce(state, parsed)
         }
         judged = thrown = undefined
-        const [result, reduced] = run(id, () => method.apply(self, args), getReduction)
+        const timeout = timeoutFor(method, args[0])
+        const [result, reduced] = run(id, () => method.apply(self, args), timeout, getReduction)
         const action = unwrap(`the method \`${name}\``, 'METHOD_FAILED', id, result)
         // The core may wait a turn before it asks, and nobody must see a half changed state.
         if (reduced === 'interrupted') unwrap('the reducer', 'REDUCER_FAILED', id, reduced)
@@ -156,6 +169,13 @@ export class Watchdog {
         return reduced ? JSON.parse(json) : action
       },
     ]
+    /** @type {(state: unknown, action: unknown) => unknown} */
+    const guardedReduce = (state, action) => {
+      const { id, reduced } = judged ?? {}
+      judged = undefined
+      const result = reduced ?? run(id, () => reduce(state, action), timeoutFor(reduce, action))[0]
+      return unwrap('the reducer', 'REDUCER_FAILED', id, result)
+    }
     return {
       takeThrown() {
         const taken = thrown
@@ -163,16 +183,7 @@ export class Watchdog {
         return taken
       },
       methods: Object.fromEntries(Object.entries(methods).map(wrapMethod)),
-      /**
-       * @param {unknown} state
-       * @param {unknown} action
-       */
-      reduce: (state, action) => {
-        const { id, reduced } = judged ?? {}
-        judged = undefined
-        const result = reduced ?? run(id, () => reduce(state, action))[0]
-        return unwrap('the reducer', 'REDUCER_FAILED', id, result)
-      },
+      reduce: withTraits(guardedReduce, traitsOf(reduce)),
     }
   }
 

@@ -106,6 +106,8 @@ export interface Core {
   discard(journal: number): void
   status(): Omit<Status, 'access' | 'reason'>
   statusJson(): string
+  pending(): number
+  connected(): boolean
   acceptedBytes(): number
   hold(isHeld: boolean): void
   nextJournal(): number | undefined

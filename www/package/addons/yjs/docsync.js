@@ -9,7 +9,7 @@
 import * as Y from 'yjs'
 import { fail, report, withApplied } from '../../common/errors.js'
 import { hostOf } from '../../common/hostof.js'
-import { withoutState } from '../../common/listeners.js'
+import { withoutCopy } from '../../common/listeners.js'
 import { deletedBy } from './compaction.js'
 import { DocReader } from './docreader.js'
 import { DocWriter } from './docwriter.js'
@@ -88,7 +88,7 @@ export class DocSync {
       // `provisional` fires inside `perform`, and so inside the editor's own transaction.
       node.on(
         'provisional',
-        withoutState(() => this.isLoading && queueMicrotask(() => this.#preview())),
+        withoutCopy(() => this.isLoading && queueMicrotask(() => this.#preview())),
       ),
       node.on('refused', ({ name, error }) => name === method && this.#handleLoss(error)),
     ]

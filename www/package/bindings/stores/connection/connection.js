@@ -7,7 +7,7 @@
 // - Whatever is taken back from the store is reported: as a rejection, or with a warning.
 import { INTERRUPTIONS, call, fail } from '../../../common/errors.js'
 import { finish, jobs, resume } from '../../../common/finishing.js'
-import { hostOf } from '../../../common/hostof.js'
+import { hostOf, progressOf } from '../../../common/hostof.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
@@ -93,6 +93,11 @@ export class Connection {
    * @type {Action | null | undefined}
    */
   #onlyOwn = null
+  /**
+   * The comparison of `update`, while the store takes over its result.
+   * @type {{ shown: Slices, provisional: unknown, result: [Slices, Slices?] } | undefined}
+   */
+  #offered
 
   /**
    * @param {Model} model
@@ -260,9 +265,25 @@ export class Connection {
   take() {
     this.flush()
     const shown = this.#host.read()
-    const [values, state] = this.#compare(this.#converter.toJson(shown))
+    const json = this.#converter.toJson(shown)
+    const [values, state] = this.#offeredFor(json) ?? this.#compare(json)
     if (state) this.#paths.writer.show?.(state, values)
     return this.#converter.fromJson(values, shown)
+  }
+
+  /**
+   * The result of `update`, unless the store or the node has changed since.
+   * @param {Slices} shown
+   */
+  #offeredFor(shown) {
+    const offered = this.#offered
+    this.#offered = undefined
+    if (!offered || this.closed || offered.provisional !== this.#provisional()) return undefined
+    return isIdentical(shown, offered.shown) ? offered.result : undefined
+  }
+
+  #provisional() {
+    return this.node && provisionalOf(this.node)
   }
 
   /** Compares the store with the node, and updates it if they differ. */
@@ -275,6 +296,7 @@ export class Connection {
     this.#isPreloaded &&= !isEqual(pick(shown, this.model.keys), this.model.initial)
     const [values, state] = this.#compare(shown)
     if (this.#hasState && !state) return
+    const provisional = state && this.#provisional()
     const isChanged = !isIdentical(shown, values)
     if (isChanged) this.#explainDifference(shown, values)
     else if (state) this.#paths.writer.show?.(state, shown)
@@ -282,7 +304,9 @@ export class Connection {
       this.#onlyOwn = undefined
       for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(false)
     }
+    this.#offered = state && { shown, provisional, result: [values, state] }
     if (isChanged || this.#commits.length > 0) call(this.#host.changed, this.#commits)
+    this.#offered = undefined
     this.#commits = []
   }
 
@@ -412,7 +436,7 @@ export class Connection {
     return {
       freshness: this.freshness,
       committed: /** @type {Slices | undefined} */ (hostOf(node)?.announced),
-      isConnected: this.#freshness === 'live' && Boolean(node?.status().connected),
+      isConnected: this.#freshness === 'live' && Boolean(node && progressOf(node).connected),
       showsPrediction: Boolean(this.model.root && hostOf(node)?.hasPendingBesides('dispatch')),
       maxBytes: Math.min(
         options?.maxActionBytes ?? MAX_ACTION_BYTES,

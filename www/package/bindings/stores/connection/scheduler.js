@@ -4,8 +4,8 @@
 // Reading the node's provisional state reduces the pending actions again. So while the app keeps
 // dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
 // until commits stall.
-import { hostOf } from '../../../common/hostof.js'
-import { withoutState } from '../../../common/listeners.js'
+import { hostOf, progressOf } from '../../../common/hostof.js'
+import { withoutCopy } from '../../../common/listeners.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
 
@@ -99,10 +99,10 @@ export class Scheduler {
     this.cancel()
     this.#unwatch ??= this.#node.on(
       'provisional',
-      withoutState(() => {
+      withoutCopy(() => {
         // This page has performed beside the store, as an undo does, and expects to see that at
         // once.
-        const isLocal = this.#node.status().pending > this.pending.size
+        const isLocal = progressOf(this.#node).pending > this.pending.size
         if (!this.#timer) this.#postpone(isLocal ? 0 : undefined)
       }),
     )

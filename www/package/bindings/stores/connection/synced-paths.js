@@ -19,6 +19,7 @@ import { reconcile } from './reconcile.js'
 /** @import { Model } from '../node/node-options.js' */
 /** @import { Folding, PendingChange } from './gestures.js' */
 /** @import { Outbox } from './outbox.js' */
+/** @import { Pass } from './reconcile.js' */
 /**
  * @typedef {object} Page
  * @property {() => Slices} defaults
@@ -64,10 +65,10 @@ export class SyncedPaths {
   /** @type {Writer} */
   writer
   /**
-   * For each path: see reconcile.js.
-   * @type {Record<string, WeakMap<object, unknown>>}
+   * For each path, what its earlier comparisons have left, and the node's value in the last one.
+   * @type {Record<string, Pick<Pass, 'cache' | 'copies'> & { previous?: unknown }>}
    */
-  #cache = Object.create(null)
+  #compared = Object.create(null)
   /**
    * With `merge`: the dispatches of the running handler, and the shared actions that follow them.
    * @type {{ dispatches: Dispatch[], later: (() => void)[] } | undefined}
@@ -115,13 +116,19 @@ export class SyncedPaths {
       if (!this.first.own.has(name)) this.first.own.set(name, shown)
       wanted = this.first.choose(name, state, wanted)
     }
-    return reconcile(shown, wanted, scope, {
-      cache: (this.#cache[name] ??= new WeakMap()),
+    const { previous, cache = new WeakMap(), copies = new WeakMap() } = this.#compared[name] ?? {}
+    this.#compared[name] = { previous: wanted, cache, copies }
+    /** @type {Map<unknown, unknown> | undefined} */
+    let counterparts
+    const pass = {
+      cache,
+      copies,
       rechecks: 0,
       isOrdered,
       freezes: isContainer(shown) && Object.isFrozen(shown),
-      counterparts: state && this.writer.counterparts?.(state, part),
-    })
+      counterparts: () => (counterparts ??= state && this.writer.counterparts?.(state, part)),
+    }
+    return reconcile(shown, wanted, scope, pass, previous)
   }
 
   /**

@@ -61,7 +61,7 @@ const findDocument = (options, loadEngine) => {
 
 /** @type {(update: unknown, current: unknown) => any} */
 const resolve = (update, current) =>
-  withoutViews(typeof update === 'function' ? update(current) : update)
+  withoutViews(typeof update === 'function' ? update(current) : update, current)
 
 /** @type {(state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
 const changesOf = (state, keyOrChanges, value) => {

@@ -1,6 +1,6 @@
 // Connects a document to the engine. A page loads this file, and all that it imports, on demand.
 import { isDevelopment } from '../../../common/development.js'
-import { hostOf } from '../../../common/hostof.js'
+import { hostOf, progressOf } from '../../../common/hostof.js'
 import { loginStamp } from '../../../common/login.js'
 import { afterOthers } from '../../../common/schedule.js'
 import { Connection } from '../connection/connection.js'
@@ -222,7 +222,7 @@ export class DocumentLink {
 
   /** @returns {Partial<SharedStatus>} */
   status() {
-    const { connected, pending, access } = this.node.status()
+    const { connected, pending, access } = progressOf(this.node)
     const isDenied = this.host?.admission === null || DENIALS.includes(this.#error?.code ?? '')
     const granted = access === 'judge' || !this.node.room ? 'write' : access
     return {

@@ -1,51 +1,46 @@
 // One value of the synced data, with the keys of its list items, while a change is applied to it.
 //
 // A cell gets cells for its children when they are asked for, and makes a new immutable value only
-// when that is read. So a change copies each list that it touches once, however many edits it has.
+// when that is read. So a change copies each list that it touches once, however many edits it has,
+// and visits only the items that it names.
+import { patchObject } from '../data/copies.js'
+import { keysOf } from '../data/difference.js'
 import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
 import { isPlain, own } from '../data/values.js'
-import { deriveKeys, idKey } from './identity.js'
 import { ItemList } from './item-list.js'
+import { editedList, openList, withPlacements } from './keyed-list.js'
+import { Search } from './search.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Path } from './identity.js' */
+/** @import { KeyedList } from './keyed-list.js' */
 /**
  * @typedef {Record<string, any> | null | undefined} Ids The keys that do not follow from the data,
  *   in a tree beside it. An object's has those of its properties. A list's has `keys`, and in
  *   `items` those of each item. Whatever would be empty is absent.
  */
-
 /**
- * The lists of keys that have no repetition.
- * @type {WeakSet<Id[]>}
+ * @typedef {object} Members Finds the strings and numbers of a list.
+ * @property {Search} search Of the items at the first lookup, reversed, because the last of equal
+ *   ones counts.
+ * @property {Id[]} keys Their keys.
+ * @property {Map<Id | undefined, Cell | undefined>} edited What was inserted or removed since.
  */
-const distinct = new WeakSet()
-/** @param {Id[]} keys */
-const areDistinct = (keys) =>
-  distinct.has(keys) || (new Set(keys).size === keys.length && Boolean(distinct.add(keys)))
-
-/**
- * The keys of edited lists in which each is the id of its item, with what that depends on. Reading
- * all ids again would be half the cost of the next edit.
- * @type {WeakMap<unknown[], Pick<Scope, 'key' | 'rule'> & { keys: Id[] }>}
- */
-const idLists = new WeakMap()
-/** @type {(list: unknown[], scope: Scope) => Id[] | undefined} */
-const cachedIds = (list, { key, rule }) => {
-  const cached = idLists.get(list)
-  return cached?.key === key && cached.rule === rule ? cached.keys : undefined
-}
 
 export class Cell {
   /** @type {Cell | undefined} */ parent
-  /** @type {Cell | undefined} */ previous
-  /** @type {Cell | undefined} */ next
   /** @type {any} */ #value
   /** @type {Ids} */ #ids
   /** A child has changed since `#value` and `#ids` were made. */
   #isStale = false
   /** @type {Map<string, Cell> | undefined} */ #fields
   /** @type {ItemList<Cell> | undefined} */ #items
+  /**
+   * What `#items` began with.
+   * @type {KeyedList | undefined}
+   */
+  #list
+  /** @type {Members | undefined} */ #members
   /** The list had a `null` when it was opened, so its items may be the occupants of slots. */
   #hasFreeSlot = false
   /** @type {Scope | undefined} */ #rootScope
@@ -62,6 +57,11 @@ export class Cell {
     this.key = key
     this.#value = value
     this.#ids = ids
+  }
+
+  /** A root with the current value of this one. */
+  copy() {
+    return new Cell(this.scope, this.key, this.value, this.ids)
   }
 
   get isList() {
@@ -175,6 +175,33 @@ export class Cell {
   }
 
   /** @returns {Cell | undefined} */
+  get previous() {
+    return this.parent && this.parent.#items?.previous(this)
+  }
+
+  /** @returns {Cell | undefined} */
+  get next() {
+    return this.parent && this.parent.#items?.next(this)
+  }
+
+  /** The current items of this list, with what is known of their ids. */
+  get list() {
+    this.#refresh()
+    this.#openList()
+    return /** @type {KeyedList} */ (this.#list)
+  }
+
+  /** @param {number} index In `list`, which must have been read since the last edit. */
+  at(index) {
+    return /** @type {Cell} */ (this.#openList().at(index))
+  }
+
+  /** @type {(items: Cell[], radius: number) => Cell[]} */
+  around(items, radius) {
+    return this.#openList().around(items, radius)
+  }
+
+  /** @returns {Cell | undefined} */
   get lastItem() {
     return this.#openList().last
   }
@@ -201,7 +228,22 @@ export class Cell {
   member(scalar) {
     const kind = kindOf(this.scope)
     const isByValue = scalar !== undefined && (kind === 'keyed' || kind === 'set')
-    return isByValue ? this.#openList().find(scalar) : undefined
+    if (!isByValue) return undefined
+    const { search, keys, edited } = (this.#members ??= this.#findMembers())
+    if (edited.has(scalar)) return edited.get(scalar)
+    const index = search.indexOf(scalar)
+    return index < 0 ? undefined : this.item(keys[keys.length - 1 - index])
+  }
+
+  /** @returns {Members} */
+  #findMembers() {
+    const items = this.#isStale ? this.items : undefined
+    const values = items?.map(({ scalar }) => scalar) ?? [...this.list.values]
+    return {
+      search: new Search(values.reverse()),
+      keys: items?.map(({ key }) => key) ?? this.list.keys,
+      edited: new Map(),
+    }
   }
 
   /** @returns {Cell[]} */
@@ -213,8 +255,11 @@ export class Cell {
   /** The children that have stored keys somewhere inside. */
   get childrenWithIds() {
     if (!this.ids) return []
-    if (this.isList) return this.items.filter((item) => item.ids)
-    return Object.keys(this.ids).map((key) => this.field(key))
+    if (!this.isList) return Object.keys(this.ids).map((key) => this.field(key))
+    const { length } = this.list.values
+    /** @type {Ids[]} */
+    const inner = Array.from(this.ids.items ?? [])
+    return inner.flatMap((ids, i) => (ids && i < length ? this.at(i) : []))
   }
 
   /**
@@ -225,7 +270,7 @@ export class Cell {
     this.#value = value
     this.#ids = ids
     this.#isStale = false
-    this.#fields = this.#items = undefined
+    this.#fields = this.#items = this.#members = undefined
     if (this.parent) this.parent.#touch()
   }
 
@@ -236,34 +281,38 @@ export class Cell {
   insert(item, previous) {
     item.parent = this
     this.#openList().insert(item, previous)
+    this.#members?.edited.set(item.scalar, item)
     this.#touch()
   }
 
   /** @param {Cell} item */
   remove(item) {
     this.#openList().remove(item)
+    this.#members?.edited.set(item.scalar, undefined)
     this.#touch()
   }
 
-  /** @param {Cell[]} items The same ones. */
-  reorder(items) {
-    this.#items = new ItemList(items)
+  /**
+   * @param {Cell[]} items Some items in their new order, with the predecessor of each that moves.
+   * @param {Set<Cell | undefined>} moving
+   */
+  reorder(items, moving) {
+    const list = this.#openList()
+    for (const item of items) if (moving.has(item)) list.remove(item)
+    for (const [i, item] of items.entries()) if (moving.has(item)) list.insert(item, items[i - 1])
+    this.#members = undefined
     this.#touch()
   }
 
   /** @returns {ItemList<Cell>} */
   #openList() {
     if (this.#items) return this.#items
-    /** @type {unknown[]} */
-    const list = this.#value
-    const { keys: stored, items: ids } = this.#ids ?? {}
-    // Keys come from pages, and an operator may have edited an exported state by hand.
-    const isValid = this.isKeyed && stored?.length === list.length && areDistinct(stored)
-    const keys = isValid ? stored : (cachedIds(list, this.scope) ?? deriveKeys(list, this.scope))
-    this.#hasFreeSlot = list.includes(null)
-    return (this.#items = new ItemList(
-      list.map((item, i) => new Cell(this, keys[i], item, ids?.[i])),
-    ))
+    const list = (this.#list = openList(this.#value, this.#ids, this.scope))
+    this.#hasFreeSlot = list.withoutId > 0 && list.values.includes(null)
+    return (this.#items = new ItemList(list.keys, (i) => {
+      const { keys, values } = /** @type {KeyedList} */ (this.#list)
+      return new Cell(this, keys[i], values[i], this.#ids?.items?.[i])
+    }))
   }
 
   #touch() {
@@ -274,43 +323,38 @@ export class Cell {
   #refresh() {
     if (!this.#isStale) return
     this.#isStale = false
-    if (this.#items) this.#refreshList(this.#items.array)
+    if (this.#items) this.#refreshList(this.#items, /** @type {KeyedList} */ (this.#list))
     else if (this.#fields) this.#refreshObject(this.#fields)
   }
 
-  /** @param {readonly Cell[]} items */
-  #refreshList(items) {
-    const { scope, isKeyed } = this
-    const [list, cached] = [this.#value, cachedIds(this.#value, scope)]
-    /** @type {(item: Cell, i: number) => boolean} */
-    const hasIdAsKey = ({ key, value }, i) =>
-      key === (cached && value === list[i] ? cached[i] : idKey(value, scope))
-    const hasKeys = isKeyed && !items.every(hasIdAsKey)
-    const hasInner = items.some(({ ids }) => ids)
-    const old = this.#ids?.keys ?? cached
-    const isSame = old?.length === items.length && items.every(({ key }, i) => key === old[i])
-    const keys = isSame ? old : items.map(({ key }) => key)
-    this.#value = items.map(({ value }) => value)
-    if (isKeyed && !hasKeys) idLists.set(this.#value, { key: scope.key, rule: scope.rule, keys })
-    this.#ids =
-      hasKeys || hasInner
-        ? {
-            ...(hasKeys && { keys }),
-            ...(hasInner && { items: items.map(({ ids }) => ids ?? null) }),
-          }
-        : undefined
+  /** @type {(items: ItemList<Cell>, old: KeyedList) => void} */
+  #refreshList(items, old) {
+    const { placements, hasRepeats } = items
+    this.#list = editedList(old, placements, this.scope, hasRepeats)
+    const { values, keys, stored } = this.#list
+    let inner = this.#ids?.items
+    if (inner || placements.some(({ item, to }) => to !== undefined && item.ids)) {
+      if (inner?.length !== old.values.length) inner = old.values.map((_, i) => inner?.[i] ?? null)
+      inner = withPlacements(inner, placements, ({ ids }) => ids ?? null)
+    }
+    const ids = { ...(stored && { keys: stored }), ...(inner?.some(Boolean) && { items: inner }) }
+    this.#value = values
+    this.#ids = ids.keys || ids.items ? ids : undefined
+    items.rebase(keys, placements)
   }
 
   /** @param {Map<string, Cell>} fields */
   #refreshObject(fields) {
-    const [value, ids] = [{ ...this.#value }, { ...this.#ids }]
-    for (const [key, field] of fields) {
-      if (field.isMissing) delete value[key]
-      else value[key] = field.value
-      if (field.ids) ids[key] = field.ids
-      else delete ids[key]
-    }
-    this.#value = value
-    this.#ids = Object.keys(ids).length > 0 ? ids : undefined
+    const all = [...fields]
+    this.#value = patchObject(
+      this.#value,
+      all.map(([key, { value }]) => [key, value]),
+    )
+    const changed = all.filter(([key, { ids }]) => ids !== own(this.#ids, key))
+    const ids = patchObject(
+      this.#ids ?? {},
+      changed.map(([key, { ids }]) => [key, ids || undefined]),
+    )
+    this.#ids = keysOf(ids).length > 0 ? ids : undefined
   }
 }

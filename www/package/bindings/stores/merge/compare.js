@@ -1,4 +1,5 @@
 // Turns the difference between two states of a store into edits.
+import { differenceOf } from '../data/difference.js'
 import { placesOf } from '../data/order.js'
 import {
   enter,
@@ -15,6 +16,8 @@ import {
 import { isContainer, isSameKind, own } from '../data/values.js'
 import { Cell } from './cell.js'
 import { Draft } from './draft.js'
+import { excerptOf } from './excerpt.js'
+import { uniqueIds } from './id-counts.js'
 import { fingerprint, idKey, isGlobal, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
@@ -24,6 +27,7 @@ import { classifyChange } from './slots.js'
 /** @import { Part } from '../data/parts.js' */
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
+/** @import { Excerpt } from './excerpt.js' */
 /** @import { Trace } from './matching.js' */
 /** @import { Arrival } from './moves.js' */
 /** @import { Edit, Place, SetEdit } from './operations.js' */
@@ -99,6 +103,8 @@ class Comparison {
    */
   compare(before, after, cell, scope) {
     if (before === after) return
+    const excerpt = excerptOf(before, after, cell, scope)
+    if (excerpt) return this.#compareKeyed(excerpt, after, cell, scope)
     if (isSameKind(before, after) && !isWhole(before, scope) && !isWhole(after, scope)) {
       if (Array.isArray(after)) return this.#compareLists(before, after, cell, scope)
       if ([undefined, after[idName(scope)]].includes(cell.recordId))
@@ -109,9 +115,8 @@ class Comparison {
 
   /** @type {(before: any, after: any, cell: Cell, scope: Scope) => void} */
   #compareObjects(before, after, cell, scope) {
-    const changed = Object.keys(after).filter((key) => after[key] !== before[key])
-    const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
-    for (const key of [...changed, ...removed]) {
+    const { removed, added } = differenceOf(before, after)
+    for (const key of new Set([...added.keys(), ...removed.keys()])) {
       if (!isLocal(scope, key))
         this.compare(own(before, key), own(after, key), cell.field(key), enterShared(scope, key))
     }
@@ -142,9 +147,13 @@ class Comparison {
   #compareLists(before, after, list, scope) {
     const kind = list.isPositional ? 'slots' : classifyChange(before, after, scope)
     if (kind === 'whole') return this.#replace(after, list, scope)
-    if (kind === 'keyed') return this.#compareKeyed(before, after, list, scope)
-
     const cells = list.items
+    if (kind === 'keyed') {
+      const { stepwise } = this.#context
+      const trace = stepwise && (() => traceItems(list, stepwise(), after.length))
+      const sources = matchItems(before, after, scope, trace)
+      return this.#compareKeyed({ before, after, cells, sources }, after, list, scope)
+    }
     for (const [i, item] of after.entries()) {
       if (i < cells.length) {
         this.#compareItem(before[i], item, i, cells[i], scope, kind === 'exchange')
@@ -179,12 +188,14 @@ class Comparison {
     else this.#replace(item, cell, scope, isExchange ? fingerprint(cell.value) : undefined)
   }
 
-  /** @type {(before: unknown[], after: unknown[], list: Cell, scope: Scope) => void} */
-  #compareKeyed(before, after, list, scope) {
-    const cells = list.items
-    const { stepwise } = this.#context
-    const trace = stepwise && (() => traceItems(list, stepwise(), after.length))
-    const sources = matchItems(before, after, scope, trace)
+  /**
+   * @param {Excerpt} excerpt
+   * @param {unknown[]} all The whole list after the change.
+   * @param {Cell} list
+   * @param {Scope} scope
+   */
+  #compareKeyed(excerpt, all, list, scope) {
+    const { before, after, cells, sources } = excerpt
     const kept = sources.filter((i) => i >= 0)
     if (kept.some((i, k) => k > 0 && i < kept[k - 1])) {
       const order = Array.from(kept, (i) => cells[i].key)
@@ -196,7 +207,7 @@ class Comparison {
         ...(mayBeFeed(before, after, sources, scope) && { isInferred: true }),
       })
     }
-    const inner = kept.length < after.length ? this.#insertItems(after, sources, list, scope) : []
+    const inner = kept.length < after.length ? this.#insertItems(excerpt, all, list, scope) : []
     sources.forEach((i, j) => {
       if (i >= 0 && before[i] !== after[j]) inner.push([before[i], j, cells[i]])
     })
@@ -212,11 +223,11 @@ class Comparison {
   /**
    * Adds the new items of a list, or moves them there. Returns what remains to be compared once all
    * are in place: a value, the index of what it must become, and its cell.
-   * @type {(items: unknown[], sources: Int32Array, list: Cell, scope: Scope) => Inner[]}
+   * @type {(excerpt: Excerpt, all: unknown[], list: Cell, scope: Scope) => Inner[]}
    */
-  #insertItems(items, sources, list, scope) {
-    const { items: cells, path } = list
-    const keyFor = this.#keysFor(items, list, scope)
+  #insertItems({ after: items, cells, sources }, all, list, scope) {
+    const { path } = list
+    const keyFor = this.#keysFor(items, all, list, scope)
     /** @type {Inner[]} */
     const inner = []
     /** @type {Id | undefined} */
@@ -254,19 +265,26 @@ class Comparison {
 
   /**
    * Returns what gives the new items of a list their keys: the id, unless that names another item.
-   * @type {(items: unknown[], list: Cell, scope: Scope) => (item: unknown) => Id}
+   * @type {(items: unknown[], all: unknown[], list: Cell, scope: Scope) => (item: unknown) => Id}
    */
-  #keysFor(items, list, scope) {
+  #keysFor(items, all, list, scope) {
     const { draft, newKey } = this.#context
-    /** @type {Map<Id | undefined, boolean>} */
-    const isUnique = new Map()
-    for (const id of items.map((item) => idKey(item, scope))) isUnique.set(id, !isUnique.has(id))
+    /** @type {Map<Id | undefined, number> | undefined} */
+    let counts
+    const countIds = () => {
+      const counts = new Map(items.map((item) => [idKey(item, scope), 0]))
+      // Outside the excerpt, the keys tell which ids are taken, unless an item has moved here.
+      for (const item of list.list.withOtherKey > 0 ? all : items) {
+        const id = idKey(item, scope)
+        if (counts.has(id)) counts.set(id, Number(counts.get(id)) + 1)
+      }
+      return counts
+    }
     const { path } = list
     return (item) => {
       const id = idKey(item, scope)
-      const isFree =
-        id !== undefined && isUnique.get(id) && !list.item(id) && !draft.findMoved([...path, [id]])
-      return isFree ? id : newKey()
+      const isUnique = id !== undefined && (counts ??= countIds()).get(id) === 1
+      return isUnique && !list.item(id) && !draft.findMoved([...path, [id]]) ? id : newKey()
     }
   }
 }
@@ -309,9 +327,8 @@ export const compareParts = (parts, before, after, context) => {
     context = { ...context, stepwise: stepwiseDraft(parts, before, after, context) }
   const { edits, removals, arrivals } = walk(parts, before, after, context)
   if (removals.size === 0 || arrivals.length === 0) return edits
-  const states = [before, after].map((values) =>
-    parts.map(({ name, scope }) => ({ value: values[name], scope })),
-  )
-  const moves = new Moves(context, removals, arrivals, states)
+  /** @param {Id[]} ids */
+  const keepUnique = (ids) => uniqueIds(uniqueIds(ids, parts, before), parts, after)
+  const moves = new Moves(context, removals, arrivals, keepUnique)
   return moves.isEmpty ? edits : walk(parts, before, after, context, moves).edits
 }

@@ -2,7 +2,8 @@
 import { idName, patternsOf, scopeAt } from '../data/scope.js'
 import { META, getIn, own, setIn } from '../data/values.js'
 import { Cell } from './cell.js'
-import { isGlobal, isMoved, nameInside, nameOf } from './identity.js'
+import { GlobalItems } from './global-items.js'
+import { isMoved, nameInside, nameOf } from './identity.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Id, Rules } from '../data/scope.js' */
@@ -40,13 +41,10 @@ export class Draft {
   #meta
   /** @type {Map<string, Cell>} */
   #roots = new Map()
-  /**
-   * The items with a global key.
-   * @type {Map<Id, Cell> | undefined}
-   */
+  /** @type {GlobalItems | undefined} */
   #global
   /**
-   * All other items, by name.
+   * All items, by name.
    * @type {Map<Id, Cell> | undefined}
    */
   #named
@@ -104,13 +102,14 @@ export class Draft {
    * @param {Path} path
    */
   findMoved(path) {
-    if (!this.#global) {
-      this.#global = new Map()
-      for (const name of Object.keys(this.#meta.ids)) this.register(this.root(name))
-      for (const root of this.#roots.values()) this.register(root)
-    }
-    const cell = this.#global.size > 0 ? this.#global.get(nameOf(path)) : undefined
-    return cell?.isAttached ? cell : undefined
+    this.#global ??= new GlobalItems(this.#rootsInOrder())
+    return this.#global.isEmpty ? undefined : this.#global.find(nameOf(path))
+  }
+
+  /** The roots that may have stored keys, in the order in which the draft first read them. */
+  #rootsInOrder() {
+    for (const name of Object.keys(this.#meta.ids)) this.root(name)
+    return [...this.#roots.values()]
   }
 
   /**
@@ -118,12 +117,7 @@ export class Draft {
    * @param {Cell} cell
    */
   register(cell) {
-    if (!this.#global) return
-    if (cell.parent?.isList && isGlobal(cell.key)) this.#global.set(cell.key, cell)
-    if (!cell.ids) return
-    if (cell.isList)
-      for (const item of cell.items) if (isGlobal(item.key)) this.#global.set(item.key, item)
-    for (const child of cell.childrenWithIds) this.register(child)
+    this.#global?.add(cell)
   }
 
   /**

@@ -1,54 +1,113 @@
-// The items of a list while it is edited. They are linked, so that a change which removes or
-// inserts many of them takes linear time.
+// The order of a list's items while it is edited. An item gets an entry when it is asked for, so
+// that a small change costs little in a long list. Entries are linked, so that a change which
+// removes or inserts many items takes linear time.
+import { isMoved } from './identity.js'
+import { Search } from './search.js'
 
 /** @import { Id } from '../data/scope.js' */
+/**
+ * @template Item
+ * @typedef {object} Entry Without a link, its neighbor is the one at the next index.
+ * @property {Item} [item] The entries before the first item and after the last one have none.
+ * @property {number} [index] Absent if the item has been inserted.
+ * @property {Entry<Item>} [previous]
+ * @property {Entry<Item>} [next]
+ * @property {boolean} [isRemoved]
+ */
+/**
+ * @template Item
+ * @typedef {{ item: Item, from?: number, to?: number }} Placement An item's index before and after
+ *   the edits.
+ */
 
-const MAX_SEARCHES = 8
-
-/** @template {{ key: Id, scalar?: Id, previous?: Item, next?: Item }} Item */
+/** @template {{ key: Id }} Item */
 export class ItemList {
-  /** @type {Item | undefined} */ #first
-  /** @type {Item | undefined} */ last
-  /** @type {Item[] | undefined} */ #array
-  /** @type {Map<Item, number> | undefined} */ #indexes
-  /** @type {Map<Id, Item> | undefined} */ #byKey
-  /** @type {Map<Id | undefined, Item> | undefined} */ #byScalar
-  #searches = 0
+  #create
+  #search
+  /** The number of items before the edits. */
+  #oldLength
+  /**
+   * By index, including those that are removed.
+   * @type {Map<number, Entry<Item>>}
+   */
+  #opened = new Map()
+  /** @type {Map<Id, Entry<Item>>} */
+  #byKey = new Map()
+  /** @type {Map<Item, Entry<Item>>} */
+  #byItem = new Map()
+  /** Whether a move has repeated a key. Other insertions look for theirs first. */
+  hasRepeats = false
+  /**
+   * For inserted items, a number between the indexes of their neighbors.
+   * @type {Map<Entry<Item>, number> | undefined}
+   */
+  #ranks
 
-  /** @param {Item[]} items */
-  constructor(items) {
-    for (let i = 0; i <= items.length; i++)
-      this.#link(i > 0 ? items[i - 1] : undefined, items.at(i))
-    this.#array = items
+  /**
+   * @param {readonly Id[]} keys
+   * @param {(index: number) => Item} create
+   */
+  constructor(keys, create) {
+    this.#create = create
+    this.#search = new Search(keys)
+    this.length = this.#oldLength = keys.length
   }
 
-  /** @returns {readonly Item[]} */
+  /** @returns {Item[]} */
   get array() {
-    if (!this.#array) {
-      this.#array = []
-      for (let item = this.#first; item; item = item.next) this.#array.push(item)
-    }
-    return this.#array
+    const items = []
+    for (let entry = this.#after(this.#open(-1)); entry.item; entry = this.#after(entry))
+      items.push(entry.item)
+    return items
+  }
+
+  get last() {
+    return this.#before(this.#open(this.#oldLength)).item
+  }
+
+  /** @param {number} index The index before the edits. */
+  at(index) {
+    return this.#open(index).item
   }
 
   /** @param {Id} key */
   get(key) {
-    // Most changes look for one item, and an index takes longer to build than a few searches.
-    if (!this.#byKey && ++this.#searches <= MAX_SEARCHES)
-      return this.array.find((item) => item.key === key)
-    return (this.#byKey ??= new Map(this.array.map((item) => [item.key, item]))).get(key)
+    const entry = this.#byKey.get(key) ?? this.#open(this.#search.indexOf(key))
+    return entry.isRemoved ? undefined : entry.item
   }
 
-  /** @param {Id} scalar */
-  find(scalar) {
-    return (this.#byScalar ??= new Map(this.array.map((item) => [item.scalar, item]))).get(scalar)
+  /** @param {Item} item */
+  previous(item) {
+    return this.#before(this.#entryOf(item)).item
+  }
+
+  /** @param {Item} item */
+  next(item) {
+    return this.#after(this.#entryOf(item)).item
   }
 
   /** @type {(a: Item, b: Item) => boolean} */
   isBefore(a, b) {
-    if (a.next === b) return true
-    this.#indexes ??= new Map(this.array.map((item, i) => [item, i]))
-    return Number(this.#indexes.get(a)) < Number(this.#indexes.get(b))
+    return this.#rankOf(this.#entryOf(a)) < this.#rankOf(this.#entryOf(b))
+  }
+
+  /**
+   * These items and both ends of the list, with so many neighbors on each side, in their order.
+   * @type {(items: Item[], radius: number) => Item[]}
+   */
+  around(items, radius) {
+    if ((items.length + 1) * radius * 2 >= this.length) return this.array
+    const [start, end] = [this.#open(-1), this.#open(this.#oldLength)]
+    const found = new Set()
+    for (const center of [start, end, ...items.map((item) => this.#entryOf(item))]) {
+      for (let step = 0, left = center, right = center; step <= radius; step++) {
+        found.add(left).add(right)
+        if (left !== start) left = this.#before(left)
+        if (right !== end) right = this.#after(right)
+      }
+    }
+    const entries = [...found].sort((a, b) => this.#rankOf(a) - this.#rankOf(b))
+    return entries.flatMap(({ item }) => item ?? [])
   }
 
   /**
@@ -56,25 +115,102 @@ export class ItemList {
    * @param {Item | undefined} previous Without one, the item goes first.
    */
   insert(item, previous) {
-    this.#link(item, previous ? previous.next : this.#first)
-    this.#link(previous, item)
-    this.#byKey?.set(item.key, item)
-    this.#byScalar?.set(item.scalar, item)
+    const [entry, left] = [{ item }, previous ? this.#entryOf(previous) : this.#open(-1)]
+    this.#link(entry, this.#after(left))
+    this.#link(left, entry)
+    this.hasRepeats ||= isMoved(item.key) && this.get(item.key) !== undefined
+    this.#byKey.set(item.key, entry)
+    this.#byItem.set(item, entry)
+    this.length++
   }
 
   /** @param {Item} item */
   remove(item) {
-    this.#link(item.previous, item.next)
-    this.#byKey?.delete(item.key)
-    this.#byScalar?.delete(item.scalar)
+    const entry = this.#entryOf(item)
+    this.#link(this.#before(entry), this.#after(entry))
+    entry.isRemoved = true
+    this.#byKey.delete(item.key)
+    this.length--
   }
 
-  /** @type {(previous: Item | undefined, next: Item | undefined) => void} */
+  /**
+   * The items that have an entry, in their order. The others are unchanged.
+   * @returns {Placement<Item>[]}
+   */
+  get placements() {
+    /** @type {Placement<Item>[]} */
+    const placements = []
+    let shift = 0
+    for (const [from, { item, isRemoved, next }] of [...this.#opened].sort(([a], [b]) => a - b)) {
+      if (item) placements.push({ item, from, to: isRemoved ? undefined : from + shift })
+      if (isRemoved) shift--
+      else
+        for (let entry = next; entry?.item && entry.index === undefined; entry = entry.next)
+          placements.push({ item: entry.item, to: from + ++shift })
+    }
+    return placements
+  }
+
+  /**
+   * Starts again from the result of the edits.
+   * @type {(keys: readonly Id[], placements: Placement<Item>[]) => void}
+   */
+  rebase(keys, placements) {
+    this.#search = new Search(keys)
+    this.length = this.#oldLength = keys.length
+    this.#opened = new Map()
+    this.#byKey = new Map()
+    this.#byItem = new Map()
+    for (const { item, to } of placements) if (to !== undefined) this.#add(to, item)
+  }
+
+  /** @type {(index: number, item?: Item) => Entry<Item>} */
+  #add(index, item) {
+    const entry = { item, index }
+    this.#opened.set(index, entry)
+    if (item) this.#byKey.set(item.key, entry)
+    if (item) this.#byItem.set(item, entry)
+    return entry
+  }
+
+  /** @param {number} index */
+  #open(index) {
+    const isItem = index >= 0 && index < this.#oldLength
+    return this.#opened.get(index) ?? this.#add(index, isItem ? this.#create(index) : undefined)
+  }
+
+  /** @param {Item} item */
+  #entryOf(item) {
+    return /** @type {Entry<Item>} */ (this.#byItem.get(item))
+  }
+
+  /** @param {Entry<Item>} entry */
+  #before({ previous, index }) {
+    return previous ?? this.#open(Number(index) - 1)
+  }
+
+  /** @param {Entry<Item>} entry */
+  #after({ next, index }) {
+    return next ?? this.#open(Number(index) + 1)
+  }
+
+  /** @type {(previous: Entry<Item>, next: Entry<Item>) => void} */
   #link(previous, next) {
-    if (previous) previous.next = next
-    else this.#first = next
-    if (next) next.previous = previous
-    else this.last = previous
-    this.#array = this.#indexes = undefined
+    previous.next = next
+    next.previous = previous
+    this.#ranks = undefined
+  }
+
+  /** @param {Entry<Item>} entry */
+  #rankOf(entry) {
+    const ranks = (this.#ranks ??= new Map())
+    if (entry.index === undefined && !ranks.has(entry)) {
+      let first = entry
+      while (first.index === undefined) first = this.#before(first)
+      let [next, count] = [this.#after(first), 0]
+      for (; next.index === undefined; next = this.#after(next))
+        ranks.set(next, first.index + ++count / (this.length + 1))
+    }
+    return entry.index ?? Number(ranks.get(entry))
   }
 }

@@ -3,13 +3,13 @@ import {
   enter,
   enterItem,
   hasLocal,
-  idOf,
   isWhole,
   kindOf,
   sharedKeys,
   toSharedItem,
 } from '../data/scope.js'
 import { isContainer, isPlain, map } from '../data/values.js'
+import { objectId } from './id-counts.js'
 import { canonical } from './identity.js'
 import { longestOf, pairByUniqueValue, valuesOf } from './unique-values.js'
 
@@ -17,17 +17,10 @@ import { longestOf, pairByUniqueValue, valuesOf } from './unique-values.js'
 /** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { SetEdit } from './operations.js' */
-/** @typedef {{ value: unknown, scope: Scope }} Located */
 /**
- * @typedef {Located & { list?: Scope, target?: Cell }} Arrival A new value. If it is an item, `target`
+ * @typedef {{ value: unknown, scope: Scope, list?: Scope, target?: Cell }} Arrival A new value. If it is an item, `target`
  *   is its list, and `list` the scope of that.
  */
-
-/**
- * The id of an object in a list. A string in a list of ids only refers to one.
- * @type {(item: unknown, list: Scope) => Id | undefined}
- */
-const objectId = (item, list) => (isPlain(item) ? idOf(item, list) : undefined)
 
 /**
  * A value can be in any number of sets, so leaving one says nothing about entering another.
@@ -98,9 +91,9 @@ export class Moves {
    * @param {{ draft: Draft, stepwise?: () => Draft }} context See compare.js.
    * @param {Map<Cell, SetEdit>} removals
    * @param {Arrival[]} arrivals
-   * @param {Located[][]} states All synced data, before and after the change.
+   * @param {(ids: Id[]) => Id[]} keepUnique Those that are unique before and after the change.
    */
-  constructor({ draft, stepwise }, removals, arrivals, states) {
+  constructor({ draft, stepwise }, removals, arrivals, keepUnique) {
     const removed = [...removals.keys()]
     // An item cannot move if an earlier one with its id has left the same list: it has its name.
     /** @param {Cell} cell */
@@ -110,19 +103,19 @@ export class Moves {
       removals.get(cell)?.value === undefined &&
       [undefined, cell].includes(draft.findMoved(cell.path))
     const arrived = scopesById(arrivals)
-    /** @type {ReturnType<typeof scopesById>[] | undefined} */
-    let all
-    /** @param {Id | undefined} id */
-    const isUnique = (id) => (all ??= states.map(scopesById)).every((scopes) => scopes.get(id))
+    /** @type {Map<Id, Cell>} */
+    const candidates = new Map()
     /** @param {Cell} cell */
     const visit = (cell) => {
       const id = cell.parent?.isList ? objectId(cell.value, cell.parent.scope) : undefined
       const target = arrived.get(id)
-      if (target && isUnique(id) && canMove(cell) && !hasLocal(cell.value, target))
-        this.#byId.set(id, cell)
+      if (id !== undefined && target && canMove(cell) && !hasLocal(cell.value, target))
+        candidates.set(id, cell)
       cell.children.forEach(visit)
     }
     if (arrived.size > 0) removed.forEach(visit)
+    for (const id of keepUnique([...candidates.keys()]))
+      this.#byId.set(id, /** @type {Cell} */ (candidates.get(id)))
 
     const moved = new Set(this.#byId.values())
     const others = arrivals.filter(
@@ -152,6 +145,8 @@ export class Moves {
 
     // A card often gets another `status` when it moves, and keeps its title.
     const changed = arrivals.filter((_, j) => !this.#byContent.has(contents[j]))
+    const ids = new Set(changed.map(({ value, scope, list = scope }) => objectId(value, list)))
+    if (!left.some(({ value, parent }) => parent && ids.has(objectId(value, parent.scope)))) return
     const [oldTexts, newTexts] = [left, changed].map((all) =>
       all.map(({ value }) => valuesOf(value)),
     )

@@ -113,11 +113,11 @@ const isBetween = (list, item, { after, before }) => {
 
 /**
  * What restores an order, unless the items are reordered again first.
- * @type {(list: Cell, old: Id[]) => Order['places']}
+ * @type {(list: Cell, items: Cell[], old: Id[]) => Order['places']}
  */
-const placesBack = (list, old) =>
+const placesBack = (list, items, old) =>
   placesOf(
-    list.items.map(({ key }) => key),
+    items.map(({ key }) => key),
     old,
   ).map((place) => ({
     ...place,
@@ -236,12 +236,17 @@ export class Editor {
       const anchor = movesUp && after !== undefined ? first.key : current(after)
       return { ids: ids.map(current), after: anchor, before: current(before) }
     })
-    const old = list.items.map(({ key }) => key)
-    const items = reorder(old, fitting).flatMap((key) => list.item(key) ?? [])
+    /** @type {(keys: (Id | undefined)[]) => Cell[]} */
+    const itemsOf = (keys) => keys.flatMap((key) => (key !== undefined && list.item(key)) || [])
+    const moving = itemsOf(fitting.flatMap(({ ids }) => ids))
+    const anchors = itemsOf(fitting.flatMap(({ after, before }) => [after, before]))
+    // With more neighbors than items that move, this excerpt gives the results of the whole list.
+    const old = list.around([...moving, ...anchors], moving.length + 1).map(({ key }) => key)
+    const items = itemsOf(reorder(old, fitting))
     if (items.some(({ key }, i) => key !== old[i])) {
-      list.reorder(items)
+      list.reorder(items, new Set(moving))
       this.hasChanged = true
-      this.#inverses?.({ op: 'order', path: list.path, places: placesBack(list, old) })
+      this.#inverses?.({ op: 'order', path: list.path, places: placesBack(list, items, old) })
     }
     return fitting.every(({ ids }) => ids.every((key) => list.item(key))) ? 'applied' : 'removed'
   }

@@ -18,6 +18,7 @@ import { joinRuns, splitRuns } from '../merge/runs.js'
 import { repairRoot } from './judge.js'
 
 /** @import { AnyNode, Callback, Judge } from '../../../api/context.js' */
+/** @import { Admission } from '../../../common/channel.js' */
 /** @import { Performer } from '../../../types/index.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Edit } from '../merge/operations.js' */
@@ -27,12 +28,24 @@ import { repairRoot } from './judge.js'
 const ANONYMOUS = 'anonymous'
 
 /**
+ * The claims of each admission. A document's status reads them after every edit.
+ * @type {WeakMap<Admission, Record<string, unknown>>}
+ */
+const decoded = new WeakMap()
+
+/** @param {Admission} admission */
+const admittedClaims = (admission) => {
+  if (!decoded.has(admission)) decoded.set(admission, claimsOf(admission.token ?? ''))
+  return admission.claims ?? decoded.get(admission)
+}
+
+/**
  * The user of a page. Until the room has let it in, that is the browser's last user, if any.
  * @type {(node: AnyNode) => string | null}
  */
 export const userOf = (node) => {
   const { admission, journals, options } = hostOf(node) ?? {}
-  const claims = admission && (admission.claims ?? claimsOf(admission.token ?? ''))
+  const claims = admission && admittedClaims(admission)
   const sub = claims ? (claims.sub ?? '') : journals?.user.subject
   if (options?.kind !== 'room' || sub === '') return ANONYMOUS
   return sub === undefined || sub === null ? null : `${sub}`

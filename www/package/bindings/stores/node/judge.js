@@ -21,13 +21,15 @@ import { convertChange } from './old-patches.js'
  */
 
 /**
- * The node's own objects. The public method would make a frozen copy first.
+ * The node's own objects. The public method would make a frozen copy first. A method on a server has
+ * no host, but the state under a symbol.
  * @param {AnyNode} node
  * @returns {any}
  */
 export const provisionalOf = (node) => {
   const host = hostOf(node)
-  return host ? host.provisional() : node.getProvisionalState()
+  if (host) return host.provisional()
+  return Reflect.get(node, Symbol.for('conflux.provisional')) ?? node.getProvisionalState()
 }
 
 /**

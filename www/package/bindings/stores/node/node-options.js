@@ -9,6 +9,8 @@
 //   has no value.
 // - `missed`: old actions that a migration could not reduce, because their slice is no longer
 //   shared. They wait for its return.
+import { withTraits } from '../../../common/builtin.js'
+import { withoutCopy } from '../../../common/listeners.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
@@ -61,15 +63,18 @@ import { createJudge } from './judge.js'
  */
 export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : decode(encoded))
 
+/** @param {any} action */
+const hasEdits = (action) => action?.type === CHANGE && Array.isArray(action.edits)
+
 /**
  * `invert` for `createUndo`.
  * @type {(action: any, before: Slices) => ['dispatch', [Action]] | null}
  */
-export const invertSync = (action, before) => {
+export const invertSync = /* @__PURE__ */ withoutCopy((action, before) => {
   if (action?.type !== CHANGE || action.isLoad) return null
   const inverse = action.edits ? invertEdits(action, before) : invertChange(action, before)
   return inverse ? ['dispatch', [inverse]] : null
-}
+})
 
 /**
  * @param {Model} model
@@ -169,15 +174,16 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     })
   }
   const dispatch = createJudge(model, { validate, allowImport, plain, predict: page.predict })
+  /** @type {(state: Slices, action: any) => Slices} */
+  const reduce = (state, action) =>
+    action ? apply(state, action) : complete(root ? { [root.name]: {} } : {})
   return {
     ...options,
-    methods: { ...options.methods, dispatch },
-    /**
-     * @param {Slices} state
-     * @param {any} action
-     */
-    reduce: (state, action) =>
-      action ? apply(state, action) : complete(root ? { [root.name]: {} } : {}),
+    methods: { ...options.methods, dispatch: withTraits(dispatch, validate ? {} : { isOwn: hasEdits }) },
+    reduce: withTraits(reduce, {
+      isOwn: hasEdits,
+      isImmutable: Boolean(model.merge) && keys.length === 0,
+    }),
     /**
      * @param {Slices} state
      * @param {number} from

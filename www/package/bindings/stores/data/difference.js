@@ -1,0 +1,127 @@
+// Finds which parts of a list or object a new version has replaced, by identity. Every pass over an
+// edit starts here, and then visits only those parts.
+//
+// The difference of a large value is remembered, so that later passes need not scan it again.
+
+/**
+ * The parts that only the old version has, and those that only the new one has, by index or key. A
+ * part that has changed or moved is in both. A list's indexes ascend, and its other items are the
+ * same, in the same order.
+ * @template [Key=any]
+ * @typedef {{ removed: Map<Key, any>, added: Map<Key, any> }} Difference
+ */
+/**
+ * What is known of a large value. `from` is the `id` of an earlier version, because a reference
+ * would keep all versions in memory.
+ * @typedef {{ id: symbol, keys?: string[], from?: symbol, difference?: Difference }} Version
+ */
+
+/** Lists and objects with fewer parts are quicker to scan than to remember. */
+export const LARGE = 64
+/** After a mismatch, two lists are searched this far for an item that both have. */
+const LOOKAHEAD = 16
+
+const VERSIONS = /* @__PURE__ */ Symbol.for('conflux.versions')
+/**
+ * Global, because each entry bundles its own copy of this file.
+ * @returns {WeakMap<object, Version>}
+ */
+const versions = () => (/** @type {any} */ (globalThis)[VERSIONS] ??= new WeakMap())
+
+/** @type {(value: object) => Version} */
+const versionOf = (value) => {
+  const version = versions().get(value) ?? { id: Symbol() }
+  versions().set(value, version)
+  return version
+}
+
+/** @type {(object: object, keys: string[]) => string[]} */
+export const rememberKeys = (object, keys) =>
+  keys.length < LARGE ? keys : (versionOf(object).keys = keys)
+
+/**
+ * `Object.keys`, which has to sort the keys of a large object, and so runs only once for that.
+ * @type {(object: object) => string[]}
+ */
+export const keysOf = (object) =>
+  versions().get(object)?.keys ?? rememberKeys(object, Object.keys(object))
+
+/** @type {(before: object, after: object, difference: Difference) => void} */
+export const remember = (before, after, difference) => {
+  // An object is large if the keys of one of its versions are remembered.
+  const isLarge = Array.isArray(after)
+    ? after.length >= LARGE
+    : versions().has(before) || versions().has(after)
+  if (isLarge)
+    Object.assign(versionOf(after), { from: versionOf(before).id, difference })
+}
+
+/**
+ * How many items are the same from these indexes on, or with a `step` of -1 backwards.
+ * @type {(a: readonly unknown[], i: number, b: readonly unknown[], j: number, most: number, step: number) => number}
+ */
+const countSame = (a, i, b, j, most, step) => {
+  let count = 0
+  for (; count < most && Object.is(a[i], b[j]); count++) {
+    i += step
+    j += step
+  }
+  return count
+}
+
+/**
+ * Like `differenceOf`, but always scans. Use it if you need the indexes of an app's list, which the
+ * app may have sorted in place.
+ * @type {(before: readonly unknown[], after: readonly unknown[]) => Difference<number>}
+ */
+export const scanLists = (before, after) => {
+  const [removed, added] = [new Map(), new Map()]
+  const shorter = Math.min(before.length, after.length)
+  const front = countSame(before, 0, after, 0, shorter, 1)
+  const back = countSame(before, before.length - 1, after, after.length - 1, shorter - front, -1)
+  const [oldEnd, end] = [before.length - back, after.length - back]
+  for (let i = front, j = front; i < oldEnd || j < end; ) {
+    let [gone, come] = [1, 1]
+    for (let away = LOOKAHEAD; away > 0; away--) {
+      if (i + away < oldEnd && before[i + away] === after[j]) [gone, come] = [away, 0]
+      else if (j + away < end && before[i] === after[j + away]) [gone, come] = [0, away]
+    }
+    if (i === oldEnd || j === end) [gone, come] = [oldEnd - i, end - j]
+    for (; gone > 0; gone--) removed.set(i, before[i++])
+    for (; come > 0; come--) added.set(j, after[j++])
+    const same = countSame(before, i, after, j, Math.min(oldEnd - i, end - j), 1)
+    i += same
+    j += same
+  }
+  return { removed, added }
+}
+
+/** @type {(before: Record<string, any>, after: Record<string, any>) => Difference<string>} */
+const scanObjects = (before, after) => {
+  const [removed, added] = [new Map(), new Map()]
+  const [old, keys] = [keysOf(before), keysOf(after)]
+  let hasSameKeys = old.length === keys.length
+  for (let i = 0; i < keys.length; i++) {
+    const key = keys[i]
+    hasSameKeys &&= key === old[i]
+    if (after[key] === before[key]) continue
+    added.set(key, after[key])
+    if (Object.hasOwn(before, key)) removed.set(key, before[key])
+  }
+  if (!hasSameKeys)
+    for (const key of old) if (!Object.hasOwn(after, key)) removed.set(key, before[key])
+  return { removed, added }
+}
+
+/**
+ * The difference between two lists, or two plain objects. Do not change the result.
+ * @type {(before: any, after: any) => Difference}
+ */
+export const differenceOf = (before, after) => {
+  if (before === after) return { removed: new Map(), added: new Map() }
+  const known = versions().get(after)
+  if (known?.difference && known.from === versions().get(before)?.id) return known.difference
+  const difference = Array.isArray(after) ? scanLists(before, after) : scanObjects(before, after)
+  remember(before, after, difference)
+  return difference
+}

@@ -1,0 +1,97 @@
+// Cuts a list of records down to the items that a change has touched and their neighbors, like the
+// hunks of a text diff. Comparing the excerpts gives the same edits as comparing the lists.
+import { scanLists } from '../data/difference.js'
+import { isWhole } from '../data/scope.js'
+import { idKey } from './identity.js'
+
+/** @import { Id, Scope } from '../data/scope.js' */
+/** @import { Cell } from './cell.js' */
+/**
+ * @typedef {object} Excerpt
+ * @property {unknown[]} before
+ * @property {unknown[]} after
+ * @property {readonly Cell[]} cells Those of `before`.
+ * @property {Int32Array} sources For each item of `after`, its index in `before`, or -1 if it is new.
+ */
+/** @typedef {{ index: number, gap: number }} Site `gap` is the number of untouched items before it. */
+
+/**
+ * The touched items of one version by id, unless an id is missing or repeats.
+ * @type {(items: Map<number, unknown>, scope: Scope) => Map<Id, Site> | undefined}
+ */
+const sitesOf = (items, scope) => {
+  const sites = new Map()
+  for (const [index, item] of items) {
+    const id = idKey(item, scope)
+    if (id === undefined || sites.has(id)) return undefined
+    sites.set(id, { index, gap: index - sites.size })
+  }
+  return sites
+}
+
+/** @type {(removed: Map<Id, Site>, added: Map<Id, Site>) => boolean} */
+const isReordered = (removed, added) => {
+  const pairs = [...added].flatMap(([id, to]) => {
+    const from = removed.get(id)
+    return from ? { from, to } : []
+  })
+  return pairs.some(({ from, to }, k) => from.gap !== to.gap || from.index < pairs[k - 1]?.from.index)
+}
+
+/**
+ * The untouched items near these gaps, numbered without the touched ones.
+ * @type {(gaps: number[], radius: number, count: number) => number[]}
+ */
+const neighborsOf = (gaps, radius, count) => {
+  const neighbors = []
+  let next = 0
+  for (const gap of gaps.sort((a, b) => a - b)) {
+    next = Math.max(next, gap - radius)
+    while (next < Math.min(gap + radius, count)) neighbors.push(next++)
+  }
+  return neighbors
+}
+
+/**
+ * Where those neighbors are in one version.
+ * @type {(neighbors: number[], sites: Site[]) => number[]}
+ */
+const indexesOf = (neighbors, sites) => {
+  let passed = 0
+  return neighbors.map((neighbor) => {
+    while (sites[passed]?.gap <= neighbor) passed++
+    return neighbor + passed
+  })
+}
+
+/**
+ * Returns nothing unless both values are lists whose items all have ids.
+ * @type {(before: unknown, after: unknown, list: Cell, scope: Scope) => Excerpt | undefined}
+ */
+export const excerptOf = (before, after, list, scope) => {
+  if (!Array.isArray(before) || !Array.isArray(after) || !list.isKeyed || isWhole([], scope)) return
+  const difference = scanLists(before, after)
+  const [removed, added] = [difference.removed, difference.added].map((it) => sitesOf(it, scope))
+  if (!removed || !added) return
+  const [oldSites, newSites] = [[...removed.values()], [...added.values()]]
+  const gaps = [...oldSites, ...newSites].map(({ gap }) => gap)
+  if (gaps.length > 0 && list.list.withoutId > 0) return
+
+  // The fewest moves are the same if a run of untouched items stays longer than all touched ones.
+  const radius = isReordered(removed, added) ? gaps.length + 1 : 1
+  const neighbors = neighborsOf(gaps, radius, before.length - removed.size)
+  const [oldNeighbors, newNeighbors] = [oldSites, newSites].map((it) => indexesOf(neighbors, it))
+  /** @type {Map<number, number | undefined>} */
+  const sourceOf = new Map(newNeighbors.map((j, k) => [j, oldNeighbors[k]]))
+  for (const [id, { index }] of added) sourceOf.set(index, removed.get(id)?.index)
+  const from = [...oldNeighbors, ...difference.removed.keys()].sort((a, b) => a - b)
+  const to = [...sourceOf.keys()].sort((a, b) => a - b)
+  /** @type {Map<number | undefined, number>} */
+  const positions = new Map(from.map((i, position) => [i, position]))
+  return {
+    before: from.map((i) => before[i]),
+    after: to.map((j) => after[j]),
+    cells: from.map((i) => list.at(i)),
+    sources: Int32Array.from(to, (j) => positions.get(sourceOf.get(j)) ?? -1),
+  }
+}

@@ -1,0 +1,86 @@
+// Finds the item that has a global key (identity.js), wherever it is in a draft. A key can occur
+// twice, for example after an undo. The item that was added last then counts, or else the last one
+// in the data.
+import { isGlobal } from './identity.js'
+import { MAX_SEARCHES } from './search.js'
+
+/** @import { Id } from '../data/scope.js' */
+/** @import { Cell } from './cell.js' */
+
+/**
+ * Whether stored keys have this one anywhere.
+ * @type {(ids: any, key: Id) => boolean}
+ */
+const mentions = (ids, key) => {
+  if (typeof ids !== 'object' || !ids) return false
+  if (Array.isArray(ids) && typeof ids[0] !== 'object') return ids.includes(key)
+  const parts = Array.isArray(ids) ? ids.filter(Boolean) : Object.values(ids)
+  return parts.some((part) => mentions(part, key))
+}
+
+/**
+ * Adds the items with a global key in a value, or with `only` at least those with that key.
+ * @type {(cell: Cell, found: Map<Id, Cell>, only?: Id) => Map<Id, Cell>}
+ */
+const collect = (cell, found, only) => {
+  if (cell.parent?.isList && isGlobal(cell.key)) found.set(cell.key, cell)
+  if (!cell.ids || (only !== undefined && !mentions(cell.ids, only))) return found
+  if (cell.isList)
+    for (const item of only === undefined ? cell.items : [cell.item(only)])
+      if (item && isGlobal(item.key)) found.set(item.key, item)
+  for (const child of cell.childrenWithIds) collect(child, found, only)
+  return found
+}
+
+export class GlobalItems {
+  /** Each root of the draft, by a copy of it that later edits do not change. */
+  #roots
+  #searches = 0
+  /**
+   * The items of those copies, once there have been many searches.
+   * @type {Map<Id, Cell> | undefined}
+   */
+  #all
+  /**
+   * The items that edits have put in place since.
+   * @type {Map<Id, Cell>}
+   */
+  #added = new Map()
+
+  /** @param {Cell[]} roots */
+  constructor(roots) {
+    this.#roots = new Map(roots.filter(({ ids }) => ids).map((root) => [root.copy(), root]))
+  }
+
+  get isEmpty() {
+    return this.#roots.size + this.#added.size === 0
+  }
+
+  /** @param {Cell} cell A value that is new in its place. */
+  add(cell) {
+    collect(cell, this.#added)
+  }
+
+  /** @param {Id} key */
+  find(key) {
+    const cell = this.#added.get(key) ?? this.#inDraft(this.#search(key))
+    return cell?.isAttached ? cell : undefined
+  }
+
+  /** @param {Id} key */
+  #search(key) {
+    if (this.#all) return this.#all.get(key)
+    const [found, isFrequent] = [new Map(), ++this.#searches > MAX_SEARCHES]
+    for (const root of this.#roots.keys()) collect(root, found, isFrequent ? undefined : key)
+    if (isFrequent) this.#all = found
+    return found.get(key)
+  }
+
+  /** @type {(copy: Cell | undefined) => Cell | undefined} */
+  #inDraft(copy) {
+    if (!copy?.parent) return copy && this.#roots.get(copy)
+    const parent = this.#inDraft(copy.parent)
+    if (copy.parent.isList) return parent?.isList ? parent.item(copy.key) : undefined
+    return parent?.isObject ? parent.field(`${copy.key}`) : undefined
+  }
+}

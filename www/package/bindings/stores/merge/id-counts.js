@@ -1,0 +1,79 @@
+// Counts how often each id occurs in the lists of the synced data, because only a unique id shows
+// that an item has moved. The counts follow from one state to the next by their difference.
+import { differenceOf } from '../data/difference.js'
+import { enter, enterItem, idOf, isLocal, isWhole } from '../data/scope.js'
+import { isContainer, isPlain, isSameKind, own } from '../data/values.js'
+
+/** @import { Part } from '../data/parts.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @typedef {Map<Id, number>} Counts */
+
+/**
+ * The last value that was counted for each path in `sync`.
+ * @type {WeakMap<Scope, { value: unknown, counts: Counts }>}
+ */
+const counted = new WeakMap()
+
+/**
+ * The id of an object in a list. A string in a list of ids only refers to one.
+ * @type {(item: unknown, list: Scope) => Id | undefined}
+ */
+export const objectId = (item, list) => (isPlain(item) ? idOf(item, list) : undefined)
+
+/** @type {(counts: Counts, id: Id | undefined, by: number) => void} */
+const add = (counts, id, by) => {
+  if (id === undefined) return
+  const count = (counts.get(id) ?? 0) + by
+  if (count === 0) counts.delete(id)
+  else counts.set(id, count)
+}
+
+/**
+ * Takes the ids inside `before` out of the counts, and adds those inside `after`.
+ * @type {(counts: Counts, before: unknown, after: unknown, scope: Scope) => void}
+ */
+const recount = (counts, before, after, scope) => {
+  if (before === after || !(isContainer(before) || isContainer(after)) || isWhole({}, scope)) return
+  if (!isSameKind(before, after)) {
+    /** @param {unknown} value */
+    const empty = (value) => (Array.isArray(value) ? [] : {})
+    if (isContainer(before)) recount(counts, before, empty(before), scope)
+    if (isContainer(after)) recount(counts, empty(after), after, scope)
+    return
+  }
+  const { removed, added } = differenceOf(before, after)
+  if (!Array.isArray(after)) {
+    for (const key of new Set([...removed.keys(), ...added.keys()]))
+      if (!isLocal(scope, key)) recount(counts, own(before, key), own(after, key), enter(scope, key))
+    return
+  }
+  // An edited item is compared with its old version, so that the lists inside it stay cheap.
+  const old = new Map([...removed].map(([index, item]) => [objectId(item, scope), index]))
+  const left = new Map(removed)
+  for (const item of added.values()) {
+    const id = objectId(item, scope)
+    recount(counts, left.get(old.get(id)), item, enterItem(scope, item, '*'))
+    left.delete(old.get(id))
+    add(counts, id, 1)
+  }
+  for (const item of left.values()) recount(counts, item, undefined, enterItem(scope, item, '*'))
+  for (const item of removed.values()) add(counts, objectId(item, scope), -1)
+}
+
+/**
+ * Those of these ids that exactly one object has.
+ * @type {(ids: Id[], parts: Part[], values: Slices) => Id[]}
+ */
+export const uniqueIds = (ids, parts, values) => {
+  if (ids.length === 0) return ids
+  const all = parts.map(({ name, scope }) => {
+    const { value, counts } = counted.get(scope) ?? { counts: new Map() }
+    // A cycle would leave the counts half changed.
+    counted.delete(scope)
+    recount(counts, value, values[name], scope)
+    counted.set(scope, { value: values[name], counts })
+    return counts
+  })
+  return ids.filter((id) => all.reduce((sum, counts) => sum + (counts.get(id) ?? 0), 0) === 1)
+}

@@ -1,0 +1,17 @@
+// Marks the package's own methods and reducers, which need fewer guards than an app's. The mark is on
+// the function, so an app that wraps or replaces one gets all guards again.
+
+/**
+ * @typedef {object} Traits
+ * @property {(action: any) => boolean} [isOwn] For this action it runs none of the app's code, and
+ *   turns JSON into JSON.
+ * @property {boolean} [isImmutable] It never mutates a state.
+ */
+
+const TRAITS = /* @__PURE__ */ Symbol.for('conflux.traits')
+
+/** @type {<F extends Function>(run: F, traits: Traits) => F} */
+export const withTraits = (run, traits) => Object.assign(run, { [TRAITS]: traits })
+
+/** @type {(run: Function) => Traits} */
+export const traitsOf = (run) => Reflect.get(run, TRAITS) ?? {}
