@@ -11,7 +11,7 @@ export const compares =
   'Production builds of app workloads in three Chromium windows. Inputs follow a schedule (a drag at 60 Hz, a key or a message every 60 ms, ' +
   'an import as 5,000 actions at once), and are timed from when they are due until a paint shows them. The view is ' +
   'minimal, and the same for all. Conflux is optimistic and writes to IndexedDB. Toolkit is Redux Toolkit, with the enhancer and `shared` or `merge`; ' +
-  'the others use spread reducers or a collection, and Conflux its text add-on. Plain Redux shares nothing. Minimal replication is the floor ' +
+  'the others use spread reducers or a collection, and Conflux its text add-on. `useShared` is a document with the spread reducer as its setter, without React. Shapes are in a map by id, unless a list is named. Plain Redux shares nothing. Minimal replication is the floor ' +
   'for three durable replicas: each tab reduces each action once and writes it to IndexedDB, without acknowledgements, and with ' +
   'Conflux’s JSON checks of actions and states. Yjs sends each update by BroadcastChannel. A busy page skips moves of a drag. CPU time is ' +
   'that of the whole browser, and reducer calls are those of the own tab, both per input that was not skipped. The baseline for CPU time is ' +
@@ -26,6 +26,13 @@ const subjectsOf = ({ name, path: url, folder }) => [
     store: 'conflux',
     path: url,
     entries: ['browser', ...(existsSync(path.join(folder, 'text.js')) ? ['text'] : [])],
+  },
+  {
+    who: `${name}, \`useShared\``,
+    store: 'document',
+    merge: true,
+    path: url,
+    entries: ['browser', 'shared'],
   },
   { who: `${name}, Toolkit`, store: 'enhancer', path: url, entries: ['browser', 'redux'] },
   {

@@ -19,6 +19,7 @@ const CONTESTS = {
   apps: [1800, 300],
   large: [480, 160],
   actions: [120, 30],
+  edits: [400, 200],
   process: [75, 25],
   tabs: [120, 25],
   failover: [45, 10],

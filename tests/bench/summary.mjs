@@ -24,12 +24,15 @@ export const IMPORT = 'import, 5,000 rows'
 export const SLOW = '1/5 Mbit/s'
 const TOOLKIT = 'Conflux, Toolkit'
 const MERGE = 'Conflux, `merge`, Toolkit'
+export const DOCUMENT = 'Conflux, `useShared`'
+export const LIST = 'drag, list of 10,000'
 export const WORKLOADS = [
   'drag, 1,000 shapes',
   'drag, 10,000 shapes',
   'typing, 10,000 characters',
   'chat, 5,000 messages',
   IMPORT,
+  LIST,
 ]
 export const COLLECTIONS = ['drag, collection of 10,000', 'drag, collection of 100,000']
 
@@ -79,17 +82,19 @@ const workloads = (find) => {
   const both = (workload, who) =>
     `${paint(workload, 'own', who)} / ${paint(workload, 'other', who)}`
   return table(
-    ['Workload', 'Conflux', 'Conflux, `shared`', 'Conflux, `merge`', YJS, 'Redux, not shared'],
+    ['Workload', '`useShared`', 'Reducer', 'Redux, `shared`', 'Redux, `merge`', YJS, 'Redux, not shared'],
     [
       ['Send a chat message, 5,000 in the list', WORKLOADS[3]],
       ['Type in a text of 10,000 characters', WORKLOADS[2]],
-      ['Drag one of 1,000 shapes', WORKLOADS[0]],
-      ['Drag one of 10,000 shapes', WORKLOADS[1]],
+      ['Drag one of 10,000 shapes in a list', LIST],
+      ['Drag one of 1,000 in a map', WORKLOADS[0]],
+      ['Drag one of 10,000 in a map', WORKLOADS[1]],
       ['Drag one of 10,000 in a collection', COLLECTIONS[0]],
       ['Drag one of 100,000 in a collection', COLLECTIONS[1]],
       ['Import 5,000 rows, one action each', IMPORT],
     ].map(([label, workload]) => [
       label,
+      COLLECTIONS.includes(workload) ? '' : both(workload, DOCUMENT),
       both(workload, 'Conflux'),
       both(workload, TOOLKIT),
       COLLECTIONS.includes(workload) ? '' : both(workload, MERGE),

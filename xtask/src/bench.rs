@@ -39,7 +39,7 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
     if [
-        "editor", "gallery", "gestures", "history", "network", "relay", "rooms", "saving",
+        "editor", "edits", "gallery", "gestures", "history", "network", "relay", "rooms", "saving",
         "server", "services", "wakeups",
     ]
     .iter()

@@ -61,6 +61,7 @@ export const paintTimes = async (count) => {
 /** Starts the store. The first tab creates the document. */
 export const start = async () => {
   store = STORES[setup.store](workload, setup, changed)
+  await store.loading
   if (!setup.isFirst) return
   await store.node?.ready
   for (const payload of workload.seed()) store.apply(payload)

@@ -165,6 +165,20 @@ export const STORES = {
     return { ...ofState(workload, () => node.getProvisionalState(), perform), node }
   },
 
+  /** What `useShared` does, without React, because the other stores have no framework either. */
+  document(workload, { conflux, shared, options: { cluster, channel } }, changed) {
+    const board = shared.createShared({ conflux, name: cluster, channel, initial: workload.initial })
+    const reduce = counted(workload.spread)
+    board.subscribe(changed)
+    return {
+      ...ofState(workload, board.get, ({ payload }) => board.set((state) => reduce(state, payload))),
+      loading: board.loaded(),
+      get node() {
+        return board.node
+      },
+    }
+  },
+
   enhancer(workload, { conflux, redux, options, merge }, changed) {
     const reducer = toolkitReducerOf(workload)
     const sharing = merge ? { sync: ['app'], merge } : { shared: { app: reducer } }

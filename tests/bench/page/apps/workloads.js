@@ -18,7 +18,8 @@ export const shape = (i) => ({
   fill: '#3b82f6',
 })
 
-const DRAGGED = 'shape-7'
+const DRAGGED_AT = 7
+const DRAGGED = shape(DRAGGED_AT).id
 
 const drag = (count) => ({
   inputs: 120,
@@ -45,6 +46,27 @@ const drag = (count) => ({
     },
     progress: (doc) =>
       doc.getMap().has(`shape-${count - 1}`) ? doc.getMap().get(DRAGGED).get('x') : -1,
+  },
+})
+
+const dragInList = (count) => ({
+  ...drag(count),
+  initial: { shapes: [] },
+  progress: ({ shapes }) => (shapes.length === count ? shapes[DRAGGED_AT].x : -1),
+  spread: ({ shapes }, { added, id, x }) => ({
+    shapes: added ? [...shapes, ...added] : shapes.map((one) => (one.id === id ? { ...one, x } : one)),
+  }),
+  toolkit({ shapes }, { added, id, x }) {
+    if (added) shapes.push(...added)
+    else shapes.find((one) => one.id === id).x = x
+  },
+  yjs: {
+    apply(doc, { added, x }) {
+      if (added) doc.getArray().push(added.map((one) => new Y.Map(Object.entries(one))))
+      else doc.getArray().get(DRAGGED_AT).set('x', x)
+    },
+    progress: (doc) =>
+      doc.getArray().length === count ? doc.getArray().get(DRAGGED_AT).get('x') : -1,
   },
 })
 
@@ -114,6 +136,7 @@ const row = (id) => ({
 export const WORKLOADS = {
   'drag, 1,000 shapes': drag(1_000),
   'drag, 10,000 shapes': drag(10_000),
+  'drag, list of 10,000': dragInList(10_000),
   'drag, collection of 10,000': dragInCollection(10_000),
   'drag, collection of 100,000': dragInCollection(100_000),
   'typing, 10,000 characters': typing,

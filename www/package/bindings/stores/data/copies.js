@@ -3,6 +3,9 @@ import { LARGE, keysOf, remember, rememberKeys } from './difference.js'
 
 /** @import { Difference } from './difference.js' */
 
+/** Up to so many native splices are quicker than one loop over a list. */
+const MAX_SPLICES = 100
+
 /**
  * A list with a difference applied. Of `removed`, only the indexes count.
  * @param {any[]} list
@@ -11,20 +14,18 @@ import { LARGE, keysOf, remember, rememberKeys } from './difference.js'
  * @returns {any[]}
  */
 export const patchList = (list, { removed, added }, isSpare) => {
-  if (removed.size === added.size && [...added.keys()].every((index) => removed.has(index))) {
-    const result = isSpare ? list : [...list]
-    for (const [index, item] of added) result[index] = item
-    return result
+  const isInPlace = removed.size === added.size && [...added.keys()].every((i) => removed.has(i))
+  if (!isInPlace && removed.size + added.size > MAX_SPLICES) {
+    const kept = list.filter((_, i) => !removed.has(i)).values()
+    const length = list.length - removed.size + added.size
+    return Array.from({ length }, (_, j) => (added.has(j) ? added.get(j) : kept.next().value))
   }
-  const result = new Array(list.length - removed.size + added.size)
-  const [gaps, places] = [removed, added].map((parts) => [...parts.keys(), -1])
-  for (let i = 0, j = 0, gap = 0, place = 0; j < result.length; j++) {
-    if (j === places[place]) {
-      result[j] = added.get(places[place++])
-    } else {
-      for (; i === gaps[gap]; gap++) i++
-      result[j] = list[i++]
-    }
+  const result = isSpare ? list : [...list]
+  if (isInPlace) {
+    for (const [index, item] of added) result[index] = item
+  } else {
+    for (const index of [...removed.keys()].reverse()) result.splice(index, 1)
+    for (const [index, item] of added) result.splice(index, 0, item)
   }
   return result
 }

@@ -13,7 +13,7 @@ import {
   isWhole,
   toShared,
 } from '../data/scope.js'
-import { isContainer, isSameKind, own } from '../data/values.js'
+import { groupBy, isContainer, isSameKind, own } from '../data/values.js'
 import { Cell } from './cell.js'
 import { Draft } from './draft.js'
 import { excerptOf } from './excerpt.js'
@@ -67,6 +67,7 @@ const mayBeFeed = (before, after, sources, scope) => {
 /** One walk over both states. It does not change the draft. */
 class Comparison {
   #context
+  #isUnique
   #moves
   /** @type {Edit[]} */
   #edits = []
@@ -80,9 +81,11 @@ class Comparison {
 
   /**
    * @param {Context} context
+   * @param {(id: Id) => boolean} isUnique Whether one object has this id after the change.
    * @param {Moves} [moves]
    */
-  constructor(context, moves) {
+  constructor(context, isUnique, moves) {
+    this.#isUnique = isUnique
     this.#context = context
     this.#moves = moves
   }
@@ -269,29 +272,31 @@ class Comparison {
    */
   #keysFor(items, all, list, scope) {
     const { draft, newKey } = this.#context
-    /** @type {Map<Id | undefined, number> | undefined} */
-    let counts
-    const countIds = () => {
-      const counts = new Map(items.map((item) => [idKey(item, scope), 0]))
+    /** @type {Map<Id | undefined, unknown[]> | undefined} */
+    let byId
+    /** @param {Id} id */
+    const isOnlyItemWith = (id) => {
       // Outside the excerpt, the keys tell which ids are taken, unless an item has moved here.
-      for (const item of list.list.withOtherKey > 0 ? all : items) {
-        const id = idKey(item, scope)
-        if (counts.has(id)) counts.set(id, Number(counts.get(id)) + 1)
-      }
-      return counts
+      const mayHide = items !== all && list.list.withOtherKey > 0
+      if (mayHide && this.#isUnique(id)) return true
+      byId ??= groupBy(mayHide ? all : items, (item) => idKey(item, scope))
+      return byId.get(id)?.length === 1
     }
     const { path } = list
     return (item) => {
       const id = idKey(item, scope)
-      const isUnique = id !== undefined && (counts ??= countIds()).get(id) === 1
-      return isUnique && !list.item(id) && !draft.findMoved([...path, [id]]) ? id : newKey()
+      const isFree =
+        id !== undefined && !list.item(id) && isOnlyItemWith(id) && !draft.findMoved([...path, [id]])
+      return isFree ? id : newKey()
     }
   }
 }
 
 /** @type {(parts: Part[], before: Slices, after: Slices, context: Context, moves?: Moves) => Comparison} */
 const walk = (parts, before, after, context, moves) => {
-  const comparison = new Comparison(context, moves)
+  /** @param {Id} id */
+  const isUnique = (id) => uniqueIds([id], parts, after).length > 0
+  const comparison = new Comparison(context, isUnique, moves)
   for (const { name, scope } of parts)
     comparison.compare(before[name], after[name], context.draft.root(name), scope)
   return comparison

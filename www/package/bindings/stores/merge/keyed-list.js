@@ -19,10 +19,14 @@ import { deriveKeys, idKey } from './identity.js'
  */
 
 /**
- * By their values. Reading all ids again would be most of the cost of the next edit.
- * @type {WeakMap<unknown[], KeyedList>}
+ * Reading all ids again would be most of the cost of the next edit. An entry must not refer to its
+ * key, or V8 keeps each version of the list until a full garbage collection.
+ * @type {WeakMap<unknown[], Omit<KeyedList, 'values'>>}
  */
 const lists = new WeakMap()
+
+/** @param {KeyedList} list */
+const keep = ({ values, ...rest }) => lists.set(values, rest)
 
 /** @param {Scope} scope */
 const ruleOf = (scope) => `${kindOf(scope)} ${idName(scope)} ${scope.key}`
@@ -50,13 +54,13 @@ const countAll = (values, keys, stored, scope) => {
  */
 export const openList = (values, ids, scope) => {
   const [known, stored] = [lists.get(values), ids?.keys]
-  if (known?.rule === ruleOf(scope) && known.stored === stored) return known
+  if (known?.rule === ruleOf(scope) && known.stored === stored) return { ...known, values }
   const isKeyed = kindOf(scope) !== 'positional'
   // Keys come from pages, and an operator may have edited an exported state by hand.
   const isValid =
     isKeyed && stored?.length === values.length && new Set(stored).size === values.length
   const list = countAll(values, isValid ? stored : deriveKeys(values, scope), stored, scope)
-  lists.set(values, list)
+  keep(list)
   return list
 }
 
@@ -94,6 +98,6 @@ export const editedList = (old, placements, scope, hasRepeats) => {
   const isKeyed = kindOf(scope) !== 'positional'
   list.stored = isKeyed && list.withOtherKey > 0 ? keys : undefined
   // Otherwise a node that loads this state derives other keys.
-  if (isKeyed && !hasRepeats) lists.set(values, list)
+  if (isKeyed && !hasRepeats) keep(list)
   return list
 }
