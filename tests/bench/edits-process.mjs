@@ -46,7 +46,10 @@ const EDITS = {
   'move between lists'(state, n) {
     const [from, to] = n % 2 ? ['items', 'done'] : ['done', 'items']
     const at = placeOf(n) % state[from].length
-    return { [from]: state[from].toSpliced(at, 1), [to]: state[to].toSpliced(at, 0, state[from][at]) }
+    return {
+      [from]: state[from].toSpliced(at, 1),
+      [to]: state[to].toSpliced(at, 0, state[from][at]),
+    }
   },
 }
 
@@ -65,7 +68,10 @@ const withConflux = {
     return (await server.listen(0)).address().port
   },
   async join() {
-    const [{ createShared }, { default: conflux }] = [await entry('sharednode'), await entry('node')]
+    const [{ createShared }, { default: conflux }] = [
+      await entry('sharednode'),
+      await entry('node'),
+    ]
     const channel = { url: `http://127.0.0.1:${port}/conflux`, WebSocket }
     const onRejected = (error) => {
       console.error(error)
@@ -161,7 +167,9 @@ const COMMANDS = {
   async edit(name, { most, ms }) {
     const [first, end] = [edits, performance.now() + ms]
     const isDone = () =>
-      name === 'remove' ? edits - first === lastCount : edits - first === most || performance.now() > end
+      name === 'remove'
+        ? edits - first === lastCount
+        : edits - first === most || performance.now() > end
     while (!isDone()) await user.edit(name, ++edits)
     return (lastCount = edits - first)
   },

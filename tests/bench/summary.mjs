@@ -82,7 +82,15 @@ const workloads = (find) => {
   const both = (workload, who) =>
     `${paint(workload, 'own', who)} / ${paint(workload, 'other', who)}`
   return table(
-    ['Workload', '`useShared`', 'Reducer', 'Redux, `shared`', 'Redux, `merge`', YJS, 'Redux, not shared'],
+    [
+      'Workload',
+      '`useShared`',
+      'Reducer',
+      'Redux, `shared`',
+      'Redux, `merge`',
+      YJS,
+      'Redux, not shared',
+    ],
     [
       ['Send a chat message, 5,000 in the list', WORKLOADS[3]],
       ['Type in a text of 10,000 characters', WORKLOADS[2]],

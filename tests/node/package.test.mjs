@@ -89,10 +89,10 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
     it('exports exactly these names, through import and require', async () => {
       const pinned = {
         'conflux-wasm': ['conflux', 'default'],
-        'conflux-wasm/react': ['Avatars', 'Cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/react': ['Avatars', 'Cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/vue': ['Avatars', 'Cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/svelte': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
-        'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'invertSync', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['invertSync', 'shared'],
         'conflux-wasm/shared': ['avatars', 'createShared', 'cursors'],

@@ -1,6 +1,15 @@
 // A document is typed from `initial`, in each framework and on the server.
 import { openFiles } from 'conflux-wasm/files'
-import { Avatars, Cursors, useDocument, usePending, useShared, useStatus } from 'conflux-wasm/react'
+import {
+  Avatars,
+  Cursors,
+  useDocument,
+  usePending,
+  useShared,
+  useSharedIds,
+  useSharedItem,
+  useStatus,
+} from 'conflux-wasm/react'
 import { type SharedServerOptions, createServer } from 'conflux-wasm/server'
 import { createShared } from 'conflux-wasm/shared'
 import * as solid from 'conflux-wasm/solid'
@@ -29,6 +38,26 @@ board.set('tags', [1])
 board.set('titel', '')
 // @ts-expect-error
 board.node.status()
+
+const shapes = createShared({
+  name: 'shapes',
+  initial: { list: [] as { id: number; x: number }[], byId: {} as Record<string, { x: number }> },
+})
+
+export function Row() {
+  const [id] = useSharedIds(shapes, 'list')
+  const [shape, setShape] = useSharedItem(shapes, 'list', id)
+  setShape((old) => ({ ...old, x: old.x + 1 }))
+  setShape(undefined)
+  // @ts-expect-error
+  setShape({ x: 1 })
+  // @ts-expect-error
+  useSharedItem(shapes, 'list', 'a')
+  // @ts-expect-error
+  void shape.x
+  const [other] = solid.useSharedItem(shapes, 'byId', () => solid.useSharedIds(shapes, 'byId')()[0])
+  return other()?.x ?? shape?.x
+}
 
 export function App() {
   const [title, setTitle] = useShared(

@@ -140,7 +140,9 @@ export class Machine {
     this.saver = createSaver(this.#serializer.pieces)
     if (!options.deserialize)
       this.#views = createViews(
-() => this.#views && this.#mutated('in a recent action'), isImmutable)
+        () => this.#views && this.#mutated('in a recent action'),
+        isImmutable,
+      )
     const state = this.reduce(undefined, null)
     // Check now that the state can be saved, because snapshots carry it.
     this.#serializer.check(state)

@@ -6,6 +6,8 @@ import { internalsOf, isShared, nodeOf, watchPresence } from '../common/source.j
 
 export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
+export { keyOf } from './key-source.js'
+export { idsOf, itemOf, setItem } from './record-sources.js'
 export { viewOf } from './viewsource.js'
 export { Mutable } from './mutable.js'
 export { avatars } from './people/avatars.js'
@@ -123,28 +125,6 @@ const pending = {
     isShared(source) ? source.subscribe(callback) : source.on('pending', callback),
   read: (node) => node.status().pending,
   first: () => 0,
-}
-
-/**
- * One key of a document, or of its history.
- * @type {(key: string) => Source}
- */
-export const keyOf = (key) => {
-  if (typeof key !== 'string') throw badArgument('useShared', 'a key of `initial`', key)
-  /** @param {any} shared */
-  const read = (shared) => {
-    if (isShared(shared) || shared?.goTo) return shared.get()[key]
-    throw badArgument('useShared', 'the result of createShared() or openHistory()', shared)
-  }
-  return {
-    watch(shared, callback) {
-      let last = shared.get()[key]
-      return shared.subscribe(() => Object.is(last, (last = shared.get()[key])) || callback())
-    },
-    read,
-    first: (shared) =>
-      isShared(shared) ? Object(internalsOf(shared)?.first.state)[key] : read(shared),
-  }
 }
 
 /**

@@ -36,19 +36,19 @@ const checked = new WeakSet()
 const copyOf = (value) => (Array.isArray(value) ? [...value] : { ...value })
 
 /**
- * Replaces views, and Vue's reactive objects, with their current data. It skips the parts that
- * `current`, the value that is being replaced, has too.
- * @type {(value: any, current?: any, depth?: number) => any}
+ * Replaces views, and Vue's reactive objects, with their current data. With `compare`, it skips the
+ * parts that `current`, the value that is being replaced, has too.
+ * @type {(value: any, current?: any, compare?: typeof differenceOf, depth?: number) => any}
  */
-export const withoutViews = (value, current, depth = 0) => {
+export const withoutViews = (value, current, compare, depth = 0) => {
   if (value?.[DATA] || value?.__v_isReactive) return toData(value)
   // The engine reports a cycle, and data that is too deep.
   if (!isContainer(value) || checked.has(value) || depth > MAX_DEPTH) return value
   checked.add(value)
   const old = isSameKind(value, current) ? current : undefined
   let result = value
-  for (const [key, part] of old ? differenceOf(old, value).added : Object.entries(value)) {
-    const data = withoutViews(part, old?.[key], depth + 1)
+  for (const [key, part] of (old && compare?.(old, value).added) ?? Object.entries(value)) {
+    const data = withoutViews(part, old?.[key], compare, depth + 1)
     if (Object.is(data, part)) continue
     if (result === value) result = copyOf(value)
     result[key] = data
@@ -66,10 +66,6 @@ const toData = (value, above = []) => {
   if (!isContainer(value) || above.includes(value) || above.length > MAX_DEPTH) return value
   return map(value, (part) => toData(part, [...above, value]))
 }
-
-/** @type {(a: any, b: any) => boolean} */
-const isShallowEqual = (a, b) =>
-  Object.keys({ ...a, ...b }).every((key) => Object.is(a[key], b[key]))
 
 /** @type {(wanted: object, value: any) => string[] | undefined} */
 const pathTo = (wanted, value) => {
@@ -171,7 +167,8 @@ export class Mutable {
     if (view.isGone) old = recordsIn(this.#state[this.#key], this.#idOf).get(view.id) ?? old
     const next = copyOf(old)
     const result = change(next)
-    if (isShallowEqual(old, next)) return result
+    const { removed, added } = differenceOf(old, next)
+    if (removed.size + added.size === 0) return result
     if (!this.#replace(old, next) && view.isGone) {
       console.warn(
         `conflux: an edit of an item of \`${this.#key}\` was not saved: the item was removed, or has no \`id\` to find it by`,

@@ -1,8 +1,9 @@
 // React's hooks and components for `createShared`.
 import { createElement, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from 'react'
-import { avatars, cursors, keyOf, ownDocument } from './bindings.js'
+import { avatars, cursors, idsOf, itemOf, keyOf, ownDocument, setItem } from './bindings.js'
 
 /** @import * as api from '../types/react.js' */
+/** @import { Source } from './bindings.js' */
 /** @import { Widget } from '../types/shared.js' */
 
 /** @type {typeof api.useShared} */
@@ -15,6 +16,25 @@ export const useShared = (shared, key) => {
   )
   return [value, useCallback((update) => shared.set(key, update), [shared, key])]
 }
+
+/** @type {(shared: unknown, create: () => Source, keys: unknown[]) => any} */
+const useRecords = (shared, create, keys) => {
+  const { watch, read, first } = useMemo(create, keys)
+  return useSyncExternalStore(
+    useCallback((callback) => watch(shared, callback), [shared, watch]),
+    () => read(shared),
+    () => first(shared),
+  )
+}
+
+/** @type {typeof api.useSharedIds} */
+export const useSharedIds = (shared, key) => useRecords(shared, () => idsOf(key), [key])
+
+/** @type {typeof api.useSharedItem} */
+export const useSharedItem = (shared, key, id) => [
+  useRecords(shared, () => itemOf(key, id), [key, id]),
+  useCallback((update) => setItem(shared, key, id, update), [shared, key, id]),
+]
 
 /** @type {typeof api.useDocument} */
 export const useDocument = (create, keys = []) => {

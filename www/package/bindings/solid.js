@@ -5,8 +5,11 @@ import {
   avatars as showAvatars,
   cursors as showCursors,
   hooksFor,
+  idsOf,
+  itemOf,
   keyOf,
   ownDocument,
+  setItem,
   steady,
   viewOf,
 } from './bindings.js'
@@ -18,8 +21,8 @@ export { withFirstView } from './bindings.js'
 /** @import { AnyNode, UseSource } from './bindings.js' */
 /** @typedef {AnyNode | null | undefined | (() => AnyNode | null | undefined)} MaybeNode */
 
-/** @param {MaybeNode} node */
-const now = (node) => (typeof node === 'function' ? node() : node)
+/** @type {<T>(value: T | (() => T)) => T} */
+const now = (value) => (typeof value === 'function' ? /** @type {any} */ (value)() : value)
 
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
@@ -82,8 +85,20 @@ export const useView = (node, select) =>
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => [
   /** @type {any} */ (useSource(/** @type {any} */ (shared), keyOf(key))),
-  (update) => (typeof shared === 'function' ? shared() : shared).set(key, update),
+  (update) => now(shared).set(key, update),
 ]
+
+/** @type {typeof api.useSharedIds} */
+export const useSharedIds = (shared, key) =>
+  /** @type {any} */ (useSource(/** @type {any} */ (shared), idsOf(key)))
+
+/** @type {typeof api.useSharedItem} */
+export const useSharedItem = (shared, key, id) => {
+  const item = createMemo(
+    () => /** @type {() => any} */ (useSource(/** @type {any} */ (shared), itemOf(key, now(id)))),
+  )
+  return [() => item()(), (update) => setItem(now(shared), key, now(id), update)]
+}
 
 /** @type {typeof api.useDocument} */
 export const useDocument = (create) => {

@@ -19,6 +19,25 @@ export type StateOf<Initial> = {
 /** A new value, or a function that returns it for the current one. */
 export type Update<Value> = Value | ((current: Value) => Value)
 
+/** A record of a list, of an object by id, or of a `Map`. */
+export type ItemOf<Records> = Records extends readonly (infer Item)[]
+  ? Item
+  : Records extends ReadonlyMap<any, infer Item>
+    ? Item
+    : Records[keyof Records]
+
+/** The id of such a record. */
+export type IdOf<Records> = Records extends readonly (infer Item)[]
+  ? Item extends { id: infer Id }
+    ? Id
+    : string | number
+  : Records extends ReadonlyMap<infer Id, any>
+    ? Id
+    : string
+
+/** A new record, or a function that returns it for the current one. `undefined` removes it. */
+export type ItemUpdate<Item> = Item | undefined | ((current: Item) => Item | undefined)
+
 /** The caller of a document's method, or the author of a change. */
 export interface DocumentPerformer extends Performer {
   /** The `sub` of the user's token. Between tabs, and in a room without tokens, it is `anonymous`. */

@@ -3,6 +3,9 @@ import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } f
 import type {
   AvatarsOptions,
   CursorsOptions,
+  IdOf,
+  ItemOf,
+  ItemUpdate,
   Shared,
   SharedSource,
   SharedStatus,
@@ -100,6 +103,25 @@ export declare function useShared<State, Key extends keyof State & string>(
   shared: MaybeAccessor<SharedSource<State>>,
   key: Key,
 ): [Accessor<State[Key]>, (update: Update<State[Key]>) => void]
+
+/**
+ * The ids of the records under a key, in their order. It changes only when a record is added, removed
+ * or moved. A list's items are identified by `id`, or by the name in the option `merge`.
+ */
+export declare function useSharedIds<State, Key extends keyof State & string>(
+  shared: MaybeAccessor<SharedSource<State>>,
+  key: Key,
+): Accessor<readonly IdOf<State[Key]>[]>
+
+/**
+ * Like `useShared`, for one record under a key. It is `undefined` if no record has this id, and the
+ * setter then does nothing.
+ */
+export declare function useSharedItem<State, Key extends keyof State & string>(
+  shared: MaybeAccessor<SharedSource<State>>,
+  key: Key,
+  id: MaybeAccessor<IdOf<State[Key]>>,
+): [Accessor<ItemOf<State[Key]> | undefined>, (update: ItemUpdate<ItemOf<State[Key]>>) => void]
 
 /**
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }))`.

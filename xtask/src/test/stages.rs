@@ -14,6 +14,7 @@ use crate::releases;
 const RELEASES: &[&str] = &[
     "browser/mixed-releases.",
     "node/document-releases.",
+    "node/merge-releases.",
     "node/room-releases.",
     "node/sync-releases.",
     "node/yjs-releases.",

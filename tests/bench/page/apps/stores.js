@@ -167,11 +167,18 @@ export const STORES = {
 
   /** What `useShared` does, without React, because the other stores have no framework either. */
   document(workload, { conflux, shared, options: { cluster, channel } }, changed) {
-    const board = shared.createShared({ conflux, name: cluster, channel, initial: workload.initial })
+    const board = shared.createShared({
+      conflux,
+      name: cluster,
+      channel,
+      initial: workload.initial,
+    })
     const reduce = counted(workload.spread)
     board.subscribe(changed)
     return {
-      ...ofState(workload, board.get, ({ payload }) => board.set((state) => reduce(state, payload))),
+      ...ofState(workload, board.get, ({ payload }) =>
+        board.set((state) => reduce(state, payload)),
+      ),
       loading: board.loaded(),
       get node() {
         return board.node

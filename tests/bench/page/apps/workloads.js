@@ -54,7 +54,9 @@ const dragInList = (count) => ({
   initial: { shapes: [] },
   progress: ({ shapes }) => (shapes.length === count ? shapes[DRAGGED_AT].x : -1),
   spread: ({ shapes }, { added, id, x }) => ({
-    shapes: added ? [...shapes, ...added] : shapes.map((one) => (one.id === id ? { ...one, x } : one)),
+    shapes: added
+      ? [...shapes, ...added]
+      : shapes.map((one) => (one.id === id ? { ...one, x } : one)),
   }),
   toolkit({ shapes }, { added, id, x }) {
     if (added) shapes.push(...added)

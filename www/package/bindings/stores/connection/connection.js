@@ -405,7 +405,7 @@ export class Connection {
     if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
     this.#paths.edit({
       before: this.#converter.toJson(before),
-      after: this.#converter.toJson(after),
+      after: this.#converter.toJson(after, before),
       label,
     })
   }

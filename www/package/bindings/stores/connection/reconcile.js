@@ -139,7 +139,7 @@ const reconcileObject = (old, next, scope, pass, previous) => {
   const values = keys.map((key) => {
     const [shown, given] = [old && Object.hasOwn(old, key) ? old[key] : undefined, next[key]]
     const value =
- shown === given ? shown : reconcile(shown, given, enter(scope, key), pass, own(previous, key))
+      shown === given ? shown : reconcile(shown, given, enter(scope, key), pass, own(previous, key))
     isOld &&= value === shown
     isNext &&= value === given
     return value

@@ -9,9 +9,11 @@
 //
 // A value that does not fit its rule stays as it is. If that is not JSON, sending it fails with its
 // path.
+import { patchList, patchObject } from './copies.js'
+import { LARGE, differenceOf, keysOf } from './difference.js'
 import { readParts, writeParts } from './parts.js'
 import { enter, isId, kindOf } from './scope.js'
-import { isContainer, isPlain, map } from './values.js'
+import { isContainer, isPlain, isSameKind, map } from './values.js'
 
 /** @import { Part } from './parts.js' */
 /** @import { Id, Kind, Scope } from './scope.js' */
@@ -54,16 +56,36 @@ const wrap = (json, kind) => {
   return json
 }
 
+/**
+ * Like `map`, for the parts that a large value does not share with an earlier one.
+ * @type {(value: any, last: [any, any], convert: (part: unknown, key: Id) => unknown) => unknown}
+ */
+const remap = (value, [old, oldResult], convert) => {
+  if (!isSameKind(value, old) || !isSameKind(value, oldResult)) return undefined
+  if ((Array.isArray(old) ? oldResult : keysOf(old)).length < LARGE) return undefined
+  const { removed, added } = differenceOf(old, value)
+  const parts = new Map([...added].map(([key, part]) => [key, convert(part, key)]))
+  if (Array.isArray(value)) return patchList(oldResult, { removed, added: parts })
+  const gone = [...removed.keys()].filter((key) => !parts.has(key))
+  const deletions = new Map(gone.map((key) => [key, undefined]))
+  return patchObject(oldResult, [...deletions, ...parts], keysOf(value))
+}
+
 /** Converts the values at one path. Whatever has not changed keeps its identity, on both sides. */
 class PathConverter {
   #scope
   #hasInner
   /** @type {Map<string, PathConverter>} */
   #children = new Map()
-  /** @type {WeakMap<object, unknown>} */
+  /** @type {WeakMap<object, any>} */
   #jsonOf = new WeakMap()
   /** @type {WeakMap<object, unknown>} */
   #valueOf = new WeakMap()
+  /**
+   * For the JSON of a long list, its items in an array that the app cannot sort in place.
+   * @type {WeakMap<object, unknown[]>}
+   */
+  #itemsOf = new WeakMap()
 
   /** @param {Scope} scope */
   constructor(scope) {
@@ -72,12 +94,15 @@ class PathConverter {
     this.isNeeded = this.#hasInner || isConversion(scope.rule)
   }
 
-  /** @type {(value: any) => unknown} */
-  toJson(value) {
+  /** @type {(value: any, previous?: any) => any} */
+  toJson(value, previous) {
     if (!this.isNeeded) return value
     if (this.#jsonOf.has(value)) return this.#jsonOf.get(value)
-    const json = this.#mapParts(unwrap(value, kindOf(this.#scope)), (child, part) =>
-      child.toJson(part),
+    const oldJson = this.#jsonOf.get(previous)
+    const json = this.#mapParts(
+      unwrap(value, kindOf(this.#scope)),
+      (child, part, key) => child.toJson(part, previous?.[key]),
+      oldJson && [this.#itemsOf.get(oldJson) ?? previous, oldJson],
     )
     this.#remember(value, json)
     return json
@@ -86,12 +111,16 @@ class PathConverter {
   /** @type {(json: any, previous?: unknown) => unknown} */
   fromJson(json, previous) {
     if (!this.isNeeded) return json
-    if (previous !== undefined && this.toJson(previous) === json) return previous
+    const oldJson = this.toJson(previous)
+    if (previous !== undefined && oldJson === json) return previous
     if (this.#valueOf.has(json)) return this.#valueOf.get(json)
     const kind = kindOf(this.#scope)
     const old = Object(unwrap(previous, kind))
     const value = wrap(
-      this.#mapParts(json, (child, part, key) => child.fromJson(part, old[key])),
+      this.#mapParts(json, (child, part, key) => child.fromJson(part, old[key]), [
+        oldJson,
+        this.#itemsOf.get(oldJson) ?? previous,
+      ]),
       kind,
     )
     this.#remember(value, json)
@@ -102,12 +131,20 @@ class PathConverter {
   #remember(value, json) {
     if (Object(value) === value) this.#jsonOf.set(value, json)
     if (isContainer(json)) this.#valueOf.set(json, value)
+    if (this.#hasInner && Array.isArray(value) && value.length >= LARGE)
+      this.#itemsOf.set(json, [...value])
   }
 
-  /** @type {(value: any, convert: (child: PathConverter, part: unknown, key: Id) => unknown) => unknown} */
-  #mapParts(value, convert) {
+  /**
+   * @param {any} value
+   * @param {(child: PathConverter, part: unknown, key: Id) => unknown} convert
+   * @param {[any, any]} [last] An earlier value and its result.
+   */
+  #mapParts(value, convert, last) {
     if (!this.#hasInner || !isContainer(value)) return value
-    const result = map(value, (part, key) => convert(this.#child(`${key}`), part, key))
+    /** @type {(part: unknown, key: Id) => unknown} */
+    const convertPart = (part, key) => convert(this.#child(`${key}`), part, key)
+    const result = (last && remap(value, last, convertPart)) ?? map(value, convertPart)
     return Object.isFrozen(value) ? Object.freeze(result) : result
   }
 
@@ -130,11 +167,14 @@ export class Converter {
       .filter(({ converter }) => converter.isNeeded)
   }
 
-  /** @param {Slices} values Parts of a store, by name. */
-  toJson(values) {
+  /**
+   * @param {Slices} values Parts of a store, by name.
+   * @param {Slices} [previous] Their last version, whose unchanged parts are not visited again.
+   */
+  toJson(values, previous) {
     const result = { ...values }
     for (const { name, converter } of this.#parts)
-      if (name in values) result[name] = converter.toJson(values[name])
+      if (name in values) result[name] = converter.toJson(values[name], previous?.[name])
     return result
   }
 

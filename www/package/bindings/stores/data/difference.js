@@ -26,7 +26,10 @@ const VERSIONS = /* @__PURE__ */ Symbol.for('conflux.versions')
  * Global, because each entry bundles its own copy of this file.
  * @returns {WeakMap<object, Version>}
  */
-const versions = () => (/** @type {any} */ (globalThis)[VERSIONS] ??= new WeakMap())
+const versions = () => {
+  const shared = /** @type {Record<symbol, WeakMap<object, Version>>} */ (globalThis)
+  return (shared[VERSIONS] ??= new WeakMap())
+}
 
 /** @type {(value: object) => Version} */
 const versionOf = (value) => {
@@ -52,8 +55,7 @@ export const remember = (before, after, difference) => {
   const isLarge = Array.isArray(after)
     ? after.length >= LARGE
     : versions().has(before) || versions().has(after)
-  if (isLarge)
-    Object.assign(versionOf(after), { from: versionOf(before).id, difference })
+  if (isLarge) Object.assign(versionOf(after), { from: versionOf(before).id, difference })
 }
 
 /**
@@ -80,7 +82,7 @@ export const scanLists = (before, after) => {
   const front = countSame(before, 0, after, 0, shorter, 1)
   const back = countSame(before, before.length - 1, after, after.length - 1, shorter - front, -1)
   const [oldEnd, end] = [before.length - back, after.length - back]
-  for (let i = front, j = front; i < oldEnd || j < end; ) {
+  for (let i = front, j = front; i < oldEnd || j < end;) {
     let [gone, come] = [1, 1]
     for (let away = LOOKAHEAD; away > 0; away--) {
       if (i + away < oldEnd && before[i + away] === after[j]) [gone, come] = [away, 0]
@@ -104,7 +106,7 @@ const scanObjects = (before, after) => {
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i]
     hasSameKeys &&= key === old[i]
-    if (after[key] === before[key]) continue
+    if (Object.is(after[key], before[key])) continue
     added.set(key, after[key])
     if (Object.hasOwn(before, key)) removed.set(key, before[key])
   }

@@ -59,12 +59,11 @@ const findDocument = (options, loadEngine) => {
   return document
 }
 
-/** @type {(update: unknown, current: unknown) => any} */
-const resolve = (update, current) =>
-  withoutViews(typeof update === 'function' ? update(current) : update, current)
-
-/** @type {(state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
-const changesOf = (state, keyOrChanges, value) => {
+/** @type {(document: SharedDocument, state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
+const changesOf = ({ link }, state, keyOrChanges, value) => {
+  /** @type {(update: unknown, current: unknown) => any} */
+  const resolve = (update, current) =>
+    withoutViews(typeof update === 'function' ? update(current) : update, current, link?.compare)
   if (typeof keyOrChanges === 'string')
     return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
   const changes = resolve(keyOrChanges, state)
@@ -100,7 +99,7 @@ export const createHandle = (options, loadEngine) => {
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
     set(keyOrChanges, value, view) {
       if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(state, keyOrChanges, value), view)
+      document.edit((state) => changesOf(document, state, keyOrChanges, value), view)
     },
     own() {
       opensItself = false

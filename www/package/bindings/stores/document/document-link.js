@@ -8,6 +8,7 @@ import { warnOnce } from '../connection/link.js'
 import { withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
+import { differenceOf } from '../data/difference.js'
 import { isEqual } from '../data/scope.js'
 import { getIn, isContainer } from '../data/values.js'
 import { userOf } from '../node/document-methods.js'
@@ -78,6 +79,8 @@ export class DocumentLink {
   #committed
   /** Changes when the node has caught up or is offline, which ends a first view. */
   progress = ''
+  /** For `set`, which is loaded before the first paint, when there is little data to compare. */
+  compare = differenceOf
 
   /**
    * @param {SharedDocument} document

@@ -24,7 +24,9 @@ import { Search } from './search.js'
  * @property {Search} search Of the items at the first lookup, reversed, because the last of equal
  *   ones counts.
  * @property {Id[]} keys Their keys.
- * @property {Map<Id | undefined, Cell | undefined>} edited What was inserted or removed since.
+ * @property {Map<Id | undefined, Cell | undefined>} edited By value, what was inserted or removed
+ *   since.
+ * @property {Map<Id, Cell>} removed By key, the items that it had and that have left.
  */
 
 export class Cell {
@@ -229,10 +231,10 @@ export class Cell {
     const kind = kindOf(this.scope)
     const isByValue = scalar !== undefined && (kind === 'keyed' || kind === 'set')
     if (!isByValue) return undefined
-    const { search, keys, edited } = (this.#members ??= this.#findMembers())
+    const { search, keys, edited, removed } = (this.#members ??= this.#findMembers())
     if (edited.has(scalar)) return edited.get(scalar)
-    const index = search.indexOf(scalar)
-    return index < 0 ? undefined : this.item(keys[keys.length - 1 - index])
+    const key = keys[keys.length - 1 - search.indexOf(scalar)]
+    return key === undefined ? undefined : (removed.get(key) ?? this.item(key))
   }
 
   /** @returns {Members} */
@@ -243,6 +245,7 @@ export class Cell {
       search: new Search(values.reverse()),
       keys: items?.map(({ key }) => key) ?? this.list.keys,
       edited: new Map(),
+      removed: new Map(),
     }
   }
 
@@ -252,7 +255,10 @@ export class Cell {
     return this.isObject ? Object.keys(this.value).map((key) => this.field(key)) : []
   }
 
-  /** The children that have stored keys somewhere inside. */
+  /**
+   * The children that have stored keys somewhere inside.
+   * @returns {Cell[]}
+   */
   get childrenWithIds() {
     if (!this.ids) return []
     if (!this.isList) return Object.keys(this.ids).map((key) => this.field(key))
@@ -289,6 +295,7 @@ export class Cell {
   remove(item) {
     this.#openList().remove(item)
     this.#members?.edited.set(item.scalar, undefined)
+    if (!this.#members?.removed.has(item.key)) this.#members?.removed.set(item.key, item)
     this.#touch()
   }
 

@@ -17,7 +17,7 @@ import { groupBy, isContainer, isSameKind, own } from '../data/values.js'
 import { Cell } from './cell.js'
 import { Draft } from './draft.js'
 import { excerptOf } from './excerpt.js'
-import { uniqueIds } from './id-counts.js'
+import { idCounter } from './id-counts.js'
 import { fingerprint, idKey, isGlobal, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
@@ -28,6 +28,7 @@ import { classifyChange } from './slots.js'
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Excerpt } from './excerpt.js' */
+/** @import { IdCounter } from './id-counts.js' */
 /** @import { Trace } from './matching.js' */
 /** @import { Arrival } from './moves.js' */
 /** @import { Edit, Place, SetEdit } from './operations.js' */
@@ -67,7 +68,7 @@ const mayBeFeed = (before, after, sources, scope) => {
 /** One walk over both states. It does not change the draft. */
 class Comparison {
   #context
-  #isUnique
+  #countId
   #moves
   /** @type {Edit[]} */
   #edits = []
@@ -81,11 +82,11 @@ class Comparison {
 
   /**
    * @param {Context} context
-   * @param {(id: Id) => boolean} isUnique Whether one object has this id after the change.
+   * @param {IdCounter} countId
    * @param {Moves} [moves]
    */
-  constructor(context, isUnique, moves) {
-    this.#isUnique = isUnique
+  constructor(context, countId, moves) {
+    this.#countId = countId
     this.#context = context
     this.#moves = moves
   }
@@ -278,7 +279,7 @@ class Comparison {
     const isOnlyItemWith = (id) => {
       // Outside the excerpt, the keys tell which ids are taken, unless an item has moved here.
       const mayHide = items !== all && list.list.withOtherKey > 0
-      if (mayHide && this.#isUnique(id)) return true
+      if (mayHide && this.#countId(id).after === 1) return true
       byId ??= groupBy(mayHide ? all : items, (item) => idKey(item, scope))
       return byId.get(id)?.length === 1
     }
@@ -286,17 +287,18 @@ class Comparison {
     return (item) => {
       const id = idKey(item, scope)
       const isFree =
-        id !== undefined && !list.item(id) && isOnlyItemWith(id) && !draft.findMoved([...path, [id]])
+        id !== undefined &&
+        !list.item(id) &&
+        isOnlyItemWith(id) &&
+        !draft.findMoved([...path, [id]])
       return isFree ? id : newKey()
     }
   }
 }
 
-/** @type {(parts: Part[], before: Slices, after: Slices, context: Context, moves?: Moves) => Comparison} */
-const walk = (parts, before, after, context, moves) => {
-  /** @param {Id} id */
-  const isUnique = (id) => uniqueIds([id], parts, after).length > 0
-  const comparison = new Comparison(context, isUnique, moves)
+/** @type {(parts: Part[], before: Slices, after: Slices, context: Context, countId: IdCounter, moves?: Moves) => Comparison} */
+const walk = (parts, before, after, context, countId, moves) => {
+  const comparison = new Comparison(context, countId, moves)
   for (const { name, scope } of parts)
     comparison.compare(before[name], after[name], context.draft.root(name), scope)
   return comparison
@@ -330,10 +332,9 @@ const stepwiseDraft = (parts, before, after, { draft: original, newKey, between 
 export const compareParts = (parts, before, after, context) => {
   if (context.between?.length)
     context = { ...context, stepwise: stepwiseDraft(parts, before, after, context) }
-  const { edits, removals, arrivals } = walk(parts, before, after, context)
+  const countId = idCounter(parts, before, after)
+  const { edits, removals, arrivals } = walk(parts, before, after, context, countId)
   if (removals.size === 0 || arrivals.length === 0) return edits
-  /** @param {Id[]} ids */
-  const keepUnique = (ids) => uniqueIds(uniqueIds(ids, parts, before), parts, after)
-  const moves = new Moves(context, removals, arrivals, keepUnique)
-  return moves.isEmpty ? edits : walk(parts, before, after, context, moves).edits
+  const moves = new Moves(context, removals, arrivals, countId)
+  return moves.isEmpty ? edits : walk(parts, before, after, context, countId, moves).edits
 }

@@ -35,7 +35,9 @@ const isReordered = (removed, added) => {
     const from = removed.get(id)
     return from ? { from, to } : []
   })
-  return pairs.some(({ from, to }, k) => from.gap !== to.gap || from.index < pairs[k - 1]?.from.index)
+  return pairs.some(
+    ({ from, to }, k) => from.gap !== to.gap || from.index < pairs[k - 1]?.from.index,
+  )
 }
 
 /**

@@ -1,13 +1,14 @@
 // Counts how often each id occurs in the lists of the synced data, because only a unique id shows
 // that an item has moved. The counts follow from one state to the next by their difference.
 import { differenceOf } from '../data/difference.js'
-import { enter, enterItem, idOf, isLocal, isWhole } from '../data/scope.js'
-import { isContainer, isPlain, isSameKind, own } from '../data/values.js'
+import { enter, enterItem, idOf, isLocal, isWhole, toShared } from '../data/scope.js'
+import { MAX_DEPTH, isContainer, isPlain, isSameKind, own } from '../data/values.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @typedef {Map<Id, number>} Counts */
+/** @typedef {(id: Id) => { before: number, after: number }} IdCounter */
 
 /**
  * The last value that was counted for each path in `sync`.
@@ -35,6 +36,8 @@ const add = (counts, id, by) => {
  */
 const recount = (counts, before, after, scope) => {
   if (before === after || !(isContainer(before) || isContainer(after)) || isWhole({}, scope)) return
+  // This throws, which also ends a cycle.
+  if (scope.depth > MAX_DEPTH) toShared(after, scope)
   if (!isSameKind(before, after)) {
     /** @param {unknown} value */
     const empty = (value) => (Array.isArray(value) ? [] : {})
@@ -45,7 +48,8 @@ const recount = (counts, before, after, scope) => {
   const { removed, added } = differenceOf(before, after)
   if (!Array.isArray(after)) {
     for (const key of new Set([...removed.keys(), ...added.keys()]))
-      if (!isLocal(scope, key)) recount(counts, own(before, key), own(after, key), enter(scope, key))
+      if (!isLocal(scope, key))
+        recount(counts, own(before, key), own(after, key), enter(scope, key))
     return
   }
   // An edited item is compared with its old version, so that the lists inside it stay cheap.
@@ -62,18 +66,34 @@ const recount = (counts, before, after, scope) => {
 }
 
 /**
- * Those of these ids that exactly one object has.
- * @type {(ids: Id[], parts: Part[], values: Slices) => Id[]}
+ * Brings the counts of a path up to a value. Returns them, and by how much they have changed.
+ * @type {(scope: Scope, value: unknown) => { counts: Counts, changes: Counts }}
  */
-export const uniqueIds = (ids, parts, values) => {
-  if (ids.length === 0) return ids
-  const all = parts.map(({ name, scope }) => {
-    const { value, counts } = counted.get(scope) ?? { counts: new Map() }
-    // A cycle would leave the counts half changed.
-    counted.delete(scope)
-    recount(counts, value, values[name], scope)
-    counted.set(scope, { value: values[name], counts })
-    return counts
-  })
-  return ids.filter((id) => all.reduce((sum, counts) => sum + (counts.get(id) ?? 0), 0) === 1)
+const advance = (scope, value) => {
+  const { value: last, counts } = counted.get(scope) ?? { counts: new Map() }
+  const changes = new Map()
+  recount(changes, last, value, scope)
+  for (const [id, by] of changes) add(counts, id, by)
+  counted.set(scope, { value, counts })
+  return { counts, changes }
+}
+
+/**
+ * Returns a function that says how many objects have an id, before and after a change.
+ * @type {(parts: Part[], before: Slices, after: Slices) => IdCounter}
+ */
+export const idCounter = (parts, before, after) => {
+  /** @type {Counts[] | undefined} */
+  let changes
+  /** @type {(all: Counts[], id: Id) => number} */
+  const sum = (all, id) => all.reduce((sum, counts) => sum + (counts.get(id) ?? 0), 0)
+  return (id) => {
+    changes ??= parts.map(({ name, scope }) => {
+      advance(scope, before[name])
+      return advance(scope, after[name]).changes
+    })
+    // Again, because the single steps of the change may have been compared meanwhile.
+    const counts = parts.map(({ name, scope }) => advance(scope, after[name]).counts)
+    return { before: sum(counts, id) - sum(changes, id), after: sum(counts, id) }
+  }
 }

@@ -30,7 +30,7 @@ import { suggestRule } from './suggestions.js'
 const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(joinRuns(edits))).length
 
 /** @param {PackedEdit[]} edits */
-const pathsOf = (edits) =>
+export const pathsOf = (edits) =>
   edits.flatMap((edit) => (edit.op === 'move' ? [edit.path, edit.to] : [edit.path]))
 
 /** @type {(edit: SetEdit, cell: Cell) => boolean} */

@@ -16,6 +16,7 @@ import { longestOf, pairByUniqueValue, valuesOf } from './unique-values.js'
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
+/** @import { IdCounter } from './id-counts.js' */
 /** @import { SetEdit } from './operations.js' */
 /**
  * @typedef {{ value: unknown, scope: Scope, list?: Scope, target?: Cell }} Arrival A new value. If it is an item, `target`
@@ -91,9 +92,9 @@ export class Moves {
    * @param {{ draft: Draft, stepwise?: () => Draft }} context See compare.js.
    * @param {Map<Cell, SetEdit>} removals
    * @param {Arrival[]} arrivals
-   * @param {(ids: Id[]) => Id[]} keepUnique Those that are unique before and after the change.
+   * @param {IdCounter} countId
    */
-  constructor({ draft, stepwise }, removals, arrivals, keepUnique) {
+  constructor({ draft, stepwise }, removals, arrivals, countId) {
     const removed = [...removals.keys()]
     // An item cannot move if an earlier one with its id has left the same list: it has its name.
     /** @param {Cell} cell */
@@ -103,19 +104,17 @@ export class Moves {
       removals.get(cell)?.value === undefined &&
       [undefined, cell].includes(draft.findMoved(cell.path))
     const arrived = scopesById(arrivals)
-    /** @type {Map<Id, Cell>} */
-    const candidates = new Map()
+    /** @param {Id | undefined} id */
+    const isUnique = (id) => id !== undefined && Object.values(countId(id)).every((n) => n === 1)
     /** @param {Cell} cell */
     const visit = (cell) => {
       const id = cell.parent?.isList ? objectId(cell.value, cell.parent.scope) : undefined
       const target = arrived.get(id)
-      if (id !== undefined && target && canMove(cell) && !hasLocal(cell.value, target))
-        candidates.set(id, cell)
+      if (target && isUnique(id) && canMove(cell) && !hasLocal(cell.value, target))
+        this.#byId.set(id, cell)
       cell.children.forEach(visit)
     }
     if (arrived.size > 0) removed.forEach(visit)
-    for (const id of keepUnique([...candidates.keys()]))
-      this.#byId.set(id, /** @type {Cell} */ (candidates.get(id)))
 
     const moved = new Set(this.#byId.values())
     const others = arrivals.filter(

@@ -7,12 +7,12 @@ import { checkFunction, describe, invalid } from '../../../common/options.js'
 import { CHANGE, inAppTerms } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
-import { enter, isEqual, isLocal, toShared } from '../data/scope.js'
+import { enter, toShared } from '../data/scope.js'
 import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { shorten } from '../merge/long-values.js'
 import { editsTo } from '../merge/merge-state.js'
-import { neededDefaults } from '../merge/merge-writer.js'
+import { neededDefaults, pathsOf } from '../merge/merge-writer.js'
 import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
 import { repairRoot } from './judge.js'
@@ -112,10 +112,10 @@ const editsFor = (model, state, changes, seed) => {
     return short
   })
   // A page can give existing items the keys that these edits would use. The result must still be exact.
-  const { value: reached, scope } = draft.root('doc')
-  for (const key of Object.keys({ ...reached, ...after.doc })) {
+  const { scope } = draft.root('doc')
+  const left = pathsOf(editsTo(draft.state, model.parts, after, seed))
+  for (const key of new Set(left.map(([, key]) => `${key}`))) {
     const [wanted, inner] = [own(after.doc, key), enter(scope, key)]
-    if (isLocal(scope, key) || isEqual(own(reached, key), wanted, inner)) continue
     edits.push({
       op: 'set',
       path: ['doc', key],

@@ -179,7 +179,10 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     action ? apply(state, action) : complete(root ? { [root.name]: {} } : {})
   return {
     ...options,
-    methods: { ...options.methods, dispatch: withTraits(dispatch, validate ? {} : { isOwn: hasEdits }) },
+    methods: {
+      ...options.methods,
+      dispatch: withTraits(dispatch, validate ? {} : { isOwn: hasEdits }),
+    },
     reduce: withTraits(reduce, {
       isOwn: hasEdits,
       isImmutable: Boolean(model.merge) && keys.length === 0,

@@ -1,0 +1,169 @@
+// Counts the work of one edit at two sizes, with V8's coverage counters. Unlike a time, a count does
+// not depend on the machine.
+import assert from 'node:assert/strict'
+import { Session } from 'node:inspector/promises'
+import { describe, it } from 'node:test'
+import { pathToFileURL } from 'node:url'
+
+// Development builds check each value, and counters exist only in code that loads later.
+process.env.NODE_ENV = 'production'
+const session = new Session()
+session.connect()
+await session.post('Profiler.enable')
+await session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true })
+
+const { default: WebSocket } = await import('ws')
+const { createShared } = await import('../node/documents.mjs')
+const { openRoom, settle } = await import('../node/stores.mjs')
+const { imported: conflux, packageDir } = await import('../node/support.mjs')
+const { listening } = await import('./app-server.mjs')
+
+const [SMALL, LARGE] = [1000, 3000]
+/** How often all pages and the server together may scan each list or map that an edit changes. */
+const SCANS = 8
+/** The cases that change more than one. */
+const CHANGED = { 'a move between lists': 2, 'a gesture': 3 }
+
+/** The package's function calls since the last count, and the steps of its busiest loop. */
+const count = async () => {
+  const { result } = await session.post('Profiler.takePreciseCoverage')
+  const functions = result
+    .filter(({ url }) => url.startsWith(pathToFileURL(packageDir).href))
+    .flatMap(({ functions }) => functions)
+  return {
+    calls: functions.reduce((sum, { ranges }) => sum + ranges[0].count, 0),
+    steps: Math.max(...functions.flatMap(({ ranges }) => ranges.map(({ count }) => count))),
+  }
+}
+
+const card = (id) => ({ id, x: 0, due: new Date(0) })
+const cards = (name, length) => Array.from({ length }, (_, i) => card(name + i))
+const changed = (list, at, changes) => list.with(at, { ...list[at], ...changes })
+
+const dataOf = (size) => ({
+  todo: cards('t', size),
+  done: cards('d', size),
+  byId: Object.fromEntries(cards('k', size).map((it) => [it.id, it])),
+  groups: [{ id: 'g', cards: cards('g', size) }],
+})
+const RULES = {
+  merge: Object.fromEntries(
+    ['todo', 'done', 'byId', 'groups.*.cards'].map((path) => [`${path}.*.due`, { kind: 'date' }]),
+  ),
+  local: { 'todo.*.selected': false, 'done.*.selected': false },
+}
+
+/** Each returns the keys that its nth use changes. */
+const EDITS = {
+  'a field in a list': ({ todo }, n) => ({ todo: changed(todo, 700 + n, { x: n }) }),
+  'a field and a local one': ({ todo }, n) => ({
+    todo: changed(todo, n, { x: n, selected: true }),
+  }),
+  'a field in an inner list': ({ groups }, n) => ({
+    groups: changed(groups, 0, { cards: changed(groups[0].cards, n, { x: n }) }),
+  }),
+  'a field in a map': ({ byId }, n) => ({ byId: { ...byId, k7: { ...byId.k7, x: n } } }),
+  'a new key in a map': ({ byId }, n) => ({ byId: { ...byId, [`new${n}`]: card(`k-${n}`) } }),
+  'an append': ({ todo }, n) => ({ todo: [...todo, card(`new${n}`)] }),
+  'a removal': ({ todo }, n) => ({ todo: todo.toSpliced(500 + n, 1) }),
+  'a move within a list': ({ todo }, n) => ({
+    todo: todo.toSpliced(n, 1).toSpliced(todo.length - 100, 0, todo[n]),
+  }),
+  'a move between lists': ({ todo, done }, n) => ({
+    todo: todo.toSpliced(n, 1),
+    done: done.toSpliced(500, 0, todo[n]),
+  }),
+  'an append behind moved items': ({ done }, n) => ({ done: [...done, card(`late${n}`)] }),
+}
+
+/** The least work of several edits, because the first one builds indexes, and a save may come between. */
+const workOf = async (edit, pages) => {
+  const counts = []
+  for (let n = 1; n <= 4; n++) {
+    await count()
+    await edit(n)
+    await settle(...pages)
+    counts.push(await count())
+  }
+  const least = (field) => Math.min(...counts.map((it) => it[field]))
+  return { calls: least('calls'), steps: least('steps') }
+}
+
+const assertSameWork = async (t, rooms, edit) => {
+  const work = []
+  for (const room of rooms) work.push(await workOf((n) => edit(room.writer, n), room.pages))
+  const [small, large] = work
+  t.diagnostic(`calls: ${small.calls} and ${large.calls}; steps: ${small.steps} and ${large.steps}`)
+  assert.ok(small.calls > 1000, 'the calls are counted')
+  assert.ok(large.calls - small.calls < (LARGE - SMALL) / 4, 'no function runs for each record')
+  const scans = (large.steps - small.steps) / (LARGE - SMALL)
+  assert.ok(scans <= SCANS * (CHANGED[t.name] ?? 1), `${scans} scans`)
+}
+
+const openDocument = async (t, data, rules) => {
+  const shared = { ...rules, initial: { todo: [], done: [], byId: {}, groups: [] } }
+  const options = { methods: undefined, reduce: undefined, shared, seed: () => data }
+  const { site } = await listening(t, options)
+  const pages = ['ann', 'bob'].map((cookie) => {
+    const channel = { url: `${site}/conflux`, headers: { cookie }, WebSocket }
+    const page = createShared({ ...shared, conflux, room: 'r', channel, onRejected: assert.fail })
+    t.after(page.close)
+    return page
+  })
+  for (const page of pages) await page.ready()
+  return { writer: pages[0], pages }
+}
+
+describe("an edit's work does not grow with the data", () => {
+  it('in a document, for the writer, another page and the server', async (t) => {
+    const rooms = []
+    for (const size of [SMALL, LARGE]) rooms.push(await openDocument(t, dataOf(size), RULES))
+    for (const [name, edit] of Object.entries(EDITS))
+      await t.test(name, (t) =>
+        assertSameWork(t, rooms, (page, n) => page.set((it) => edit(it, n))),
+      )
+    await t.test('an undo', (t) => assertSameWork(t, rooms, (page) => page.undo()))
+    await t.test('a gesture', (t) =>
+      assertSameWork(t, rooms, async (page, n) => {
+        const end = page.gesture()
+        for (const x of [1, 2, 3]) await page.set('todo', (todo) => changed(todo, 70 + n, { x }))
+        end()
+      }),
+    )
+    for (const { pages } of rooms) assert.deepEqual(pages[1].getState(), pages[0].getState())
+  })
+
+  // A method gets its own copy of each Date, Map and Set, so this document has none.
+  it("in a document's methods", async (t) => {
+    const methods = {
+      run(name, n) {
+        return EDITS[name](this.getProvisionalState(), n)
+      },
+    }
+    const rooms = []
+    for (const size of [SMALL, LARGE])
+      rooms.push(await openDocument(t, JSON.parse(JSON.stringify(dataOf(size))), { methods }))
+    for (const name of ['a field in a list', 'a field in a map', 'a move between lists'])
+      await t.test(name, (t) =>
+        assertSameWork(t, rooms, (page, n) => page.perform('run', [name, n])),
+      )
+  })
+
+  it('in Redux and Zustand stores with `merge`', async (t) => {
+    const rooms = []
+    for (const size of [SMALL, LARGE]) {
+      const options = { ...RULES, maxActionBytes: 2 ** 22 }
+      const { judge, ann, bob } = await openRoom(t, dataOf(size), options)
+      rooms.push({ writer: [ann, bob], pages: [ann, bob, judge] })
+    }
+    for (const [name, edit] of Object.entries(EDITS))
+      await t.test(name, (t) =>
+        assertSameWork(t, rooms, (stores, n) => stores[n % 2].set((it) => edit(it, n))),
+      )
+    for (const { pages } of rooms)
+      assert.deepEqual(
+        pages.flatMap(({ rejected }) => rejected),
+        [],
+      )
+  })
+})

@@ -1,0 +1,27 @@
+// What `useShared` shows.
+import { badArgument } from '../common/options.js'
+import { internalsOf, isShared } from '../common/source.js'
+
+/** @import { Source } from './bindings.js' */
+
+/**
+ * One key of a document, or of its history.
+ * @type {(key: string) => Source}
+ */
+export const keyOf = (key) => {
+  if (typeof key !== 'string') throw badArgument('useShared', 'a key of `initial`', key)
+  /** @param {any} shared */
+  const read = (shared) => {
+    if (isShared(shared) || shared?.goTo) return shared.get()[key]
+    throw badArgument('useShared', 'the result of createShared() or openHistory()', shared)
+  }
+  return {
+    watch(shared, callback) {
+      let last = shared.get()[key]
+      return shared.subscribe(() => Object.is(last, (last = shared.get()[key])) || callback())
+    },
+    read,
+    first: (shared) =>
+      isShared(shared) ? Object(internalsOf(shared)?.first.state)[key] : read(shared),
+  }
+}

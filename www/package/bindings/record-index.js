@@ -1,0 +1,123 @@
+// Finds the records of a list or object by id. It follows a new version by its difference.
+import { differenceOf } from './stores/data/difference.js'
+import { isPlain, isSameKind } from './stores/data/values.js'
+
+export class RecordIndex {
+  #idName
+  /** @type {any} */ #value
+  /**
+   * By the id as a string, because an object's keys are strings.
+   * @type {Map<string, unknown>}
+   */
+  #records = new Map()
+  /** Whether each part of the value is a record with an id of its own. */
+  #isRegular = false
+  /** @type {unknown[]} */ #ids = []
+  #hasOldIds = false
+  /**
+   * The ids whose records have changed, while somebody collects them.
+   * @type {Set<string> | undefined}
+   */
+  changed
+
+  /** @param {string} idName */
+  constructor(idName) {
+    this.#idName = idName
+  }
+
+  /** The same array until an id comes, goes or moves. */
+  get ids() {
+    if (this.#hasOldIds) {
+      const entries = this.#entries(this.#value)
+      const ids = [...new Set(entries.map(([id]) => id))]
+      const old = this.#ids
+      if (ids.length !== old.length || ids.some((id, i) => id !== old[i])) this.#ids = ids
+      this.#hasOldIds = false
+    }
+    return this.#ids
+  }
+
+  /** @param {unknown} id */
+  get(id) {
+    return this.#records.get(`${id}`)
+  }
+
+  /** @param {any} value The key's current value. */
+  update(value) {
+    const old = this.#value
+    this.#value = value
+    if (old !== value && !(this.#isRegular && isSameKind(old, value) && this.#patch(old, value)))
+      this.#rebuild(value)
+    return this
+  }
+
+  /**
+   * A copy of the value in which a record is replaced, or with `undefined` removed.
+   * @type {(id: unknown, record: unknown) => unknown}
+   */
+  with(id, record) {
+    const value = this.#value
+    if (value instanceof Map) {
+      const copy = new Map(value)
+      if (record === undefined) copy.delete(id)
+      else copy.set(id, record)
+      return copy
+    }
+    if (Array.isArray(value)) {
+      const copy = [...value]
+      copy.splice(value.indexOf(this.get(id)), 1, ...(record === undefined ? [] : [record]))
+      return copy
+    }
+    const copy = { ...value, [`${id}`]: record }
+    if (record === undefined) delete copy[`${id}`]
+    return copy
+  }
+
+  /** @type {(record: any, key: unknown) => unknown} */
+  #idOf(record, key) {
+    return Array.isArray(this.#value) ? record?.[this.#idName] : key
+  }
+
+  /** @type {(value: any) => [id: unknown, record: unknown][]} */
+  #entries(value) {
+    const parts =
+      Array.isArray(value) || value instanceof Map
+        ? value.entries()
+        : Object.entries(isPlain(value) ? value : {})
+    /** @type {[unknown, unknown][]} */
+    const entries = Array.from(parts, ([key, record]) => [this.#idOf(record, key), record])
+    return entries.filter(([id, record]) => id !== undefined && record !== undefined)
+  }
+
+  /** @param {any} value */
+  #rebuild(value) {
+    const old = this.#records
+    this.#records = new Map(this.#entries(value).map(([id, record]) => [`${id}`, record]))
+    this.#isRegular = !Array.isArray(value) || this.#records.size === value.length
+    this.#hasOldIds = true
+    for (const id of this.changed ? [...old.keys(), ...this.#records.keys()] : [])
+      this.changed?.add(id)
+  }
+
+  /**
+   * Returns false if an id is missing or repeats.
+   * @type {(old: object, value: object) => boolean}
+   */
+  #patch(old, value) {
+    const { removed, added } = differenceOf(old, value)
+    for (const [key, record] of removed) {
+      const id = this.#idOf(record, key)
+      this.#records.delete(`${id}`)
+      this.changed?.add(`${id}`)
+      this.#hasOldIds ||= !added.has(key) || this.#idOf(added.get(key), key) !== id
+    }
+    this.#hasOldIds ||= removed.size !== added.size || added.size === 0
+    for (const [key, record] of added) {
+      const id = this.#idOf(record, key)
+      if (id === undefined || record === undefined || this.#records.has(`${id}`)) return false
+      this.#records.set(`${id}`, record)
+      this.changed?.add(`${id}`)
+    }
+    return true
+  }
+}
