@@ -231,6 +231,12 @@ impl CoreNode {
         Some(vec![id.into(), value(name), value(claims), perform.into(), in_advance.into()])
     }
 
+    /// See [`WebHost::is_predicting`].
+    #[wasm_bindgen(js_name = isPredicting)]
+    pub fn is_predicting(&self) -> bool {
+        self.0.is_predicting()
+    }
+
     /// See [`WebHost::accepted_bytes`].
     #[wasm_bindgen(js_name = acceptedBytes)]
     pub fn accepted_bytes(&self) -> usize {

@@ -500,6 +500,11 @@ impl WebHost {
         Some(Performing { id, name, claims, perform, in_advance: preview.is_some() })
     }
 
+    /// Whether the method that runs now does so in advance. Each perform asks this several times.
+    pub fn is_predicting(&self) -> bool {
+        matches!(*self.judged.borrow(), Some(Judged { preview: Some(_), .. }))
+    }
+
     /// See [`store::Store::accepted_bytes`]. It is 0 beside optimistic performs, whose results may take
     /// the place of the reducer's call.
     pub fn accepted_bytes(&self) -> usize {

@@ -182,7 +182,7 @@ export class Context {
    */
   methodTime
   /**
-   * The core's `performer()` for that method, so that its getters need not enter the core.
+   * On a server, the core's `performer()` for that method, whose getters must not enter the core.
    * @type {ReturnType<CoreNode['performer']>}
    */
   performing

@@ -32,7 +32,7 @@ export const createHooks = (context) => {
   return {
     judge: (name, args) => {
       context.methodTime = undefined
-      context.performing = context.core.performer()
+      if (machine.hooks.isService) context.performing = context.core.performer()
       try {
         if (context.node.optimistic) context.pacer.predictions++
         const run = context.localRun

@@ -219,7 +219,8 @@ class Conflux {
   }
 
   get optimistic() {
-    return this.#context.performer()?.[4] ?? false
+    const { performing, core } = this.#context
+    return performing ? performing[4] : Boolean(core.isPredicting())
   }
 
   /** @type {api.Sealer['seal']} */

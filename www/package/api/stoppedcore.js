@@ -54,6 +54,7 @@ export const stoppedCore = (context, { error, status, close }) => {
     acceptedBytes: () => 0,
     lastSaved: () => [],
     broadcast: () => false,
+    isPredicting: () => false,
     isNearLimit: () => false,
     meetsUndefined: () => false,
     mustRestart: () => false,

@@ -13,12 +13,12 @@ export const withNulls = (args) => args.map((arg) => arg ?? null)
 
 /**
  * @param {readonly unknown[]} args
- * @param {(list: unknown[]) => string} [toJson]
+ * @param {(list: readonly unknown[]) => string} [toJson]
  */
 export const encodeArgs = (args, toJson = JSON.stringify) => {
-  const json = toJson(withNulls(args))
-  if (!args.includes(undefined)) return json
-  return json + Array.from(args, (arg) => (arg === undefined ? UNDEFINED : DEFINED)).join('')
+  if (!args.includes(undefined)) return toJson(args)
+  const marks = Array.from(args, (arg) => (arg === undefined ? UNDEFINED : DEFINED))
+  return toJson(withNulls(args)) + marks.join('')
 }
 
 /**
@@ -28,6 +28,7 @@ export const encodeArgs = (args, toJson = JSON.stringify) => {
 export const decodeArgs = (text) => {
   /** @type {unknown[]} */
   const list = JSON.parse(text)
+  if (text.endsWith(']')) return list
   const marks = text.slice(text.trimEnd().length)
   return list.map((arg, i) => (arg === null && marks[i] === UNDEFINED ? undefined : arg))
 }

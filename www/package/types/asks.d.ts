@@ -106,6 +106,7 @@ export interface Core {
   discard(journal: number): void
   status(): Omit<Status, 'access' | 'reason'>
   statusJson(): string
+  isPredicting(): boolean
   pending(): number
   connected(): boolean
   acceptedBytes(): number
