@@ -54,12 +54,18 @@ const act = async (page, seed, focus) => {
   end?.()
 }
 
+/** Random edits rarely conflict. These two do, if the removal comes first. */
+const CONFLICT = [
+  (page) => page.set('rows', (rows) => rows.slice(1)),
+  (page) => page.set('rows', (rows) => rows.with(0, { ...rows[0], n: -1 })),
+]
+
 /** Two users act without seeing each other. Returns what all pages have and have been told. */
-const play = async ({ pages: [judge, ...users], toJson }, seed) => {
+const play = async ({ pages: [judge, ...users], toJson }, seed, script) => {
   const order = seed % 2 ? users : users.toReversed()
   for (const [i, page] of order.entries()) {
     page.node.simulate({ isolated: true })
-    await act(page, 2 * seed + i, seed)
+    await (script ? script[i](page) : act(page, 2 * seed + i, seed))
   }
   for (const page of order) {
     page.node.simulate({ isolated: false })
@@ -90,7 +96,7 @@ it(
       try {
         for (let step = 0; step < 25; step++) {
           const [expected, ...others] = await Promise.all(
-            rooms.map((room) => play(room, 7919 * (100 * seed + step))),
+            rooms.map((room) => play(room, 7919 * (100 * seed + step), step === 10 && CONFLICT)),
           )
           for (const actual of others)
             for (const field of ['reports', 'stored', 'shown'])

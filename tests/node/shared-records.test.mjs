@@ -173,6 +173,16 @@ for (const framework of Object.keys(frameworks)) {
   })
 }
 
+it("finds ids by a wildcard rule, keeps their type, and follows the order of an object's keys", async (t) => {
+  const row = (name) => ({ name, text: `${typeof name} ${name}` })
+  const initial = { list: [row(1), row('1')], object: { a: row('a'), b: row('b') } }
+  const { ann } = await openDocuments(t, { initial, merge: { '*': 'name' } })
+  const [list, object] = Object.keys(initial).map((key) => show(t, 'solid', ann, key))
+  assert.deepEqual(list.texts(), ['number 1', 'string 1'])
+  ann.set('object', ({ a, ...rest }) => ({ ...rest, a: { ...a, text: 'last' } }))
+  assert.deepEqual(object.texts(), ['string b', 'last'])
+})
+
 it('React renders the initial records on a server, and names a wrong argument', () => {
   const board = createShared({ name: 'server', initial: { rows: rowsOf(2) } })
   const page = { board, key: 'rows', setters: {}, rendered() {} }

@@ -1,8 +1,9 @@
 // The option `shared` of `createServer`.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
+import vm from 'node:vm'
 import WebSocket from 'ws'
-import { createShared } from '../node/documents.mjs'
+import { createShared, entry } from '../node/documents.mjs'
 import { warnings } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { listening } from './app-server.mjs'
@@ -35,6 +36,51 @@ it('validate sees the user and the defaults, and a deleted room shows in the sta
   assert.deepEqual([bob.get().title, rejected], ['Plan', ['title is locked']])
   await server.fetch('/api/rooms/r', { method: 'DELETE' })
   await eventually(() => ann.status().error?.code === 'ROOM_DELETED')
+})
+
+const visit = async (t, { site }, options) => {
+  const rejected = []
+  const channel = { url: `${site}/conflux`, headers: { cookie: 'ann' }, WebSocket }
+  const onRejected = ({ message }) => rejected.push(message)
+  const page = createShared({ ...board, conflux, channel, onRejected, ...options })
+  t.after(page.close)
+  await page.ready()
+  return Object.assign(page, { rejected })
+}
+
+it("only a small change that runs none of the app's code skips the watchdog", async (t) => {
+  const loop = () => {
+    for (;;);
+  }
+  const methodTimeout = 500
+  const page = await visit(t, await serve(t, { shared: board, methods: { loop }, methodTimeout }))
+  const timers = t.mock.method(vm.Script.prototype, 'runInContext').mock
+  const timersFor = async (changes) => {
+    timers.resetCalls()
+    page.set(changes)
+    await page.settled()
+    return timers.callCount()
+  }
+  await timersFor({ title: 'First' })
+  assert.equal(await timersFor({ title: 'Plan' }), 0)
+  assert.notEqual(await timersFor({ title: 'x'.repeat(5000) }), 0)
+  assert.notEqual(await timersFor(Object.fromEntries(Array.from('abcdefghi', (it) => [it, 1]))), 0)
+  await assert.rejects(page.node.perform('loop'), /did not return within 500 ms/)
+
+  const other = await visit(t, await serve(t, { shared: board, validate: loop, methodTimeout }))
+  other.set('title', 'Plan')
+  await other.settled()
+  assert.match(other.rejected[0], /did not return within 500 ms/)
+})
+
+it("the record hooks find the ids of a document's history by its rules", async (t) => {
+  const [{ openHistory }, { idsOf }] = await Promise.all(['history', 'bindings'].map(entry))
+  const shared = { initial: { people: [] }, merge: { people: 'name' } }
+  const authorize = () => ({ sub: 'ann', role: 'write', claims: { history: true } })
+  const page = await visit(t, await serve(t, { shared, authorize, history: '1d' }), shared)
+  page.set('people', [{ name: 'Ann' }])
+  await page.settled()
+  assert.deepEqual(idsOf('people').read(await openHistory(page)), ['Ann'])
 })
 
 it('outside a page, users with their own token or headers never share a connection', async (t) => {

@@ -189,6 +189,16 @@ const inAll = (version) => [
     patch: [['docs/quick-start.md', `conflux-wasm@${version}`, 'conflux-wasm@0.4.0']],
   },
   {
+    reason: 'a list has grown',
+    why: 'React and Solid have hooks for the records of a document.',
+    // The lists of these two end where the next entry begins.
+    patch: ['vue', 'redux'].map((next) => [
+      'node/package',
+      `],\n        'conflux-wasm/${next}': [`,
+      `, 'useSharedIds', 'useSharedItem'].sort(),\n        'conflux-wasm/${next}': [`,
+    ]),
+  },
+  {
     reason: 'internals',
     why: 'They test single modules, which the package does not export.',
     exclude: [
@@ -265,10 +275,10 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entries for stores now convert unsent changes, and a document has methods.',
+      why: 'The entries for stores now convert unsent changes and visit only what has changed, and a document has methods.',
       patch: [
-        ['node/redux-page', '34_000', '36_500'],
-        ['node/redux-page', '33_000', '35_500'],
+        ['node/redux-page', '34_000', '41_000'],
+        ['node/redux-page', '33_000', '40_000'],
         ['node/bundles', 'bytes <= 10_000', 'bytes <= 12_000'],
       ],
     },
@@ -331,8 +341,8 @@ export const EXCEPTIONS = {
       reason: 'size',
       why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
       patch: [
-        ['node/redux-page', '27_000', '36_500'],
-        ['node/redux-page', '26_000', '35_500'],
+        ['node/redux-page', '27_000', '41_000'],
+        ['node/redux-page', '26_000', '40_000'],
       ],
     },
   ],

@@ -1,21 +1,21 @@
 // Finds the records of a list or object by id. It follows a new version by its difference.
-import { differenceOf } from './stores/data/difference.js'
+import { differenceOf, keysOf } from './stores/data/difference.js'
 import { isPlain, isSameKind } from './stores/data/values.js'
+
+/** @type {(a: unknown[], b: unknown[]) => boolean} */
+const isSameList = (a, b) => a === b || (a.length === b.length && a.every((it, i) => it === b[i]))
 
 export class RecordIndex {
   #idName
   /** @type {any} */ #value
-  /**
-   * By the id as a string, because an object's keys are strings.
-   * @type {Map<string, unknown>}
-   */
+  /** @type {Map<unknown, unknown>} */
   #records = new Map()
   /** Whether each part of the value is a record with an id of its own. */
   #isRegular = false
   /** @type {unknown[]} */ #ids = []
   #hasOldIds = false
   /**
-   * The ids whose records have changed, while somebody collects them.
+   * The ids whose records have changed, as strings, while somebody collects them.
    * @type {Set<string> | undefined}
    */
   changed
@@ -30,8 +30,7 @@ export class RecordIndex {
     if (this.#hasOldIds) {
       const entries = this.#entries(this.#value)
       const ids = [...new Set(entries.map(([id]) => id))]
-      const old = this.#ids
-      if (ids.length !== old.length || ids.some((id, i) => id !== old[i])) this.#ids = ids
+      if (!isSameList(ids, this.#ids)) this.#ids = ids
       this.#hasOldIds = false
     }
     return this.#ids
@@ -39,7 +38,7 @@ export class RecordIndex {
 
   /** @param {unknown} id */
   get(id) {
-    return this.#records.get(`${id}`)
+    return this.#records.get(isPlain(this.#value) ? `${id}` : id)
   }
 
   /** @param {any} value The key's current value. */
@@ -92,11 +91,11 @@ export class RecordIndex {
   /** @param {any} value */
   #rebuild(value) {
     const old = this.#records
-    this.#records = new Map(this.#entries(value).map(([id, record]) => [`${id}`, record]))
+    this.#records = new Map(this.#entries(value))
     this.#isRegular = !Array.isArray(value) || this.#records.size === value.length
     this.#hasOldIds = true
     for (const id of this.changed ? [...old.keys(), ...this.#records.keys()] : [])
-      this.changed?.add(id)
+      if (old.get(id) !== this.#records.get(id)) this.changed?.add(`${id}`)
   }
 
   /**
@@ -107,15 +106,16 @@ export class RecordIndex {
     const { removed, added } = differenceOf(old, value)
     for (const [key, record] of removed) {
       const id = this.#idOf(record, key)
-      this.#records.delete(`${id}`)
+      this.#records.delete(id)
       this.changed?.add(`${id}`)
       this.#hasOldIds ||= !added.has(key) || this.#idOf(added.get(key), key) !== id
     }
-    this.#hasOldIds ||= removed.size !== added.size || added.size === 0
+    this.#hasOldIds ||= removed.size !== added.size
+    if (isPlain(value)) this.#hasOldIds ||= !isSameList(keysOf(old), keysOf(value))
     for (const [key, record] of added) {
       const id = this.#idOf(record, key)
-      if (id === undefined || record === undefined || this.#records.has(`${id}`)) return false
-      this.#records.set(`${id}`, record)
+      if (id === undefined || record === undefined || this.#records.has(id)) return false
+      this.#records.set(id, record)
       this.changed?.add(`${id}`)
     }
     return true

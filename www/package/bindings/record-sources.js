@@ -1,7 +1,7 @@
 // The records under one key of a document, by id, for `useSharedIds` and `useSharedItem`. All rows
 // share one index and one subscription, so an edit notifies only the row that shows it.
 import { call } from '../common/errors.js'
-import { internalsOf } from '../common/source.js'
+import { DOCUMENT, internalsOf } from '../common/source.js'
 import { keyOf } from './key-source.js'
 import { RecordIndex } from './record-index.js'
 
@@ -27,7 +27,9 @@ class Records {
    * @param {Source} source The key's whole value.
    */
   constructor(shared, key, source) {
-    const rule = Object(internalsOf(shared)?.options.merge)[key]
+    // A history has the document that it was opened for.
+    const rules = internalsOf(Reflect.get(shared, DOCUMENT) ?? shared)?.options.merge
+    const [, rule] = Object.entries(Object(rules)).find(([path]) => [key, '*'].includes(path)) ?? []
     const idName = typeof rule === 'string' ? rule : 'id'
     this.#shared = shared
     this.#key = key
@@ -69,7 +71,9 @@ class Records {
     return () => {
       if (listeners.delete(callback) && listeners.size === 0) this.#listeners.delete(topic)
       if (this.#listeners.size > 0) return
-      this.#stop = this.#index.changed = void this.#stop?.()
+      this.#stop?.()
+      this.#stop = undefined
+      this.#index.changed = undefined
     }
   }
 

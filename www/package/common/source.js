@@ -18,6 +18,8 @@
  */
 
 export const INTERNALS = Symbol.for('conflux.shared')
+/** Under this key, a history has its source. */
+export const DOCUMENT = /* @__PURE__ */ Symbol.for('conflux.document')
 
 /** @type {(value: any) => Internals | undefined} */
 export const internalsOf = (value) => value?.[INTERNALS]

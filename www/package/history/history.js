@@ -2,7 +2,7 @@
 import { call, fail, withApplied } from '../common/errors.js'
 import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
-import { followNode, isShared } from '../common/source.js'
+import { DOCUMENT, followNode, isShared } from '../common/source.js'
 import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
 import { Replay } from './replay.js'
@@ -68,7 +68,7 @@ export const openHistory = async (given) => {
     : new TabHistory(/** @type {TabHost} */ (host), () => recorders.get(node)?.flush())
   const history = new History(host, source)
   await history.goTo(Infinity)
-  return history
+  return Object.defineProperty(history, DOCUMENT, { value: given })
 }
 
 /** @type {(name: string) => (...args: unknown[]) => never} */

@@ -8,7 +8,15 @@
 // Given the node's previous value, it visits only the parts of a large list or object that the node or
 // the store has replaced since.
 import { patchList, patchObject } from '../data/copies.js'
-import { LARGE, differenceOf, keysOf, remember, scanLists } from '../data/difference.js'
+import {
+  LARGE,
+  differenceOf,
+  keysOf,
+  remember,
+  rememberKeys,
+  scanLists,
+  scanObjects,
+} from '../data/difference.js'
 import { enter, enterItem, idOf, isEqual, isLocal, sharedKeys } from '../data/scope.js'
 import { clone, isContainer, isSameKind, own } from '../data/values.js'
 
@@ -17,8 +25,8 @@ import { clone, isContainer, isSameKind, own } from '../data/values.js'
  * @typedef {object} Pass
  * @property {WeakMap<object, any>} cache The last result for each object of the node. Only new
  *   objects need comparing.
- * @property {WeakMap<unknown[], unknown[]>} [copies] Those results for long lists, in arrays that the
- *   app cannot sort in place.
+ * @property {WeakMap<object, any>} [copies] For the node's large values, shallow copies of those
+ *   results, which the app cannot sort or change in place. Without it, everything is compared.
  * @property {number} rechecks How many more values are compared despite a cached result, in case a
  *   reducer has mutated them.
  * @property {boolean} isOrdered Whether the order of keys counts. A field that was cleared and set
@@ -53,63 +61,81 @@ export const reconcile = (shown, next, scope, pass, previous) => {
   return result
 }
 
+/**
+ * Takes the private copy of the result for the node's previous value, to turn it into the next one.
+ * @type {(pass: Pass, previous: any) => any}
+ */
+const takeCopy = ({ copies }, previous) => {
+  const copy = copies?.get(previous)
+  copies?.delete(previous)
+  return copy
+}
+
+/** @type {(item: any, list: Scope) => unknown} */
+const keyOf = (item, list) => idOf(item, list) ?? item?.id
+
+/** @type {(items: Map<number, unknown> | undefined, list: Scope) => Map<unknown, unknown>} */
+const byKey = (items, list) =>
+  new Map([...(items?.values() ?? [])].map((item) => [keyOf(item, list) ?? item, item]))
+
+/**
+ * The store's version of the node's item. Items move when another one is inserted before them.
+ * @type {(item: any, here: unknown, unmatched: Map<unknown, unknown>, list: Scope, pass: Pass) => unknown}
+ */
+const counterpart = (item, here, unmatched, list, pass) => {
+  if (!isContainer(item)) return here
+  const id = keyOf(item, list)
+  const known = id === undefined && list.local.length > 0 ? pass.counterparts?.() : undefined
+  if (known?.has(item)) return known.get(item)
+  if (item === here || (id !== undefined && id === keyOf(here, list))) return here
+  // Another item's local properties must not pass to a new one.
+  return unmatched.get(id ?? pass.cache.get(item) ?? item) ?? (id === undefined ? here : undefined)
+}
+
 /** @type {(old: any[] | undefined, next: any[], scope: Scope, pass: Pass, previous?: any[]) => any[]} */
 const reconcileList = (old, next, scope, pass, previous) => {
   pass.rechecks -= next.length
-  const last = previous && pass.copies?.get(previous)
-  const ofNode = last && differenceOf(previous, next)
-  if (last) pass.copies?.delete(previous)
-  // What the store should have, with the node's own item wherever that is not known.
-  const items = ofNode
-    ? patchList(last, ofNode, true)
+  const copy = takeCopy(pass, previous)
+  const inNode = copy && differenceOf(previous, next)
+  // What the store should have, with the node's own item wherever that is not known yet.
+  const items = inNode
+    ? patchList(copy, inNode, true)
     : next.map((item) => (pass.rechecks <= 0 && pass.cache.get(item)) || item)
-  const { removed, added } = scanLists(old ?? [], items)
+  const { removed, added: unknown } = scanLists(old ?? [], items)
 
-  /** @param {any} item */
-  const keyOf = (item) => idOf(item, scope) ?? item?.id
-  /** @param {Map<number, unknown>} [parts] */
-  const byKey = (parts) => new Map([...(parts?.values() ?? [])].map((it) => [keyOf(it) ?? it, it]))
-  const [oldItems, previousItems] = [byKey(removed), byKey(ofNode?.removed)]
-  /**
-   * Items move when another one is inserted before them.
-   * @type {(item: any, index: number) => unknown}
-   */
-  const counterpart = (item, index) => {
-    const [id, here] = [keyOf(item), old?.[index]]
-    if (!isContainer(item)) return here
-    const known = id === undefined && scope.local.length > 0 ? pass.counterparts?.() : undefined
-    if (known?.has(item)) return known.get(item)
-    if (item === here || (id !== undefined && id === keyOf(here))) return here
-    // Another item's local properties must not pass to a new one.
-    return oldItems.get(id ?? pass.cache.get(item) ?? item) ?? (id === undefined ? here : undefined)
-  }
-  for (const index of added.keys()) {
+  const [unmatched, replaced] = [byKey(removed, scope), byKey(inNode?.removed, scope)]
+  const added = new Map()
+  for (const index of unknown.keys()) {
     const item = next[index]
-    const isKnown = pass.cache.has(item)
-    const earlier = isKnown ? item : (previousItems.get(keyOf(item)) ?? previous?.[index])
-    const itemScope = enterItem(scope, item, index)
-    items[index] = reconcile(counterpart(item, index), item, itemScope, pass, earlier)
+    const shown = counterpart(item, old?.[index], unmatched, scope, pass)
+    const previousItem = pass.cache.has(item)
+      ? item
+      : (replaced.get(keyOf(item, scope)) ?? previous?.[index])
+    items[index] = reconcile(shown, item, enterItem(scope, item, index), pass, previousItem)
     added.set(index, items[index])
   }
 
-  const copies = items.length >= LARGE ? pass.copies?.set(next, items) : undefined
-  const isOld = added.size === removed.size && [...added].every(([i, it]) => removed.get(i) === it)
-  if (old && isOld) return old
+  const isPrivate = pass.copies && items.length >= LARGE
+  if (isPrivate) pass.copies?.set(next, items)
+  const unchanged = [...added].filter(([index, item]) => removed.get(index) === item)
+  if (old && unchanged.length === added.size && added.size === removed.size) return old
   if (isShareable(next, scope, pass) && next.every((item, i) => item === items[i])) return next
-  const result = copies ? [...items] : items
-  if (old) remember(old, result, { removed, added })
+  const result = isPrivate ? [...items] : items
+  const reused = new Set(removed.values())
+  if (old && ![...added.values()].some((item) => reused.has(item)))
+    remember(old, result, { removed, added })
   return result
 }
 
 /**
- * Returns nothing unless the object is large, and a result for its previous value is known.
+ * Returns nothing unless the node's previous value was a large object.
  * @type {(old: any, next: any, scope: Scope, pass: Pass, previous?: object) => object | undefined}
  */
 const reconcileLarge = (old, next, scope, pass, previous) => {
-  const last = old && previous && pass.cache.get(previous)
-  const keys = last ? keysOf(next) : []
-  if (keys.length < LARGE || scope.local.some(({ path }) => path.length === 1)) return undefined
-  const touched = [differenceOf(previous, next), differenceOf(last, old)].flatMap(
+  const copy = old && takeCopy(pass, previous)
+  if (!copy || !mayPatch(keysOf(next), scope)) return undefined
+  const keys = keysOf(next)
+  const touched = [differenceOf(previous, next), scanObjects(copy, old)].flatMap(
     ({ removed, added }) => [...removed.keys(), ...added.keys()],
   )
   /** @type {[string, unknown][]} */
@@ -117,10 +143,22 @@ const reconcileLarge = (old, next, scope, pass, previous) => {
     key,
     reconcile(own(old, key), own(next, key), enter(scope, key), pass, own(previous, key)),
   ])
+  for (const [key, value] of values)
+    if (value === undefined) delete copy[key]
+    else copy[key] = value
+  rememberKeys(copy, keys)
+  pass.copies?.set(next, copy)
   const hasSameOrder = () => keysOf(old) === keys || isEqual(sharedKeys(old, scope), keys)
   const isOld = values.every(([key, value]) => value === own(old, key))
   return isOld && (!pass.isOrdered || hasSameOrder()) ? old : patchObject(old, values, keys)
 }
+
+/**
+ * Whether an object with these keys is large, and has no local ones.
+ * @type {(keys: string[], scope: Scope) => boolean}
+ */
+const mayPatch = (keys, { local }) =>
+  keys.length >= LARGE && local.every(({ path }) => path.length > 1)
 
 /**
  * @type {(
@@ -144,6 +182,8 @@ const reconcileObject = (old, next, scope, pass, previous) => {
     isNext &&= value === given
     return value
   })
+  if (pass.copies && mayPatch(keys, scope))
+    pass.copies.set(next, Object.fromEntries(keys.map((key, i) => [key, values[i]])))
   if (old && isOld) {
     const oldKeys = sharedKeys(old, scope)
     if (

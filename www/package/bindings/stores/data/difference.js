@@ -72,8 +72,8 @@ const countSame = (a, i, b, j, most, step) => {
 }
 
 /**
- * Like `differenceOf`, but always scans. Use it if you need the indexes of an app's list, which the
- * app may have sorted in place.
+ * Like `differenceOf`, but always scans. Use it wherever shared data would suffer from an app that
+ * has changed a list in place, for example by sorting it.
  * @type {(before: readonly unknown[], after: readonly unknown[]) => Difference<number>}
  */
 export const scanLists = (before, after) => {
@@ -83,6 +83,7 @@ export const scanLists = (before, after) => {
   const back = countSame(before, before.length - 1, after, after.length - 1, shorter - front, -1)
   const [oldEnd, end] = [before.length - back, after.length - back]
   for (let i = front, j = front; i < oldEnd || j < end;) {
+    // How many items to skip on each side. The nearest match wins, and without one both are replaced.
     let [gone, come] = [1, 1]
     for (let away = LOOKAHEAD; away > 0; away--) {
       if (i + away < oldEnd && before[i + away] === after[j]) [gone, come] = [away, 0]
@@ -98,8 +99,11 @@ export const scanLists = (before, after) => {
   return { removed, added }
 }
 
-/** @type {(before: Record<string, any>, after: Record<string, any>) => Difference<string>} */
-const scanObjects = (before, after) => {
+/**
+ * The same for objects. Their keys may be remembered, but not their values.
+ * @type {(before: Record<string, any>, after: Record<string, any>) => Difference<string>}
+ */
+export const scanObjects = (before, after) => {
   const [removed, added] = [new Map(), new Map()]
   const [old, keys] = [keysOf(before), keysOf(after)]
   let hasSameKeys = old.length === keys.length

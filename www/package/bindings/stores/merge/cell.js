@@ -186,14 +186,14 @@ export class Cell {
     return this.parent && this.parent.#items?.next(this)
   }
 
-  /** The current items of this list, with what is known of their ids. */
-  get list() {
+  /** Applies the edits so far, and returns this list's items with what is known of their ids. */
+  read() {
     this.#refresh()
     this.#openList()
     return /** @type {KeyedList} */ (this.#list)
   }
 
-  /** @param {number} index In `list`, which must have been read since the last edit. */
+  /** @param {number} index An index in the result of `read`, since which nothing has been edited. */
   at(index) {
     return /** @type {Cell} */ (this.#openList().at(index))
   }
@@ -240,10 +240,10 @@ export class Cell {
   /** @returns {Members} */
   #findMembers() {
     const items = this.#isStale ? this.items : undefined
-    const values = items?.map(({ scalar }) => scalar) ?? [...this.list.values]
+    const values = items?.map(({ scalar }) => scalar) ?? [...this.read().values]
     return {
       search: new Search(values.reverse()),
-      keys: items?.map(({ key }) => key) ?? this.list.keys,
+      keys: items?.map(({ key }) => key) ?? this.read().keys,
       edited: new Map(),
       removed: new Map(),
     }
@@ -262,7 +262,7 @@ export class Cell {
   get childrenWithIds() {
     if (!this.ids) return []
     if (!this.isList) return Object.keys(this.ids).map((key) => this.field(key))
-    const { length } = this.list.values
+    const { length } = this.read().values
     /** @type {Ids[]} */
     const inner = Array.from(this.ids.items ?? [])
     return inner.flatMap((ids, i) => (ids && i < length ? this.at(i) : []))

@@ -1,5 +1,5 @@
 // Turns the difference between two states of a store into edits.
-import { differenceOf } from '../data/difference.js'
+import { rememberKeys, scanObjects } from '../data/difference.js'
 import { placesOf } from '../data/order.js'
 import {
   enter,
@@ -119,7 +119,9 @@ class Comparison {
 
   /** @type {(before: any, after: any, cell: Cell, scope: Scope) => void} */
   #compareObjects(before, after, cell, scope) {
-    const { removed, added } = differenceOf(before, after)
+    // An app may have added keys since it has passed the object to `set`.
+    rememberKeys(after, Object.keys(after))
+    const { removed, added } = scanObjects(before, after)
     for (const key of new Set([...added.keys(), ...removed.keys()])) {
       if (!isLocal(scope, key))
         this.compare(own(before, key), own(after, key), cell.field(key), enterShared(scope, key))
@@ -278,7 +280,7 @@ class Comparison {
     /** @param {Id} id */
     const isOnlyItemWith = (id) => {
       // Outside the excerpt, the keys tell which ids are taken, unless an item has moved here.
-      const mayHide = items !== all && list.list.withOtherKey > 0
+      const mayHide = items !== all && list.read().withOtherKey > 0
       if (mayHide && this.#countId(id).after === 1) return true
       byId ??= groupBy(mayHide ? all : items, (item) => idKey(item, scope))
       return byId.get(id)?.length === 1

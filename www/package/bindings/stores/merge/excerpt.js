@@ -77,7 +77,7 @@ export const excerptOf = (before, after, list, scope) => {
   if (!removed || !added) return
   const [oldSites, newSites] = [[...removed.values()], [...added.values()]]
   const gaps = [...oldSites, ...newSites].map(({ gap }) => gap)
-  if (gaps.length > 0 && list.list.withoutId > 0) return
+  if (gaps.length > 0 && list.read().withoutId > 0) return
 
   // The fewest moves are the same if a run of untouched items stays longer than all touched ones.
   const radius = isReordered(removed, added) ? gaps.length + 1 : 1
