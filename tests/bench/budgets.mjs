@@ -1,6 +1,17 @@
 // The project's targets, for docs/internals/benchmarks.md. None depends on another build of
 // Conflux, because recorded runs hold only the current one.
-import { COLLECTIONS, DISK, FOLLOWER, IMPORT, LEADER, OWN, SLOW, YJS, paintIn } from './summary.mjs'
+import {
+  COLLECTIONS,
+  DISK,
+  FOLLOWER,
+  IMPORT,
+  LEADER,
+  LIST,
+  OWN,
+  SLOW,
+  YJS,
+  paintIn,
+} from './summary.mjs'
 import { number, table } from './table.mjs'
 
 /** @typedef {import('./summary.mjs').Find} Find */
@@ -48,6 +59,18 @@ const localBudgets = (find) => {
       'CPU per action on a collection of 100,000 items, vs. 100',
       'actions',
       large / small,
+      1.5,
+    ),
+    budget(
+      'CPU per edit of a document, in a list of 20,000 vs. 100',
+      'edits',
+      find('edits', 'one field, list of 20,000 vs. 100', 'Conflux').p50,
+      2,
+    ),
+    ofApp(
+      `Another tab paints a ${LIST} with \`useShared\`, vs. ${YJS}`,
+      paintIn(LIST, 'other'),
+      ', `useShared`',
       1.5,
     ),
     ...COLLECTIONS.map((workload) =>

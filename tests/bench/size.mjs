@@ -1,12 +1,13 @@
 // What a browser downloads.
 import { builtinModules } from 'node:module'
+import path from 'node:path'
 import { build } from 'esbuild'
 import { downloads, gzipped } from '../../xtask/size.mjs'
 import { packageDir } from '../node/support.mjs'
 
 export const compares =
   'The JavaScript and WebAssembly that a browser downloads, bundled and minified by esbuild, with gzip -9. conflux ' +
-  '1.1.8 excludes Redis and the Node.js polyfills that it needs.'
+  '1.1.8 excludes Redis and the Node.js polyfills that it needs. A document has `createShared` and `useShared`, without React.'
 
 const OWN = 'conflux-wasm'
 
@@ -36,15 +37,25 @@ const bundle = async (contents) => {
 
 const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 0) / 1000
 
+/** What the README's first example loads before its first paint, and its engine. */
+const ofDocument = async () => {
+  const external = ['react', './browser.js', './sharedengine.js']
+  const options = { bundle: true, minify: true, format: 'esm', write: false }
+  const first = "export { createShared } from './shared.js'; export { useShared } from './react.js'"
+  const bundles = await Promise.all([
+    build({ ...options, external, stdin: { contents: first, resolveDir: packageDir } }),
+    build({ ...options, entryPoints: [path.join(packageDir, 'sharedengine.js')] }),
+  ])
+  return bundles.map(({ outputFiles }) => outputFiles[0].contents)
+}
+
 export default async ({ results, rounds }) => {
   for (const _ of rounds(1)) {
-    results.add(
-      'gzipped',
-      OWN,
-      'KB',
-      kilobytes((await downloads(packageDir)).map(({ bytes }) => bytes)),
-      OWN,
-    )
+    const core = (await downloads(packageDir)).map(({ bytes }) => bytes)
+    const [first, engine] = await ofDocument()
+    results.add('gzipped', OWN, 'KB', kilobytes(core), OWN)
+    results.add('gzipped', 'a document', 'KB', kilobytes([first, engine, ...core]), OWN)
+    results.add('gzipped', 'a document, before its first paint', 'KB', kilobytes([first]), OWN)
     for (const [who, contents] of Object.entries(PAGES))
       results.add('gzipped', who, 'KB', kilobytes(await bundle(contents)), OWN)
   }

@@ -290,10 +290,43 @@ const size = (find) =>
     ['Library', 'Minified and gzipped'],
     [
       ['Yjs with y-webrtc', 'yjs and y-webrtc'],
-      ['Conflux', OWN],
+      ['Conflux with `useShared`, before the first paint', 'a document, before its first paint'],
+      ['Conflux with `useShared`, in total', 'a document'],
+      ['Conflux with a reducer', OWN],
       ['Automerge', 'automerge'],
     ].map(([label, who]) => [label, `${measured(find('size', 'gzipped', who))} KB`]),
   )
+
+/** @param {Find} find */
+const edits = (find) => {
+  /** @type {(what: string, who?: string) => string} */
+  const ms = (what, who = 'Conflux') => rounded(find('edits', what, who))
+  /** @type {(label: string, edit: string, size?: string) => string[]} */
+  const ofList = (label, edit, size = '10,000') => [
+    label,
+    ms(`${edit}, list of 100`),
+    `${ms(`${edit}, list of ${size}`)}${size === '10,000' ? '' : ` (${size} records)`}`,
+  ]
+  const [small, large] = ['100', '20,000'].map((size) => ms(`one field, list of ${size}`, 'Yjs'))
+  return table(
+    ['Edit', '100 records', '10,000 records'],
+    [
+      ofList('Change a field in a list', 'one field', '20,000'),
+      ['The same with Yjs', small, `${large} (20,000 records)`],
+      ofList('Change a field and a `local` one', 'one field with `local`'),
+      ofList('Append a record', 'append'),
+      ofList('Remove a record', 'remove'),
+      ofList('Move a record within its list', 'move within a list'),
+      ofList('Move a record to another list', 'move between lists'),
+      ['Change a field in an object by id', '', ms('one field, map of 10,000')],
+      [
+        'Only copy that object, in each process',
+        '',
+        ms('one field, map of 10,000', 'Plain copies'),
+      ],
+    ],
+  )
+}
 
 /** The page's tables, by the names of their markers. */
 export const TABLES = {
@@ -303,6 +336,7 @@ export const TABLES = {
   network,
   files,
   gallery,
+  edits,
   actions,
   memory,
   large,
@@ -315,12 +349,13 @@ export const TABLES = {
 
 /** @param {Find} find */
 export const panels = (find) =>
-  [COLLECTIONS[0], WORKLOADS[1], IMPORT].map((workload) => ({
+  [LIST, WORKLOADS[1], IMPORT].map((workload) => ({
     title: `${workload[0].toUpperCase()}${workload.slice(1)}: ms until another tab paints it (lower is better)`,
-    bars: ['Conflux', TOOLKIT, YJS].map((who) => {
+    bars: [DOCUMENT, 'Conflux', YJS].map((who) => {
       const row = find('apps', paintIn(workload, 'other'), who)
       return {
-        label: who === TOOLKIT ? 'Conflux, Toolkit with shared' : who,
+        label:
+          { [DOCUMENT]: 'Conflux with useShared', Conflux: 'Conflux with a reducer' }[who] ?? who,
         value: row.p50,
         text: rounded(row),
         highlight: who !== YJS,
