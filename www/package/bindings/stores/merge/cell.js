@@ -9,7 +9,7 @@ import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
 import { isPlain, own } from '../data/values.js'
 import { ItemList } from './item-list.js'
 import { editedList, openList, withPlacements } from './keyed-list.js'
-import { Search } from './search.js'
+import { Members } from './members.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Path } from './identity.js' */
@@ -18,15 +18,6 @@ import { Search } from './search.js'
  * @typedef {Record<string, any> | null | undefined} Ids The keys that do not follow from the data,
  *   in a tree beside it. An object's has those of its properties. A list's has `keys`, and in
  *   `items` those of each item. Whatever would be empty is absent.
- */
-/**
- * @typedef {object} Members Finds the strings and numbers of a list.
- * @property {Search} search Of the items at the first lookup, reversed, because the last of equal
- *   ones counts.
- * @property {Id[]} keys Their keys.
- * @property {Map<Id | undefined, Cell | undefined>} edited By value, what was inserted or removed
- *   since.
- * @property {Map<Id, Cell>} removed By key, the items that it had and that have left.
  */
 
 export class Cell {
@@ -42,7 +33,7 @@ export class Cell {
    * @type {KeyedList | undefined}
    */
   #list
-  /** @type {Members | undefined} */ #members
+  /** @type {Members<Cell> | undefined} */ #members
   /** The list had a `null` when it was opened, so its items may be the occupants of slots. */
   #hasFreeSlot = false
   /** @type {Scope | undefined} */ #rootScope
@@ -231,22 +222,15 @@ export class Cell {
     const kind = kindOf(this.scope)
     const isByValue = scalar !== undefined && (kind === 'keyed' || kind === 'set')
     if (!isByValue) return undefined
-    const { search, keys, edited, removed } = (this.#members ??= this.#findMembers())
-    if (edited.has(scalar)) return edited.get(scalar)
-    const key = keys[keys.length - 1 - search.indexOf(scalar)]
-    return key === undefined ? undefined : (removed.get(key) ?? this.item(key))
+    this.#members ??= new Members(this.#scalars(), (key) => this.item(key))
+    return this.#members.find(scalar)
   }
 
-  /** @returns {Members} */
-  #findMembers() {
-    const items = this.#isStale ? this.items : undefined
-    const values = items?.map(({ scalar }) => scalar) ?? [...this.read().values]
-    return {
-      search: new Search(values.reverse()),
-      keys: items?.map(({ key }) => key) ?? this.read().keys,
-      edited: new Map(),
-      removed: new Map(),
-    }
+  /** Without a refresh, which could change the order of an item's properties. */
+  #scalars() {
+    if (!this.#isStale) return this.read()
+    const { items } = this
+    return { values: items.map(({ scalar }) => scalar), keys: items.map(({ key }) => key) }
   }
 
   /** @returns {Cell[]} */
@@ -287,15 +271,14 @@ export class Cell {
   insert(item, previous) {
     item.parent = this
     this.#openList().insert(item, previous)
-    this.#members?.edited.set(item.scalar, item)
+    this.#members?.insert(item)
     this.#touch()
   }
 
   /** @param {Cell} item */
   remove(item) {
     this.#openList().remove(item)
-    this.#members?.edited.set(item.scalar, undefined)
-    if (!this.#members?.removed.has(item.key)) this.#members?.removed.set(item.key, item)
+    this.#members?.remove(item)
     this.#touch()
   }
 

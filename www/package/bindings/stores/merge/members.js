@@ -1,0 +1,47 @@
+// Finds the items of a list by their value, where strings and numbers are their own ids. It sees the
+// values as they were at the first lookup of a change, and later insertions and removals.
+import { Search } from './search.js'
+
+/** @import { Id } from '../data/scope.js' */
+
+/** @template {{ key: Id, scalar?: Id }} Item */
+export class Members {
+  #keys
+  /** Of the reversed values, because the last of equal ones counts. */
+  #search
+  #itemOf
+  /** @type {Map<Id | undefined, Item | undefined>} */
+  #editedByValue = new Map()
+  /** @type {Map<Id, Item>} */
+  #removedByKey = new Map()
+
+  /**
+   * @param {{ values: unknown[], keys: Id[] }} list
+   * @param {(key: Id) => Item | undefined} itemOf
+   */
+  constructor({ values, keys }, itemOf) {
+    this.#keys = keys
+    this.#search = new Search([...values].reverse())
+    this.#itemOf = itemOf
+  }
+
+  /** @param {Id} value */
+  find(value) {
+    if (this.#editedByValue.has(value)) return this.#editedByValue.get(value)
+    const index = this.#search.indexOf(value)
+    if (index < 0) return undefined
+    const key = this.#keys[this.#keys.length - 1 - index]
+    return this.#removedByKey.get(key) ?? this.#itemOf(key)
+  }
+
+  /** @param {Item} item */
+  insert(item) {
+    this.#editedByValue.set(item.scalar, item)
+  }
+
+  /** @param {Item} item */
+  remove(item) {
+    this.#editedByValue.set(item.scalar, undefined)
+    if (!this.#removedByKey.has(item.key)) this.#removedByKey.set(item.key, item)
+  }
+}
