@@ -349,8 +349,12 @@ export const TABLES = {
 
 /** @param {Find} find */
 export const panels = (find) =>
-  [LIST, WORKLOADS[1], IMPORT].map((workload) => ({
-    title: `${workload[0].toUpperCase()}${workload.slice(1)}: ms until another tab paints it (lower is better)`,
+  [
+    ['Drag, list of 10,000', LIST],
+    ['Drag, map of 10,000', WORKLOADS[1]],
+    ['Import, 5,000 rows', IMPORT],
+  ].map(([label, workload]) => ({
+    title: `${label}: ms until another tab paints it (lower is better)`,
     bars: [DOCUMENT, 'Conflux', YJS].map((who) => {
       const row = find('apps', paintIn(workload, 'other'), who)
       return {
