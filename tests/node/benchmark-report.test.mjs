@@ -125,12 +125,19 @@ it("the README's figures agree with the recorded run", async () => {
   const find = (what, who) =>
     contests.flatMap(({ rows }) => rows).find((row) => row.what === what && row.who === who)
   const times = [
-    find('drag, 10,000 shapes: paint in the other tab', 'Conflux'),
-    find('drag, collection of 10,000: paint in the other tab', 'Conflux'),
+    find('drag, list of 10,000: paint in the other tab', 'Conflux, `useShared`'),
+    find('drag, list of 10,000: paint in the other tab', 'Yjs with y-indexeddb'),
+    find('drag, 10,000 shapes: paint in the other tab', 'Conflux, `useShared`'),
+    find('drag, collection of 100,000: paint in the other tab', 'Conflux'),
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux'),
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus'),
   ]
-  const sizes = [find('gzipped', 'yjs and y-webrtc'), find('gzipped', 'conflux-wasm')]
+  const sizes = [
+    'yjs and y-webrtc',
+    'a document, before its first paint',
+    'a document',
+    'conflux-wasm',
+  ].map((who) => find('gzipped', who))
   assert.deepEqual(readme.match(/[\d.]+ (KB|MB|ms|s)\b/g), [
     ...times.map((row) => `${rounded(row)} ${row.unit}`),
     ...sizes.map(({ p50 }) => `${number(p50)} KB`),

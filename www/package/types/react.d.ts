@@ -116,7 +116,7 @@ export declare function useSharedIds<State, Key extends keyof State & string>(
 export declare function useSharedItem<State, Key extends keyof State & string>(
   shared: SharedSource<State>,
   key: Key,
-  id: IdOf<State[Key]>,
+  id: IdOf<State[Key]> | null | undefined,
 ): [ItemOf<State[Key]> | undefined, (update: ItemUpdate<ItemOf<State[Key]>>) => void]
 
 /**

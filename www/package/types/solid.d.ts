@@ -120,7 +120,7 @@ export declare function useSharedIds<State, Key extends keyof State & string>(
 export declare function useSharedItem<State, Key extends keyof State & string>(
   shared: MaybeAccessor<SharedSource<State>>,
   key: Key,
-  id: MaybeAccessor<IdOf<State[Key]>>,
+  id: MaybeAccessor<IdOf<State[Key]> | null | undefined>,
 ): [Accessor<ItemOf<State[Key]> | undefined>, (update: ItemUpdate<ItemOf<State[Key]>>) => void]
 
 /**
