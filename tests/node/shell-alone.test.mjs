@@ -28,11 +28,11 @@ const coreClass = () =>
 
     calls = []
     now = {
-      id: 'a', phase: 'member', role: 'leader', leaderId: 'a', members: ['a'], paused: false, isolated: false, connected: true, access: null, reason: null, waitingForJudge: false, hasState: true, counters: { framesSent: 0 },
+      id: 'a', phase: 'member', role: 'leader', leaderId: 'a', members: ['a'], paused: false, isolated: false, connected: true, pending: 0, access: null, reason: null, waitingForJudge: false, hasState: true, counters: { framesSent: 0 },
     }
 
     constructor(options, transport, hooks, initial, hidden) {
-      Object.assign(this, { options, transport, hooks, hidden, committed: initial, pending: initial })
+      Object.assign(this, { options, transport, hooks, hidden, committed: initial, ahead: initial })
       Core.last = this
       for (const name of ['perform', 'present', 'read', 'destroy', 'close', 'watch', 'simulate', 'receive', 'changed', 'turn', 'free']) {
         this[name] = (...args) => {
@@ -47,10 +47,16 @@ const coreClass = () =>
 
     performer() {}
 
+    isPredicting() {}
+
+    pending() {
+      return this.now.pending
+    }
+
     isNearLimit() {}
 
     provisional() {
-      return this.pending
+      return this.ahead
     }
 
     status() {
@@ -749,7 +755,7 @@ describe('status and ready', () => {
   it('count nothing as pending that the user has not asked for', () => {
     const { node, core, hooks } = make()
     const { pending } = node.status()
-    assert.equal(pending, undefined, 'the core did not say')
+    assert.equal(pending, 0)
     void node.ready
     const [[, ticket]] = core.heard()
     core.now = { ...core.now, pending: 2 }
@@ -841,13 +847,13 @@ describe('the end of a node', () => {
   it('leaves the last state and status readable, and refuses everything else', async () => {
     const { node, core, hooks } = make()
     core.committed = ['x']
-    core.pending = ['x', 'y']
+    core.ahead = ['x', 'y']
     core.now = { ...core.now, phase: 'closed' }
     const end = core.now
     node.close()
     assert.deepEqual(core.heard(), [['close', undefined]])
     hooks.notice('closed')
-    core.committed = core.pending = core.now = 'freed'
+    core.committed = core.ahead = core.now = 'freed'
     assert.deepEqual([node.getState(), node.getProvisionalState(), node.status()], [['x'], ['x', 'y'], end])
     await assert.rejects(node.perform('append'), { code: 'CLOSED' })
     await assert.rejects(node.read(), { code: 'CLOSED' })
