@@ -76,10 +76,10 @@ const EDITS = {
   'an append behind moved items': ({ done }, n) => ({ done: [...done, card(`late${n}`)] }),
 }
 
-/** The least work of several edits, because the first one builds indexes, and a save may come between. */
+/** The least work of several edits, because the first one builds indexes, and a timer may fire meanwhile. */
 const workOf = async (edit, pages) => {
   const counts = []
-  for (let n = 1; n <= 4; n++) {
+  for (let n = 1; n <= 6; n++) {
     await count()
     await edit(n)
     await settle(...pages)
@@ -124,9 +124,14 @@ describe("an edit's work does not grow with the data", () => {
       )
     await t.test('an undo', (t) => assertSameWork(t, rooms, (page) => page.undo()))
     await t.test('a gesture', (t) =>
-      assertSameWork(t, rooms, async (page, n) => {
+      assertSameWork(t, rooms, (page, n) => {
         const end = page.gesture()
-        for (const x of [1, 2, 3]) await page.set('todo', (todo) => changed(todo, 70 + n, { x }))
+        // `settled` sends each move at once, so they fold into one commit. Two commits would cost one
+        // comparison or two, depending on whether they arrive together.
+        for (const x of [1, 2, 3]) {
+          page.set('todo', (todo) => changed(todo, 70 + n, { x }))
+          page.node.settled()
+        }
         end()
       }),
     )
