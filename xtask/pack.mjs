@@ -120,6 +120,7 @@ const source = readFileSync(path.join(root, 'package.json'), 'utf8').replaceAll(
 const manifest = { ...JSON.parse(source), ...links() }
 delete manifest.scripts
 delete manifest.devDependencies
+delete manifest.overrides
 manifest.version = flags.includes('--between-releases') ? version() : release
 manifest.files = ['*']
 writeFileSync(inside('package.json'), `${JSON.stringify(manifest, null, 2)}\n`)
