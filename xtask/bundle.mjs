@@ -47,6 +47,14 @@ const STANDALONE = [
   'view.js',
   'yjs.js',
 ]
+/** @type {import('esbuild').Plugin} */
+const keepDynamicImports = {
+  name: 'dynamic',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^\./ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { external: true } : undefined,
+    ),
+}
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 
@@ -102,6 +110,13 @@ export const bundle = async (folder) => {
       entryPoints: ['shared.js', 'sharednode.js', 'react.js'],
       outdir: '.',
       external: ['./browser.js', './sharedengine.js', './bindings.js', 'react'],
+    }),
+    build({
+      ...common,
+      entryPoints: ['vue.js', 'svelte.js'],
+      outdir: '.',
+      external: ['vue', 'svelte'],
+      plugins: [keepDynamicImports],
     }),
     build({
       ...common,

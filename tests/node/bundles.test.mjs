@@ -157,7 +157,12 @@ const sizeOf = (contents) =>
     buildSync({
       stdin: { contents, resolveDir: packageDir },
       packages: 'external',
-      external: ['./browser.js', './sharedengine.js'],
+      // The entries for Vue and Svelte import bindings.js only on demand.
+      external: [
+        './sharedengine.js',
+        './browser.js',
+        ...(/vue|svelte/.test(contents) ? ['./bindings.js'] : []),
+      ],
       bundle: true,
       minify: true,
       format: 'esm',
@@ -179,6 +184,7 @@ it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons
 
 it('createShared with its hooks, cursors and avatars is at most 12 KB before its engine', (t) => {
   assert.doesNotMatch(read('shared.js'), /^(import|await) /m)
+  for (const name of ['vue.js', 'svelte.js']) assert.doesNotMatch(read(name), /from "\./)
   for (const name of FRAMEWORKS) {
     const people = ['react', 'vue'].includes(name) ? 'Avatars, Cursors' : 'avatars, cursors'
     const bytes = sizeOf(`export { createShared } from './shared.js'

@@ -11,14 +11,17 @@ import { settle, warnings } from './stores.mjs'
 import { snippets } from './support.mjs'
 
 const recipes = await snippets('docs/shared-state.md')
-const { useShared } = await entry('vue')
+const { fromPinia, useShared } = await entry('vue')
 
 /** Runs the recipe that has this text with these imports, and returns its export. */
-const run = (text, imports) => {
+const run = (text, imports, variables = {}) => {
   const { code } = recipes.find(({ code }) => code.includes(text))
   const [, exported] = /^export \w+ (\w+)/m.exec(code)
   const body = code.replace(/^import (.*) from .*/gm, 'const $1 = imports').replace(/^export /m, '')
-  return new Function('imports', `${body}\nreturn ${exported}`)(imports)
+  return new Function('imports', ...Object.keys(variables), `${body}\nreturn ${exported}`)(
+    imports,
+    ...Object.values(variables),
+  )
 }
 
 it('several Zustand stores share one node and one undo history', async (t) => {
@@ -106,7 +109,7 @@ const cards = () => [{ id: 'a', text: '', tags: [] }, { id: 'b' }]
 const MUTABLE = {
   Pinia(page) {
     const store = defineStore('todos', { state: () => ({ cards: cards() }) })(createPinia())
-    page.attach('todos', run('Pinia', vue)(store))
+    run('fromPinia', { fromPinia }, { board: page, useTodos: () => store })
     return vue.toRef(store, 'cards')
   },
   "Vue's useShared": (page) => useShared(page, 'cards'),
@@ -238,7 +241,7 @@ it('a store that moves to another document takes no data with it, in either dire
   const pages = [(await openDocuments(t)).ann, (await openDocuments(t)).ann]
   const store = defineStore('notes', { state: () => ({ notes: [] }) })(createPinia())
   const [detachFirst] = pages.map((page, i) => {
-    const detach = page.attach('notes', run('Pinia', vue)(store))
+    const detach = page.attach('notes', fromPinia(store))
     store.notes.push(`note ${i}`)
     return detach
   })

@@ -4,12 +4,12 @@ import { hostOf } from '../common/hostof.js'
 import { badArgument } from '../common/options.js'
 import { internalsOf, isShared, nodeOf, watchPresence } from '../common/source.js'
 
+export { internalsOf }
 export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'
 export { idsOf, itemOf, setItem } from './record-sources.js'
 export { viewOf } from './viewsource.js'
-export { Mutable } from './mutable.js'
 export { avatars } from './people/avatars.js'
 export { cursors } from './people/cursors.js'
 

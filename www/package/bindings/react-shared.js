@@ -1,38 +1,77 @@
 // React's hooks and components for `createShared`.
-import { createElement, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from 'react'
-import { avatars, cursors, idsOf, itemOf, keyOf, ownDocument, setItem } from './bindings.js'
+import {
+  createElement,
+  forwardRef,
+  useCallback,
+  useEffect,
+  useImperativeHandle,
+  useMemo,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
+import {
+  avatars,
+  cursors,
+  idsOf,
+  internalsOf,
+  itemOf,
+  keyOf,
+  ownDocument,
+  setItem,
+} from './bindings.js'
 
 /** @import * as api from '../types/react.js' */
 /** @import { Source } from './bindings.js' */
 /** @import { Widget } from '../types/shared.js' */
 
-/** @type {typeof api.useShared} */
-export const useShared = (shared, key) => {
-  const { read, first } = keyOf(key)
-  const value = useSyncExternalStore(
-    shared?.subscribe,
-    () => read(shared),
-    () => first(shared),
-  )
-  return [value, useCallback((update) => shared.set(key, update), [shared, key])]
+/** @typedef {{ value: any, base?: Snapshot }} Snapshot An edit has the external value before it. */
+
+/**
+ * This page's own edits are React state, so they render together with the other state of their handler,
+ * effect or transition. Loads and remote changes are an external store, and render at once.
+ * @type {(shared: unknown, source: Source, onEdit: (edit: Snapshot) => void) => Parameters<typeof useSyncExternalStore<Snapshot>>}
+ */
+const externalStore = (shared, { watch, read, first }, onEdit) => {
+  const rendered = { value: first(shared) }
+  let [external, latest] = [rendered, rendered.value]
+  const hasChanged = () => !Object.is(latest, (latest = read(shared)))
+  /** @param {() => void} onChange */
+  const subscribe = (onChange) => {
+    // A hidden Activity has missed changes.
+    onChange()
+    return watch(shared, () => {
+      if (!internalsOf(shared)?.document.isEditing) onChange()
+      else if (hasChanged()) onEdit({ value: latest, base: external })
+    })
+  }
+  return [
+    subscribe,
+    () => (hasChanged() ? (external = { value: latest }) : external),
+    () => rendered,
+  ]
 }
 
 /** @type {(shared: unknown, create: () => Source, keys: unknown[]) => any} */
-const useRecords = (shared, create, keys) => {
-  const { watch, read, first } = useMemo(create, keys)
-  return useSyncExternalStore(
-    useCallback((callback) => watch(shared, callback), [shared, watch]),
-    () => read(shared),
-    () => first(shared),
-  )
+const useValue = (shared, create, keys) => {
+  const [edit, setEdit] = useState(/** @type {Snapshot | undefined} */ (undefined))
+  const store = useMemo(() => externalStore(shared, create(), setEdit), [shared, ...keys])
+  const external = useSyncExternalStore(...store)
+  return (edit?.base === external ? edit : external).value
 }
 
+/** @type {typeof api.useShared} */
+export const useShared = (shared, key) => [
+  useValue(shared, () => keyOf(key), [key]),
+  useCallback((update) => shared.set(key, update), [shared, key]),
+]
+
 /** @type {typeof api.useSharedIds} */
-export const useSharedIds = (shared, key) => useRecords(shared, () => idsOf(key), [key])
+export const useSharedIds = (shared, key) => useValue(shared, () => idsOf(key), [key])
 
 /** @type {typeof api.useSharedItem} */
 export const useSharedItem = (shared, key, id) => [
-  useRecords(shared, () => itemOf(key, id), [key, id]),
+  useValue(shared, () => itemOf(key, id), [key, id]),
   useCallback((update) => setItem(shared, key, id, update), [shared, key, id]),
 ]
 
@@ -45,22 +84,25 @@ export const useDocument = (create, keys = []) => {
 
 /**
  * Returns the ref for the widget's element.
- * @template Options
- * @param {(element: any, options: Options) => Widget<Options>} create
- * @param {Options} options
+ * @param {(element: any, options: any) => Widget<any>} create
+ * @param {object} options
+ * @param {import('react').Ref<any>} ref The app's own.
  */
-const useWidget = (create, options) => {
+const useWidget = (create, options, ref) => {
   const element = useRef(null)
-  const widget = useRef(/** @type {Widget<Options> | null} */ (null))
+  useImperativeHandle(ref, () => element.current, [])
+  const widget = useRef(/** @type {Widget<object> | null} */ (null))
   useEffect(() => (widget.current = create(element.current, options)).destroy, [])
   useEffect(() => widget.current?.update(options))
   return element
 }
 
 /** @type {typeof api.Cursors} */
-export const Cursors = ({ of, view, area, ...attributes }) =>
-  createElement('div', { ...attributes, ref: useWidget(cursors, { of, view, area }) })
+export const Cursors = /* @__PURE__ */ forwardRef(({ of, view, area, ...attributes }, ref) =>
+  createElement('div', { ...attributes, ref: useWidget(cursors, { of, view, area }, ref) }),
+)
 
 /** @type {typeof api.Avatars} */
-export const Avatars = ({ of, ...attributes }) =>
-  createElement('div', { ...attributes, ref: useWidget(avatars, { of }) })
+export const Avatars = /* @__PURE__ */ forwardRef(({ of, ...attributes }, ref) =>
+  createElement('div', { ...attributes, ref: useWidget(avatars, { of }, ref) }),
+)

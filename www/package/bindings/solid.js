@@ -1,11 +1,21 @@
 // Solid primitives for nodes. They take a node, or a function that returns one.
-import { createEffect, createMemo, createSignal, on, onCleanup, sharedConfig } from 'solid-js'
+import {
+  batch,
+  createComputed,
+  createEffect,
+  createMemo,
+  createSignal,
+  on,
+  onCleanup,
+  sharedConfig,
+} from 'solid-js'
 import {
   acquire,
   avatars as showAvatars,
   cursors as showCursors,
   hooksFor,
   idsOf,
+  internalsOf,
   itemOf,
   keyOf,
   ownDocument,
@@ -32,10 +42,13 @@ const useSource = (node, source, selector, isEqual, without) => {
   const [trackRepeats, repeat] = createSignal(undefined, { equals: false })
   const current = createMemo(() => now(node))
   const state = createMemo(on([current, trackChanges], ([one]) => one && read(one)))
-  // Effects do not run on a server.
-  createEffect(
+  // Effects wait for hydration, and do not run on a server. Otherwise it follows from the start.
+  const createWatcher = sharedConfig.context ? createEffect : createComputed
+  createWatcher(
     on(current, (one) => {
       read = source.read
+      // Or an effect would see one hook's new value beside another one's old value.
+      Object.assign(internalsOf(one)?.document ?? {}, { batch })
       if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
       change()
     }),
@@ -83,10 +96,20 @@ export const useView = (node, select) =>
   /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
 /** @type {typeof api.useShared} */
-export const useShared = (shared, key) => [
-  /** @type {any} */ (useSource(/** @type {any} */ (shared), keyOf(key))),
-  (update) => now(shared).set(key, update),
-]
+export const useShared = (shared, key) => {
+  const shown = /** @type {() => any} */ (useSource(/** @type {any} */ (shared), keyOf(key)))
+  const current = () => now(shared).get()[key]
+  // An async handler may outlive its component, and must not write an old value back.
+  let read = shown
+  onCleanup(() => (read = current))
+  return [
+    () => read(),
+    (update) => {
+      now(shared).set(key, update)
+      return current()
+    },
+  ]
+}
 
 /** @type {typeof api.useSharedIds} */
 export const useSharedIds = (shared, key) =>

@@ -3,9 +3,11 @@
 import { onMount, untrack } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
-import { Mutable, acquire, hooksFor, keyOf, ownDocument, steady, viewOf } from './bindings.js'
+import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
 
-export { avatars, cursors, withFirstView } from './bindings.js'
+export { withFirstView } from './bindings.js'
+export { avatars, cursors } from './people/on-demand.js'
+export { fromWritables, useShared } from './svelte-shared.js'
 
 /** @import * as api from '../types/svelte.js' */
 /** @import { AnyNode, UseSource } from './bindings.js' */
@@ -90,32 +92,6 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 /** @type {typeof api.useView} */
 export const useView = (node, select) =>
   /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
-
-/** @type {typeof api.useShared} */
-export const useShared = (shared, key) => {
-  const source = keyOf(key)
-  /**
-   * One for each document, so that an item that the app still holds never writes to the next one.
-   * @type {{ document: unknown, mutable: Mutable } | undefined}
-   */
-  let held
-  const mutable = () => {
-    const document = /** @type {any} */ (typeof shared === 'function' ? shared() : shared)
-    if (!held || held.document !== document) {
-      const shown = /** @type {api.Current<unknown>} */ (useSource(document, source))
-      held = { document, mutable: new Mutable(document, key, () => shown.current) }
-    }
-    return held.mutable
-  }
-  return {
-    get current() {
-      return mutable().value
-    },
-    set current(value) {
-      mutable().value = value
-    },
-  }
-}
 
 /** @type {typeof api.useDocument} */
 export const useDocument = (create, keys = () => undefined) => {

@@ -1,9 +1,6 @@
 // Vue composables for nodes. They take a node, or a ref or a function that has one.
 import {
   computed,
-  customRef,
-  getCurrentInstance,
-  getCurrentScope,
   h,
   onBeforeUnmount,
   onMounted,
@@ -12,19 +9,12 @@ import {
   triggerRef,
   watch,
 } from 'vue'
-import {
-  Mutable,
-  acquire,
-  avatars,
-  cursors,
-  hooksFor,
-  keyOf,
-  ownDocument,
-  steady,
-  viewOf,
-} from './bindings.js'
+import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
+import { avatars, cursors } from './people/on-demand.js'
+import { afterMount, inPage, isHydrating } from './vue-lifecycle.js'
 
 export { withFirstView } from './bindings.js'
+export { fromPinia, useShared } from './vue-shared.js'
 
 /** @import { Ref, SetupContext, ShallowRef } from 'vue' */
 /** @import { Widget } from '../types/shared.js' */
@@ -35,23 +25,9 @@ export { withFirstView } from './bindings.js'
  *   | (() => AnyNode | null | undefined)} MaybeNode
  */
 
-/**
- * Watches something once the component is in a page, which on a server is never; outside of
- * components, at once. What is used in a store goes on when the component that has used it first is
- * gone.
- * @param {() => void} start
- */
-const whenThere = (start) => {
-  const scope = getCurrentScope()
-  if (getCurrentInstance()) onMounted(() => scope?.run(start))
-  else start()
-}
-
 /** @type {UseSource<MaybeNode>} */
 const useSource = (node, source, selector, isEqual, without) => {
-  // A component has an element during setup only if it is hydrating, and must then match the
-  // server's HTML.
-  let read = getCurrentInstance()?.vnode.el ? source.first : source.read
+  let read = isHydrating() ? source.first : source.read
   const changes = shallowRef()
   const current = computed(() => toValue(node))
   const state = computed(() => {
@@ -63,7 +39,8 @@ const useSource = (node, source, selector, isEqual, without) => {
     if (!current.value) return without
     return selector ? keep(selector(state.value)) : state.value
   })
-  whenThere(() => {
+  const whenReady = isHydrating() ? afterMount : inPage
+  whenReady(() => {
     read = source.read
     watch(
       current,
@@ -90,7 +67,7 @@ export const useNode = (make, keys = () => undefined, options = {}) => {
   const key = computed(() => (Array.isArray(keys) ? keys.map(toValue) : toValue(keys)))
   /** @type {ShallowRef<{ key: unknown, node: AnyNode } | undefined>} */
   const held = shallowRef()
-  whenThere(() => {
+  afterMount(() => {
     watch(
       key,
       (key, _, onCleanup) => {
@@ -114,25 +91,10 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 export const useView = (node, select) =>
   /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
-/** @type {typeof api.useShared} */
-export const useShared = (shared, key) => {
-  const shown = /** @type {Ref} */ (useSource(/** @type {any} */ (shared), keyOf(key)))
-  const isHydrating = shallowRef(Boolean(getCurrentInstance()?.vnode.el))
-  whenThere(() => (isHydrating.value = false))
-  // One for each document, so that an item that the app still holds never writes to the next one.
-  const mutable = computed(() => new Mutable(toValue(shared), key, () => shown.value))
-  return customRef(() => ({
-    get: () => (isHydrating.value ? shown.value : mutable.value.value),
-    set: (value) => (mutable.value.value = value),
-  }))
-}
-
 /** @type {typeof api.useDocument} */
 export const useDocument = (create) => {
   const owned = computed(() => ownDocument(create))
-  whenThere(() =>
-    watch(owned, ({ retain }, _, onCleanup) => onCleanup(retain()), { immediate: true }),
-  )
+  inPage(() => watch(owned, ({ retain }, _, onCleanup) => onCleanup(retain()), { immediate: true }))
   return computed(() => owned.value.shared)
 }
 

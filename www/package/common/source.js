@@ -8,7 +8,8 @@
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
- * @property {{ reject(error: ConfluxError, change: {}): void }} document The same for all handles.
+ * @property {{ reject(error: ConfluxError, change: {}): void, isEditing?: boolean }} document The same
+ *   for all handles.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
  * @property {(keyOrChanges: unknown, value: unknown, view?: EditedView) => void} set Like the handle's,

@@ -219,6 +219,13 @@ export interface DocumentSource<State, M extends Methods = any> {
   loaded(): Promise<Node<any, any>>
 }
 
+/** Ends a gesture with `hold`, and merges its edits. Only the first end or cancellation counts. */
+export interface HeldGesture {
+  (): void
+  /** Ends the gesture, and discards all edits since its start. */
+  cancel(): void
+}
+
 /** A shared document. Its functions need no `this`. */
 export interface Shared<State, M extends Methods = any>
   extends SharedSource<State>, DocumentSource<State, M> {
@@ -238,6 +245,12 @@ export interface Shared<State, M extends Methods = any>
   /** Reverts this page's last change, as far as others have not overwritten it. Never rejects. */
   undo(): Promise<void>
   redo(): Promise<void>
+  /**
+   * Starts a gesture for a drag-and-drop library, or joins the one that is running. Until it ends, the
+   * page shows no other changes, keeps its edits to itself, and ignores `undo` and `redo`. A `perform`
+   * runs at once, without those edits. If the page or document closes first, they are dropped.
+   */
+  gesture(options: { hold: true }): HeldGesture
   /** Starts a gesture, such as a drag, which is one undo step. Returns the function that ends it. */
   gesture(): () => void
   /**

@@ -102,7 +102,7 @@ export declare function useUndo(
 export declare function useShared<State, Key extends keyof State & string>(
   shared: MaybeAccessor<SharedSource<State>>,
   key: Key,
-): [Accessor<State[Key]>, (update: Update<State[Key]>) => void]
+): [Accessor<State[Key]>, (update: Update<State[Key]>) => State[Key]]
 
 /**
  * The ids of the records under a key, in their order. It changes only when a record is added, removed

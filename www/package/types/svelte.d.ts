@@ -1,5 +1,6 @@
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type {
+  AttachableStore,
   AvatarsOptions,
   CursorsOptions,
   Shared,
@@ -104,6 +105,14 @@ export declare function useShared<State, Key extends keyof State & string>(
   shared: MaybeGetter<SharedSource<State>>,
   key: Key,
 ): { current: State[Key] }
+
+/** Adapts writable stores for `attach`: `board.attach('todos', fromWritables({ items, title }))`. */
+export declare function fromWritables<State extends object>(stores: {
+  [Key in keyof State]: {
+    set(value: any): unknown
+    subscribe(run: (value: State[Key]) => void): () => void
+  }
+}): AttachableStore<State>
 
 /**
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }), () => room)`.

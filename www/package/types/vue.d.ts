@@ -1,6 +1,7 @@
 import type { DefineComponent, MaybeRefOrGetter, Ref, ShallowRef } from 'vue'
 import type { FirstView, Methods, Node, Present, StateSource, Status, Viewer } from './index.js'
 import type {
+  AttachableStore,
   AvatarsOptions,
   CursorsOptions,
   Shared,
@@ -107,6 +108,11 @@ export declare function useShared<State, Key extends keyof State & string>(
   shared: MaybeRefOrGetter<SharedSource<State>>,
   key: Key,
 ): Ref<State[Key]>
+
+/** Adapts a Pinia store for `attach`: `board.attach('todos', fromPinia(useTodos()))`. */
+export declare function fromPinia<State extends object>(store: {
+  $state: State
+}): AttachableStore<State>
 
 /**
  * Ties a document to a component's lifetime: `useDocument(() => createShared({ … }))`.

@@ -93,6 +93,19 @@ export const setText = (element, text) => {
   if (element.textContent !== text) element.textContent = text
 }
 
+/** @type {(name: string, element: Element) => void} */
+export const checkElement = (name, element) => {
+  if (element?.nodeType !== 1) throw badArgument(name, 'an element', element)
+}
+
+/** @type {(name: string, options: AvatarsOptions) => AvatarsOptions['of']} */
+export const sourceOf = (name, options) => {
+  const source = options?.of
+  if (!('of' in Object(options)) || (source && !isShared(source) && !source.presence))
+    throw badArgument(name, '`of` to be a document of createShared() or a node', source)
+  return source
+}
+
 /** An element with its own styles, which is drawn at most once a frame when presence changes. */
 export class PresenceView {
   #parent
@@ -111,7 +124,7 @@ export class PresenceView {
    * @param {(everybody: readonly Present[]) => void} draw
    */
   constructor(name, parent, css, draw) {
-    if (parent?.nodeType !== 1) throw badArgument(name, 'an element', parent)
+    checkElement(name, parent)
     this.name = name
     this.#parent = parent
     this.#css = css
@@ -134,9 +147,7 @@ export class PresenceView {
 
   /** @param {AvatarsOptions} options */
   follow(options) {
-    const source = options?.of
-    if (!('of' in Object(options)) || (source && !isShared(source) && !source.presence))
-      throw badArgument(this.name, '`of` to be a document of createShared() or a node', source)
+    const source = sourceOf(this.name, options)
     if (source !== this.#source) {
       this.#unwatch?.()
       this.#source = source

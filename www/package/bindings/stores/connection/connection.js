@@ -98,6 +98,11 @@ export class Connection {
    * @type {{ shown: Slices, provisional: unknown, result: [Slices, Slices?] } | undefined}
    */
   #offered
+  /**
+   * Set between `hold` and `resume`, to the freshness of what the store shows meanwhile.
+   * @type {Freshness | undefined}
+   */
+  #held
 
   /**
    * @param {Model} model
@@ -141,7 +146,7 @@ export class Connection {
 
   /** What the store shows. */
   get freshness() {
-    return this.#unshared.isHolding ? 'early' : this.#freshness
+    return this.#unshared.isHolding ? 'early' : (this.#held ?? this.#freshness)
   }
 
   get #hasState() {
@@ -224,6 +229,22 @@ export class Connection {
     return this.#paths.gesture()
   }
 
+  /** Stops updating the store, so that its next edit is based on what it shows now. */
+  hold() {
+    this.flush()
+    this.#held = this.freshness
+  }
+
+  /** The caller must then `diverge()`. */
+  resume() {
+    this.flush()
+    this.#held = undefined
+  }
+
+  get isHeld() {
+    return this.#held !== undefined
+  }
+
   get reporting() {
     return this.#paths.reporting
   }
@@ -291,7 +312,7 @@ export class Connection {
     this.flush()
     this.#session?.scheduler.reset()
     // The node lacks the queued actions, so they would disappear for a moment.
-    if (this.closed || !this.#outbox.isEmpty) return
+    if (this.closed || this.#held || !this.#outbox.isEmpty) return
     const shown = this.#converter.toJson(this.#host.read())
     this.#isPreloaded &&= !isEqual(pick(shown, this.model.keys), this.model.initial)
     const [values, state] = this.#compare(shown)
@@ -316,7 +337,8 @@ export class Connection {
    * @type {(shown: Slices, values: Slices) => void}
    */
   #explainDifference(shown, values) {
-    const action = this.#onlyOwn
+    // A document has no reducer to blame, and reports mutations itself.
+    const action = !this.model.root && this.#onlyOwn
     if (!action || !this.#session || this.#session.options.deserialize) return
     const { node } = this.#session
     if (provisionalOf(node) !== hostOf(node)?.announced || isEqual(shown, values)) return

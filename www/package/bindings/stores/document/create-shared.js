@@ -4,7 +4,7 @@ import { call, fail } from '../../../common/errors.js'
 import { jobs } from '../../../common/finishing.js'
 import { badArgument, checkFunction, describe, invalid } from '../../../common/options.js'
 import { INTERNALS } from '../../../common/source.js'
-import { withoutViews } from '../../mutable.js'
+import { withoutProxies } from '../../mutable/without-proxies.js'
 import { clone, isContainer, isPlain } from '../data/values.js'
 import { Attachment } from './attachment.js'
 import { FIRST_STATUS, SharedDocument } from './shared-document.js'
@@ -63,7 +63,7 @@ const findDocument = (options, loadEngine) => {
 const changesOf = ({ link }, state, keyOrChanges, value) => {
   /** @type {(update: unknown, current: unknown) => any} */
   const resolve = (update, current) =>
-    withoutViews(typeof update === 'function' ? update(current) : update, current, link?.compare)
+    withoutProxies(typeof update === 'function' ? update(current) : update, current, link?.compare)
   if (typeof keyOrChanges === 'string')
     return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
   const changes = resolve(keyOrChanges, state)
@@ -123,7 +123,7 @@ export const createHandle = (options, loadEngine) => {
       const [args, how] = typeof rest[0] === 'number' ? [[], rest[0]] : rest
       const performing = isOnServer
         ? Promise.reject(onServer())
-        : document.perform(method, withoutViews(args), how)
+        : document.perform(method, withoutProxies(args), how)
       if (!callback) return performing
       return void performing.then(
         (change) => call(callback, null, change),
@@ -132,7 +132,7 @@ export const createHandle = (options, loadEngine) => {
     },
     async load(values) {
       if (!isPlain(values ?? {})) throw badArgument('load', 'an object with top-level keys', values)
-      const saved = clone(withoutViews(values ?? {}))
+      const saved = clone(withoutProxies(values ?? {}))
       await loaded()
       return Boolean(await document.link?.saved.load(saved))
     },
@@ -146,13 +146,16 @@ export const createHandle = (options, loadEngine) => {
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
       const listener = () => callback()
-      document.listeners.add(listener)
+      // Nothing changes there, and the requests of a server would each leave a listener behind.
+      if (!isOnServer) document.listeners.add(listener)
       return () => void document.listeners.delete(listener)
     },
     status: () => document.status,
     undo: async () => collected()?.reverse('undo'),
     redo: async () => collected()?.reverse('redo'),
-    gesture() {
+    /** @type {(options?: { hold?: boolean }) => any} */
+    gesture(options) {
+      if (options?.hold) return document.hold()
       const end = collected()?.gesture()
       return () => {
         document.collect()

@@ -9,12 +9,12 @@ import { withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { differenceOf } from '../data/difference.js'
-import { isEqual } from '../data/scope.js'
 import { getIn, isContainer } from '../data/values.js'
 import { userOf } from '../node/document-methods.js'
 import { documentModel, storedDefaults } from '../node/document-model.js'
-import { OPTIONS, OWN_OPTIONS, optionWarnings, valueChecker } from '../node/document-warnings.js'
+import { OPTIONS, OWN_OPTIONS, optionWarnings } from '../node/document-warnings.js'
 import { invertSync } from '../node/node-options.js'
+import { DevelopmentChecks } from './development-checks.js'
 import { DocumentLoad } from './document-load.js'
 
 /** @import { AnyNode, Conflux } from '../../../api/context.js' */
@@ -48,6 +48,9 @@ const nodeOptionsOf = (given) => {
   return { ...options, cluster: name, channel: channel ?? { name: 'broadcast' } }
 }
 
+/** After so many ms, the app has probably forgotten to end a held gesture. */
+const LONG_HOLD = 30_000
+
 /** A node whose token cannot change stops with one of these when the room refuses it. */
 const DENIALS = ['UNAUTHORIZED', 'FORBIDDEN']
 
@@ -68,7 +71,10 @@ export class DocumentLink {
   #warnOnce = warnOnce()
   /** @type {(message: string, topic?: string) => void} */
   #warn = (message, topic) => this.#warnOnce(withAppPaths(message), topic)
-  #checkValues = isDevelopment() ? valueChecker(this.#warn) : undefined
+  /** @type {DevelopmentChecks | undefined} */ checks
+  /** @type {ReturnType<typeof setTimeout> | undefined} */ #holdTimer
+  /** The page is showing the result of its own call, such as an undo. */
+  #isRefreshing = false
   #converter
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
@@ -95,6 +101,13 @@ export class DocumentLink {
     this.#document = document
     this.#credentials = credentialsOf(document.options)
     this.#converter = new Converter(model.parts)
+    if (isDevelopment())
+      this.checks = new DevelopmentChecks(
+        document,
+        model.parts[0].scope,
+        this.#converter,
+        this.#warn,
+      )
     this.#connection = new Connection(
       model,
       {
@@ -146,13 +159,7 @@ export class DocumentLink {
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
     this.#connection.edit({ doc: before }, { doc: after }, 'set')
-    this.#check(after)
-    const isOnStartup =
-      isDevelopment() && globalThis.navigator?.userActivation?.hasBeenActive === false
-    if (isOnStartup && !isEqual(before, after, this.#connection.model.parts[0].scope))
-      this.#warn(
-        "the page has changed a shared document before any user input, so every page that opens will overwrite everybody's data. Put starting values into `initial`, or into a store before you attach it",
-      )
+    this.checks?.edit(before, after)
   }
 
   /**
@@ -171,7 +178,9 @@ export class DocumentLink {
   }
 
   refresh() {
+    this.#isRefreshing = true
     this.#connection.diverge()
+    this.#isRefreshing = false
   }
 
   /** The committed state, as the app knows it. */
@@ -195,7 +204,7 @@ export class DocumentLink {
   updateDefaults() {
     this.#connection.flush()
     this.#readDefinition()
-    this.#connection.diverge()
+    this.refresh()
   }
 
   #readDefinition() {
@@ -203,24 +212,33 @@ export class DocumentLink {
     for (const message of optionWarnings(options)) this.#warnOnce(message)
     const { model } = this.#connection
     model.defaults = storedDefaults(model, defaults, this.#converter)
-    this.#check(state)
-  }
-
-  /** @param {Slices} doc */
-  #check(doc) {
-    const [{ scope }] = this.#connection.model.parts
-    this.#checkValues?.(this.#converter.toJson({ doc }).doc, scope)
+    this.checks?.checkValues(state)
+    this.checks?.findMutations()
   }
 
   /** @param {'undo' | 'redo'} direction */
   async reverse(direction) {
+    if (this.#connection.isHeld) return
     const reversing = this.#connection.undo?.[direction]()
-    this.#connection.diverge()
+    this.refresh()
     await reversing?.catch((error) => this.#reject({ type: direction }, error))
   }
 
   gesture() {
     return this.#connection.gesture()
+  }
+
+  hold() {
+    const message = `a gesture has held the document for ${LONG_HOLD / 1000} s. Nothing is saved or updated until you call its \`end()\` or \`end.cancel()\``
+    this.#holdTimer ??= setTimeout(this.#warn, LONG_HOLD, message)
+    this.#connection.hold()
+  }
+
+  resume() {
+    clearTimeout(this.#holdTimer)
+    this.#holdTimer = undefined
+    this.#connection.resume()
+    this.refresh()
   }
 
   /** @returns {Partial<SharedStatus>} */
@@ -252,10 +270,14 @@ export class DocumentLink {
     return credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
   }
 
-  #show() {
-    if (this.#document.hasEditedView && !this.node?.status().hasState) return
-    this.#document.hasEditedView = false
-    if (!this.#connection.closed) this.#document.show(() => this.#connection.take().doc)
+  #show(isRemote = !this.#isRefreshing) {
+    const [document, connection] = [this.#document, this.#connection]
+    if (connection.closed || connection.isHeld) return
+    if (document.placeholder && !this.node?.status().hasState) return
+    document.placeholder = undefined
+    const show = () => document.show(() => connection.take().doc)
+    if (isRemote && this.checks) this.checks.watchReactions(show)
+    else show()
   }
 
   /**
@@ -274,8 +296,8 @@ export class DocumentLink {
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
-    this.#document.hasEditedView = false
-    this.#show()
+    if (!this.#connection.closed) this.#document.placeholder = undefined
+    this.#show(false)
     this.#document.reject(error, {
       ...change,
       dropped: dropped?.map(({ path, value }) => ({ path: path.slice(1), value })),

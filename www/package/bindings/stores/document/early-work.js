@@ -42,7 +42,7 @@ export class EarlyWork {
 
   /**
    * @param {Slices} changes
-   * @param {Slices} [shown] A first view, if that is what the user has edited.
+   * @param {Slices} [shown] A placeholder state, if that is what the user has edited.
    */
   edit(changes, shown) {
     const last = this.#groups.at(-1)

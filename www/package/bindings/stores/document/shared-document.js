@@ -5,19 +5,19 @@
 // | `idle`    | the defaults, with the edits so far  | waits in memory    |
 // | `loading` | the same, until the engine has come  | waits in memory    |
 // | `open`    | the node's, with the defaults        | is sent            |
-// | `closed`  | the defaults                         | is rejected        |
+// | `closed`  | the defaults, or the last state      | is rejected        |
 //
 // A closed document's node finishes its pending changes in the background. If a component opens the
 // document again meanwhile, it takes that node back: a new one would not show those changes.
 import { call, fail, report, withApplied } from '../../../common/errors.js'
 import { withAppPaths } from '../data/change.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
-import { clone } from '../data/values.js'
+import { clone, pick } from '../data/values.js'
 import { EarlyWork } from './early-work.js'
 
 /** @import { AnyNode } from '../../../api/context.js' */
 /** @import { Presence } from '../../../types/index.js' */
-/** @import { RejectedChange, SharedOptions, SharedStatus } from '../../../types/shared.js' */
+/** @import { HeldGesture, RejectedChange, SharedOptions, SharedStatus } from '../../../types/shared.js' */
 /** @import { EditedView } from '../../../common/source.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -95,11 +95,27 @@ export class SharedDocument {
    * @type {Slices}
    */
   initial = {}
-  /** The state has begun as a first view. It is then better than a node's that has none yet. */
-  hasEditedView = false
+  /**
+   * What the page shows until the node has a state: a first view that the user has edited, or the
+   * last state from before a component released the document.
+   * @type {'first view' | 'last state' | undefined}
+   */
+  placeholder
+  /**
+   * A gesture with `hold`, and the state at its start. The link does not see the edits since.
+   * @type {{ base: Slices, end: HeldGesture } | undefined}
+   */
+  #held
+  /** Listeners are being told of this page's own `set`. */
+  isEditing = false
   status = FIRST_STATUS
   /** @type {Map<string, Attachment>} */ attachments = new Map()
   /** @type {Set<() => void>} */ listeners = new Set()
+  /**
+   * Runs the listeners. A framework may replace it, to update all its hooks together.
+   * @param {() => void} run
+   */
+  batch = (run) => run()
   /**
    * What the listeners have last heard of.
    * @type {unknown[]}
@@ -124,6 +140,8 @@ export class SharedDocument {
     const { options } = handle
     if (this.#phase === 'closed') this.#phase = 'idle'
     if (this.#users.size === 0) this.#handle = handle
+    // A new handle may belong to another user.
+    if (!this.link && !this.#early && !this.#held) this.placeholder = undefined
     this.options = options
     this.addDefaults(defaultsOf(options.initial ?? {}))
   }
@@ -135,7 +153,8 @@ export class SharedDocument {
     )
     this.defaults = [...byPath.values()]
     this.initial = withDefaults({}, this.defaults)
-    this.state = withDefaults(this.link ? this.state : (this.#early?.state ?? {}), this.defaults)
+    const keepsState = this.link || this.#held || this.placeholder
+    this.state = withDefaults(keepsState ? this.state : (this.#early?.state ?? {}), this.defaults)
     this.#isRedefined = true
     queueMicrotask(() => this.#applyDefinition())
   }
@@ -147,6 +166,7 @@ export class SharedDocument {
     this.#attempt(() => {
       if (this.#phase !== 'open') return
       if (this.#format === formatOf(this.options)) return this.link?.updateDefaults()
+      this.#dropHeld()
       this.#unlink()
       this.#open()
     })
@@ -182,6 +202,7 @@ export class SharedDocument {
     if (!released || released.handle.isClosed) return false
     if (this.#format !== formatOf(this.options) || !released.link.reopen()) return false
     this.link = released.link
+    if (this.#held) this.link.hold()
     this.#phase = 'open'
     this.#attempt(() => this.link?.updateDefaults())
     return true
@@ -207,6 +228,7 @@ export class SharedDocument {
     this.#format = formatOf(this.options)
     const early = this.#early
     this.#early = undefined
+    if (this.#held) this.link?.hold()
     if (this.link) early?.send(this.link, this.defaults)
     if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
     this.#earlyPresence = undefined
@@ -220,10 +242,16 @@ export class SharedDocument {
     await this.#loading
     if (this.#users.size > 0) return
     this.#phase = 'closed'
+    this.#dropHeld()
     if (this.#early) this.#dropEarly(this.#error ?? closed())
-    const { link } = this
+    const { link, state, status } = this
     if (link || user.handle.isClosed) this.#released = link && { link, handle: user.handle }
     const closing = this.#unlink()
+    // React's Activity releases the document of a hidden component, and later shows that again.
+    if (link && status.hasState && !user.handle.isClosed) {
+      this.state = state
+      this.placeholder = 'last state'
+    }
     this.notify()
     await closing
     if (this.#released?.link === link) this.#released = undefined
@@ -232,7 +260,7 @@ export class SharedDocument {
   #unlink() {
     const closing = this.link?.close()
     this.link = undefined
-    this.hasEditedView = false
+    this.placeholder = undefined
     this.state = this.initial
     return closing
   }
@@ -240,7 +268,7 @@ export class SharedDocument {
   /** @param {any} error */
   #dropEarly(error) {
     const early = this.#early
-    this.#early = undefined
+    this.#early = this.placeholder = undefined
     this.state = this.initial
     early?.rejectPerforms(error)
     if (early?.count) this.reject(error, { dropped: early.values })
@@ -345,16 +373,61 @@ export class SharedDocument {
     const shown = /** @type {Slices | undefined} */ (view?.state)
     const changes = getChanges(shown ?? this.state)
     const before = shown ?? this.state
+    this.link?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
     if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
     // Edits are sent together as one difference, which would include all that the view shows.
     if (view) this.link?.flush()
     view?.end()
-    this.hasEditedView ||= Boolean(view)
+    if (view) this.placeholder = 'first view'
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
+    if (this.#held) this.#held.base = shown ?? this.#held.base
+    else this.#send(before, changes)
+    this.notify(true)
+  }
+
+  /** @type {(before: Slices, changes: Slices) => void} */
+  #send(before, changes) {
     if (this.link) this.link.edit(before, this.state)
-    else (this.#early ??= new EarlyWork()).edit(changes, shown)
+    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before)
+  }
+
+  /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */
+  hold() {
+    this.#prepare()
+    this.collect()
+    /** @param {boolean} isCommit */
+    const ending = (isCommit) => () => void (this.#held?.end === end && this.#endHeld(isCommit))
+    /** @type {HeldGesture} */
+    const end = Object.assign(ending(true), { cancel: ending(false) })
+    const held = (this.#held ??= { base: this.state, end })
+    this.link?.hold()
     this.notify()
+    return held.end
+  }
+
+  /**
+   * Returns the keys that the gesture has changed, if any.
+   * @param {boolean} isCommit
+   */
+  #endHeld(isCommit) {
+    this.collect()
+    const { state } = this
+    const base = withDefaults(this.#held?.base ?? state, this.defaults)
+    const keys = Object.keys(state).filter((key) => state[key] !== base[key])
+    const changes = keys.length > 0 && pick(state, keys)
+    this.#held = undefined
+    if (!isCommit) this.state = base
+    else if (changes) this.#send(base, changes)
+    this.link?.resume()
+    this.notify()
+    return changes
+  }
+
+  /** Only the app may commit a held gesture, because its lists may contain a placeholder item. */
+  #dropHeld() {
+    const changes = this.#held && this.#endHeld(false)
+    if (changes) this.reject(closed(), { dropped: defaultsOf(changes) })
   }
 
   /** Takes the edits that attached stores have not announced yet. */
@@ -367,16 +440,20 @@ export class SharedDocument {
     this.collect()
     // The node has its keys in the order of their first edits, and the app expects that of `initial`.
     this.state = withDefaults({ ...this.initial, ...take() }, this.defaults)
+    this.link?.checks?.findMutations()
     this.notify()
   }
 
-  notify() {
+  notify(isEdit = false) {
     const status = {
       ...FIRST_STATUS,
       pending: this.#early?.count ?? 0,
       ...this.link?.status(),
       ...(this.#error && { error: this.#error }),
+      ...(this.#held && { canUndo: false, canRedo: false }),
     }
+    status.hasState ||= this.placeholder === 'last state'
+    if (this.#held) status.pending++
     const isNew = Object.entries(status).some(([key, it]) => it !== Reflect.get(this.status, key))
     if (isNew) this.status = status
     const now = [
@@ -390,6 +467,11 @@ export class SharedDocument {
     ]
     if (now.every((value, i) => value === this.#notified[i])) return
     this.#notified = now
-    for (const listener of [...this.listeners]) if (this.listeners.has(listener)) call(listener)
+    const wasEditing = this.isEditing
+    this.isEditing ||= isEdit
+    call(this.batch, () => {
+      for (const listener of [...this.listeners]) if (this.listeners.has(listener)) call(listener)
+    })
+    this.isEditing = wasEditing
   }
 }

@@ -1,0 +1,107 @@
+// Warns in development of code that works with local state, but loses data once that is shared.
+import { enter, isEqual, isLocal } from '../data/scope.js'
+import { isPlain } from '../data/values.js'
+import { valueChecker } from '../node/document-warnings.js'
+import { MutationFinder } from './mutation-finder.js'
+
+/** @import { Converter } from '../data/converter.js' */
+/** @import { Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { SharedDocument } from './shared-document.js' */
+
+/**
+ * The path of the first shared property that differs.
+ * @type {(before: any, after: any, scope: Scope) => string[]}
+ */
+const changedPath = (before, after, scope) => {
+  if (!isPlain(before) || !isPlain(after)) return []
+  const key = Object.keys({ ...before, ...after }).find(
+    (key) => !isLocal(scope, key) && !isEqual(before[key], after[key], enter(scope, key)),
+  )
+  return key === undefined ? [] : [key, ...changedPath(before[key], after[key], enter(scope, key))]
+}
+
+export class DevelopmentChecks {
+  #document
+  #scope
+  #converter
+  #warn
+  #checkValues
+  #mutations = new MutationFinder()
+  #isQueued = false
+  /** How many loads or remote changes the app's watchers may be reacting to. */
+  #reactions = 0
+
+  /**
+   * @param {SharedDocument} document
+   * @param {Scope} scope
+   * @param {Converter} converter
+   * @param {(message: string, topic?: string) => void} warn
+   */
+  constructor(document, scope, converter, warn) {
+    this.#document = document
+    this.#scope = scope
+    this.#converter = converter
+    this.#warn = warn
+    this.#checkValues = valueChecker(warn)
+  }
+
+  /** @param {Slices} doc */
+  checkValues(doc) {
+    this.#checkValues(this.#converter.toJson({ doc }).doc, this.#scope)
+  }
+
+  /** @type {(before: Slices, after: Slices) => void} */
+  edit(before, after) {
+    this.checkValues(after)
+    const isOnStartup = globalThis.navigator?.userActivation?.hasBeenActive === false
+    const path = this.#reactions > 0 || isOnStartup ? changedPath(before, after, this.#scope) : []
+    if (path.length === 0) return
+    if (this.#reactions > 0)
+      this.#warn(
+        `a watcher or effect has changed \`${path.join('.')}\` in response to a load or another user's change. Every page does that, which can erase what others have entered. Make the change in an event handler, or compute the value instead of storing it`,
+        `watcher ${path[0]}`,
+      )
+    else
+      this.#warn(
+        "the page has changed a shared document before any user input, so every page that opens will overwrite everybody's data. Put starting values into `initial`, or into a store before you attach it",
+      )
+  }
+
+  /**
+   * Frameworks run their watchers at once, or in a microtask that they queue during `show`.
+   * @param {() => void} show Shows a load or a remote change.
+   */
+  watchReactions(show) {
+    // What attached stores have changed so far is no reaction.
+    this.#document.collect()
+    this.#reactions++
+    try {
+      show()
+    } finally {
+      queueMicrotask(() => this.#reactions--)
+    }
+  }
+
+  /** Looks for mutations when the running handler has ended. Until then, it may fill what it sets. */
+  afterHandler() {
+    if (this.#isQueued) return
+    this.#isQueued = true
+    queueMicrotask(() => {
+      this.#isQueued = false
+      this.findMutations()
+    })
+  }
+
+  findMutations() {
+    for (const path of this.#mutations.check(this.#document.state)) {
+      let scope = this.#scope
+      const isShared = path.every((key) => !isLocal(scope, key) && (scope = enter(scope, key)))
+      if (isShared)
+        this.#warn(
+          `\`${path.join('.')}\` was mutated in place, so that change may not be saved or shared. Set a changed copy instead`,
+          `mutation ${path[0]}`,
+        )
+    }
+  }
+}

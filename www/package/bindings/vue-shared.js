@@ -1,0 +1,129 @@
+// Vue's `useShared`, and the adapter for Pinia.
+import {
+  computed,
+  customRef,
+  effectScope,
+  isReactive,
+  reactive,
+  shallowRef,
+  toValue,
+  watch,
+} from 'vue'
+import { badArgument } from '../common/options.js'
+import { keyOf } from './key-source.js'
+import { MutableState, TOUCH, mutableStateOf } from './mutable/mutable-state.js'
+import { StoreCopies } from './mutable/store-copies.js'
+import { afterMount, isHydrating } from './vue-lifecycle.js'
+
+/** @import * as api from '../types/vue.js' */
+/** @import { Reactivity } from './mutable/mutable-state.js' */
+
+/**
+ * Vue has no `batch`, but it neither tracks reads nor runs watchers during a list's `push`.
+ * @param {() => void} run
+ */
+const batch = (run) => {
+  /** @type {unknown[]} */
+  const errors = []
+  const push = () => {
+    try {
+      run()
+    } catch (error) {
+      // Vue would never end its batch.
+      errors.push(error)
+    }
+  }
+  reactive(Object.assign([], { push })).push()
+  if (errors.length > 0) throw errors[0]
+}
+
+/**
+ * The app gets Vue's own `reactive` around each proxy, so Vue does all the tracking.
+ * @type {Reactivity}
+ */
+const vue = {
+  wrap: reactive,
+  trigger: ({ proxy }, key) => (reactive(proxy)[key] = TOUCH),
+  batch,
+  states: /* @__PURE__ */ new WeakMap(),
+}
+
+/**
+ * For each document's state, another one for the components that hydrate after it has changed.
+ * @type {WeakMap<MutableState, MutableState>}
+ */
+const lateStates = /* @__PURE__ */ new WeakMap()
+
+/**
+ * Like Pinia's `skipHydrate`, which marks a ref with a private symbol. Without that, Pinia assigns the
+ * server's value to the ref, which would overwrite the document.
+ * @type {<T extends object>(ref: T) => T}
+ */
+const skipHydrate = (ref) =>
+  new Proxy(ref, {
+    getOwnPropertyDescriptor: (_, key) =>
+      typeof key === 'symbol' ? { configurable: true } : Reflect.getOwnPropertyDescriptor(ref, key),
+  })
+
+/** @type {typeof api.useShared} */
+export const useShared = (shared, key) => {
+  const { first } = keyOf(key)
+  const current = computed(() => {
+    const source = toValue(shared)
+    return { source, rendered: first(source), state: mutableStateOf(source, vue) }
+  })
+  /** While the component hydrates, the states that show it what the server has rendered. */
+  let pinned = isHydrating() ? new Set() : undefined
+  const hasHydrated = shallowRef(false)
+  if (pinned)
+    afterMount(() => {
+      const states = pinned ?? []
+      pinned = undefined
+      hasHydrated.value = true
+      for (const state of states) state.unpin()
+    })
+
+  const shownState = () => {
+    const { source, rendered, state } = current.value
+    if (!pinned?.add(state) || state.pin(key, rendered)) return state
+    let late = lateStates.get(state)
+    while (!late?.pin(key, rendered)) lateStates.set(state, (late = new MutableState(source, vue)))
+    pinned.add(late)
+    void hasHydrated.value
+    return late
+  }
+  return skipHydrate(
+    customRef((track) => ({
+      get() {
+        // For `triggerRef`.
+        track()
+        return shownState().get(key)
+      },
+      set: (value) => batch(() => current.value.state.set(key, value)),
+    })),
+  )
+}
+
+/** @type {typeof api.fromPinia} */
+export const fromPinia = (store) => {
+  if (!isReactive(store?.$state)) throw badArgument('fromPinia', 'a store, as in useTodos()', store)
+  const copies = new StoreCopies((value) => (value instanceof Date ? value : reactive(value)))
+  const state = effectScope(true).run(() => computed(() => copies.toData(store.$state)))
+  return {
+    source: store,
+    getState: () => state?.value,
+    setState(changes) {
+      const [values, used] = [Object(store.$state), new Set()]
+      batch(() => {
+        for (const key of Object.keys(changes))
+          values[key] = copies.patch(values[key], changes[key], used)
+      })
+    },
+    subscribe(listener) {
+      // Detached, so that it outlives the component that calls `attach`.
+      const scope = effectScope(true)
+      scope.run(() => watch(() => state?.value, listener))
+      return () => scope.stop()
+    },
+  }
+}
