@@ -1,0 +1,7 @@
+import * as svelte from 'svelte'
+import App from './App.svelte'
+
+export const mount = (target, props) => {
+  const app = svelte.mount(App, { target, props })
+  return { idle: () => scheduler.yield(), data: () => app.all, unmount: () => svelte.unmount(app) }
+}
