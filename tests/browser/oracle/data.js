@@ -31,8 +31,7 @@ export const LETTERS = ['a', 'b', 'c']
 export const SIZES = [{ name: 'small' }, { name: 'large' }]
 
 /** For Vue and Svelte. `state` has the keys above, and `ui` is the component's own reactive object. */
-export const mutations = (state, ui, { random, log }) => {
-  let id = 100
+export const mutations = (state, ui, { random, log, id = 100 }) => {
   const index = (list) => random(list.length || 1)
   const withTodo = (edit) => () => state.todos.length > 0 && edit(state.todos[index(state.todos)])
   const remove = (list, item) => list.includes(item) && list.splice(list.indexOf(item), 1)
