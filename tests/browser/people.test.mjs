@@ -6,7 +6,7 @@ import { listening } from '../relay/app-server.mjs'
 import { serve } from './static.mjs'
 import { launch, openContext, openPage } from './support.mjs'
 
-const [[recipe], [restyled]] = await Promise.all(
+const [[recipe], [restyled, onTop]] = await Promise.all(
   ['js', 'css'].map((it) => snippets('docs/presence.md', it)),
 )
 const POLICY =
@@ -24,6 +24,13 @@ const origin = await serve({ after }, packageDir, {
     `body { height: 2000px } header { height: 100px } main { height: 300px; overflow: auto; border: 7px solid }
     p { margin: 0; padding: 500px 80px } b { display: block; width: 20px; height: 20px } ${restyled.code}`,
   ),
+  '/panel.css': as(
+    'text/css',
+    `main { overflow: visible; background: #eee } p { height: 200px; padding: 0; overflow: auto; background: #cde }
+    b { margin: 150px 80px 500px; background: teal }
+    .dialog { position: fixed; inset: 150px 500px 350px 200px; padding: 20px; background: white; border: solid }`,
+  ),
+  '/on-top.css': as('text/css', onTop.code),
   '/1.svg': as('image/svg+xml', '<svg xmlns="http://www.w3.org/2000/svg"/>'),
   '/store.js': `import conflux from './browser.js'
     addEventListener('securitypolicyviolation', (event) => reportError(new Error(event.violatedDirective)))
@@ -106,6 +113,87 @@ it('a cursor stays on its content through layout, scrolling and zoom, and leaves
   await bob.waitForSelector('[part=cursor]', { state: 'attached' })
   await ann.evaluate('widget.destroy()')
   await noCursor(bob)
+})
+
+/** Two pages in which `p` is a scrolling child. Ann points at `b` inside it. */
+const openPanels = async (t) => {
+  const [ann, bob] = await openTwo(t)
+  for (const page of [ann, bob]) await page.addStyleTag({ url: '/panel.css' })
+  const { x, y } = await boxOf(ann, 'b')
+  await ann.mouse.move(x, y)
+  await pointsAt(bob, 'b')
+  return { ann, bob, x, y }
+}
+const scrollPanel = (page, top) => page.evaluate(`document.querySelector('p').scrollTop = ${top}`)
+
+it('a cursor over a scrolling child shows only where that is scrolled equally', async (t) => {
+  const { ann, bob, x, y } = await openPanels(t)
+  await scrollPanel(bob, 40)
+  await noCursor(bob)
+  await scrollPanel(ann, 40)
+  await pointsAt(bob, 'b', [0, 40])
+  await scrollPanel(ann, 90)
+  await noCursor(bob)
+  await ann.mouse.move(x, y + 100)
+  await pointsAt(bob, 'p', [80, 250])
+
+  // The events of a captured pointer do not tell what is under it.
+  await ann.evaluate(
+    "onpointerdown = (event) => document.querySelector('main').setPointerCapture(event.pointerId)",
+  )
+  await ann.mouse.down()
+  await ann.mouse.move(x, y)
+  await noCursor(bob)
+})
+
+it('over a scrolling child, no cursor passes to or from a release that knows only [x, y]', async (t) => {
+  const { ann, bob } = await openPanels(t)
+  const sent = await ann.evaluate(
+    "node.presence.all().find((it) => it.isOwn).value['conflux:cursor']",
+  )
+  assert.ok(!Number.isFinite(sent[0]), 'such a release shows what starts with two numbers')
+  await ann.evaluate("node.presence.update({ 'conflux:cursor': [80, 150] })")
+  await noCursor(bob)
+  await ann.evaluate("node.presence.update({ 'conflux:cursor': [80, 250] })")
+  await pointsAt(bob, 'p', [80, 250])
+})
+
+for (const [how, code] of [
+  ['its own cursors', "cursors(panel, { of: node, area: 'panel' })"],
+  ['a view', 'widget.update({ of: node, view: () => ({ y: -panel.scrollTop }) })'],
+]) {
+  it(`with ${how}, a scrolling child shows a cursor at any scroll position`, async (t) => {
+    const { ann, bob, x, y } = await openPanels(t)
+    await scrollPanel(bob, 40)
+    await noCursor(bob)
+    for (const page of [ann, bob])
+      await page.evaluate(`import('/shared.js').then(({ cursors }) => {
+        const panel = document.querySelector('p')
+        ${code}
+      })`)
+    await ann.mouse.move(x + 5, y)
+    await pointsAt(bob, 'b', [5, 0])
+  })
+}
+
+it("the guide's z-index, a modal dialog and a popover are above the content and its cursors", async (t) => {
+  const { bob } = await openPanels(t)
+  await bob.evaluate(`window.dialog = document.createElement('dialog')
+    document.querySelector('header').append(Object.assign(dialog, { className: 'dialog' }))
+    dialog.append('Create a board')`)
+  const isOnTop = (code) =>
+    bob.evaluate(`{
+      ${code}
+      const { x, y } = dialog.getBoundingClientRect()
+      document.elementFromPoint(x + 5, y + 5) === dialog
+    }`)
+  assert.equal(await isOnTop('dialog.show()'), false)
+  // Now the hit test finds the cursors too.
+  await bob.evaluate("document.querySelector('conflux-cursors').style.pointerEvents = 'auto'")
+  assert.ok(await isOnTop('dialog.close(); dialog.showModal()'))
+  assert.ok(await isOnTop("dialog.close(); dialog.popover = 'auto'; dialog.showPopover()"))
+  await bob.addStyleTag({ url: '/on-top.css' })
+  assert.ok(await isOnTop('dialog.popover = null; dialog.show()'))
 })
 
 it('a guest keeps a generated name, a color and one cursor through an outage and a reload', async (t) => {

@@ -1,7 +1,10 @@
 // Shares the pointer's place in an element, and shows the pointers of the others there.
 //
 // A point is in CSS pixels from the top left of the element's content, so it does not depend on
-// where the element is, or on how far anything has scrolled. With `view`, it is a point of the canvas.
+// where the element is, or on how far it has scrolled. With `view`, it is a point of the canvas.
+//
+// Over a scrolling child, a point means the same only to those who have scrolled that child equally.
+// It is then sent as `[scroll, x, y]`, which releases that know only `[x, y]` do not show.
 import { listen } from '../../common/listen.js'
 import { PresenceView, createPart, personOf, publish, setText } from './people.js'
 
@@ -40,7 +43,27 @@ const viewOf = ({ view }) => {
   return { x, y, zoom }
 }
 
-/** @type {(element: HTMLElement, pointer: PointerEvent, options: api.CursorsOptions) => number[] | null} */
+/**
+ * The offsets of the scrolling descendants at a point of the viewport, or `''` if there are none.
+ * @type {(parent: Node, x: number, y: number) => string}
+ */
+const scrollAt = (parent, x, y) => {
+  const root = /** @type {Partial<Document>} */ (parent.getRootNode())
+  let offsets = ''
+  // `elementsFromPoint` throws unless the numbers are finite.
+  for (const child of root.elementsFromPoint?.(x | 0, y | 0) ?? []) {
+    if (child === parent || !parent.contains(child)) continue
+    const overflows =
+      child.scrollHeight > child.clientHeight || child.scrollWidth > child.clientWidth
+    const mayScroll = overflows && /auto|scroll/.test(getComputedStyle(child).overflow)
+    if (mayScroll || child.scrollLeft || child.scrollTop)
+      offsets += `${child.scrollLeft | 0} ${child.scrollTop | 0};`
+    if (child.shadowRoot) offsets += scrollAt(child.shadowRoot, x, y)
+  }
+  return offsets
+}
+
+/** @type {(element: HTMLElement, pointer: PointerEvent, options: api.CursorsOptions) => unknown[] | null} */
 const pointIn = (element, { clientX, clientY }, options) => {
   const { left, top, right, bottom, width } = element.getBoundingClientRect()
   // A captured pointer does not leave.
@@ -50,7 +73,25 @@ const pointIn = (element, { clientX, clientY }, options) => {
     (clientX - left) / scale - element.clientLeft + element.scrollLeft - x,
     (clientY - top) / scale - element.clientTop + element.scrollTop - y,
   ].map((length) => Math.round((length / zoom) * 100) / 100)
-  return point.every(Number.isFinite) ? point : null
+  if (!point.every(Number.isFinite)) return null
+  // A canvas may pan by scrolling a child, which its `view` accounts for.
+  const scroll = !options.view && scrollAt(element, clientX, clientY)
+  return scroll ? [scroll, ...point] : point
+}
+
+/**
+ * Whether another user's point can be shown here.
+ * @type {(element: HTMLElement, point: unknown, options: api.CursorsOptions) => boolean}
+ */
+const isShown = (element, point, options) => {
+  if (!Array.isArray(point)) return false
+  const [y, x, scroll = ''] = [...point].reverse()
+  if (![x, y].every(Number.isFinite)) return false
+  const { left, top, width } = element.getBoundingClientRect()
+  const scale = width / element.offsetWidth
+  const clientX = left + (x + element.clientLeft - element.scrollLeft) * scale
+  const clientY = top + (y + element.clientTop - element.scrollTop) * scale
+  return scroll === (options.view ? '' : scrollAt(element, clientX, clientY))
 }
 
 /**
@@ -73,7 +114,7 @@ const createCursor = () =>
 const draw = (layer, element, everybody, options) => {
   const [field, view] = [fieldOf(options), viewOf(options)]
   const others = everybody.filter(
-    ({ isOwn, value }) => !isOwn && [0, 1].every((i) => Number.isFinite(value?.[field]?.[i])),
+    ({ isOwn, value }) => !isOwn && isShown(element, value?.[field], options),
   )
   const items = layer.itemsFor(
     others.map(({ id }) => id),
@@ -83,7 +124,7 @@ const draw = (layer, element, everybody, options) => {
   Object.assign(layer.element.style, { width: '', height: '' })
   const labels = others.map((other, i) => {
     const { name, color } = personOf(other)
-    const point = other.value[field]
+    const point = other.value[field].slice(-2)
     const [x, y] = [point[0] * view.zoom + view.x, point[1] * view.zoom + view.y]
     const label = /** @type {HTMLElement} */ (items[i].lastChild)
     items[i].style.translate = `${x}px ${y}px`
@@ -132,6 +173,7 @@ export const cursors = (element, options) => {
       [document, 'visibilitychange', () => send()],
       // Other content is now under the pointer.
       [document, 'scroll', () => send(pointer)],
+      [document, 'scroll', layer.redraw],
       [window, 'resize', layer.redraw],
     ],
     // Canvas libraries stop the propagation of their events, and `scroll` does not bubble.
