@@ -4,6 +4,7 @@
 // A pending perform has only a predicted action. Its inverse is shown and stored at once, but sent
 // only when the real action is known (`sendAs`): the judge may reject the perform, or give a new
 // item another id than predicted.
+import { traitsOf } from '../common/builtin.js'
 import { hostOf } from '../common/hostof.js'
 import { wantsCopy, withoutCopy } from '../common/listeners.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
@@ -14,9 +15,11 @@ import { checkFunction, describe, invalid } from '../common/options.js'
 /**
  * A recorded perform. `inverse` is known when it has committed, and `pending` resolves when it has
  * settled. `redos` are the steps that can no longer be redone once it has an effect. `timeout` is
- * its error if it has timed out, and may still commit.
+ * its error if it has timed out, and may still commit. `isGesture`: it was performed with `latest`,
+ * so only its result matters, or it reverses such a perform.
  * @typedef {{
  *   optimistic?: boolean,
+ *   isGesture?: boolean,
  *   prediction?: Prediction,
  *   inverse?: Inverse | null,
  *   pending?: Promise<void>,
@@ -47,6 +50,21 @@ const allOrAny = async (performs) => {
 }
 
 /**
+ * Searches for the highest count from 2 to `most` for which `attempt` has a result.
+ * @type {<T>(most: number, attempt: (count: number) => T | undefined) => [count: number, result?: T]}
+ */
+const longest = (most, attempt) => {
+  let [low, high] = [1, most]
+  let best
+  for (let count = most; low < high; count = Math.ceil((low + high) / 2)) {
+    const result = attempt(count)
+    if (result) [low, best] = [count, result]
+    else high = count - 1
+  }
+  return [low, best]
+}
+
+/**
  * @param {Node<any, any>} node
  * @param {UndoOptions<any, any>} options
  */
@@ -60,6 +78,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   const undone = []
   /** @type {WeakMap<Promise<unknown>, Entry>} */
   const entries = new WeakMap()
+  /** @type {Set<Entry>} */
+  const unsettled = new Set()
   /** @type {Set<() => void>} */
   const subscribers = new Set()
   /**
@@ -78,6 +98,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
    */
   let burst = { until: 0 }
   const host = wantsCopy(invert) ? undefined : hostOf(node)
+  const { fold } = traitsOf(invert)
   const readState = () => (host ? host.committed() : node.getState())
   let before = readState()
   let status = { canUndo: false, canRedo: false }
@@ -138,6 +159,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   /** @type {(step: Step, entry: Entry) => void} */
   const settle = (step, entry) => {
     entry.pending = entry.prediction = entry.redos = undefined
+    unsettled.delete(entry)
     if (!entry.inverse) step.delete(entry)
     if (step.size === 0) for (const list of [done, undone]) remove(list, step)
     notify()
@@ -150,12 +172,12 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
    *   name: string,
    *   args: unknown[] | undefined,
    *   options: PerformOptions,
-   *   redos?: Step[],
+   *   known: Pick<Entry, 'redos' | 'isGesture'>,
    * ) => Promise<unknown>}
    */
-  const record = (step, name, args, options, redos) => {
+  const record = (step, name, args, options, known) => {
     /** @type {Entry} */
-    const entry = { optimistic: options.optimistic, redos }
+    const entry = { optimistic: options.optimistic, ...known }
     /** @param {Prediction} prediction */
     const onPredict = (prediction) => {
       // A method without a local effect may still have one on the judge.
@@ -170,6 +192,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     step.add(entry)
     const promise = node.perform(name, args, { ...options, onPredict })
     entries.set(promise, entry)
+    unsettled.add(entry)
     /** @param {unknown} action */
     const finish = (action) => {
       try {
@@ -187,21 +210,67 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   }
 
   /**
+   * The real inverse, or else the predicted one.
+   * @param {Entry} entry
+   */
+  const inverseOf = ({ inverse, prediction }) =>
+    inverse ?? (prediction && invert(prediction.action, prediction.before))
+
+  /**
    * Performs an entry's inverse as part of the opposite step.
    * @type {(entry: Entry, opposite: Step) => Promise<unknown> | undefined}
    */
   const reverse = (entry, opposite) => {
-    const { inverse, pending, prediction, optimistic } = entry
-    if (inverse) return record(opposite, inverse[0], inverse[1], { optimistic })
+    const { inverse, pending, optimistic, isGesture } = entry
+    if (inverse) return record(opposite, inverse[0], inverse[1], { optimistic }, { isGesture })
     if (entry.timeout) return Promise.reject(entry.timeout)
-    const predicted = prediction && invert(prediction.action, prediction.before)
-    const final = () => (entry.timeout ? Promise.reject(entry.timeout) : entry.inverse)
-    if (predicted)
-      return record(opposite, predicted[0], predicted[1], {
-        optimistic,
-        sendAs: pending?.then(final),
-      })
-    return pending?.then(() => reverse(entry, opposite))
+    const predicted = inverseOf(entry)
+    if (!predicted) return pending?.then(() => reverse(entry, opposite))
+    const sendAs = pending?.then(() =>
+      entry.timeout ? Promise.reject(entry.timeout) : entry.inverse,
+    )
+    return record(opposite, predicted[0], predicted[1], { optimistic, sendAs }, { isGesture })
+  }
+
+  /**
+   * Removes as many entries from the front of a queue as one perform can reverse, and starts that.
+   * Only gestures are folded, because `validate` may expect other changes one by one.
+   * @type {(queue: Entry[], opposite: Step) => Promise<unknown> | undefined}
+   */
+  const reverseNext = (queue, opposite) => {
+    const end = queue.findIndex(({ isGesture }) => !isGesture)
+    /** @type {(some: Entry[], state: unknown, maxBytes: number) => Inverse | undefined} */
+    const foldAll = (some, state, maxBytes) => {
+      const inverses = some.map(inverseOf).filter(Boolean)
+      return inverses.length > 0 ? fold?.(inverses, state, maxBytes) : undefined
+    }
+    // Half, because the real inverse may be larger than the predicted one.
+    const maxBytes = (host?.maxBytes ?? 0) / 2
+    const [count, folded] = longest(
+      end < 0 ? queue.length : end,
+      (count) => host && foldAll(queue.slice(0, count), host.provisional(), maxBytes),
+    )
+    const taken = queue.splice(0, count)
+    if (!folded) return reverse(taken[0], opposite)
+
+    // A fold depends on the state, and so on every earlier perform.
+    const earlier = [...unsettled].map(({ pending }) => pending)
+    const final = () =>
+      foldAll(taken, readState(), maxBytes) ?? foldAll(taken, readState(), Infinity)
+    const sendAs = earlier.length > 0 ? Promise.allSettled(earlier).then(final) : undefined
+    const options = { optimistic: taken[0].optimistic, sendAs }
+    return record(opposite, folded[0], folded[1], options, { isGesture: true }).finally(() => {
+      for (const { timeout } of taken) if (timeout) throw timeout
+    })
+  }
+
+  /** @type {(step: Step, opposite: Step) => (Promise<unknown> | undefined)[]} */
+  const reverseStep = (step, opposite) => {
+    const queue = [...step].reverse()
+    if (!fold) return queue.map((entry) => reverse(entry, opposite))
+    const performs = []
+    while (queue.length > 0) performs.push(reverseNext(queue, opposite))
+    return performs
   }
 
   /**
@@ -215,7 +284,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     if (!step) return
     remove(from, step)
     const opposite = add(to)
-    const start = () => [...step].reverse().map((entry) => reverse(entry, opposite))
+    const start = () => reverseStep(step, opposite)
     const unknown = () =>
       [...step].flatMap(
         (entry) => (counts(entry) && !entry.prediction && !entry.inverse && entry.pending) || [],
@@ -284,7 +353,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
         for (const steps of unfinished.values()) steps.push(step)
       }
       add(done, open.step)
-      const promise = record(open.step, name, args, options, [...undone])
+      const isGesture = options.latest !== undefined
+      const promise = record(open.step, name, args, options, { redos: [...undone], isGesture })
       notify()
       return promise
     },

@@ -16,6 +16,9 @@ import { readSaved } from './saved.js'
 /** @typedef {Pick<Runtime, 'missing' | 'isDenied' | 'database' | 'leaveRoom'>} BrowserStorage */
 /** @typedef {NodeHost & { tabs: {}, options: { cluster: string } }} TabHost In a cluster of tabs. */
 
+/** The default of the option `maxActionBytes`. */
+const MAX_ACTION_BYTES = 2 ** 20
+
 export class NodeHost {
   #context
   /**
@@ -76,6 +79,11 @@ export class NodeHost {
   /** The relay's limit for a message in bytes, once the node has connected. */
   get maxMessage() {
     return this.#context.maxMessage ?? Infinity
+  }
+
+  /** The limit for one perform in bytes. */
+  get maxBytes() {
+    return Math.min(this.options.maxActionBytes ?? MAX_ACTION_BYTES, this.maxMessage || Infinity)
   }
 
   /**

@@ -6,6 +6,8 @@
  * @property {(action: any) => boolean} [isOwn] For this action it runs none of the app's code, and
  *   turns JSON into JSON.
  * @property {boolean} [isImmutable] It never mutates a state.
+ * @property {(inverses: any[], state: any, maxBytes: number) => any} [fold] Of an `invert`: returns
+ *   one perform that does to `state` what these do in turn, or nothing if that is too large.
  */
 
 const TRAITS = /* @__PURE__ */ Symbol.for('conflux.traits')

@@ -29,6 +29,7 @@ import { classifyChange } from './slots.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Excerpt } from './excerpt.js' */
 /** @import { IdCounter } from './id-counts.js' */
+/** @import { Path } from './identity.js' */
 /** @import { Trace } from './matching.js' */
 /** @import { Arrival } from './moves.js' */
 /** @import { Edit, Place, SetEdit } from './operations.js' */
@@ -39,6 +40,8 @@ import { classifyChange } from './slots.js'
  * @property {Slices[]} [between] The store's values after each dispatch but the last.
  * @property {() => Draft} [stepwise] The draft after the single steps of the change. Its keys
  *   tell an edited item from one that has taken its place.
+ * @property {(list: Path, previous?: Id) => Id | undefined} [keyAfter] The key of a new item, if
+ *   it has one already.
  */
 /** @typedef {[value: unknown, index: number, cell: Cell]} Inner */
 
@@ -260,7 +263,7 @@ class Comparison {
         const itemScope = enterItem(scope, item, j)
         const shared = toShared(item, itemScope)
         const value = this.#moves?.without(shared, itemScope) ?? shared
-        previous = keyFor(item)
+        previous = this.#context.keyAfter?.(path, previous) ?? keyFor(item)
         this.#edits.push({ op: 'add', path, items: [[previous, value]], ...place })
         this.arrivals.push({ value, scope: itemScope, list: scope, target: list })
         if (value !== shared) inner.push([value, j, new Cell(list, previous, value)])

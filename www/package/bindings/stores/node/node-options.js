@@ -16,6 +16,7 @@ import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
 import { toStorable } from '../data/scope.js'
 import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../data/values.js'
+import { foldUndos } from '../merge/fold-undos.js'
 import { canonical } from '../merge/identity.js'
 import { adopt, applyEdits, invertEdits, withBases, withOrigins } from '../merge/merge-state.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
@@ -66,15 +67,24 @@ export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : d
 /** @param {any} action */
 const hasEdits = (action) => action?.type === CHANGE && Array.isArray(action.edits)
 
-/**
- * `invert` for `createUndo`.
- * @type {(action: any, before: Slices) => ['dispatch', [Action]] | null}
- */
-export const invertSync = /* @__PURE__ */ withoutCopy((action, before) => {
+/** @typedef {['dispatch', [any]]} Inverse */
+
+/** @type {(action: any, before: Slices) => Inverse | null} */
+const invert = (action, before) => {
   if (action?.type !== CHANGE || action.isLoad) return null
   const inverse = action.edits ? invertEdits(action, before) : invertChange(action, before)
   return inverse ? ['dispatch', [inverse]] : null
-})
+}
+
+/** @type {(inverses: Inverse[], state: Slices, maxBytes: number) => Inverse | undefined} */
+const fold = (inverses, state, maxBytes) => {
+  const undos = inverses.map(([, [undo]]) => undo)
+  const folded = foldUndos(undos, state, maxBytes)
+  return folded && ['dispatch', [folded]]
+}
+
+/** `invert` for `createUndo`. */
+export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy(invert), { fold })
 
 /**
  * @param {Model} model

@@ -1,0 +1,129 @@
+// Makes one change of the changes that undo a gesture.
+//
+// The page runs them one by one on its state, as the judge would. The result is the state without the
+// gesture, but with the edits of others. The difference to it is the gesture as a single change, and
+// its inverse has the same guards as any undo. This needs no rules for combining edits.
+import { CHANGE, UNDO } from '../data/change.js'
+import { readParts } from '../data/parts.js'
+import { isEqual } from '../data/scope.js'
+import { META } from '../data/values.js'
+import { compareParts } from './compare.js'
+import { Draft } from './draft.js'
+import { keySource, nameOf } from './identity.js'
+import { judgeEdits } from './merge-judge.js'
+import { invertEdits } from './merge-state.js'
+import { countEdit } from './operations.js'
+import { joinRuns, splitRuns } from './runs.js'
+
+/** @import { Part } from '../data/parts.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Change } from './merge-state.js' */
+/** @import { Edit, PackedEdit } from './operations.js' */
+
+/** @type {(edits: PackedEdit[]) => Change} */
+const asUndo = (edits) => ({ type: CHANGE, label: UNDO, edits })
+
+/** @type {(edits: PackedEdit[], before: Slices) => PackedEdit[]} */
+const inverseOf = (edits, before) => invertEdits(asUndo(edits), before)?.edits ?? []
+
+/** @param {PackedEdit[]} edits */
+const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(asUndo(edits))).length
+
+/** @type {(state: Slices) => Part[]} */
+const partsIn = (state) => {
+  const draft = new Draft(state)
+  /** @type {string[]} */
+  const names = state[META].merge.paths
+  return names.map((name) => ({
+    name,
+    path: name.split('.'),
+    scope: draft.root(name).scope,
+    isSynced: true,
+  }))
+}
+
+/**
+ * The state after an undo, or nothing if the judge would reject it.
+ * @type {(edits: PackedEdit[], state: Slices, parts: Part[]) => Slices | undefined}
+ */
+const resultOf = (edits, state, parts) => {
+  try {
+    return judgeEdits(asUndo(edits), state, parts)[1].state
+  } catch {
+    return undefined
+  }
+}
+
+/**
+ * The edits that lead from one state to another, in which new items have their keys already.
+ * @type {(from: Slices, to: Slices, parts: Part[]) => Edit[]}
+ */
+const editsBetween = (from, to, parts) => {
+  const [draft, result] = [new Draft(from), new Draft(to)]
+  return compareParts(parts, readParts(parts, from), readParts(parts, to), {
+    draft,
+    newKey: keySource(UNDO),
+    stepwise: () => result,
+    keyAfter(path, previous) {
+      const list = result.find(path)
+      if (!list?.isList) return undefined
+      const item = previous === undefined ? list.items[0] : list.item(previous)?.next
+      // As a removal and an insertion, a move would duplicate an item that somebody edits meanwhile.
+      return item && !draft.findMoved(item.path) ? item.key : undefined
+    },
+  })
+}
+
+/**
+ * Counts what `steps` count, instead of setting it.
+ * @type {(edits: Edit[], before: Slices, steps: PackedEdit[]) => Edit[]}
+ */
+const withCounts = (edits, before, steps) => {
+  const draft = new Draft(before)
+  const counters = new Set(steps.flatMap(({ op, path }) => (op === 'count' ? nameOf(path) : [])))
+  return edits.map((edit) =>
+    edit.op === 'set' && counters.has(nameOf(edit.path))
+      ? countEdit(edit.path, draft.find(edit.path)?.value, edit.value)
+      : edit,
+  )
+}
+
+/** @type {(undos: Change[], state: Slices, maxBytes: number) => PackedEdit[]} */
+const foldEdits = (undos, state, maxBytes) => {
+  const parts = partsIn(state)
+  /** @type {PackedEdit[][]} */
+  const accepted = []
+  let target = state
+  for (const { edits } of undos) {
+    const next = resultOf(edits, target, parts)
+    if (next) accepted.push(edits)
+    target = next ?? target
+  }
+  if (accepted.length < 2) return accepted.flat()
+
+  const steps = joinRuns(splitRuns(accepted.flat()))
+  const gesture = withCounts(editsBetween(target, state, parts), target, steps)
+  // The judge takes an undo without edits for a conflict, so a drag that has ended where it began goes
+  // one step back and forth.
+  const direct =
+    gesture.length > 0
+      ? inverseOf(gesture, target)
+      : [...accepted[0], ...inverseOf(accepted[0], state)]
+  // The steps say more exactly what has moved, which matters if others edit the same list meanwhile.
+  const isWasteful = bytesOf(steps) > Math.min(2 * bytesOf(direct), maxBytes)
+  const candidates = isWasteful ? [direct, steps] : [steps, direct]
+  // A comparison may take one item for another, so its result counts only if the keys are right too.
+  return candidates.find((edits) => isEqual(resultOf(edits, state, parts), target)) ?? steps
+}
+
+/**
+ * One change that does to `state` what these do in turn. Returns nothing if it exceeds `maxBytes`, or
+ * if its own inverse does, which could not be split any more.
+ * @type {(undos: Change[], state: Slices, maxBytes: number) => Change | undefined}
+ */
+export const foldUndos = (undos, state, maxBytes) => {
+  if (!state?.[META]?.merge) return undefined
+  const edits = foldEdits(undos, state, maxBytes)
+  const fits = bytesOf(edits) <= maxBytes && bytesOf(inverseOf(edits, state)) <= maxBytes
+  return fits ? asUndo(edits) : undefined
+}
