@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { REACT_18, openModule } from './framework-page.mjs'
 import { launch } from './support.mjs'
 
-const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 2)
+const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 1)
 const STEPS = 150
 const browser = await launch()
 after(() => browser.close())

@@ -78,7 +78,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         'stores.d.ts', 'zustand.cjs', 'zustand.d.cts', 'zustand.d.ts', 'zustand.js',
         'slim.d.ts', 'slim.js', 'shell.cjs', 'socket.io.cjs', 'socket.io.d.cts', 'socket.io.d.ts', 'socket.io.js',
         'asks.d.ts', 'undo.js', 'undo.d.ts', 'effects.js', 'effects.d.ts', 'devtools.js', 'devtools.d.ts', 'offline.js', 'bindings.js', 'vue.js', 'vue.d.ts', 'svelte.js', 'svelte.d.ts', 'solid.js', 'solid.d.ts', 'timer.js', 'ports.js',
-        ...['bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'undo', 'zustand'].map((name) => `${name}.js.map`),
+        ...['bindings', 'browser', 'conflux', 'devtools', 'effects', 'inline', 'offline', 'redux', 'slim', 'svelte', 'undo', 'vue', 'zustand'].map((name) => `${name}.js.map`),
       ].toSorted())
     })
 
@@ -90,8 +90,8 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
       const pinned = {
         'conflux-wasm': ['conflux', 'default'],
         'conflux-wasm/react': ['Avatars', 'Cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
-        'conflux-wasm/vue': ['Avatars', 'Cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
-        'conflux-wasm/svelte': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/vue': ['Avatars', 'Cursors', 'fromPinia', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
+        'conflux-wasm/svelte': ['avatars', 'cursors', 'fromWritables', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/solid': ['avatars', 'cursors', 'useConflux', 'useDocument', 'useNode', 'usePending', 'usePresence', 'useProvisional', 'useShared', 'useSharedIds', 'useSharedItem', 'useStatus', 'useUndo', 'useView', 'withFirstView'],
         'conflux-wasm/redux': ['actionRejected', 'confluxEnhancer', 'createStore', 'invertSync', 'reduxOptions', 'sharedChanged', 'sharedOptions'],
         'conflux-wasm/zustand': ['invertSync', 'shared'],
@@ -118,12 +118,12 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         const require = createRequire(import.meta.url)
         // A stub of React is enough, because the hook is not called.
         mkdirSync('node_modules/react', { recursive: true })
-        writeFileSync('node_modules/react/index.js', 'exports.createElement = exports.useCallback = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
+        writeFileSync('node_modules/react/index.js', 'exports.createElement = exports.useCallback = exports.forwardRef = exports.useImperativeHandle = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
         const stubs = {
-          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, shallowRef, toValue, triggerRef, watch',
-          'solid-js': 'createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
+          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, effectScope, isReactive, reactive, shallowRef, toValue, triggerRef, watch',
+          'solid-js': 'batch, createComputed, createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
           svelte: 'onMount, untrack',
-          'svelte/store': 'toStore',
+          'svelte/store': 'get, toStore',
           'svelte/reactivity': 'createSubscriber',
         }
         for (const [name, exported] of Object.entries(stubs)) {

@@ -199,6 +199,32 @@ const inAll = (version) => [
     ]),
   },
   {
+    reason: 'a list has grown',
+    why: 'Vue and Svelte have adapters for stores, and source maps. The bindings use more of their frameworks.',
+    patch: [
+      [
+        'node/package',
+        'assert.deepEqual(JSON.parse(out), pinned)',
+        `for (const [entry, name] of [['vue', 'fromPinia'], ['svelte', 'fromWritables']])
+          pinned['conflux-wasm/' + entry] = [...pinned['conflux-wasm/' + entry], name].sort()
+        assert.deepEqual(JSON.parse(out), pinned)`,
+      ],
+      [
+        'node/package',
+        'exports.useEffect =',
+        'exports.forwardRef = exports.useImperativeHandle = exports.useEffect =',
+      ],
+      [
+        'node/package',
+        'onMounted, shallowRef',
+        'onMounted, effectScope, isReactive, reactive, shallowRef',
+      ],
+      ['node/package', "'createEffect, ", "'batch, createComputed, createEffect, "],
+      ['node/package', "'toStore'", "'get, toStore'"],
+      ['node/package', "'slim', 'undo', ", "'slim', 'svelte', 'undo', 'vue', "],
+    ],
+  },
+  {
     reason: 'internals',
     why: 'They test single modules, which the package does not export.',
     exclude: [
@@ -275,11 +301,22 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entries for stores now convert unsent changes and visit only what has changed, and a document has methods.',
+      why: 'The entries for stores now convert unsent changes, visit only what has changed and fold undos, and a document has methods.',
       patch: [
-        ['node/redux-page', '34_000', '41_000'],
+        ['node/redux-page', '34_000', '42_000'],
         ['node/redux-page', '33_000', '40_000'],
         ['node/bundles', 'bytes <= 10_000', 'bytes <= 12_000'],
+      ],
+    },
+    {
+      reason: 'size',
+      why: 'It leaves out what is imported on demand, which in Vue and Svelte now includes cursors and avatars.',
+      patch: [
+        [
+          'node/bundles',
+          "'./sharedengine.js']",
+          "'./sharedengine.js', ...(/vue|svelte/.test(contents) ? ['./bindings.js'] : [])]",
+        ],
       ],
     },
     {
@@ -341,7 +378,7 @@ export const EXCEPTIONS = {
       reason: 'size',
       why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
       patch: [
-        ['node/redux-page', '27_000', '41_000'],
+        ['node/redux-page', '27_000', '42_000'],
         ['node/redux-page', '26_000', '40_000'],
       ],
     },

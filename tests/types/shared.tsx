@@ -1,4 +1,6 @@
 // A document is typed from `initial`, in each framework and on the server.
+import { defineStore } from 'pinia'
+import { writable } from 'svelte/store'
 import { openFiles } from 'conflux-wasm/files'
 import {
   Avatars,
@@ -85,6 +87,16 @@ const owned = solid.useDocument(() => board)
 solid.useShared(owned, 'title')[1]((title) => title.trim())
 // @ts-expect-error
 vue.useShared(board, 'likes').value = ''
+
+board.gesture({ hold: true }).cancel()
+addEventListener('pointerdown', board.gesture)
+// @ts-expect-error
+board.gesture().cancel()
+const useTodos = defineStore('todos', { state: () => ({ items: [''] }) })
+board.attach('todos', vue.fromPinia(useTodos()), ['items'])
+board.attach('list', svelte.fromWritables({ items: writable(['']) }), ['items'])
+// @ts-expect-error
+board.attach('list', svelte.fromWritables({ items: writable(['']) }), ['item'])
 
 const options = {
   shared: board,

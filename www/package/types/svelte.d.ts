@@ -123,13 +123,13 @@ export declare function useDocument<State, M extends Methods = any>(
   keys?: () => unknown,
 ): Current<Shared<State, M>>
 
-/** For `use:cursors`: shares the pointer, and shows those of other users. */
+/** An action that shares the pointer, and shows those of other users. */
 export declare function cursors(
   element: HTMLElement,
   options: CursorsOptions,
 ): Widget<CursorsOptions>
 
-/** For `use:avatars`: shows who is present. */
+/** An action that shows who is present. */
 export declare function avatars(
   element: HTMLElement,
   options: AvatarsOptions,

@@ -17,6 +17,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/browser/user.test.mjs",
     "tests/browser/history.test.mjs",
     "tests/browser/own-server.test.mjs",
+    "tests/browser/oracle.test.mjs",
     "tests/browser/crashes.test.mjs",
     "tests/browser/background.test.mjs",
     "tests/browser/cdn.test.mjs",
@@ -58,6 +59,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/documents.test.mjs",
     "tests/relay/edit-cost.test.mjs",
     "tests/node/gestures.test.mjs",
+    "tests/node/held-gesture.test.mjs",
     // The package's layout, and the docs' links.
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",

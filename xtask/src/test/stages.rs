@@ -41,7 +41,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 17] = [
+const SEEDS: [(&str, &str); 20] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -51,6 +51,9 @@ const SEEDS: [(&str, &str); 17] = [
     ("merge-random.", "50"),
     ("merge-lists-random.", "20"),
     ("enhancer-random.", "50"),
+    ("browser/oracle.", "20"),
+    ("mutable-state.", "30"),
+    ("gesture-undo.", "30"),
     ("text-random.", "10"),
     ("node/yjs.", "50"),
     ("node/yjs-compaction.", "50"),

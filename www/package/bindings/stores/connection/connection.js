@@ -53,8 +53,6 @@ import { UnsharedData } from './unshared.js'
 
 /** How long a disconnected node may take to finish its pending actions, in ms. */
 const CLOSE_DELAY = 10_000
-/** The default of `maxActionBytes`. */
-const MAX_ACTION_BYTES = 2 ** 20
 
 /** @type {(a: Slices, b: Slices) => boolean} */
 const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], b[name]))
@@ -454,16 +452,13 @@ export class Connection {
   }
 
   #status() {
-    const { node, options } = this.#session ?? {}
+    const { node } = this
     return {
       freshness: this.freshness,
       committed: /** @type {Slices | undefined} */ (hostOf(node)?.announced),
       isConnected: this.#freshness === 'live' && Boolean(node && progressOf(node).connected),
       showsPrediction: Boolean(this.model.root && hostOf(node)?.hasPendingBesides('dispatch')),
-      maxBytes: Math.min(
-        options?.maxActionBytes ?? MAX_ACTION_BYTES,
-        hostOf(node)?.maxMessage || Infinity,
-      ),
+      maxBytes: hostOf(node)?.maxBytes ?? Infinity,
     }
   }
 
