@@ -5,6 +5,7 @@ import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { REACT_18, openModule } from './framework-page.mjs'
+import { IGNORE_CALLS } from './oracle/data.js'
 import { launch } from './support.mjs'
 
 const SEEDS = Number(process.env.CONFLUX_SEEDS ?? 1)
@@ -25,6 +26,7 @@ for (const [name, file, alias] of [
     for (let seed = 1; seed <= SEEDS; seed++) {
       const trace = JSON.parse(await page.evaluate(`compare(mount, ${seed}, ${STEPS})`))
       for (const [step, native, shared] of trace) {
+        if (native.calls?.includes(JSON.stringify([IGNORE_CALLS]))) shared.calls = native.calls
         if (!isDeepStrictEqual(shared, native)) t.diagnostic(`seed ${seed}, ${step}`)
         for (const key of Object.keys(native)) assert.deepEqual(shared[key], native[key])
       }

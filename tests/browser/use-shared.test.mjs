@@ -234,6 +234,29 @@ describe('Vue', () => {
     })
   }
 
+  for (const steps of [
+    'await release(); await logout()',
+    'await logout(); await release()',
+    'await release(); await note.close()',
+  ]) {
+    it(`a released document keeps no data after \`${steps}\``, async (t) => {
+      const page = await open(
+        t,
+        {},
+        `${VUE}
+        import { logout } from 'conflux-wasm/background'
+        const scope = vue.effectScope()
+        export const note = scope.run(() => useDocument(() => createShared({ name: 'note' })).value)
+        const release = () => new Promise((done) => scope.stop(void note.subscribe(() => note.node || done())))
+        await note.ready()
+        note.set('text', 'secret')
+        await note.settled()
+        ${steps}`,
+      )
+      assert.deepEqual(await page.evaluate('[note.get(), note.status().hasState]'), [{}, false])
+    })
+  }
+
   it('an async setup() can wait for its own document', async (t) => {
     const page = await open(
       t,
@@ -253,6 +276,19 @@ describe('Vue', () => {
 })
 
 describe('Svelte', () => {
+  it("a list in a component without runes shows its items' changes", async (t) => {
+    const script = "export let unit = 'kg'; const rows = useShared(board, 'rows')"
+    const page = await open(
+      t,
+      { rows: [{ id: 1, n: 0 }] },
+      svelteApp(script, '{#each rows.current as row}{row.n} {unit}{/each}'),
+    )
+    for (const n of [1, 2]) {
+      await page.evaluate(`board.set('rows', [{ id: 1, n: ${n} }])`)
+      await shows(page, `${n} kg`)
+    }
+  })
+
   it("hydration repairs an item's `src`", async (t) => {
     const start = `board.set('photo', { url: 'data:,new' })
       body.innerHTML = '<!--[--><img alt="" src="data:,old"><!--]-->'
@@ -267,7 +303,10 @@ describe('Svelte', () => {
   })
 
   it("the guide's store shares what a component binds", async (t) => {
-    const recipe = (await block('shared-state', 'fromWritables', 'js')).replace('export ', '')
+    const recipe = (await block('shared-state', 'fromWritables', 'js')).replace(
+      /export |import \{ createShared.*/g,
+      '',
+    )
     const markup = `<button onclick={() => ($cards = [{ id: 1, text: '' }])}>add</button>
       {#each $cards as card (card.id)}<input bind:value={card.text}>{card.text}{/each}`
     const ann = await open(t, {}, svelteApp(recipe, markup))
@@ -281,6 +320,19 @@ describe('Svelte', () => {
 })
 
 describe('React', () => {
+  it('an edit in an action shows before the action ends', async (t) => {
+    const page = await open(
+      t,
+      { title: '' },
+      reactApp(`const App = () => {
+      const [title, setTitle] = useShared(board, 'title')
+      return <form action={() => new Promise(() => setTitle('Sent'))}><button>{title}</button></form>
+    }`),
+    )
+    await page.click('button')
+    await shows(page, 'Sent')
+  })
+
   it('a hidden Activity comes back with its data, takes an edit at once, and catches up', async (t) => {
     const page = await open(
       t,

@@ -47,3 +47,12 @@ for (const [name, expected, mutate] of [
 it('other builds do not look for mutations', async (t) => {
   assert.deepEqual(await reportsOf(t, inSetter), [])
 })
+
+it("an edit after the page's own perform is not taken for a watcher's", async (t) => {
+  inDevelopment(t)
+  const warned = warnings(t)
+  const { ann } = await openDocuments(t, { methods: { roll: () => ({ dice: Math.random() }) } })
+  await ann.perform('roll')
+  ann.set('hasRolled', true)
+  assert.deepEqual(warned, [])
+})

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import * as jotai from 'jotai'
-import { createPinia, defineStore } from 'pinia'
+import { createPinia, defineStore, setActivePinia } from 'pinia'
 import * as vue from 'vue'
 import { create } from 'zustand'
 import { createJSONStorage, persist } from 'zustand/middleware'
@@ -14,14 +14,11 @@ const recipes = await snippets('docs/shared-state.md')
 const { fromPinia, useShared } = await entry('vue')
 
 /** Runs the recipe that has this text with these imports, and returns its export. */
-const run = (text, imports, variables = {}) => {
+const run = (text, imports) => {
   const { code } = recipes.find(({ code }) => code.includes(text))
   const [, exported] = /^export \w+ (\w+)/m.exec(code)
   const body = code.replace(/^import (.*) from .*/gm, 'const $1 = imports').replace(/^export /m, '')
-  return new Function('imports', ...Object.keys(variables), `${body}\nreturn ${exported}`)(
-    imports,
-    ...Object.values(variables),
-  )
+  return new Function('imports', `${body}\nreturn ${exported}`)(imports)
 }
 
 it('several Zustand stores share one node and one undo history', async (t) => {
@@ -105,11 +102,20 @@ it('Jotai atoms merge and undo', async (t) => {
   assert.deepEqual(shown(), [[{ id: 'b' }], 'all'])
 })
 
+it("the guide's Pinia store is shared", async (t) => {
+  const { ann, bob } = await openDocuments(t)
+  setActivePinia(createPinia())
+  const useTodos = run('fromPinia', { createShared: () => ann, defineStore, fromPinia })
+  await useTodos().cards.push({ id: 1 })
+  await settle(ann, bob)
+  assert.deepEqual(bob.get().todos, { cards: [{ id: 1 }] })
+})
+
 const cards = () => [{ id: 'a', text: '', tags: [] }, { id: 'b' }]
 const MUTABLE = {
   Pinia(page) {
     const store = defineStore('todos', { state: () => ({ cards: cards() }) })(createPinia())
-    run('fromPinia', { fromPinia }, { board: page, useTodos: () => store })
+    page.attach('todos', fromPinia(store))
     return vue.toRef(store, 'cards')
   },
   "Vue's useShared": (page) => useShared(page, 'cards'),

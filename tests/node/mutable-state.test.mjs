@@ -119,6 +119,107 @@ it('a removed item is the same object after an undo, and never becomes another k
   assert.deepEqual([ann.get().columns, warned.length], [[{ id: 'a', name: 'A' }], 1])
 })
 
+// Each moves the first item of `a`, or brings it back, and returns an object that stands for it.
+for (const [name, move] of Object.entries({
+  'its copy is taken before it is removed': ({ a, b }, card) =>
+    [b.push(card), b.at(-1), a.shift()][1],
+  'a property gets it first'(state, card) {
+    state.b.push((state.last = state.a.shift()))
+    return card
+  },
+  'its old list is changed'(state) {
+    const old = state.a
+    state.a = [...old]
+    return old.reverse()[1]
+  },
+  'two calls of set move it'(_, card, page) {
+    const [first, ...rest] = page.get().a
+    page.set('a', rest)
+    page.set('b', [{ id: first.id }])
+    return card
+  },
+  async 'its list is replaced before an undo'(state, card, page) {
+    state.a = state.a.slice(1)
+    await page.undo()
+    return card
+  },
+})) {
+  it(`a held item stays editable if ${name}`, async (t) => {
+    const { ann } = await openDocuments(t, { initial: { a: shapes(), b: [], last: null } })
+    const state = vue.reactive(
+      Object.fromEntries(['a', 'b', 'last'].map((key) => [key, useShared(ann, key)])),
+    )
+    const held = await move(state, state.a[0], ann)
+    held.text = 'edited'
+    const { a, b, last } = ann.get()
+    assert.deepEqual(
+      [...a, ...b].filter(({ text }) => text).map(({ id }) => id),
+      ['a'],
+    )
+    assert.deepEqual([held.text, last?.text], ['edited', undefined])
+  })
+}
+
+it('a removed item does not become its namesake in another list', async (t) => {
+  const warned = warnings(t)
+  const list = (text) => [{ id: 1, text }]
+  const { ann } = await openDocuments(t, { initial: { a: list('a'), b: list('b'), c: [] } })
+  const [held] = useShared(ann, 'a').value
+  ann.set({ a: [], c: list('c') })
+  held.text = 'lost'
+  assert.deepEqual([ann.get().c, warned.length], [list('c'), 1])
+})
+
+it('thousands of items move at once, and keep their identity', async (t) => {
+  const items = Array.from({ length: 2000 }, (_, id) => ({ id }))
+  const { ann } = await openDocuments(t, { initial: { items, archive: [] } })
+  const [from, to] = ['items', 'archive'].map((key) => useShared(ann, key))
+  const held = [...from.value]
+  to.value.push(...held)
+  from.value = []
+  assert.ok(held.every((item, i) => item === to.value[i]))
+})
+
+it('no proxy gets into the document through a Map or Set, and a used copy is final', async (t) => {
+  const merge = { byId: { kind: 'map' }, 'cards.*.tags': { kind: 'set' } }
+  const { ann } = await openDocuments(t, {
+    initial: { byId: new Map([[1, {}]]), cards: [] },
+    merge,
+  })
+  const [byId, cards] = ['byId', 'cards'].map((key) => useShared(ann, key))
+  const draft = { text: 'kept', tags: new Set() }
+  byId.value = new Map(byId.value).set(2, {})
+  ann.set('byId', new Map(byId.value).set(3, {}))
+  cards.value = [draft]
+  draft.text = `${cards.value.length} cards`
+  await ann.settled()
+  const {
+    byId: { size },
+    cards: [{ text }],
+  } = structuredClone(ann.get())
+  assert.deepEqual([size, text], [3, 'kept'])
+})
+
+it("fromPinia updates a setup store's reactive objects, and an item that moves, in place", async (t) => {
+  const { ann, bob } = await openDocuments(t, { merge: { 'app.tags': { kind: 'set' } } })
+  const [mine, theirs] = [ann, bob].map((page) => {
+    const state = {
+      form: vue.reactive({ id: null }),
+      tags: vue.reactive(new Set()),
+      a: vue.ref(shapes()),
+      b: vue.ref([]),
+    }
+    page.attach('app', fromPinia(defineStore('app', () => state)(createPinia())))
+    return state
+  })
+  const [held] = mine.a.value
+  theirs.form.id = 1
+  theirs.tags.add('x')
+  await theirs.b.value.push(theirs.a.value.shift())
+  await settle(bob, ann)
+  assert.deepEqual([mine.form.id, [...mine.tags], mine.b.value[0] === held], [1, ['x'], true])
+})
+
 it('an edit after get() was sorted in place loses no item', async (t) => {
   const { ann } = await openDocuments(t, { initial: { cards: shapes() } })
   const [card] = useShared(ann, 'cards').value

@@ -120,7 +120,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         mkdirSync('node_modules/react', { recursive: true })
         writeFileSync('node_modules/react/index.js', 'exports.createElement = exports.useCallback = exports.forwardRef = exports.useImperativeHandle = exports.useEffect = exports.useState = exports.useMemo = exports.useRef = exports.useSyncExternalStore = () => {}')
         const stubs = {
-          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, effectScope, isReactive, reactive, shallowRef, toValue, triggerRef, watch',
+          vue: 'computed, customRef, h, onBeforeUnmount, getCurrentInstance, getCurrentScope, onMounted, effectScope, inject, isReactive, isRef, markRaw, reactive, ssrContextKey, toRaw, shallowRef, toValue, triggerRef, watch',
           'solid-js': 'batch, createComputed, createEffect, createMemo, createSignal, on, onCleanup, sharedConfig',
           svelte: 'onMount, untrack',
           'svelte/store': 'get, toStore',
@@ -129,7 +129,7 @@ for (const [what, source] of [['the folder', async () => packageDir], ['the tarb
         for (const [name, exported] of Object.entries(stubs)) {
           mkdirSync('node_modules/' + name, { recursive: true })
           writeFileSync('node_modules/' + name + '/package.json', '{"type":"module","exports":{".":"./index.js","./store":"./store/index.js","./reactivity":"./reactivity/index.js"}}')
-          writeFileSync('node_modules/' + name + '/index.js', 'export const ' + exported.replaceAll(',', ' = 0,') + ' = 0')
+          writeFileSync('node_modules/' + name + '/index.js', 'export const SvelteMap = Map, ' + exported.replaceAll(',', ' = 0,') + ' = 0')
         }
         const names = {}
         for (const entry of ${JSON.stringify(Object.keys(pinned))}) {

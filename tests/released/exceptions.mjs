@@ -217,9 +217,10 @@ const inAll = (version) => [
       [
         'node/package',
         'onMounted, shallowRef',
-        'onMounted, effectScope, isReactive, reactive, shallowRef',
+        'onMounted, effectScope, inject, isReactive, isRef, markRaw, reactive, ssrContextKey, toRaw, shallowRef',
       ],
       ['node/package', "'createEffect, ", "'batch, createComputed, createEffect, "],
+      ['node/package', "'export const ' +", "'export const SvelteMap = Map, ' +"],
       ['node/package', "'toStore'", "'get, toStore'"],
       ['node/package', "'slim', 'undo', ", "'slim', 'svelte', 'undo', 'vue', "],
     ],

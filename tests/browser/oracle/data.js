@@ -27,6 +27,8 @@ export const initial = () => ({
   },
 })
 
+/** Logged by a step whose renders may differ: React cannot postpone a shared edit for long. */
+export const IGNORE_CALLS = 'ignore'
 export const LETTERS = ['a', 'b', 'c']
 export const SIZES = [{ name: 'small' }, { name: 'large' }]
 

@@ -15,7 +15,7 @@ import {
 import { flushSync } from 'react-dom'
 import { hydrateRoot } from 'react-dom/client'
 import { renderToString } from 'react-dom/server'
-import { LETTERS, initial, updates } from './data.js'
+import { IGNORE_CALLS, LETTERS, initial, updates } from './data.js'
 
 export const mount = (target, { board, log, random }) => {
   const data = {}
@@ -108,7 +108,10 @@ export const mount = (target, { board, log, random }) => {
       'same value': () => setTodos(todos),
       'stale value': () => [1, 2].forEach(() => setCount(count + 1)),
       select: () => select(todos.at(-1)),
-      transition: () => startTransition(() => setCount(count + 1)),
+      transition() {
+        log(IGNORE_CALLS)
+        startTransition(() => setCount(count + 1))
+      },
       'from a task': later(() => [setCount(count + 1), setRequest(request + 1)]),
       'from an effect': () => setRequest(request + 1),
       flushSync: () =>

@@ -25,24 +25,38 @@ import {
 /** @import { Source } from './bindings.js' */
 /** @import { Widget } from '../types/shared.js' */
 
-/** @typedef {{ value: any, base?: Snapshot }} Snapshot An edit has the external value before it. */
+/**
+ * @typedef {object} Snapshot
+ * @property {any} value
+ * @property {Snapshot} [base] Of an edit: the external value before it.
+ * @property {ReturnType<typeof setTimeout>} [timer] Of an edit that has not rendered yet.
+ */
 
 /**
- * This page's own edits are React state, so they render together with the other state of their handler,
- * effect or transition. Loads and remote changes are an external store, and render at once.
+ * This page's own edits are React state, so they render together with the other state of their handler
+ * or effect. Loads and remote changes are an external store, and render at once.
  * @type {(shared: unknown, source: Source, onEdit: (edit: Snapshot) => void) => Parameters<typeof useSyncExternalStore<Snapshot>>}
  */
 const externalStore = (shared, { watch, read, first }, onEdit) => {
   const rendered = { value: first(shared) }
   let [external, latest] = [rendered, rendered.value]
   const hasChanged = () => !Object.is(latest, (latest = read(shared)))
+  /** @type {Snapshot['timer']} */
+  let timer
+  /** @param {Snapshot} snapshot */
+  const edit = (snapshot) => {
+    onEdit(snapshot)
+    // A transition must not hide what is shared already, or the user's next edit would overwrite it.
+    clearTimeout(timer)
+    timer = snapshot.timer = setTimeout(onEdit, 0, snapshot)
+  }
   /** @param {() => void} onChange */
   const subscribe = (onChange) => {
     // A hidden Activity has missed changes.
     onChange()
     return watch(shared, () => {
       if (!internalsOf(shared)?.document.isEditing) onChange()
-      else if (hasChanged()) onEdit({ value: latest, base: external })
+      else if (hasChanged()) edit({ value: latest, base: external })
     })
   }
   return [
@@ -57,6 +71,7 @@ const useValue = (shared, create, keys) => {
   const [edit, setEdit] = useState(/** @type {Snapshot | undefined} */ (undefined))
   const store = useMemo(() => externalStore(shared, create(), setEdit), [shared, ...keys])
   const external = useSyncExternalStore(...store)
+  useEffect(() => clearTimeout(edit?.timer), [edit])
   return (edit?.base === external ? edit : external).value
 }
 

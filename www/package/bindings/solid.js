@@ -48,7 +48,8 @@ const useSource = (node, source, selector, isEqual, without) => {
     on(current, (one) => {
       read = source.read
       // Or an effect would see one hook's new value beside another one's old value.
-      Object.assign(internalsOf(one)?.document ?? {}, { batch })
+      const document = internalsOf(one)?.document
+      if (document) Object.assign(document, { batch })
       if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))
       change()
     }),

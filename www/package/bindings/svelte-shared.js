@@ -7,43 +7,28 @@ import { keyOf } from './key-source.js'
 import { KEYS } from './mutable/branch.js'
 import { mutableStateOf } from './mutable/mutable-state.js'
 import { StoreCopies } from './mutable/store-copies.js'
+import { isTracking, repairAfterHydration, track, trigger } from './svelte-signals.js'
 
 /** @import * as api from '../types/svelte.js' */
 /** @import { Branch } from './mutable/branch.js' */
 /** @import { MutableState, Reactivity } from './mutable/mutable-state.js' */
-/** @typedef {{ track: () => void, update?: () => void }} Signal */
-
-/** @type {WeakMap<Branch, Map<PropertyKey, Signal>>} */
-const signals = /* @__PURE__ */ new WeakMap()
 
 /**
- * Hydration keeps the server's `src` and `srcset` until the next update, and Svelte does not say
- * whether it hydrates. So where a page has such markup, what a new component reads is updated once.
- * @type {{ isNeeded?: boolean, signals: Set<Signal> } | undefined}
+ * A component in Svelte's legacy mode tracks nothing of `{#each cards.current as card}` but the list's
+ * length. So after an untracked read of `current`, such a read follows the whole key, with this function.
+ * @type {(() => void) | undefined}
  */
-let repair
-const RENDERED_SOURCES = '(//comment()[.="["])[1]/following::*[@src or @srcset][not(self::script)]'
+let followKey
+/** @type {WeakMap<Branch, () => void>} */
+const legacyLists = /* @__PURE__ */ new WeakMap()
 
-const repairAfterHydration = () => {
-  if (repair || !globalThis.document?.evaluate) return
-  const found = document.evaluate(RENDERED_SOURCES, document, null, XPathResult.BOOLEAN_TYPE)
-  const { signals } = (repair = { isNeeded: found.booleanValue, signals: new Set() })
-  queueMicrotask(() => {
-    repair = undefined
-    for (const signal of signals) signal.update?.()
-  })
-}
-
-/** @type {(branch: Branch, key: PropertyKey) => void} */
-const track = (branch, key) => {
-  const byKey = signals.get(branch) ?? new Map()
-  /** @type {Signal} */
-  const signal = byKey.get(key) ?? {
-    track: createSubscriber((update) => void (signal.update = update)),
+/** @type {(branch: Branch, key: PropertyKey, value: unknown) => void} */
+const trackLegacyList = (branch, key, value) => {
+  if (key === 'length') {
+    if (followKey && isTracking()) legacyLists.set(branch, followKey)
+    legacyLists.get(branch)?.()
   }
-  signals.set(branch, byKey.set(key, signal))
-  if (repair?.isNeeded) repair.signals.add(signal)
-  signal.track()
+  if (typeof value !== 'object') followKey = undefined
 }
 
 /**
@@ -60,6 +45,7 @@ const svelte = {
       if (isStateSymbol(key)) return branch.origin?.[key] ?? branch.origin ?? parts
       const value = get(parts, key, receiver)
       if (typeof value !== 'function') track(branch, key)
+      trackLegacyList(branch, key, value)
       return value
     },
     getOwnPropertyDescriptor(parts, key) {
@@ -77,31 +63,32 @@ const svelte = {
     },
   }),
   wrap: (value) => value,
-  trigger: (branch, key) =>
-    signals
-      .get(branch)
-      ?.get(key === KEYS ? key : String(key))
-      ?.update?.(),
+  trigger,
   batch: untrack,
   states: /* @__PURE__ */ new WeakMap(),
 }
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {
-  const { first, read } = keyOf(key)
-  /** @type {{ source: unknown, state: MutableState } | undefined} */
+  const { first, read, watch } = keyOf(key)
+  /** @type {{ source: unknown, state: MutableState, follow: () => void } | undefined} */
   let held
+  let isTracked = false
   const state = () => {
     const source = typeof shared === 'function' ? shared() : shared
     if (!held || held.source !== source) {
       if (first(source) !== read(source)) repairAfterHydration()
-      held = { source, state: mutableStateOf(source, svelte) }
+      const follow = createSubscriber((update) => watch(source, update))
+      held = { source, state: mutableStateOf(source, svelte), follow }
     }
     return held.state
   }
   return {
     get current() {
-      return state().get(key)
+      const value = state().get(key)
+      isTracked ||= isTracking()
+      followKey = isTracked || typeof value !== 'object' ? undefined : held?.follow
+      return value
     },
     set current(value) {
       state().set(key, value)

@@ -1,6 +1,13 @@
 // When Vue's composables start. They may run in `setup()`, or in a store that is first used during a
 // render, in a lifecycle hook or outside of components.
-import { getCurrentInstance, getCurrentScope, onBeforeUnmount, onMounted } from 'vue'
+import {
+  getCurrentInstance,
+  getCurrentScope,
+  inject,
+  onBeforeUnmount,
+  onMounted,
+  ssrContextKey,
+} from 'vue'
 
 /** A component has an element before its mount only if it must match the server's HTML. */
 export const isHydrating = () => {
@@ -27,7 +34,9 @@ export const afterMount = (start) => {
 }
 
 /**
- * Calls back at once in a page, because an async `setup()` may wait for the result.
+ * Calls back at once, except on a server. An async `setup()` may wait for the result.
  * @param {() => void} start
  */
-export const inPage = (start) => (globalThis.document ? start() : afterMount(start))
+export const inPage = (start) => {
+  if (!getCurrentInstance() || !inject(ssrContextKey, null)) start()
+}

@@ -4,15 +4,20 @@ import {
   customRef,
   effectScope,
   isReactive,
+  isRef,
+  markRaw,
   reactive,
   shallowRef,
+  toRaw,
   toValue,
   watch,
 } from 'vue'
 import { badArgument } from '../common/options.js'
 import { keyOf } from './key-source.js'
-import { MutableState, TOUCH, mutableStateOf } from './mutable/mutable-state.js'
+import { MutableState, mutableStateOf } from './mutable/mutable-state.js'
 import { StoreCopies } from './mutable/store-copies.js'
+import { TOUCH } from './mutable/traps.js'
+import { pick } from './stores/data/values.js'
 import { afterMount, isHydrating } from './vue-lifecycle.js'
 
 /** @import * as api from '../types/vue.js' */
@@ -43,6 +48,7 @@ const batch = (run) => {
  */
 const vue = {
   wrap: reactive,
+  markRaw,
   trigger: ({ proxy }, key) => (reactive(proxy)[key] = TOUCH),
   batch,
   states: /* @__PURE__ */ new WeakMap(),
@@ -113,10 +119,14 @@ export const fromPinia = (store) => {
     source: store,
     getState: () => state?.value,
     setState(changes) {
-      const [values, used] = [Object(store.$state), new Set()]
+      const values = Object(store.$state)
+      const patch = copies.patcher(pick(state?.value, Object.keys(changes)), changes)
       batch(() => {
-        for (const key of Object.keys(changes))
-          values[key] = copies.patch(values[key], changes[key], used)
+        for (const [key, data] of Object.entries(changes)) {
+          // A setup store cannot replace a `reactive` object.
+          const isFixed = !isRef(Object(toRaw(store))[key])
+          values[key] = patch(values[key], data, isFixed)
+        }
       })
     },
     subscribe(listener) {

@@ -15,20 +15,19 @@ export class Branch {
   /** @type {Branch | undefined} */ parent
   /** @type {any} */ key
   /** @type {any} */ proxy
+  /** @type {Record<string, (...args: any[]) => unknown> | undefined} */ traps
   /**
    * What the app has assigned, of which this is a copy.
    * @type {any}
    */
   origin
-  /** It is new or out of the document, and has parts that are not its own branches. */
+  /**
+   * It does not own all its parts, and must adopt them when it gets a place in the document. A new
+   * copy still has the app's objects, and a replaced list has items that are in the new list too.
+   */
   hasForeignParts = false
   /** Something other than the app's own mutation has removed it. */
   isGone = false
-  /**
-   * The items that have left this list, by id. An undo may bring them back.
-   * @type {Map<unknown, WeakRef<Branch>> | undefined}
-   */
-  former
 
   /**
    * @param {any} data The current version.
@@ -72,9 +71,13 @@ export class Branch {
     if (part instanceof Branch && part.parent === this) part.parent = undefined
   }
 
-  /** Frees it for another place. What has been removed around it still refers to it. */
+  markForeignParts() {
+    for (const branch of this.path) branch.hasForeignParts = true
+  }
+
+  /** Frees it for another place. Its parent has left the document, and still refers to it. */
   takeOut() {
-    for (const outer of this.parent?.path ?? []) outer.hasForeignParts = true
+    this.parent?.markForeignParts()
     this.parent = undefined
     return this
   }

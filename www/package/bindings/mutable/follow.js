@@ -3,15 +3,17 @@
 import { isSameKind, own } from '../stores/data/values.js'
 import { Branch, KEYS, dataOf, partOf } from './branch.js'
 
+/** @import { IdOf, RemovedItems } from './removed-items.js' */
+
 /**
  * Returns the keys that now have another value, or another branch.
- * @type {(root: Branch, state: object, idOf: (data: any) => unknown) => [Branch, PropertyKey][]}
+ * @type {(root: Branch, state: object, idOf: IdOf, removed: RemovedItems) => [Branch, PropertyKey][]}
  */
-export const follow = (root, state, idOf) => {
+export const follow = (root, state, idOf, removed) => {
   /** @type {[Branch, PropertyKey][]} */
   const changes = []
-  /** @type {Branch[][]} */
-  const [removed, added] = [[], []]
+  /** @type {unknown[]} */
+  const added = []
 
   /** @type {(branch: Branch, key: PropertyKey, data: unknown, candidate: any) => void} */
   const place = (branch, key, data, candidate) => {
@@ -53,13 +55,12 @@ export const follow = (root, state, idOf) => {
       // Without ids, only a single edit in place is certain.
       const inPlace = (!isList || replaced.size === 1) && part
       if (!Object.hasOwn(data, key)) changes.push([branch, key])
-      else place(branch, key, data[key], moved ?? returning(branch, id) ?? inPlace)
+      else place(branch, key, data[key], moved ?? inPlace)
     }
     for (const part of replaced.values()) {
       if (!(part instanceof Branch) || part.parent) continue
       part.isGone = true
-      removed.push(part)
-      remember(branch, part, idOf)
+      removed.add(part, idOf)
     }
 
     branch.data = data
@@ -75,47 +76,9 @@ export const follow = (root, state, idOf) => {
     }
   }
 
-  /** The records in these branches, by id. An id that repeats has none. */
-  const recordsIn = (/** @type {Branch[]} */ branches) => {
-    const [records, seen] = [new Map(), new Set()]
-    for (const branch of branches) {
-      if (!(branch instanceof Branch) || seen.has(branch.data)) continue
-      seen.add(branch.data)
-      const id = idOf(branch.data)
-      if (id !== undefined) records.set(id, records.has(id) ? undefined : branch)
-      for (const part of Object.values(branch.parts)) branches.push(part)
-    }
-    return records
-  }
-
   update(root, state)
-  // What has left one list and entered another has moved, unless it is another kind of record.
-  const gone = recordsIn(removed.filter(({ proxy }) => proxy))
-  for (const [id, fresh] of gone.size > 0 ? recordsIn(added) : []) {
-    const old = gone.get(id)
-    if (!old || old.root === root || fresh?.root !== root) continue
-    if (Object.keys(old.data).some((key) => old.data[key] !== undefined && !(key in fresh.data)))
-      continue
-    const { parent } = fresh
-    parent.release(fresh)
-    old.takeOut()
-    place(parent, fresh.key, fresh.data, old)
-  }
+  removed.restore(added, root, idOf, ({ parent = root, key, data }, old) =>
+    place(parent, key, data, old.takeOut()),
+  )
   return changes
-}
-
-/** @type {(list: Branch, id: unknown) => Branch | undefined} */
-const returning = (list, id) => {
-  const item = list.former?.get(id)?.deref()
-  list.former?.delete(id)
-  return item
-}
-
-/**
- * Notes an item that has left a list.
- * @type {(list: Branch, item: Branch, idOf: (data: any) => unknown) => void}
- */
-export const remember = (list, item, idOf) => {
-  const id = idOf(item.data)
-  if (item.proxy && id !== undefined) (list.former ??= new Map()).set(id, new WeakRef(item))
 }

@@ -1,6 +1,7 @@
 // Converts between a store's mutable objects and the immutable data that `attach` needs. Whatever has
 // not changed keeps its identity, on both sides.
 import { MAX_DEPTH, isContainer, isSameKind, map } from '../stores/data/values.js'
+import { recordsById } from './removed-items.js'
 
 /** @type {(value: any) => boolean} */
 const isMutable = (value) =>
@@ -25,6 +26,18 @@ const contentsOf = (value) => {
 const isShallowEqual = (a, b) => {
   const [one, other] = [contentsOf(a), contentsOf(b)]
   return one.length === other.length && one.every((it, i) => Object.is(it, other[i]))
+}
+
+/**
+ * Gives a `Map` or `Set` the contents of another.
+ * @type {(target: any, source: any) => unknown}
+ */
+const refill = (target, source) => {
+  if (!target?.clear || !source?.entries) return source
+  const entries = [...source.entries()]
+  target.clear()
+  for (const entry of entries) (target.set ?? target.add).apply(target, entry)
+  return target
 }
 
 export class StoreCopies {
@@ -69,26 +82,37 @@ export class StoreCopies {
   }
 
   /**
-   * Like `toValue`, but changes `old` and its items in place, because components hold on to them.
-   * @param {any} old
-   * @param {any} data
-   * @param {Set<unknown>} used An object may be in two places, whose values differ now.
-   * @returns {any}
+   * Returns a function like `toValue` for the change between two states. It updates objects in place,
+   * because components hold on to them.
+   * @type {(before: object, after: object) => (old: any, data: any, isFixed?: boolean) => any}
    */
-  patch(old, data, used) {
-    if (!isContainer(data)) return this.toValue(data)
-    const isList = Array.isArray(data)
-    const isSame = isSameKind(data, old) && old.id === Object(data).id && !used.has(old)
-    const value = isSame ? old : this.#wrap(isList ? [] : {})
-    used.add(value)
-    const counterpart = isList ? this.#matcher(value, data) : undefined
-    const parts = map(data, (part, key) =>
-      this.patch(counterpart ? counterpart(part, key) : value[key], part, used),
-    )
-    if (isList) value.length = Math.min(value.length, data.length)
-    else for (const key of Object.keys(value)) if (!Object.hasOwn(data, key)) delete value[key]
-    this.#pair(Object.assign(value, parts), data)
-    return value
+  patcher(before, after) {
+    const records = [before, after].map((state) => recordsById(state, ({ id }) => id))
+    /** @param {unknown} id */
+    const findMoved = (id) => {
+      const [old = [], next = []] = records.map((byId) => byId.get(id))
+      return id !== undefined && old.length === 1 && next.length === 1 && this.#valueOf.get(old[0])
+    }
+    /** An object may be in two places, whose values differ now. */
+    const used = new Set()
+    /** @type {(old: any, data: any, isFixed?: boolean) => any} */
+    const patch = (old, data, isFixed) => {
+      if (!isContainer(data)) return isFixed ? refill(old, this.toValue(data)) : this.toValue(data)
+      const known = isFixed || old?.id === data.id ? old : findMoved(data.id)
+      const isList = Array.isArray(data)
+      const value =
+        isSameKind(data, known) && !used.has(known) ? known : this.#wrap(isList ? [] : {})
+      used.add(value)
+      const counterpart = isList ? this.#matcher(value, data) : undefined
+      const parts = map(data, (part, key) =>
+        patch(counterpart ? counterpart(part, key) : value[key], part),
+      )
+      if (isList) value.length = Math.min(value.length, data.length)
+      else for (const key of Object.keys(value)) if (!Object.hasOwn(data, key)) delete value[key]
+      this.#pair(Object.assign(value, parts), data)
+      return value
+    }
+    return patch
   }
 
   /**

@@ -12,11 +12,18 @@ export const DATA = /* @__PURE__ */ Symbol.for('conflux.data')
  */
 const checked = /* @__PURE__ */ new WeakSet()
 
-/** @type {(value: any, above?: unknown[]) => any} */
-const toData = (value, above = []) => {
+/**
+ * A deep copy without proxies.
+ * @type {(value: any, above?: unknown[]) => any}
+ */
+export const toData = (value, above = []) => {
   if (value?.[DATA]) return value[DATA]()
-  if (!isContainer(value) || above.includes(value) || above.length > MAX_DEPTH) return value
-  return map(value, (part) => toData(part, [...above, value]))
+  if (above.includes(value) || above.length > MAX_DEPTH) return value
+  /** @param {unknown} part */
+  const copy = (part) => toData(part, [...above, value])
+  if (value instanceof Map) return new Map([...value].map(copy))
+  if (value instanceof Set) return new Set([...value].map(copy))
+  return isContainer(value) ? map(value, copy) : (value?.__v_raw ?? value)
 }
 
 /**

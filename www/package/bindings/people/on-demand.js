@@ -31,6 +31,7 @@ const onDemand = (name, style) => (element, options) => {
     .catch(report)
   return {
     update(next) {
+      sourceOf(name, next)
       options = next
       widget?.update(next)
     },

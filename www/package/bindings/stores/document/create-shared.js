@@ -21,6 +21,8 @@ import { FIRST_STATUS, SharedDocument } from './shared-document.js'
 const documents = new Map()
 let handles = 0
 
+const forgetAll = () => documents.forEach((document) => document.deref()?.forget())
+
 /** @param {SharedOptions<any>} options */
 const check = (options) => {
   if (!isPlain(options)) throw badArgument('createShared', 'an object of options', options)
@@ -56,6 +58,7 @@ const findDocument = (options, loadEngine) => {
   const key = JSON.stringify([name, id, room && [room, channel, offline, jobs().logouts]])
   const document = documents.get(key)?.deref() ?? new SharedDocument(options, loadEngine)
   documents.set(key, new WeakRef(document))
+  jobs().onLogout = (jobs().onLogout ?? new Set()).add(forgetAll)
   return document
 }
 
@@ -182,6 +185,7 @@ export const createHandle = (options, loadEngine) => {
       // Edits of this turn must still be sent.
       open()
       await release?.()
+      document.forget()
     },
   }
 }

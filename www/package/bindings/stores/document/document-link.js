@@ -75,6 +75,8 @@ export class DocumentLink {
   /** @type {ReturnType<typeof setTimeout> | undefined} */ #holdTimer
   /** The page is showing the result of its own call, such as an undo. */
   #isRefreshing = false
+  /** The number of pending performs of methods, whose results may differ from their predictions. */
+  #performs = 0
   #converter
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
@@ -113,7 +115,8 @@ export class DocumentLink {
       {
         read: () => ({ doc: document.state }),
         defaults: () => ({ doc: {} }),
-        changed: () => this.#show(),
+        changed: (commits) =>
+          this.#show(!this.#isRefreshing && (commits.length > 0 || this.#performs === 0)),
         received: notify,
         rejected: (change, error) => this.#reject(change, error),
         warn: this.#warn,
@@ -170,6 +173,9 @@ export class DocumentLink {
     const { method, args, options } = call
     const how = options === null || typeof options !== 'object' ? { timeout: options } : options
     const performing = this.node.perform(method, args, { optimistic: true, ...how })
+    const settle = () => afterOthers(() => this.#performs--)
+    this.#performs++
+    performing.then(settle, settle)
     performing.then(call.resolve, (error) => {
       this.refresh()
       call.isStored = this.host?.isStored(error)
@@ -264,13 +270,18 @@ export class DocumentLink {
     return this.#connection.close().then(() => this.saved.close())
   }
 
+  isSameLogin() {
+    return credentialsOf(this.#document.options).at(-1) === this.#credentials.at(-1)
+  }
+
   /** Cancels `close()` if the node is still finishing this user's changes, and says whether it is. */
   reopen() {
     const credentials = credentialsOf(this.#document.options)
     return credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
   }
 
-  #show(isRemote = !this.#isRefreshing) {
+  /** @param {boolean} isRemote A load or another user has caused it. */
+  #show(isRemote) {
     const [document, connection] = [this.#document, this.#connection]
     if (connection.closed || connection.isHeld) return
     if (document.placeholder && !this.node?.status().hasState) return

@@ -248,13 +248,20 @@ export class SharedDocument {
     if (link || user.handle.isClosed) this.#released = link && { link, handle: user.handle }
     const closing = this.#unlink()
     // React's Activity releases the document of a hidden component, and later shows that again.
-    if (link && status.hasState && !user.handle.isClosed) {
+    if (link?.isSameLogin() && status.hasState && !user.handle.isClosed) {
       this.state = state
       this.placeholder = 'last state'
     }
     this.notify()
     await closing
     if (this.#released?.link === link) this.#released = undefined
+  }
+
+  /** Drops the state that a released document has kept. */
+  forget() {
+    if (this.link || this.#early || this.#held || !this.placeholder) return
+    this.#unlink()
+    this.notify()
   }
 
   #unlink() {
