@@ -8,7 +8,7 @@ import { describe, it } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { needsUnix } from '../needs.mjs'
 import { freePort } from '../node/support.mjs'
-import { block, project, relaysOf, requestToken, visitor } from './app-server.mjs'
+import { block, listening, project, relaysOf, requestToken, visitor } from './app-server.mjs'
 import { eventually, start } from './support.mjs'
 
 const SERVER = `import { methods, reduce } from './app.js'
@@ -181,3 +181,39 @@ it("answers an allowed origin's preflight before Vite does", { skip: needsUnix }
   const { headers } = await fetch(`${site}/conflux/token?room=r`, request)
   assert.equal(headers.get('access-control-allow-credentials'), 'true')
 })
+
+for (const command of ['dev', 'preview']) {
+  const name = `\`vite ${command}\` answers preflights as production does, also while it starts`
+  it(name, { skip: needsUnix }, async (t) => {
+    const options = { path: '/rooms', allowOrigins: ['http://localhost:1234', 'https://app.test'] }
+    // The server's module loads until Vite has received a request.
+    const code = `import { subscribe } from 'node:diagnostics_channel'
+      ${SERVER.replace("data: 'stored'", `...${JSON.stringify(options)}`)}
+      await new Promise((resolve) => {
+        subscribe('http.server.request.start', resolve)
+        console.log('waiting for a request')
+      })`
+    const vite = await startVite(t, command, { 'server.js': code })
+    const production = await listening(t, options)
+    const preflight = async ({ site }, route, origin) => {
+      const { status, headers } = await fetch(site + route, {
+        method: 'OPTIONS',
+        headers: {
+          origin,
+          'access-control-request-method': 'POST',
+          'access-control-request-headers': 'authorization',
+        },
+      })
+      return { status, ...Object.fromEntries(headers), date: undefined }
+    }
+    await vite.logged(/waiting for a request/)
+    // Vite itself allows the last origin.
+    for (const origin of [...options.allowOrigins, 'http://localhost:5678']) {
+      for (const route of ['/rooms/token?room=r', '/rooms/api/rooms/-/files/states']) {
+        const expected = await preflight(production, route, origin)
+        assert.deepEqual(await preflight(vite, route, origin), expected)
+      }
+    }
+    assert.equal((await preflight(vite, '/app.js', 'http://localhost:5678')).status, 204)
+  })
+}

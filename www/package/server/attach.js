@@ -9,7 +9,8 @@ import { Server as TlsServer } from 'node:tls'
 /**
  * Each returns whether the request was its own.
  * @typedef {object} Handlers
- * @property {(request: IncomingMessage, response: ServerResponse) => boolean} [handleRequest]
+ * @property {(request: IncomingMessage, response: ServerResponse, pass: () => void) => boolean} [handleRequest]
+ *   `pass` gives a request that it has taken back to the app.
  * @property {(request: IncomingMessage, socket: Socket, head: Buffer) => boolean} handleUpgrade
  * @property {(request: IncomingMessage) => boolean} isSocket
  */
@@ -60,7 +61,8 @@ export const attach = (server, handlers) => {
   const emit = server.emit.bind(server)
   /** @type {(event: string, ...args: any[]) => boolean} */
   const intercept = (event, ...args) =>
-    (event === 'request' && handlers.handleRequest?.(args[0], args[1])) ||
+    (event === 'request' &&
+      handlers.handleRequest?.(args[0], args[1], () => emit(event, ...args))) ||
     (event === 'upgrade' && handlers.handleUpgrade(args[0], args[1], args[2])) ||
     emit(event, ...args)
   server.emit = intercept

@@ -95,11 +95,16 @@ export class DevServer {
   }
 
   /**
-   * Vite would answer a preflight request first, and without allowing credentials.
-   * @type {(request: IncomingMessage, response: ServerResponse) => boolean}
+   * Vite would answer a preflight request first, and without allowing credentials. Every preflight
+   * waits for a server that is starting, because its path is not known before.
+   * @type {(request: IncomingMessage, response: ServerResponse, pass: () => void) => boolean}
    */
-  handleRequest(request, response) {
-    return request.method === 'OPTIONS' && Boolean(this.#server?.gateway.serve(request, response))
+  handleRequest(request, response, pass) {
+    if (request.method !== 'OPTIONS') return false
+    this.#turn
+      .then(() => this.#server?.gateway.serve(request, response) || pass())
+      .catch(this.#host.report)
+    return true
   }
 
   /** @param {IncomingMessage} request */
