@@ -1,6 +1,8 @@
 // The Vite plugin, which runs `createServer` inside `vite dev` and `vite preview`.
 import path from 'node:path'
-import { resolveConfig, runnerImport } from 'vite'
+// A named import that an old Vite lacks would fail before the plugin can check the version.
+import * as viteApi from 'vite'
+import { fail } from '../common/errors.js'
 import { describe, invalid } from '../common/options.js'
 import { attach } from '../server/attach.js'
 import { KEY_FILE } from '../server/childrelay.js'
@@ -20,13 +22,31 @@ const PRIVATE = [
   'rooms.redb*',
 ].map((pattern) => `**/${pattern}`)
 
+const NO_HTTP_SERVER =
+  'conflux: the plugin cannot serve rooms, because Vite runs in middleware mode, as in Nuxt. ' +
+  'Call createServer() of conflux-wasm/server, and attach it to your HTTP server, or let it ' +
+  'listen on its own port and set `allowOrigins` and `channel.url`. See "Nuxt" in the guide "Your server"'
+/** Nuxt starts two Vite servers, each with its own logger. */
+let hasWarned = false
+
+const checkVersion = () => {
+  const [major, minor] = viteApi.version.split('.').map(Number)
+  // This version added `runnerImport`.
+  if (major > 6 || (major === 6 && minor >= 1)) return
+  throw fail(
+    'MISSING_PEER',
+    `conflux-wasm/vite needs Vite 6.1 or newer, and this is ${viteApi.version}: run ` +
+      '`npm install -D vite@latest`, or run createServer() of conflux-wasm/server beside Vite',
+  )
+}
+
 /**
  * The settings that keep Vite from serving or watching the relay's files.
  * @param {UserConfig['server']} given
  */
 const hideData = async (given) => {
   // A list in the config replaces Vite's own, while two lists are joined.
-  const defaults = await resolveConfig({ configFile: false }, 'serve')
+  const defaults = await viteApi.resolveConfig({ configFile: false }, 'serve')
   const deny = [...(given?.fs?.deny ? [] : defaults.server.fs.deny), ...PRIVATE]
   return { fs: { deny }, ...(given?.watch !== null && { watch: { ignored: PRIVATE } }) }
 }
@@ -67,8 +87,13 @@ const inProject = (module, { root, publicDir, build }) => {
  */
 const serve = (vite, load, allowsDevUsers) => {
   const { config, httpServer, middlewares } = vite
-  // Vitest has this config too. In middleware mode, the app attaches a server of its own.
-  if (!httpServer || process.env.VITEST) return undefined
+  // Vitest has this config too.
+  if (process.env.VITEST) return undefined
+  if (!httpServer) {
+    if (!hasWarned) config.logger.warn(NO_HTTP_SERVER)
+    hasWarned = true
+    return undefined
+  }
   const server = new DevServer(createNode, {
     load: async () => inProject(await load(), config),
     allowsDevUsers,
@@ -92,6 +117,7 @@ const serve = (vite, load, allowsDevUsers) => {
 export const conflux = (options) => {
   if (typeof options?.server !== 'string')
     throw invalid(`\`server\` must be the path of a module, and is ${describe(options?.server)}`)
+  checkVersion()
   let file = ''
   /** @type {DevServer | undefined} */
   let running
@@ -119,7 +145,7 @@ export const conflux = (options) => {
     configurePreviewServer(vite) {
       const { root, resolve } = vite.config
       const config = { root, resolve: { alias: resolve.alias } }
-      serve(vite, async () => (await runnerImport(file, config)).module, false)
+      serve(vite, async () => (await viteApi.runnerImport(file, config)).module, false)
     },
     hotUpdate({ modules, read }) {
       if (this.environment.name !== 'ssr' || !running) return

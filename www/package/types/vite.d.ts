@@ -13,7 +13,7 @@ export interface PluginOptions {
 /**
  * Runs your server inside `vite dev` and `vite preview`. In `vite dev`, it restarts when the module
  * or one of its imports changes, and the rooms are kept. Vite never serves the server's key or the
- * rooms' files. Needs Vite 7 or newer.
+ * rooms' files. Needs Vite 6.1 or newer.
  */
 export declare function conflux(options: PluginOptions): Plugin
 export default conflux
