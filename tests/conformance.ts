@@ -17,6 +17,7 @@ import * as redux from '../www/package/bindings/stores/redux/redux.js'
 import * as server from '../www/package/entries/server.js'
 import * as backend from '../www/package/entries/backend.js'
 import * as shared from '../www/package/entries/shared.js'
+import * as sharedInline from '../www/package/entries/sharedinline.js'
 import * as sharedNode from '../www/package/entries/sharednode.js'
 import * as slim from '../www/package/entries/slim.js'
 import * as socketIo from '../www/package/addons/socket.io.js'
@@ -90,6 +91,7 @@ redux satisfies Entry<
 backend satisfies Entry<typeof backend, typeof backendTypes>
 server satisfies Entry<typeof server, typeof serverTypes>
 shared satisfies Entry<typeof shared, typeof sharedTypes>
+sharedInline satisfies Entry<typeof sharedInline, typeof sharedTypes>
 sharedNode satisfies Entry<typeof sharedNode, typeof sharedTypes>
 slim satisfies Entry<typeof slim, typeof slimTypes>
 socketIo satisfies Entry<typeof socketIo, typeof socketIoTypes>

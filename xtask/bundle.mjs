@@ -12,6 +12,7 @@ const ENTRIES = ['browser.js', 'inline.js', 'slim.js', 'offline.js']
 /** What conflux.js exports for them, by source file. */
 const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
+  './downloadcore.js': 'downloadCore',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
@@ -36,7 +37,6 @@ const STANDALONE = [
   'edge.js',
   'redux.js',
   'zustand.js',
-  'sharedengine.js',
   'undo.js',
   'text.js',
   'collection.js',
@@ -58,14 +58,18 @@ const keepDynamicImports = {
 /** Published only as part of a CommonJS bundle. */
 const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
 
-/** @type {import('esbuild').Plugin} */
-const useShared = {
+/**
+ * Imports these source files from conflux.js.
+ * @param {string[]} files
+ * @returns {import('esbuild').Plugin}
+ */
+const useShared = (files) => ({
   name: 'shared',
   setup: ({ onResolve }) =>
     onResolve({ filter: /^\./ }, (file) =>
-      file.path in SHARED ? { path: './conflux.js', external: true } : undefined,
+      files.includes(file.path) ? { path: './conflux.js', external: true } : undefined,
     ),
-}
+})
 
 /**
  * Replaces the modules in a folder with bundles and source maps.
@@ -102,14 +106,20 @@ export const bundle = async (folder) => {
       entryPoints: ENTRIES,
       outdir: '.',
       external: ['./conflux_bg.inline.js'],
-      plugins: [useShared],
+      plugins: [useShared(Object.keys(SHARED))],
+    }),
+    build({
+      ...common,
+      entryPoints: ['sharedengine.js'],
+      outdir: '.',
+      plugins: [useShared(['./downloadcore.js'])],
     }),
     build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
     build({
       ...common,
-      entryPoints: ['shared.js', 'sharednode.js', 'react.js'],
+      entryPoints: ['shared.js', 'sharedinline.js', 'sharednode.js', 'react.js'],
       outdir: '.',
-      external: ['./browser.js', './sharedengine.js', './bindings.js', 'react'],
+      external: ['./inline.js', './sharedengine.js', './bindings.js', 'react'],
     }),
     build({
       ...common,

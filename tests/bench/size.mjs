@@ -39,12 +39,16 @@ const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 
 
 /** What the README's first example loads before its first paint, and its engine. */
 const ofDocument = async () => {
-  const external = ['react', './browser.js', './sharedengine.js']
+  const external = ['react', './sharedengine.js']
   const options = { bundle: true, minify: true, format: 'esm', write: false }
   const first = "export { createShared } from './shared.js'; export { useShared } from './react.js'"
   const bundles = await Promise.all([
     build({ ...options, external, stdin: { contents: first, resolveDir: packageDir } }),
-    build({ ...options, entryPoints: [path.join(packageDir, 'sharedengine.js')] }),
+    build({
+      ...options,
+      external: ['./conflux.js'],
+      entryPoints: [path.join(packageDir, 'sharedengine.js')],
+    }),
   ])
   return bundles.map(({ outputFiles }) => outputFiles[0].contents)
 }

@@ -45,6 +45,7 @@ const FILES = {
   'timer.js': ['tabs-alone', 'few', 'all'],
   'ports.js': ['tabs-alone', 'few', 'all'],
   'browser.js': ['few'],
+  'downloadcore.js': ['few'],
   'files.cjs': ['files-alone', 'files'],
   'folderlock.cjs': ['files-alone', 'deployments'],
   'sharedserver.cjs': ['shared-server', 'channels'],

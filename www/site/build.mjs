@@ -95,8 +95,6 @@ const playground = async () => {
     entryPoints: [source('playground/worker.js')],
     outdir,
     format: 'iife',
-    // `createShared` gets the inline engine, and never imports this one.
-    external: ['./browser.js'],
     target: 'es2022',
     define: { 'import.meta.url': '""' },
   })

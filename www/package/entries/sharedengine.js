@@ -1,10 +1,10 @@
-// The part of `conflux-wasm/shared` that a page loads on demand.
-import { createUndo } from '../addons/undo.js'
-import { DocumentLink } from '../bindings/stores/document/document-link.js'
+// The part of `conflux-wasm/shared` that a page loads on demand. It must not import browser.js,
+// whose top-level `await` the default targets of Vite 5 and 6 reject.
+import { connector } from './connector.js'
+import { downloadCore } from './downloadcore.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { Connect } from '../bindings/stores/document/shared-document.js' */
 
-/** @type {(conflux: Conflux) => Connect} */
-export const connector = (conflux) => (document) =>
-  new DocumentLink(document, { conflux, createUndo })
+/** @param {Conflux} [conflux] Without it, the WebAssembly module is downloaded. */
+export const start = async (conflux) =>
+  connector(conflux ?? (await downloadCore(new URL('conflux_bg.wasm', import.meta.url))))

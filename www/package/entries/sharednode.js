@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/shared` for Node.js and edge runtimes. It never imports the WebAssembly
 // module, so a server's bundler needs no setting for it.
 import { createHandle } from '../bindings/stores/document/create-shared.js'
-import { connector } from './sharedengine.js'
+import { connector } from './connector.js'
 
 /** @import * as api from '../types/shared.js' */
 

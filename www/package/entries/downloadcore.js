@@ -1,0 +1,56 @@
+// Downloads the WebAssembly module, once for the main entry and all documents.
+// @ts-expect-error The build generates this file.
+import init, { CoreNode } from './conflux.js'
+import { createConflux } from '../api/shell.js'
+import { browser } from '../browser/platform.js'
+import { cannotLoad } from '../common/errors.js'
+
+/** The pause before each retry, in ms. Short, because the app's own code waits too. */
+const PAUSES = [250, 1000]
+
+/** @param {URL} source */
+const download = async (source) => {
+  /**
+   * Why the last attempt failed.
+   * @type {Error | undefined}
+   */
+  let failure
+  let isLoading = false
+
+  const load = async () => {
+    isLoading = true
+    try {
+      // A retry bypasses the cache, which may hold another release's module.
+      await init({ module_or_path: fetch(source, failure && { cache: 'reload' }) })
+      failure = undefined
+    } catch (/** @type {any} */ error) {
+      const hint = `; check that ${source} exists and is from the same release as the scripts`
+      failure = cannotLoad(error, hint)
+    }
+    isLoading = false
+  }
+
+  await load()
+  for (const ms of PAUSES) {
+    if (failure && globalThis.WebAssembly)
+      await new Promise((resolve) => setTimeout(resolve, ms)).then(load)
+  }
+
+  const core = () => {
+    if (!failure) return CoreNode
+    // Lets a later call succeed without a page reload.
+    if (!isLoading) load()
+    throw failure
+  }
+  return createConflux(core, browser)
+}
+
+/** @type {ReturnType<typeof download> | undefined} */
+let downloaded
+
+/**
+ * Resolves with `conflux`, which throws if the download has failed.
+ * @param {URL} source The caller names the file. Otherwise bundlers would also copy it for `inline`
+ *   and `slim`.
+ */
+export const downloadCore = (source) => (downloaded ??= download(source))
