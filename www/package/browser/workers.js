@@ -5,6 +5,9 @@
 let policy
 let hasWarned = false
 
+/** The development server of Vite before 8 moves the package's scripts here, but not its workers. */
+const VITE_CACHE = /\/node_modules\/\..*\/deps\//
+
 /**
  * The policy is private to this file and sees only the package's own URLs, so it checks nothing.
  * @param {URL | string} url
@@ -37,6 +40,7 @@ export const wrapWorker = (Native, onError) =>
      * @param {WorkerOptions} options
      */
     constructor(url, options) {
+      url = new URL(url.href.replace(VITE_CACHE, '/node_modules/conflux-wasm/'))
       const failed = () => {
         if (!hasWarned)
           console.warn(
