@@ -1,16 +1,18 @@
-// The package in SvelteKit with the Cloudflare adapter, configured as docs/bundlers.md says.
-// workerd renders the page.
+// The package in SvelteKit: without configuration, and with the Cloudflare adapter as
+// docs/bundlers.md says. There, workerd renders the page.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { cp, readFile, rm, writeFile } from 'node:fs/promises'
+import { writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { it } from 'node:test'
 import { build } from 'esbuild'
 import { serve } from '../browser/static.mjs'
 import { launch, openPage } from '../browser/support.mjs'
-import { packageDir, snippets } from '../node/support.mjs'
+import { snippets } from '../node/support.mjs'
+import { block } from '../relay/app-server.mjs'
+import { edit, install, likeBetweenTabs, newProfile, startServer } from './projects.mjs'
 
-const folder = path.resolve(packageDir, '../../sveltekit')
+const folder = await install('sveltekit')
 const inside = (name) => path.join(folder, name)
 const npx = (...args) =>
   execFileSync('npx', args, {
@@ -18,18 +20,6 @@ const npx = (...args) =>
     encoding: 'utf8',
     env: { ...process.env, CI: '1', WRANGLER_SEND_METRICS: 'false' },
   })
-
-await cp(new URL('sveltekit', import.meta.url), folder, { recursive: true })
-await rm(inside('node_modules/conflux-wasm'), { recursive: true, force: true })
-npx('--yes', 'pnpm@10', 'install', '--frozen-lockfile', '--config.node-linker=hoisted')
-await cp(packageDir, inside('node_modules/conflux-wasm'), { recursive: true })
-// Svelte's Vite plugin bundles every listed package that has `svelte` as a peer dependency, unless
-// it is told not to.
-const manifest = JSON.parse(await readFile(inside('package.json'), 'utf8'))
-await writeFile(
-  inside('package.json'),
-  JSON.stringify({ ...manifest, dependencies: { 'conflux-wasm': '*' } }),
-)
 
 /** Bundles the worker with Wrangler's export conditions, and returns the page that it renders. */
 const render = async () => {
@@ -68,4 +58,32 @@ it('a Cloudflare Worker renders the initial state, and the page takes over', asy
   await page.waitForFunction('globalThis.isMounted')
   await page.getByText('state 1').click()
   await page.getByText('state 8').waitFor()
+})
+
+it('a document needs no configuration', async (t) => {
+  const config = `import { sveltekit } from '@sveltejs/kit/vite'
+    export default { plugins: [sveltekit()] }`
+  await writeFile(inside('vite.config.js'), config)
+  await edit(t, inside('svelte.config.js'), /.*/s, 'export default {}')
+  // Vite would find the main entry in this page before the test imports it.
+  await edit(t, inside('src/routes/+page.svelte'), /.*/s, '')
+  const browser = await launch()
+  t.after(() => browser.close())
+  const share = async (t, command) => {
+    const { site, hosts } = await startServer(t, folder, ['node_modules/vite/bin/vite.js', command])
+    assert.match(await (await fetch(`${site}/board`)).text(), /0 likes<\/button>/)
+    await likeBetweenTabs(await newProfile(t, browser), `${site}/board`)
+    assert.deepEqual(hosts(), ['127.0.0.1'])
+  }
+
+  await t.test('in development', (t) => share(t, 'dev'))
+  await t.test('after a new import of the main entry, with the setting for that', async (t) => {
+    await edit(t, inside('vite.config.js'), /.*/s, await block('bundlers', 'sveltekit()'))
+    await edit(t, inside('src/lib/board.js'), /^/, "export { conflux } from 'conflux-wasm'\n")
+    await share(t, 'dev')
+  })
+  await t.test('in production', async (t) => {
+    npx('vite', 'build', '--logLevel', 'error')
+    await share(t, 'preview')
+  })
 })

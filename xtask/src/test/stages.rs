@@ -19,8 +19,13 @@ const RELEASES: &[&str] = &[
     "node/sync-releases.",
     "node/yjs-releases.",
 ];
-pub(super) const BUNDLERS: &[&str] =
-    &["tests/packaging/", "engines/angular.", "engines/sveltekit."];
+pub(super) const BUNDLERS: &[&str] = &[
+    "tests/packaging/",
+    "engines/angular.",
+    "engines/nuxt.",
+    "engines/sveltekit.",
+    "engines/vite.",
+];
 const SITE: &[&str] = &["tests/site/", "tests/demo/", "browser/lab."];
 const OPERATORS: &[&str] = &[
     "tests/operations/",

@@ -1,0 +1,7 @@
+<script setup>
+import { board } from './board.js'
+
+onNuxtReady(() => (globalThis.board = board))
+</script>
+
+<template><NuxtPage /></template>

@@ -1,0 +1,3 @@
+import { createShared } from 'conflux-wasm/shared'
+
+export const board = createShared({ name: 'board', initial: { likes: 0 } })
