@@ -158,11 +158,7 @@ const sizeOf = (contents) =>
       stdin: { contents, resolveDir: packageDir },
       packages: 'external',
       // The entries for Vue and Svelte import bindings.js only on demand.
-      external: [
-        './sharedengine.js',
-        './browser.js',
-        ...(/vue|svelte/.test(contents) ? ['./bindings.js'] : []),
-      ],
+      external: ['./sharedengine.js', ...(/vue|svelte/.test(contents) ? ['./bindings.js'] : [])],
       bundle: true,
       minify: true,
       format: 'esm',

@@ -122,6 +122,20 @@ for (const [framework, { app: file }] of Object.entries(FRAMEWORKS)) {
       assert.deepEqual([await page.locator('conflux-cursors').count(), complaints], [1, []])
     })
 
+    it('cursors and avatars still load after a new import of another entry', async (t) => {
+      const app = createApp(framework, { app: component, 'board.js': board })
+      const page = await open(await newProfile(t), await app.serve(t))
+      app.edit(
+        'main.js',
+        /$/,
+        `\nimport * as main from 'conflux-wasm'
+        import * as undo from 'conflux-wasm/undo'
+        globalThis.added = [main, undo]`,
+      )
+      await page.waitForFunction('globalThis.added && board.status().hasState')
+      await page.waitForSelector('[part~=avatar]')
+    })
+
     it('useDocument saves and releases the document that it leaves', async (t) => {
       const address = await createApp(framework, { app: ROUTED[framework] }).serve(t)
       const context = await newProfile(t)

@@ -200,7 +200,7 @@ const inAll = (version) => [
   },
   {
     reason: 'a list has grown',
-    why: 'Vue and Svelte have adapters for stores, and source maps. The bindings use more of their frameworks.',
+    why: 'Vue and Svelte have adapters for stores, and source maps. Documents have an entry for development. The bindings use more of their frameworks.',
     patch: [
       [
         'node/package',
@@ -221,6 +221,7 @@ const inAll = (version) => [
       ],
       ['node/package', "'createEffect, ", "'batch, createComputed, createEffect, "],
       ['node/package', "'export const ' +", "'export const SvelteMap = Map, ' +"],
+      ['node/package', "'slim.d.ts',", "'sharedinline.js', 'sharedinline.js.map', 'slim.d.ts',"],
       ['node/package', "'toStore'", "'get, toStore'"],
       ['node/package', "'slim', 'undo', ", "'slim', 'svelte', 'undo', 'vue', "],
     ],
