@@ -1,6 +1,7 @@
 // Shows a state that a server has rendered, until the page's own node has a better one. The node
 // never sees that state, so it cannot store or send it.
 import { CONNECTING } from '../common/connecting.js'
+import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
 import { INTERNALS, internalsOf, isShared, nodeOf } from '../common/source.js'
 
@@ -10,14 +11,14 @@ import { INTERNALS, internalsOf, isShared, nodeOf } from '../common/source.js'
 
 /**
  * The nodes and documents that have shown their own state. They never go back.
- * @type {WeakSet<object>}
+ * @type {WeakMap<object, true>}
  */
-const live = /* @__PURE__ */ new WeakSet()
+const live = /* @__PURE__ */ globalMap('liveSources')
 /**
  * Hooks subscribe again whenever they get another object.
  * @type {WeakMap<FirstView<unknown>, WeakMap<object, object>>}
  */
-const views = /* @__PURE__ */ new WeakMap()
+const views = /* @__PURE__ */ globalMap('firstViews')
 
 /** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
 const hasBetterState = (source, { index }) => {
@@ -31,7 +32,7 @@ const hasBetterState = (source, { index }) => {
 
 /** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
 const isLive = (source, first) => {
-  if (!live.has(source) && hasBetterState(source, first)) live.add(source)
+  if (!live.has(source) && hasBetterState(source, first)) live.set(source, true)
   return live.has(source)
 }
 
@@ -73,7 +74,7 @@ const ofDocument = (shared, first) => {
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
       // The edit is pending work, although the status says so only after this turn.
-      const view = { state, end: () => live.add(shared) }
+      const view = { state, end: () => live.set(shared, true) }
       internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : view)
     },
   })

@@ -6,6 +6,7 @@
 import { backoff } from '../common/backoff.js'
 import { call, fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
+import { globalMap } from '../common/global-map.js'
 import { hostOf } from '../common/hostof.js'
 import { listen } from '../common/listen.js'
 import { LOGIN_KEY, claimsOf, loginStamp } from '../common/login.js'
@@ -218,7 +219,7 @@ export const selectorFor = (source, select) => {
 }
 
 /** @type {WeakMap<NodeHost, PrivateView>} */
-const views = /* @__PURE__ */ new WeakMap()
+const views = /* @__PURE__ */ globalMap('privateViews')
 
 /** @type {(caller: string, node: unknown, select: unknown) => PrivateView} */
 export const privateViewOf = (caller, node, select) => {

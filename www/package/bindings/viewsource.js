@@ -1,4 +1,5 @@
 // What `useView` shows: a node's private view, or until that arrives, one that a server has rendered.
+import { globalMap } from '../common/global-map.js'
 import { hostOf } from '../common/hostof.js'
 import { loginStamp } from '../common/login.js'
 import { internalsOf, nodeOf, watchNode } from '../common/source.js'
@@ -12,7 +13,7 @@ import { privateViewOf, selectorFor } from './privateview.js'
  * must not come back with the next node, which may be another user's.
  * @type {WeakMap<object, string | null>}
  */
-const logins = /* @__PURE__ */ new WeakMap()
+const logins = /* @__PURE__ */ globalMap('viewLogins')
 
 /** @type {(rendered: { view?: unknown }, isLoading: boolean) => boolean} */
 const isStillValid = (rendered, isLoading) => {
