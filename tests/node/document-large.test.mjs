@@ -6,7 +6,7 @@ import { members, redux, settle, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'
 import { legacy_createStore as createStore, combineReducers } from 'redux'
 
-const { Mutable } = await entry('bindings')
+const { useShared } = await entry('vue')
 
 const rows = (length = 100) => Array.from({ length }, (_, id) => ({ id, n: 0 }))
 const byId = () => Object.fromEntries(rows().map((row) => [`k${row.id}`, row]))
@@ -97,7 +97,7 @@ it('a view of a row without an id follows a remote edit beside a pending one', a
     rows().map(({ id }) => ({ title: `row ${id}` })),
   )
   await settle(ann, bob)
-  const view = new Mutable(ann, 'list', () => {})
+  const view = useShared(ann, 'list')
   const held = view.value[5]
   await concurrently(bob, ann, () => {
     view.value[3].n = 1

@@ -9,7 +9,7 @@ import { cannotLoad } from '../common/errors.js'
 const PAUSES = [250, 1000]
 
 /** @param {URL} source */
-const download = async (source) => {
+const loadWithRetries = async (source) => {
   /**
    * Why the last attempt failed.
    * @type {Error | undefined}
@@ -45,7 +45,7 @@ const download = async (source) => {
   return createConflux(core, browser)
 }
 
-/** @type {ReturnType<typeof download> | undefined} */
+/** @type {ReturnType<typeof loadWithRetries> | undefined} */
 let downloaded
 
 /**
@@ -53,4 +53,4 @@ let downloaded
  * @param {URL} source The caller names the file. Otherwise bundlers would also copy it for `inline`
  *   and `slim`.
  */
-export const downloadCore = (source) => (downloaded ??= download(source))
+export const downloadCore = (source) => (downloaded ??= loadWithRetries(source))
