@@ -43,3 +43,11 @@ export const concurrently = async (early, late, edit) => {
 
 export const add = (page, id) => page.set('cards', (cards) => [...cards, { id }])
 export const idsOf = (page) => page.get().cards.map(({ id }) => id)
+
+/** Stops the clock that divides typing into undo steps. Returns a function that moves it past a pause. */
+export const pausesOf = (t) => {
+  let time = performance.now()
+  performance.now = () => time
+  t.after(() => delete performance.now)
+  return (ms = 1001) => void (time += ms)
+}

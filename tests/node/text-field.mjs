@@ -26,23 +26,10 @@ export const app = {
     action ? (action.whole ?? text.applyChange(state, action.change)) : state,
 }
 
-export class Field extends EventTarget {
+class BareField extends EventTarget {
   #value = ''
   selectionStart = 0
   selectionEnd = 0
-  errors = []
-
-  constructor(node, options) {
-    super()
-    this.node = node
-    this.unbind = text.bindText(this, {
-      node,
-      select: (state) => state,
-      method: 'write',
-      onError: (error) => this.errors.push(error.code),
-      ...options,
-    })
-  }
 
   get value() {
     return this.#value
@@ -79,4 +66,26 @@ export class Field extends EventTarget {
     for (let i = 0; i < count; i++)
       this.setSelectionRange(this.selectionEnd - 1, this.selectionEnd).paste('')
   }
+}
+
+export class Field extends BareField {
+  errors = []
+
+  constructor(node, options) {
+    super()
+    this.node = node
+    this.unbind = text.bindText(this, {
+      node,
+      select: (state) => state,
+      method: 'write',
+      onError: (error) => this.errors.push(error.code),
+      ...options,
+    })
+  }
+}
+
+/** A field that is bound to a path in a document or store. */
+export const fieldAt = (...args) => {
+  const field = new BareField()
+  return Object.assign(field, { unbind: text.bindText(field, ...args) })
 }

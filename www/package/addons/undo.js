@@ -4,7 +4,7 @@
 // A pending perform has only a predicted action. Its inverse is shown and stored at once, but sent
 // only when the real action is known (`sendAs`): the judge may reject the perform, or give a new
 // item another id than predicted.
-import { traitsOf } from '../common/builtin.js'
+import { TYPING, traitsOf } from '../common/builtin.js'
 import { hostOf } from '../common/hostof.js'
 import { wantsCopy, withoutCopy } from '../common/listeners.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
@@ -29,6 +29,9 @@ import { checkFunction, describe, invalid } from '../common/options.js'
  * }} Entry
  */
 /** @typedef {Set<Entry>} Step What one key press undoes. */
+
+/** Typing in a text of a store is one step until a pause of at least so many ms. */
+const TYPING_PAUSE = 1000
 
 /**
  * Like `Promise.all`. But if others have overwritten only some of a step's changes to synced data,
@@ -98,8 +101,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
    */
   let burst = { until: 0 }
   const host = wantsCopy(invert) ? undefined : hostOf(node)
-  const { fold } = traitsOf(invert)
   const readState = () => (host ? host.committed() : node.getState())
+  const folder = traitsOf(invert).createFolder?.(readState)
   let before = readState()
   let status = { canUndo: false, canRedo: false }
   /**
@@ -242,15 +245,19 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     /** @type {(some: Entry[], state: unknown, maxBytes: number) => Inverse | undefined} */
     const foldAll = (some, state, maxBytes) => {
       const inverses = some.map(inverseOf).filter(Boolean)
-      return inverses.length > 0 ? fold?.(inverses, state, maxBytes) : undefined
+      return inverses.length > 0 ? folder?.fold(inverses, state, maxBytes) : undefined
     }
     // Half, because the real inverse may be larger than the predicted one.
     const maxBytes = (host?.maxBytes ?? 0) / 2
-    const [count, folded] = longest(
+    const [count, together] = longest(
       end < 0 ? queue.length : end,
       (count) => host && foldAll(queue.slice(0, count), host.provisional(), maxBytes),
     )
     const taken = queue.splice(0, count)
+    const { optimistic, isGesture } = taken[0]
+    const single = !together && inverseOf(taken[0])
+    const isRebased = host && single && folder?.needsFold(single)
+    const folded = isRebased ? foldAll(taken, host.provisional(), Infinity) : together
     if (!folded) return reverse(taken[0], opposite)
 
     // A fold depends on the state, and so on every earlier perform.
@@ -258,8 +265,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     const final = () =>
       foldAll(taken, readState(), maxBytes) ?? foldAll(taken, readState(), Infinity)
     const sendAs = earlier.length > 0 ? Promise.allSettled(earlier).then(final) : undefined
-    const options = { optimistic: taken[0].optimistic, sendAs }
-    return record(opposite, folded[0], folded[1], options, { isGesture: true }).finally(() => {
+    const options = { optimistic, sendAs }
+    return record(opposite, folded[0], folded[1], options, { isGesture }).finally(() => {
       for (const { timeout } of taken) if (timeout) throw timeout
     })
   }
@@ -267,7 +274,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
   /** @type {(step: Step, opposite: Step) => (Promise<unknown> | undefined)[]} */
   const reverseStep = (step, opposite) => {
     const queue = [...step].reverse()
-    if (!fold) return queue.map((entry) => reverse(entry, opposite))
+    if (!folder) return queue.map((entry) => reverse(entry, opposite))
     const performs = []
     while (queue.length > 0) performs.push(reverseNext(queue, opposite))
     return performs
@@ -322,6 +329,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     node.on('commit', ({ action, perform }) => {
       const entry = perform && entries.get(perform)
       try {
+        folder?.follow(action, before, Boolean(entry))
         if (entry) commit(entry, action, before)
       } finally {
         before = readState()
@@ -338,15 +346,16 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     perform(name, args, how) {
       const options = typeof how === 'number' ? { timeout: how } : { ...how }
       const [kind, now] = [JSON.stringify([name, options.latest]), performance.now()]
+      const gap = String(options.latest).startsWith(TYPING) ? Math.max(pause, TYPING_PAUSE) : pause
       burst = {
         step: kind === burst.kind && now < burst.until ? burst.step : undefined,
         kind,
-        until: now + pause,
+        until: now + gap,
       }
       const open = group ?? burst
       if (open !== burst) burst.step = undefined
       // One perform cannot belong to two steps.
-      if (!open.step && (pause > 0 || open !== burst) && options.latest !== undefined)
+      if (!open.step && (gap > 0 || open !== burst) && options.latest !== undefined)
         options.combine = () => null
       if (!open.step) {
         const step = (open.step = new Set())

@@ -63,7 +63,7 @@ export class Machine {
    * first state, `greeted` gets a relay's greeting, and the others may throw to refuse a loaded
    * state, a call of a method or an older version's action. A store's `flush` performs what it
    * has held back, `ready` delays the node's promise, `plain` turns a state into the app's, and
-   * `mirror` into its JSON. `isDocument` marks the node of `createShared`.
+   * `mirror` into its JSON. `isDocument` marks the node of `createShared`, and `texts` is for bound fields.
    * `isChange` says that an action needs none of the app's code, and `migrateChanges` converts those
    * that an older version has not sent.
    * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
@@ -77,6 +77,7 @@ export class Machine {
    *   plain?(state: unknown): unknown,
    *   mirror?(state: unknown): unknown,
    *   isDocument?: boolean,
+   *   texts?: import('../bindings/stores/connection/text-access.js').TextAccess,
    *   greeted?(greeting: Greeting): void,
    *   onError?(error: Error): void,
    *   judged?(method: string, claims: string, performId: string, error?: Error): void,

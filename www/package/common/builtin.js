@@ -6,9 +6,18 @@
  * @property {(action: any) => boolean} [isOwn] For this action it runs none of the app's code, and
  *   turns JSON into JSON.
  * @property {boolean} [isImmutable] It never mutates a state.
- * @property {(inverses: any[], state: any, maxBytes: number) => any} [fold] Of an `invert`: returns
- *   one perform that does to `state` what these do in turn, or nothing if that is too large.
+ * @property {(committed: () => any) => Folder} [createFolder] Of an `invert`, for each undo history.
  */
+/**
+ * @typedef {object} Folder
+ * @property {(action: any, before: any, isOwn: boolean) => void} follow Gets each committed action.
+ * @property {(inverses: any[], state: any, maxBytes: number) => any} fold Returns one perform that does
+ *   to `state` what these do in turn, or nothing if that is too large.
+ * @property {(inverse: any) => boolean} needsFold Whether an inverse needs `fold` even on its own.
+ */
+
+/** How the option `latest` begins when a store performs a user's typing. */
+export const TYPING = '@@conflux/typing'
 
 const TRAITS = /* @__PURE__ */ Symbol.for('conflux.traits')
 

@@ -131,6 +131,8 @@ export interface DocumentRules<State, M extends Methods = Methods, Wrapped = Sta
 export interface RejectedChange {
   /** The values that were not saved, if the error is `SYNC_CONFLICT` or they were never sent. */
   dropped?: { path: string[]; value?: unknown }[] | undefined
+  /** With `TEXT_CONFLICT`: the texts in which this typing was saved at an estimated place. */
+  estimated?: { path: string[]; value: string }[]
   /** The name of a rejected method, or `files.add` for a refused upload. */
   method?: string
   args?: unknown
@@ -159,6 +161,11 @@ export interface SharedOptions<State, M extends Methods = Methods>
    * IndexedDB, and is offered on every visit until you add or discard it. The default logs a warning.
    */
   onUnshared?(unshared: Unshared<StateOf<State>>): void
+  /**
+   * Changes that are less than `pause` ms apart are one undo step. The default is 0, and typing in a
+   * text always has at least 1,000. `limit` is the number of steps to keep, by default 100.
+   */
+  undo?: { pause?: number; limit?: number }
   /** The engine, which a page loads by itself. Pass it to open a document in Node.js or a worker. */
   conflux?: typeof conflux
 }

@@ -59,12 +59,15 @@ export type NodeOptions<Shared> = Omit<
  * - `positional`: a list whose items are identified by their index
  * - `whole`: the last writer wins
  * - `counter`: a number whose concurrent changes add up
+ * - `text`: a string in which several users can type at once
  * - `date`, `map`, `set`: a `Date`, `Map` or `Set`
  */
 export type MergeRule =
   | string
   | false
-  | { readonly kind: 'keyed' | 'positional' | 'whole' | 'counter' | 'date' | 'map' | 'set' }
+  | {
+      readonly kind: 'keyed' | 'positional' | 'whole' | 'counter' | 'text' | 'date' | 'map' | 'set'
+    }
 
 /** Options for both Redux and Zustand. */
 export interface SharingOptions<Shared> {

@@ -103,6 +103,29 @@ export interface TextFieldOptions<State, M extends Methods, K extends keyof M & 
 }
 
 /**
+ * A top-level key, or a path such as `['cards', id, 'text']`. A list item is named by its id, or without
+ * one by its index. `'*'` searches all items or properties, as in `['columns', '*', 'cards', id, 'text']`.
+ */
+export type TextPath = string | readonly (string | number)[]
+
+/** A document, or a Redux or Zustand store with `merge`. */
+export interface TextStore {
+  getState(): unknown
+  subscribe(listener: () => void): () => void
+}
+
+/**
+ * Binds an `<input>` or `<textarea>` to a string with the rule `{ kind: 'text' }`, and returns a function
+ * that unbinds it. The binding owns the field's `value`.
+ * @param set Stores the new string, synchronously. Redux needs it. By default, the binding sets the path.
+ */
+export declare function bindText(
+  field: HTMLInputElement | HTMLTextAreaElement,
+  store: TextStore,
+  path: TextPath,
+  set?: (text: string) => void,
+): () => void
+/**
  * Binds an `<input>` or `<textarea>` to a shared text, and returns a function that unbinds it. The
  * binding owns the field's `value`: it undoes a form reset, and a change by a script that
  * dispatches no `input` event.
@@ -113,6 +136,12 @@ export declare function bindText<State, M extends Methods, K extends keyof M & s
 ): () => void
 
 /** `bindText` as a callback ref for React and Vue. It can be created on every render. */
+export declare function textRef(
+  store: TextStore,
+  path: TextPath,
+  set?: (text: string) => void,
+): (field: unknown) => void
+/** The same for a `SharedText` in the state of a node. */
 export declare function textRef<State, M extends Methods, K extends keyof M & string>(
   options: TextFieldOptions<State, M, K>,
 ): (field: unknown) => void

@@ -59,8 +59,25 @@ export const diff = (from, to, caret = to.length) => {
   return stepIn(from, start, from.length - tail, to.slice(start, to.length - tail))
 }
 
+export const newId = () => Math.random().toString(36).slice(2, 10)
+
+/**
+ * The id of the edit that reverses this one: `id`, `id.1`, `id.2`, and so on.
+ * @param {string} id
+ */
+export const nextId = (id) => {
+  const [root, number = 0] = id.split('.')
+  return `${root}.${+number + 1}`
+}
+
+/** @param {string} id */
+export const previousId = (id) => {
+  const [root, number] = id.split('.')
+  return +number > 1 ? `${root}.${+number - 1}` : root
+}
+
 /** @type {(...steps: EditStep[]) => TextEdit} */
-export const editOf = (...steps) => ({ id: Math.random().toString(36).slice(2, 10), steps })
+export const editOf = (...steps) => ({ id: newId(), steps })
 
 /** @type {(from: string, to: string) => TextEdit} */
 export const createEdit = (from, to) => editOf(diff(from, to))
@@ -101,9 +118,8 @@ const isStep = (step) =>
  * @type {(shared: TextHistory, inverse: string) => View | undefined}
  */
 const viewOfInverse = ({ revision, edits }, inverse) => {
-  const [root, number] = inverse.split('.')
-  const index = edits.lastIndexOf(+number > 1 ? `${root}.${+number - 1}` : root)
-  if (!number || index < 0) return undefined
+  const index = edits.lastIndexOf(previousId(inverse))
+  if (!inverse.split('.')[1] || index < 0) return undefined
   /** @type {Map<string, string>} */
   const unpaired = new Map()
   const seen = edits.slice(index + 1).flatMap((id) => {
@@ -196,6 +212,14 @@ export const transformEdit = (text, edit) => {
   ) {
     throw fail('INVALID_ARGUMENT', 'this is not an edit from bindText, createEdit or invertChange')
   }
+  return placeEdit(text, edit)
+}
+
+/**
+ * `transformEdit` for an edit whose shape has been checked.
+ * @type {(text: SharedText, edit: TextEdit) => TextChange}
+ */
+export const placeEdit = (text, edit) => {
   const conflict = () => fail('TEXT_CONFLICT', 'Somebody else has changed this text.')
   let shared = revise(text, edit.id)
   const undone = viewOfInverse(shared, edit.id)
@@ -246,8 +270,7 @@ export const invertChange = (before, { id, steps }) => {
     shared = applyStep(shared, step)
     return diff(shared.text, old)
   })
-  const [root, number = 0] = id.split('.')
-  return { id: `${root}.${+number + 1}`, steps: inverses.reverse() }
+  return { id: nextId(id), steps: inverses.reverse() }
 }
 
 /**

@@ -166,10 +166,13 @@ export const applyStep = (shared, step) => {
   return result[0]
 }
 
-/** @type {(text: SharedText, change: TextChange) => SharedText} */
-export const applyChange = (shared, { id, steps }) => {
-  const { text, revision, edits, spans } = steps.reduce(applyStep, revise(shared, id))
+/** @type {(history: TextHistory) => Exclude<SharedText, string>} */
+export const toSharedText = ({ text, revision, edits, spans }) => {
   const history = JSON.stringify([revision, edits, spans])
   remember(history, { revision, edits, spans })
   return { text, history }
 }
+
+/** @type {(text: SharedText, change: TextChange) => SharedText} */
+export const applyChange = (shared, { id, steps }) =>
+  toSharedText(steps.reduce(applyStep, revise(shared, id)))

@@ -2,25 +2,48 @@
 //
 // The rule: only the user's input is an edit. Whatever else changes the field's value is undone,
 // before the next input at the latest.
-import { maxActionBytes } from '../../common/limits.js'
-import { combineEdits, diff, editOf, match, stepIn, withBase } from './edits.js'
+import { diff, match, stepIn } from './edits.js'
 import { Reversals, bookmark, findBookmark } from './fieldcaret.js'
 import { listen } from './fieldevents.js'
+import { watchFocus } from './fieldfocus.js'
 import { placeOf, selectionOf, setPlace } from './fieldplace.js'
 import { scrollToKeep, scrollToShow } from './fieldscroll.js'
 import { FieldUndo } from './fieldundo.js'
-import { revise, splice, withHistory } from './spans.js'
+import { NodeText } from './node-text.js'
+import { revise, splice } from './spans.js'
+import { StoreText } from './store-text.js'
 
-/** @import { TextEdit, TextFieldOptions } from '../../types/text.js' */
+/** @import { SharedText } from '../../types/text.js' */
 /** @import { Replacement } from './align.js' */
 /** @import { Bookmark } from './fieldcaret.js' */
 /** @import { Field } from './fieldevents.js' */
 /** @import { Place } from './fieldplace.js' */
 /** @import { View } from './spans.js' */
-/** @typedef {TextFieldOptions<any, any, any>} Options */
+/** @typedef {{ shared: SharedText, text: string, edits: string[], view: View }} Snapshot */
+/**
+ * @typedef {object} TextSource Where a field reads its text and sends its edits.
+ * @property {() => Snapshot} read
+ * @property {(callback: () => void) => () => void} subscribe
+ * @property {(replacement: Replacement, text: string, view: View) => string} edit Sends a replacement in
+ *   the text that the field shows. Returns the id of the edit that has it.
+ * @property {(previous: TextSource) => boolean} continues Takes over from the field's previous source, if
+ *   that has the same text.
+ * @property {{ undo(): Promise<unknown>, redo(): Promise<unknown> }} [undo]
+ * @property {(error: any) => void} [onError]
+ * @property {{ owner: unknown, name: unknown, path: string }} [location] When the text's item moves, only
+ *   `path` changes.
+ */
+/** @typedef {[source: any, path?: unknown, set?: (text: string) => void]} Arguments */
 
 /** @type {View} */
 const NO_VIEW = { revision: 0, seen: [] }
+
+/**
+ * The fields that are bound now.
+ * @type {Set<BoundField>}
+ */
+const active = new Set()
+let stopWatchingFocus = () => {}
 
 /**
  * What a field shows. It outlives a binding, because frameworks bind again on every render, also
@@ -28,8 +51,7 @@ const NO_VIEW = { revision: 0, seen: [] }
  */
 class BoundField {
   #field
-  /** @type {Options} */
-  #options
+  #source
   /** The shared text as the field shows it, and what that is made of. */
   #text
   #view = NO_VIEW
@@ -49,26 +71,26 @@ class BoundField {
 
   /**
    * @param {Field} field
-   * @param {Options} options
+   * @param {TextSource} source
    */
-  constructor(field, options) {
+  constructor(field, source) {
     this.#field = field
-    this.#options = options
+    this.#source = source
     this.#text = this.#value = field.value
+    if (!('location' in source)) return
+    field.addEventListener('focus', () => this.#watchFocus())
+    // A new field with `autofocus` may replace one whose card has moved.
+    if (field.ownerDocument?.activeElement === field) queueMicrotask(() => this.#watchFocus())
   }
 
   /**
    * Returns a function that unbinds.
-   * @param {Options} options
+   * @param {TextSource} source
    */
-  bind(options) {
-    /** @param {Options} options */
-    const identify = ({ method, args = [] }) => JSON.stringify([method, args])
-    const isSameText =
-      options.node === this.#options.node && identify(options) === identify(this.#options)
-    if (!isSameText || options.undo) this.#history = undefined
+  bind(source) {
+    if (!source.continues(this.#source) || source.undo) this.#history = undefined
     this.#unbind()
-    this.#options = options
+    this.#source = source
     const controller = new AbortController()
     listen(
       this.#field,
@@ -81,13 +103,46 @@ class BoundField {
       },
       controller.signal,
     )
-    const stop = options.node.on('provisional', () => this.#render())
+    const stop = source.subscribe(() => this.#render())
     this.#render()
-    if (!options.undo) this.#history ??= new FieldUndo(this.#text)
+    if (!source.undo) this.#history ??= new FieldUndo(this.#text)
+    active.add(this)
     return (this.#unbind = () => {
+      if (this.#source === source) active.delete(this)
       controller.abort()
       stop()
     })
+  }
+
+  #watchFocus() {
+    const older = new WeakSet(active)
+    const firstPath = this.#source.location?.path
+    /** @param {BoundField} other */
+    const isSuccessor = (other) => {
+      if (older.has(other) || !other.#field.isConnected) return false
+      const [mine, its] = [this.#source.location, other.#source.location]
+      const isSameText = mine?.name && mine.name === its?.name && mine.owner === its.owner
+      return isSameText && its.path !== firstPath
+    }
+    stopWatchingFocus()
+    stopWatchingFocus = watchFocus(this.#field, (focused) => {
+      const next = this.#field.isConnected ? this : [...active].find(isSuccessor)
+      if (next && (!focused || focused === next.#field)) next.#takeFocus(this)
+    })
+  }
+
+  /** @param {BoundField} old This field, or the one that it replaces. */
+  #takeFocus(old) {
+    // A field that has left the page has lost its scroll position and its composition.
+    const place = { top: 0, left: 0, ...(old.#place ?? selectionOf(old.#field)) }
+    this.#isComposing = false
+    this.#text = old.#text
+    this.#view = old.#view
+    this.#history = old.#history
+    this.#reversals = old.#reversals
+    this.#field.focus({ preventScroll: true })
+    this.#write(place)
+    this.#render()
   }
 
   /**
@@ -128,17 +183,11 @@ class BoundField {
     if (!this.#isComposing && this.#field.value !== this.#value) this.#write(this.#place)
   }
 
-  /** @param {unknown} state */
-  #editsIn(state) {
-    return withHistory(this.#options.select(state) ?? '').edits
-  }
-
   #render() {
     // Setting the value would cancel the input method's composition.
     if (this.#isComposing || this.#isPerforming) return
-    const { node, select } = this.#options
-    const shared = select(node.getProvisionalState()) ?? ''
-    const { text, revision, edits } = withHistory(shared)
+    const { shared, text, edits, view } = this.#source.read()
+    if (view === this.#view && text === this.#text) return
     const old = this.#text
     const reversed = this.#reversals.take(edits)
     if (text !== old) {
@@ -160,9 +209,7 @@ class BoundField {
         this.#write({ ...place, ...scroll, start: follow(place.start), end: follow(place.end) })
       }
     }
-    // The revision numbers of pending edits can still change, so they are named by id.
-    const seen = edits.slice(edits.indexOf(this.#editsIn(node.getState()).at(-1) ?? '') + 1)
-    this.#view = { revision: revision - seen.length, seen }
+    this.#view = view
   }
 
   /** @param {string} type */
@@ -199,7 +246,7 @@ class BoundField {
 
   /** @param {boolean} isRedo */
   #reverse(isRedo) {
-    const { undo, onError = console.warn } = this.#options
+    const { undo, onError = console.warn } = this.#source
     if (undo) return void (isRedo ? undo.redo() : undo.undo()).catch(onError)
     const step = this.#history?.reverse(isRedo)
     if (!step) return
@@ -212,61 +259,38 @@ class BoundField {
    * Sends a replacement in the text that the field shows. Returns the id of the edit that has it.
    * @param {Replacement} replacement
    */
-  #perform({ at, end, insert }) {
-    const { node, method, args = [], undo = node, onError = console.warn } = this.#options
+  #perform(replacement) {
+    const { at, end, insert } = replacement
     const [text, view] = [this.#text, this.#view]
-    const next = text.slice(0, at) + insert + text.slice(end)
-    // Offline, others may edit more than the history keeps. A character takes up to three bytes.
-    const needsBase = !node.status().connected && 3 * text.length < maxActionBytes(node) / 2
-    /** @param {TextEdit} edit */
-    const complete = (edit) => (needsBase ? withBase(edit, next) : edit)
-    /** @type {(edit: TextEdit, combine?: (earlier: any[]) => unknown[] | null) => unknown} */
-    const perform = (edit, combine) =>
-      undo
-        .perform(method, [...args, edit], {
-          optimistic: true,
-          latest: JSON.stringify(args),
-          combine,
-        })
-        .catch(onError)
-    const edit = complete(editOf({ ...stepIn(text, at, end, insert), view }))
-    /** @type {TextEdit | undefined} */
-    let earlier
     this.#isPerforming = true
-    perform(edit, (list) => {
-      const combined = combineEdits(list.at(-1), edit)
-      if (combined) earlier = list.at(-1)
-      return combined && [...args, complete(combined)]
-    })
-    // The method rejects the combination. Only the new edit should fail, and not all typing that is
-    // still unsent.
-    if (earlier && !this.#editsIn(node.getProvisionalState()).includes(earlier.id)) {
-      perform(earlier)
-      perform(edit, () => null)
+    try {
+      const id = this.#source.edit(replacement, text, view)
+      this.#text = text.slice(0, at) + insert + text.slice(end)
+      this.#view = { ...view, seen: [...new Set(view.seen).add(id)] }
+      return id
+    } finally {
+      this.#isPerforming = false
     }
-    this.#isPerforming = false
-    this.#text = next
-    this.#view = { ...view, seen: earlier ? view.seen : [...view.seen, edit.id] }
-    return (earlier ?? edit).id
   }
 }
 
 /** @type {WeakMap<Field, BoundField>} */
 const fields = new WeakMap()
 
-/** @type {(field: Field, options: Options) => () => void} */
-export const bindText = (field, options) => {
-  const bound = fields.get(field) ?? new BoundField(field, options)
+/** @type {(field: Field, ...args: Arguments) => () => void} */
+export const bindText = (field, from, path, set) => {
+  const source = from?.select ? new NodeText(from) : new StoreText(from, path, set)
+  const bound = fields.get(field) ?? new BoundField(field, source)
   fields.set(field, bound)
-  return bound.bind(options)
+  return bound.bind(source)
 }
 
-/** @type {(options: Options) => (field: unknown) => void} */
-export const textRef = (options) => {
+/** @type {(...args: Arguments) => (field: unknown) => void} */
+export const textRef = (...args) => {
   /** @type {(() => void) | undefined} */
   let unbind
   return (field) => {
     unbind?.()
-    unbind = field ? bindText(/** @type {Field} */ (field), options) : undefined
+    unbind = field ? bindText(/** @type {Field} */ (field), ...args) : undefined
   }
 }

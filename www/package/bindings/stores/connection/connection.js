@@ -14,6 +14,7 @@ import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { isEmpty, map, pick } from '../data/values.js'
+import { MergeWriter } from '../merge/merge-writer.js'
 import { provisionalOf, repairRoot } from '../node/judge.js'
 import { decodeAction, nodeOptions } from '../node/node-options.js'
 import { changeMigrator } from './old-changes.js'
@@ -21,6 +22,7 @@ import { Outbox } from './outbox.js'
 import { Scheduler } from './scheduler.js'
 import { SharedSlices } from './shared-slices.js'
 import { SyncedPaths } from './synced-paths.js'
+import { TextAccess } from './text-access.js'
 import { UnsharedData } from './unshared.js'
 
 /** @import { AnyNode, Conflux } from '../../../api/context.js' */
@@ -164,10 +166,15 @@ export class Connection {
       this.update()
       this.#host.received?.()
     }
+    const { writer } = this.#paths
+    const flush = () => this.flush()
+    const forFields = { flush, warn: this.#host.warn, committed: () => this.#committed }
     const page = {
       defaults: this.#host.defaults,
-      predict: this.#paths.writer.predict,
-      flush: () => this.flush(),
+      predict: writer.predict,
+      flush,
+      texts:
+        writer instanceof MergeWriter ? new TextAccess(this.model, writer, forFields) : undefined,
       changeMigrator,
       // So that the store has the state when the app's `await node.ready` continues.
       ready: () => this.#unshared.settle(() => receive('live')),
@@ -451,11 +458,15 @@ export class Connection {
     this.#paths.report({ type: CHANGE, label }, dropped)
   }
 
+  get #committed() {
+    return /** @type {Slices | undefined} */ (hostOf(this.node)?.announced)
+  }
+
   #status() {
     const { node } = this
     return {
       freshness: this.freshness,
-      committed: /** @type {Slices | undefined} */ (hostOf(node)?.announced),
+      committed: this.#committed,
       isConnected: this.#freshness === 'live' && Boolean(node && progressOf(node).connected),
       showsPrediction: Boolean(this.model.root && hostOf(node)?.hasPendingBesides('dispatch')),
       maxBytes: hostOf(node)?.maxBytes ?? Infinity,
@@ -471,7 +482,7 @@ export class Connection {
     const performer = (isUndoable && undo) || /** @type {AnyNode} */ (node)
     const promise = performer.perform('dispatch', [encoded], {
       optimistic,
-      ...(folding && { latest: '@@conflux/gesture', combine: folding.combine }),
+      ...(folding && { latest: folding.latest, combine: folding.combine }),
     })
     if (optimistic) scheduler.track(promise, folding?.isFolded())
     return promise

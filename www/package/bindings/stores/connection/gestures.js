@@ -1,4 +1,4 @@
-// Folds the changes of a gesture, such as a drag, while they wait to be sent.
+// Folds the changes of a gesture, such as a drag or typing in one text, while they wait to be sent.
 //
 // The node decides whether that is possible: it calls `combine` only for its newest pending
 // perform, and only if nobody can have sent that (src/client/latest.rs).
@@ -12,6 +12,7 @@
  */
 /**
  * @typedef {object} Folding How a change of a gesture is performed.
+ * @property {string} latest
  * @property {(earlier: any[]) => [Action] | null} combine
  * @property {() => boolean} isFolded
  */
@@ -26,6 +27,11 @@ export class Gesture {
    */
   #current
 
+  /** @param {string} latest The option of its performs. */
+  constructor(latest) {
+    this.latest = latest
+  }
+
   /**
    * @param {PendingChange} pending
    * @param {(earlier: Action) => PendingChange | undefined} fold Makes one change of both.
@@ -36,6 +42,7 @@ export class Gesture {
     this.#newest = pending
     this.#current = { pending, fold }
     const sending = perform({
+      latest: this.latest,
       combine: ([earlier]) => (first ? this.#combine(first, pending, earlier) : null),
       isFolded: () => pending.foldedInto !== undefined,
     })
@@ -67,7 +74,7 @@ export const watchForDrags = (warn) => {
   let run = { paths: new Set(), count: 0, time: 0 }
   return ({ label, edits = [] }) => {
     const paths = /** @type {any[]} */ (edits)
-      .filter(({ op, value }) => op !== 'splice' && typeof value !== 'string')
+      .filter(({ op, value }) => op !== 'splice' && op !== 'text' && typeof value !== 'string')
       .map(({ path }) => JSON.stringify(path.slice(0, 2)))
     const time = performance.now()
     const continues = time - run.time < DRAG_PAUSE && paths.some((path) => run.paths.has(path))

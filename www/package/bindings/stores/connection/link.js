@@ -46,7 +46,8 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
     ...store,
     warn,
     rejected(action, error) {
-      if (error.code !== 'REJECTED')
+      if (error.code === 'TEXT_CONFLICT') console.warn(`conflux: ${error.message}`)
+      else if (error.code !== 'REJECTED')
         console.warn(`conflux: ${String(action.label ?? action.type)} failed:`, error)
       store.rejected(action, error)
     },

@@ -1,7 +1,7 @@
 // Converts the changes that an older version of the app has stored and not sent. Each is applied to
 // a state of that version, and what that does to the migrated state becomes the new change.
 import { afterOthers } from '../../../common/schedule.js'
-import { CHANGE } from '../data/change.js'
+import { CHANGE, UNDO } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { readParts, writeParts } from '../data/parts.js'
@@ -15,6 +15,7 @@ import { valuesAfter } from '../merge/migrated-edit.js'
 import { MigrationRuns } from '../merge/migration-runs.js'
 import { Editor } from '../merge/operations.js'
 import { splitRuns } from '../merge/runs.js'
+import { fitText } from '../merge/text-edits.js'
 import { applyChange } from '../patches/patch-change.js'
 import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
@@ -35,7 +36,11 @@ const tryChange = (state, change) => {
   if (!change.edits) return applyChange(state, change, [])
   const draft = new Draft(state)
   const editor = new Editor(draft)
-  const fits = splitRuns(change.edits).every((edit) => editor.apply(edit) === 'applied')
+  const fits = splitRuns(change.edits).every((edit) => {
+    const [placed] =
+      edit.op === 'text' ? fitText(edit, draft.find(edit.path), change.label === UNDO) : [edit]
+    return editor.apply(placed) === 'applied'
+  })
   return fits ? draft.state : undefined
 }
 

@@ -1,5 +1,6 @@
 // Sharing by changes: sends what the store has changed under its `sync` paths, and reports what the
 // judge has dropped of that.
+import { TYPING } from '../../../common/builtin.js'
 import { isDevelopment } from '../../../common/development.js'
 import { fail } from '../../../common/errors.js'
 import { CHANGE } from '../data/change.js'
@@ -34,17 +35,28 @@ import { reconcile } from './reconcile.js'
 const [MAX_NAMED, MAX_QUOTED] = [3, 100]
 
 /** @param {Dropped[]} dropped */
-const conflictError = (dropped) => {
+const listOf = (dropped) => {
   const named = dropped.slice(0, MAX_NAMED).map(({ path, value }) => {
     const quoted = JSON.stringify(value)?.slice(0, MAX_QUOTED)
     return `\`${path.join('.')}\`${quoted ? ` (${quoted})` : ''}`
   })
   const more = dropped.length > MAX_NAMED ? ` and ${dropped.length - MAX_NAMED} more` : ''
-  return fail(
-    'SYNC_CONFLICT',
-    `the change to ${named.join(', ')}${more} no longer fits the shared data, and was dropped: \`dropped\` has the values`,
-  )
+  return named.join(', ') + more
 }
+
+/** @param {Dropped[]} dropped */
+const conflictError = (dropped) =>
+  fail(
+    'SYNC_CONFLICT',
+    `the change to ${listOf(dropped)} no longer fits the shared data, and was dropped: \`dropped\` has the values`,
+  )
+
+/** @param {Dropped[]} estimated */
+const estimateError = (estimated) =>
+  fail(
+    'TEXT_CONFLICT',
+    `the edit of ${listOf(estimated)} was saved, but the text had changed so much that its place is an estimate: ask the user to check it`,
+  )
 
 /**
  * Calls `settle` once, with the change as it was committed, and before the store is updated.
@@ -81,6 +93,8 @@ export class SyncedPaths {
   #pending = new WeakMap()
   /** @type {Gesture | undefined} */
   #gesture
+  /** @type {Gesture | undefined} */
+  #typing
   #watchForDrags
   /**
    * Resolves when the last change that could not be sent has been reported.
@@ -150,7 +164,7 @@ export class SyncedPaths {
   /** Starts a gesture, and returns its end. */
   gesture() {
     this.flush()
-    const gesture = (this.#gesture = new Gesture())
+    const gesture = (this.#gesture = new Gesture('@@conflux/gesture'))
     const endStep = this.#page.group()
     return () => {
       this.flush()
@@ -210,7 +224,8 @@ export class SyncedPaths {
     const { before, label } = dispatch
     const parts = this.#partsOf(dispatch)
     const unwritten = parts.filter(({ name }) => !this.first.isWritten(name))
-    const { maxBytes, ...status } = this.#page.status()
+    const status = this.#page.status()
+    const { maxBytes } = status
     let written
     try {
       written = this.writer.write(parts, dispatch, {
@@ -275,7 +290,8 @@ export class SyncedPaths {
   /** @type {(label: string, written: Written, maxBytes: number) => Promise<unknown>} */
   #send(label, written, maxBytes) {
     const pending = this.#pendingOf(label, written)
-    if (!this.#gesture || !this.#isMerging) {
+    const gesture = this.#gesture ?? this.#typingIn(written.typing)
+    if (!gesture || !this.#isMerging) {
       this.#watchForDrags?.(pending.change)
       return this.#perform(pending)
     }
@@ -285,7 +301,17 @@ export class SyncedPaths {
       const folded = written.fold?.(earlier, maxBytes / 2)
       return folded && this.#pendingOf(label, folded)
     }
-    return this.#gesture.send(pending, fold, (folding) => this.#perform(pending, folding))
+    return gesture.send(pending, fold, (folding) => this.#perform(pending, folding))
+  }
+
+  /**
+   * Consecutive keys in one text are folded like a gesture.
+   * @param {string} [name]
+   */
+  #typingIn(name) {
+    const latest = name && TYPING + name
+    if (this.#typing?.latest !== latest) this.#typing = latest ? new Gesture(latest) : undefined
+    return this.#typing
   }
 
   /** @type {(pending: PendingChange, folding?: Folding) => Promise<unknown>} */
@@ -319,6 +345,10 @@ export class SyncedPaths {
       this.#page.warn(
         `an edit of \`${change.missed[0].path.join('.')}\` did nothing, because somebody has removed its item, which has no id. To get a rejection for that, give the list the rule \`{ kind: 'keyed' }\``,
       )
+    if (change.estimated) {
+      const error = estimateError(change.estimated)
+      queueMicrotask(() => this.#page.reject({ ...change, dropped: undefined }, error))
+    }
     if (!change.dropped) return
     /** @type {Dropped[]} */
     const lost =

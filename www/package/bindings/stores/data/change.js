@@ -6,6 +6,7 @@
  * @typedef {object} Written
  * @property {string[]} names The paths that a change touches.
  * @property {object} fields Its contents.
+ * @property {string} [typing] The name of the text in which it types.
  * @property {() => void} [onSettled]
  * @property {(earlier: Action, maxBytes: number) => Written | undefined} [fold] In a gesture, makes
  *   one change of the previous one and this one. Call it before anything else is written or shown.
@@ -15,6 +16,7 @@
  * @property {Freshness} freshness
  * @property {boolean} isConnected
  * @property {Slices} [committed]
+ * @property {number} [maxBytes] The limit for one change.
  * @property {boolean} [showsPrediction] It shows a pending method, whose items may get other keys.
  */
 /** @typedef {Link & { unwritten: string[], isGesture: boolean, maxLength?: number }} WriteOptions */

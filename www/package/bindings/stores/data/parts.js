@@ -25,7 +25,7 @@ const parsePaths = (option, names) => {
 const startsWith = (path, prefix) => prefix.every((key, i) => key === path[i] || path[i] === '*')
 
 /** @type {Kind[]} */
-export const KINDS = ['keyed', 'positional', 'whole', 'counter', 'date', 'map', 'set']
+export const KINDS = ['keyed', 'positional', 'whole', 'counter', 'text', 'date', 'map', 'set']
 
 /** @param {unknown} rule */
 const isRule = (rule) => {

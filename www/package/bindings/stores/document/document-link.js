@@ -64,6 +64,9 @@ const credentialsOf = ({ channel }) => {
   return [...functions, globalThis.document && loginStamp()]
 }
 
+/** @param {Dropped} entry */
+const withAppPath = ({ path, value }) => ({ path: path.slice(1), value })
+
 export class DocumentLink {
   #document
   #credentials
@@ -125,7 +128,7 @@ export class DocumentLink {
     )
     this.#readDefinition()
     /** @type {StoreOptions['undo']} */
-    const undo = (node) => createUndo(node, { invert: invertSync })
+    const undo = (node) => createUndo(node, { ...document.options.undo, invert: invertSync })
     const { view, ...options } = nodeOptionsOf(document.options)
     /** @type {StoreOptions['view']} */
     const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
@@ -311,7 +314,8 @@ export class DocumentLink {
     this.#show(false)
     this.#document.reject(error, {
       ...change,
-      dropped: dropped?.map(({ path, value }) => ({ path: path.slice(1), value })),
+      dropped: dropped?.map(withAppPath),
+      ...(change.estimated && { estimated: change.estimated.map(withAppPath) }),
     })
   }
 }

@@ -306,8 +306,9 @@ export class SharedDocument {
   /** @type {(error: any, change: RejectedChange) => void} */
   reject(error, change) {
     const { onRejected } = this.#handle?.options ?? {}
+    const outcome = change.estimated ? '' : 'a change was rolled back: '
     if (onRejected) call(onRejected, error, change)
-    else console.warn(`conflux: a change was rolled back: ${error.message}. Handle \`onRejected\``)
+    else console.warn(`conflux: ${outcome}${error.message}. Handle \`onRejected\``)
   }
 
   /** @returns {Promise<AnyNode>} */

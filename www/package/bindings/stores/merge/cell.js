@@ -17,7 +17,8 @@ import { Members } from './members.js'
 /**
  * @typedef {Record<string, any> | null | undefined} Ids The keys that do not follow from the data,
  *   in a tree beside it. An object's has those of its properties. A list's has `keys`, and in
- *   `items` those of each item. Whatever would be empty is absent.
+ *   `items` those of each item. A text has its history here (text-history.js). Whatever would be
+ *   empty is absent.
  */
 
 export class Cell {
@@ -244,7 +245,7 @@ export class Cell {
    * @returns {Cell[]}
    */
   get childrenWithIds() {
-    if (!this.ids) return []
+    if (!this.ids || typeof this.#value === 'string') return []
     if (!this.isList) return Object.keys(this.ids).map((key) => this.field(key))
     const { length } = this.read().values
     /** @type {Ids[]} */

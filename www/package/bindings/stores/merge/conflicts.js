@@ -11,6 +11,7 @@
 //   elsewhere in the change. That copy lacks what others have done to the value since.
 import { idName, idOf, isEqual, isId, kindOf } from '../data/scope.js'
 import { fingerprint, isHidden, isMoved, readable } from './identity.js'
+import { insertedBy } from './text-edits.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Cell } from './cell.js' */
@@ -31,11 +32,12 @@ export const needsInferredHint = (cell) => {
 }
 
 /** @type {(edit: Edit) => Dropped} */
-const describe = (edit) => {
+export const describe = (edit) => {
   const path = readable(edit.path)
   if (edit.op === 'add') return { path, value: edit.items.map(([, item]) => item) }
   if (edit.op === 'splice') return { path, value: edit.text, string: edit.path }
   if (edit.op === 'delta') return { path, value: edit.delta, string: edit.path }
+  if (edit.op === 'text') return { path, value: insertedBy(edit) }
   if (edit.op === 'count') return { path, value: edit.to ?? 0 }
   return edit.op === 'order' || edit.value === undefined ? { path } : { path, value: edit.value }
 }

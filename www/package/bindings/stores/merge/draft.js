@@ -19,6 +19,7 @@ import { isMoved, nameInside, nameOf } from './identity.js'
  *   derived. A page with another base may have keys that never existed here.
  * @property {{ rules: Rules, bases: Record<string, string> }[]} [origins] The bases of earlier
  *   versions, and those of the server's `initialState`. A device that has one has no data of its own.
+ * @property {import('./text-history.js').TextTotals} [texts]
  */
 /**
  * @typedef {'removed' | 'mismatch'} Miss Why a path leads nowhere: something on it is gone, or is
@@ -57,6 +58,7 @@ export class Draft {
     this.#state = state
     this.#parts = parts
     this.#meta = state[META].merge
+    this.texts = this.#meta.texts
   }
 
   /** @param {string} name A path in `sync`. */
@@ -102,12 +104,12 @@ export class Draft {
    * @param {Path} path
    */
   findMoved(path) {
-    this.#global ??= new GlobalItems(this.#rootsInOrder())
+    this.#global ??= new GlobalItems(this.rootsInOrder())
     return this.#global.isEmpty ? undefined : this.#global.find(nameOf(path))
   }
 
   /** The roots that may have stored keys, in the order in which the draft first read them. */
-  #rootsInOrder() {
+  rootsInOrder() {
     for (const name of Object.keys(this.#meta.ids)) this.root(name)
     return [...this.#roots.values()]
   }
@@ -154,6 +156,6 @@ export class Draft {
       state = setIn(state, name.split('.'), value)
       state = setIn(state, [META, 'merge', 'ids', name], ids)
     }
-    return state
+    return setIn(state, [META, 'merge', 'texts'], this.texts)
   }
 }

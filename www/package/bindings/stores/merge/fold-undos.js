@@ -19,6 +19,7 @@ import { joinRuns, splitRuns } from './runs.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit, PackedEdit } from './operations.js' */
+/** @import { TextUndo } from './text-undo.js' */
 
 /** @type {(edits: PackedEdit[]) => Change} */
 const asUndo = (edits) => ({ type: CHANGE, label: UNDO, edits })
@@ -88,13 +89,14 @@ const withCounts = (edits, before, steps) => {
   )
 }
 
-/** @type {(undos: Change[], state: Slices, maxBytes: number) => PackedEdit[]} */
-const foldEdits = (undos, state, maxBytes) => {
+/** @type {(undos: Change[], state: Slices, maxBytes: number, texts: TextUndo) => PackedEdit[]} */
+const foldEdits = (undos, state, maxBytes, texts) => {
   const parts = partsIn(state)
   /** @type {PackedEdit[][]} */
   const accepted = []
   let target = state
-  for (const { edits } of undos) {
+  const recorded = undos.map(({ edits }) => edits)
+  for (const edits of texts.rebase(recorded, () => target)) {
     const next = resultOf(edits, target, parts)
     if (next) accepted.push(edits)
     target = next ?? target
@@ -102,6 +104,8 @@ const foldEdits = (undos, state, maxBytes) => {
   if (accepted.length < 2) return accepted.flat()
 
   const steps = joinRuns(splitRuns(accepted.flat()))
+  // A comparison would overwrite a text.
+  if (steps.some(({ op }) => op === 'text')) return steps
   const gesture = withCounts(editsBetween(target, state, parts), target, steps)
   // The judge takes an undo without edits for a conflict, so a drag that has ended where it began goes
   // one step back and forth.
@@ -119,11 +123,11 @@ const foldEdits = (undos, state, maxBytes) => {
 /**
  * One change that does to `state` what these do in turn. Returns nothing if it exceeds `maxBytes`, or
  * if its own inverse does, which could not be split any more.
- * @type {(undos: Change[], state: Slices, maxBytes: number) => Change | undefined}
+ * @type {(undos: Change[], state: Slices, maxBytes: number, texts: TextUndo) => Change | undefined}
  */
-export const foldUndos = (undos, state, maxBytes) => {
+export const foldUndos = (undos, state, maxBytes, texts) => {
   if (!state?.[META]?.merge) return undefined
-  const edits = foldEdits(undos, state, maxBytes)
+  const edits = foldEdits(undos, state, maxBytes, texts)
   const fits = bytesOf(edits) <= maxBytes && bytesOf(inverseOf(edits, state)) <= maxBytes
   return fits ? asUndo(edits) : undefined
 }

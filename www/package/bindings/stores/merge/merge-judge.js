@@ -4,19 +4,22 @@ import { CHANGE, UNDO } from '../data/change.js'
 import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
 import { Cell } from './cell.js'
-import { conflictOf } from './conflicts.js'
+import { conflictOf, describe } from './conflicts.js'
 import { applyDelta, isDelta } from './delta.js'
 import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
 import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
+import { fitText, isTextEdit } from './text-edits.js'
+import { hasTexts, textAfter } from './text-history.js'
 
 /** @import { Part } from '../data/parts.js' */
-/** @import { Scope } from '../data/scope.js' */
+/** @import { Rules, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit } from './operations.js' */
+/** @import { TextEdit } from './text-history.js' */
 
 /** @param {any} step */
 const isStep = (step) => {
@@ -26,13 +29,21 @@ const isStep = (step) => {
 
 /**
  * Whether stored keys, which an undo brings back, have the shape of their value.
- * @type {(ids: any, value: unknown) => boolean}
+ * @type {(ids: any, value: unknown, rules: Rules) => boolean}
  */
-const isIds = (ids, value) => {
+const isIds = (ids, value, rules) => {
   if (ids === undefined || ids === null) return true
   if (!isPlain(ids)) return false
-  if (!Array.isArray(value))
-    return Object.keys(ids).every((key) => own(value, key) && isIds(ids[key], own(value, key)))
+  if (typeof value === 'string' && `${Object.keys(ids)}` === 'revision')
+    return (
+      hasTexts(rules) &&
+      Number.isInteger(ids.revision) &&
+      ids.revision > 0 &&
+      ids.revision < 2 ** 48
+    )
+  /** @param {string} key */
+  const fits = (key) => own(value, key) !== undefined && isIds(ids[key], own(value, key), rules)
+  if (!Array.isArray(value)) return Object.keys(ids).every(fits)
   const { keys = value.map((_, i) => i), items = [], ...rest } = ids
   return (
     Object.keys(rest).length === 0 &&
@@ -40,15 +51,16 @@ const isIds = (ids, value) => {
     keys.length === value.length &&
     keys.every(isId) &&
     Array.isArray(items) &&
-    items.every((inner, i) => isIds(inner, value[i]))
+    items.every((inner, i) => isIds(inner, value[i], rules))
   )
 }
 
 /** @type {(list: unknown, isValid: (item: any) => boolean) => boolean} */
 const isListOf = (list, isValid) => Array.isArray(list) && list.length > 0 && list.every(isValid)
 
-/** @type {(edit: any, parts: Part[], hasKinds: boolean) => void} */
-const checkShape = (edit, parts, hasKinds) => {
+/** @type {(edit: any, parts: Part[], rules: Rules) => void} */
+const checkShape = (edit, parts, rules) => {
+  const hasKinds = Object.values(rules).some(isPlain)
   /** @param {any} path */
   const isPath = (path) => {
     if (!Array.isArray(path)) return false
@@ -58,7 +70,7 @@ const checkShape = (edit, parts, hasKinds) => {
   }
   /** @type {Record<string, () => boolean>} */
   const shapes = {
-    set: () => isIds(edit.ids, edit.value),
+    set: () => isIds(edit.ids, edit.value, rules),
     splice: () =>
       typeof edit.text === 'string' &&
       [edit.start, edit.end].every(Number.isInteger) &&
@@ -68,10 +80,11 @@ const checkShape = (edit, parts, hasKinds) => {
     delta: () => hasKinds && isDelta(edit.delta),
     count: () =>
       hasKinds && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
+    text: () => isTextEdit(edit),
     add: () =>
       isListOf(
         edit.items,
-        (item) => item?.length > 1 && isId(item[0]) && isIds(item[2], item[1]),
+        (item) => item?.length > 1 && isId(item[0]) && isIds(item[2], item[1], rules),
       ) && edit.items.every(Array.isArray),
     remove: () => isListOf(edit.items, (item) => Array.isArray(item) && isId(item[0])),
     order: () => isListOf(edit.places, (place) => isListOf(place?.ids, isId)),
@@ -85,6 +98,7 @@ const checkShape = (edit, parts, hasKinds) => {
 const writtenBy = (edit, cell) => {
   if (edit.op === 'delta') return applyDelta(cell.value, edit.delta)
   if (edit.op === 'count') return edit.to ?? 0
+  if (edit.op === 'text') return ''
   return edit.op === 'set' ? edit.value : undefined
 }
 
@@ -139,7 +153,7 @@ const applyDefaults = (defaults, draft, parts) => {
   return defaults.flatMap((entry) => {
     /** @type {Edit} */
     const edit = { op: 'set', path: entry?.path, value: entry?.value, isDefault: true }
-    checkShape(edit, parts, false)
+    checkShape(edit, parts, {})
     if (!draft.find(edit.path)?.isMissing) return []
     checkValues(edit, draft)
     new Editor(draft).apply(edit)
@@ -160,8 +174,8 @@ const applyDefaults = (defaults, draft, parts) => {
 export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, wholeOf) => {
   if (!Array.isArray(edits) || typeof label !== 'string')
     throw fail('REJECTED', 'a change needs a `label` and `edits`')
-  const hasKinds = Object.values(state[META].merge.rules).some(isPlain)
-  for (const edit of edits) checkShape(edit, parts, hasKinds)
+  const { rules } = state[META].merge
+  for (const edit of edits) checkShape(edit, parts, rules)
   requireWritten(state, edits)
   const isUndo = label === UNDO
   const draft = new Draft(state, parts)
@@ -170,11 +184,23 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   // Otherwise the stored value may have begun as another page's default, with other items.
   const hasSameDefaults = first.length === defaults.length
   const drafts = { before: new Draft(state, parts), after: draft }
-  /** @type {Pick<Change, 'dropped' | 'missed'>} */
+  /** @type {Pick<Change, 'dropped' | 'missed' | 'estimated'>} */
   const reports = {}
+  /** @type {(given: TextEdit) => Edit} */
+  const placeText = (given) => {
+    const cell = draft.find(given.path)
+    const [edit, isEstimate] = fitText(given, cell, isUndo)
+    if (isEstimate) (reports.estimated ??= []).push(describe(edit))
+    if (hasTexts(rules)) return edit
+    // The edit is from before the rule was removed. A node may now run a release that lacks the kind.
+    const value = cell && textAfter(cell, edit)?.text
+    if (value !== undefined) return { op: 'set', path: edit.path, value }
+    return { op: 'set', path: edit.path, value: describe(edit).value, expects: '' }
+  }
   // Joined first, because that can reorder hand-written edits, and the reducer gets the joined ones.
   const packed = joinRuns(isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits))
-  const judged = splitRuns(packed).map((edit) => {
+  const judged = splitRuns(packed).map((given) => {
+    const edit = given.op === 'text' ? placeText(given) : given
     checkValues(edit, draft)
     const outcome = editor.apply(edit)
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
@@ -188,11 +214,12 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   })
   if (isUndo && !editor.hasChanged)
     throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
+  const isRewritten = wholeOf || packed.some(({ op }) => op === 'text')
   return [
     {
       type: CHANGE,
       label,
-      edits: [...first, ...(wholeOf ? joinRuns(judged) : packed)],
+      edits: [...first, ...(isRewritten ? joinRuns(judged) : packed)],
       ...reports,
     },
     draft,

@@ -10,6 +10,7 @@ import { fingerprint, keySource } from './identity.js'
 import { shorten } from './long-values.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
+import { forgetTexts, hasTexts } from './text-history.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -24,6 +25,8 @@ import { joinRuns, splitRuns } from './runs.js'
  * @property {import('../data/defaults.js').Defaults} [defaults] The judge turns them into edits.
  * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
  * @property {import('../data/change.js').Dropped[]} [missed] Likewise: see conflicts.js.
+ * @property {import('../data/change.js').Dropped[]} [estimated] Likewise: the text edits whose place it
+ *   had to estimate.
  */
 
 /**
@@ -113,6 +116,7 @@ export const adopt = (slices, parts, rules, old) => {
   const meta = { paths: parts.map(({ name }) => name).sort(), rules, ids: {}, bases: {} }
   /** @type {MergeMeta | undefined} */
   const earlier = old?.[META]?.merge
+  if (earlier?.texts && hasTexts(rules)) meta.texts = earlier.texts
   /** @type {Slices} */
   const values = {}
   for (const part of parts) {
@@ -122,8 +126,9 @@ export const adopt = (slices, parts, rules, old) => {
     meta.bases[name] = baseOf(meta, value)
     if (!old || !earlier || !own(earlier.bases, name)) continue
     const edits = editsTo(old, [part], values, meta.bases[name])
-    const ids = own(applyEdits(old, edits)[META].merge.ids, name)
-    if (ids) meta.ids[name] = ids
+    const root = new Draft(applyEdits(old, edits)).root(name)
+    if (hasTexts(earlier.rules) && !hasTexts(rules)) forgetTexts(root)
+    if (root.ids) meta.ids[name] = root.ids
     if (edits.length === 0 && fingerprint(earlier.rules) === fingerprint(rules))
       meta.bases[name] = earlier.bases[name]
   }

@@ -15,6 +15,9 @@ import { baseOf } from './merge-state.js'
 import { Editor, countEdit } from './operations.js'
 import { joinRuns } from './runs.js'
 import { suggestRule } from './suggestions.js'
+import { editOfCurrent, typingIn } from './text-edits.js'
+import { hasTexts } from './text-history.js'
+import { foldedEdit, newEdit, withTextEdits } from './text-writer.js'
 
 /** @import { Dropped, Freshness, Link, Writer, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
@@ -24,7 +27,11 @@ import { suggestRule } from './suggestions.js'
 /** @import { Cell } from './cell.js' */
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
+/** @import { Describe, Input } from './text-writer.js' */
 /** @typedef {{ edits: PackedEdit[], state: Slices }} Applied A change, and the state before it. */
+
+/** Typing in more places than this is not folded further, because each key would apply them all. */
+const MAX_FOLDED_STEPS = 50
 
 /** @param {Edit[]} edits */
 const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(joinRuns(edits))).length
@@ -84,7 +91,7 @@ export class MergeWriter {
    */
   #bases = {}
   /**
-   * The newest change of a gesture, while the draft is the result of that change alone.
+   * The newest change of a gesture or of typing, while the draft is the result of that change alone.
    * @type {Applied | undefined}
    */
   #newest
@@ -95,6 +102,11 @@ export class MergeWriter {
   #predicted
   /** @type {Written['onSettled']} */
   #settleNewest
+  /**
+   * Set while a bound field changes the store.
+   * @type {Input | undefined}
+   */
+  input
 
   /**
    * @param {{ parts: Part[], merge?: Rules, defaults?: Defaults }} model
@@ -108,6 +120,10 @@ export class MergeWriter {
     this.#parts = parts
     this.#rules = merge
     this.#draft = new Draft({ [META]: { merge: { paths: [], rules: merge, ids: {} } } }, parts)
+  }
+
+  get draft() {
+    return this.#draft
   }
 
   /** @type {(state: Slices, shown: Slices) => void} */
@@ -179,18 +195,25 @@ export class MergeWriter {
   write(parts, { before, after, between }, { unwritten, maxLength, isGesture, ...link }) {
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
-    const edits = this.#compare(parts, before, after, between)
+    /** @type {(edits: Edit[], draft: Draft, describe: Describe) => Edit[]} */
+    const merging = (edits, draft, describe) =>
+      hasTexts(this.#rules) ? withTextEdits(edits, draft, link, describe) : edits
+    const compared = this.#compare(parts, before, after, between)
+    const edits = merging(compared, this.#draft, newEdit(this.input))
     if (maxLength && JSON.stringify(joinRuns(edits)).length > maxLength) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
 
     const [previous, settlePrevious] = [this.#newest, this.#settleNewest]
-    const written = this.#apply(edits, link, isGesture ? this.#draft.state : undefined)
+    const typing = typingIn(edits)
+    const written = this.#apply(edits, link, isGesture || typing ? this.#draft.state : undefined)
     /** @type {Written['fold']} */
     const fold = (earlier, maxBytes) => {
       if (!previous || !isEqual(previous.edits, earlier.edits)) return undefined
       const draft = new Draft(previous.state, this.#parts)
-      const both = this.#editsFrom(draft)
+      const both = merging(this.#editsFrom(draft), draft, foldedEdit(previous.edits, this.#draft))
+      if (both.some((it) => it.op === 'text' && it.steps.length > MAX_FOLDED_STEPS))
+        return undefined
       const bytes = bytesOf(both)
       if (bytes > maxBytes && bytes > bytesOf(edits)) return undefined
       settlePrevious?.()
@@ -198,7 +221,7 @@ export class MergeWriter {
       this.#draft = draft
       return this.#apply(both, link, previous.state)
     }
-    return { ...written, fold }
+    return { ...written, fold, typing }
   }
 
   /**
@@ -227,7 +250,8 @@ export class MergeWriter {
       const [form, settle] = cell ? this.#prepare(edit, cell, link) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
-      editor.apply(edit)
+      // The page may have more pending edits of a text than its history keeps.
+      editor.apply(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
       return { sent, settle }
     })
     const names = [...new Set(pathsOf(edits).map(([name]) => `${name}`))]
@@ -270,7 +294,7 @@ export class MergeWriter {
       op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
     )
     // Folding would lose the dropped parts without a report.
-    if (!judged[0].dropped && !judged[0].missed)
+    if (!judged[0].dropped && !judged[0].missed && !judged[0].estimated)
       this.#predicted = { edits: change.edits, state: withDefaults(state, this.#model.defaults) }
     return judged
   }

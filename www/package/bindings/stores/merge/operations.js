@@ -4,15 +4,18 @@
 // With one order for all, the rules for moves are short: the last move of an item wins, and a move
 // into the item itself is skipped.
 import { placesOf, reorder } from '../data/order.js'
-import { isEqual, isWhole } from '../data/scope.js'
+import { isEqual, isWhole, kindOf } from '../data/scope.js'
 import { Cell } from './cell.js'
 import { applyDelta } from './delta.js'
 import { fingerprint, isGlobal, nameOf } from './identity.js'
+import { invertText } from './text-edits.js'
+import { storeText, textAfter, withoutHistories } from './text-history.js'
 
 /** @import { Id } from '../data/scope.js' */
 /** @import { Ids } from './cell.js' */
 /** @import { Draft, Miss } from './draft.js' */
 /** @import { Path } from './identity.js' */
+/** @import { TextEdit } from './text-history.js' */
 /**
  * @typedef {{ after?: Id, before?: Id }} Place The neighbors of an item. Without `before` it goes
  *   last, and else without `after` first.
@@ -66,7 +69,7 @@ import { fingerprint, isGlobal, nameOf } from './identity.js'
  *   counter. It has both numbers, so that fractions are exact unless there is a race.
  */
 /**
- * @typedef {(SetEdit | Splice | Delta | Count | Add | Move | Order) & { isInferred?: true }} Edit
+ * @typedef {(SetEdit | Splice | Delta | Count | TextEdit | Add | Move | Order) & { isInferred?: true }} Edit
  *   `isInferred` is for the judge: see conflicts.js.
  */
 /** @typedef {Edit | Remove} PackedEdit See runs.js. */
@@ -80,6 +83,9 @@ const isMergeable = (a, b) =>
   ![a, b].some(({ value }) => isWhole(value, a.scope)) &&
   a.isList === b.isList &&
   a.recordId === b.recordId
+
+/** @param {Cell} cell */
+const isText = (cell) => typeof cell.value === 'string' && kindOf(cell.scope) === 'text'
 
 /**
  * An item that has left its list and come back has its name as key.
@@ -159,6 +165,7 @@ export class Editor {
     if (edit.op === 'splice') return this.#splice(cell, edit)
     if (edit.op === 'delta') return this.#delta(cell, edit)
     if (edit.op === 'count') return this.#count(cell, edit)
+    if (edit.op === 'text') return this.#text(cell, edit)
     if (edit.op === 'move') return this.#move(cell, edit)
     if (!cell.isList) return cell.isMissing ? 'removed' : 'mismatch'
     return edit.op === 'add' ? this.#add(cell, edit) : this.#order(cell, edit)
@@ -195,6 +202,17 @@ export class Editor {
     cell.set(next)
     this.hasChanged = true
     this.#inverses?.(countEdit(cell.path, next, value))
+    return 'applied'
+  }
+
+  /** @type {(cell: Cell, edit: TextEdit) => Outcome} */
+  #text(cell, edit) {
+    const next = textAfter(cell, edit)
+    if (!next) return 'mismatch'
+    if (typeof cell.value !== 'string') this.#write(cell, '')
+    this.#inverses?.(invertText(cell, edit.id, next))
+    storeText(this.#draft, cell, next)
+    this.hasChanged = true
     return 'applied'
   }
 
@@ -293,6 +311,7 @@ export class Editor {
   #merge(cell, other, isGuarded) {
     if (!isMergeable(cell, other)) {
       if (isEqual(cell.value, other.value)) return 'applied'
+      if (isText(cell) && cell.value) return other.value ? 'mismatch' : 'applied'
       if (isGuarded && !cell.isMissing) return 'mismatch'
       return this.#write(cell, other.value, other.ids)
     }
@@ -316,12 +335,13 @@ export class Editor {
   /** @type {(cell: Cell, value: unknown, ids?: Ids) => Outcome} */
   #write(cell, value, ids) {
     const { parent } = cell
+    const oldIds = this.#inverses && withoutHistories(cell.ids, cell.value)
     if (value === undefined && parent?.isList) {
       if (parent.isPositional && cell.next) return 'mismatch'
       this.#inverses?.({
         op: 'add',
         path: parent.path,
-        items: [cell.ids ? [cell.key, cell.value, cell.ids] : [cell.key, cell.value]],
+        items: [oldIds ? [cell.key, cell.value, oldIds] : [cell.key, cell.value]],
         ...placeOf(cell),
         isGuarded: true,
       })
@@ -331,9 +351,11 @@ export class Editor {
     }
     const old = {
       ...(!cell.isMissing && { value: cell.value }),
-      ...(cell.ids && { ids: cell.ids }),
+      ...(oldIds && { ids: oldIds }),
     }
-    cell.set(value, ids)
+    // No edit of the old text may take the new one for the revision that it has seen.
+    const isRevision = typeof value === 'string' && isText(cell)
+    cell.set(value, isRevision ? { revision: (cell.ids?.revision ?? 0) + 1 } : ids)
     this.#changed(cell)
     this.#inverses?.({ op: 'set', path: cell.path, ...old, expects: fingerprint(value) }, cell)
     return 'applied'

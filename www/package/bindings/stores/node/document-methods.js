@@ -1,5 +1,6 @@
 // The methods of a document. A method sees the app's state and returns the keys that change. The judge
 // turns those into an ordinary change, so the reducer, the log and older pages need no method.
+import { rangesBetween } from '../../../addons/text/ranges.js'
 import { fail } from '../../../common/errors.js'
 import { hostOf } from '../../../common/hostof.js'
 import { claimsOf } from '../../../common/login.js'
@@ -10,17 +11,20 @@ import { withDefaults } from '../data/defaults.js'
 import { enter, toShared } from '../data/scope.js'
 import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
+import { fingerprint } from '../merge/identity.js'
 import { shorten } from '../merge/long-values.js'
 import { editsTo } from '../merge/merge-state.js'
 import { neededDefaults, pathsOf } from '../merge/merge-writer.js'
 import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
+import { editOfCurrent, setsText, stepsOf } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
 
 /** @import { AnyNode, Callback, Judge } from '../../../api/context.js' */
 /** @import { Admission } from '../../../common/channel.js' */
 /** @import { Performer } from '../../../types/index.js' */
 /** @import { Slices } from '../data/values.js' */
+/** @import { Cell } from '../merge/cell.js' */
 /** @import { Edit } from '../merge/operations.js' */
 /** @import { Model } from './node-options.js' */
 
@@ -96,6 +100,17 @@ const thisFor = (node, model, provisional) => {
 }
 
 /**
+ * The edit of a text has the same id in the page's prediction, on which the user may go on typing.
+ * @type {(edit: Edit, cell: Cell, seed: string) => Edit}
+ */
+const asDifference = (edit, cell, seed) => {
+  if (!setsText(edit, cell)) return shorten(edit, cell)
+  const [from, to] = [cell.value ?? '', edit.value]
+  const steps = stepsOf(from, to, rangesBetween(from, to))
+  return editOfCurrent(cell, { path: edit.path, id: fingerprint(seed), steps })
+}
+
+/**
  * The edits that give a state these values. Text that grows, such as a streamed answer, is not stored
  * again with each of them.
  * @type {(model: Model, state: Slices, changes: Slices, seed: string) => Edit[]}
@@ -107,7 +122,7 @@ const editsFor = (model, state, changes, seed) => {
   const editor = new Editor(draft)
   const edits = splitRuns(editsTo(state, model.parts, after, seed)).map((edit) => {
     const cell = draft.find(edit.path)
-    const short = cell ? shorten(edit, cell) : edit
+    const short = cell ? asDifference(edit, cell, seed) : edit
     editor.apply(edit)
     return short
   })

@@ -17,6 +17,7 @@ export const OWN_OPTIONS = [
   'merge',
   'local',
   'methodsOnly',
+  'undo',
   'conflux',
   'onRejected',
   'onUnshared',
@@ -112,7 +113,7 @@ const kindMeant = (rule, value) => {
   const kind = closest(rule, KINDS, value === undefined || isContainer(value) ? 0 : 2)
   // The items of a list may well be identified by a `date`.
   const mayBeList = value === undefined || Array.isArray(value)
-  return mayBeList && (kind === 'date' || kind === 'map') ? undefined : kind
+  return mayBeList && ['date', 'map', 'text'].includes(kind ?? '') ? undefined : kind
 }
 
 /**
@@ -147,6 +148,7 @@ export const optionWarnings = (options) => {
  */
 const EXPECTED = {
   counter: ['a number', (json) => typeof json === 'number'],
+  text: ['a string', (json) => typeof json === 'string'],
   date: ['a Date', (json) => typeof json === 'string' && !Number.isNaN(Date.parse(json))],
   keyed: ['a list', Array.isArray],
   positional: ['a list', Array.isArray],

@@ -19,9 +19,11 @@ import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../dat
 import { foldUndos } from '../merge/fold-undos.js'
 import { canonical } from '../merge/identity.js'
 import { adopt, applyEdits, invertEdits, withBases, withOrigins } from '../merge/merge-state.js'
+import { TextUndo, textEditsOf } from '../merge/text-undo.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 
+/** @import { Folder } from '../../../common/builtin.js' */
 /** @import { Options } from '../../../types/index.js' */
 /** @import { NodeOptions, SharingOptions } from '../../../types/stores.js' */
 /** @import { Writer } from '../data/change.js' */
@@ -76,15 +78,24 @@ const invert = (action, before) => {
   return inverse ? ['dispatch', [inverse]] : null
 }
 
-/** @type {(inverses: Inverse[], state: Slices, maxBytes: number) => Inverse | undefined} */
-const fold = (inverses, state, maxBytes) => {
-  const undos = inverses.map(([, [undo]]) => undo)
-  const folded = foldUndos(undos, state, maxBytes)
-  return folded && ['dispatch', [folded]]
+/** @type {(committed: () => Slices) => Folder} */
+const createFolder = (committed) => {
+  const texts = new TextUndo(committed)
+  return {
+    follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
+    needsFold: ([, [undo]]) => textEditsOf(undo).length > 0,
+    fold(inverses, state, maxBytes) {
+      const undos = inverses.map(([, [undo]]) => undo)
+      const folded = foldUndos(undos, state, maxBytes, texts)
+      return folded && ['dispatch', [folded]]
+    },
+  }
 }
 
 /** `invert` for `createUndo`. */
-export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy(invert), { fold })
+export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy(invert), {
+  createFolder,
+})
 
 /**
  * @param {Model} model
@@ -94,6 +105,7 @@ export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy
  *   constants?: Slices,
  *   predict?: Writer['predict'],
  *   flush?: () => void,
+ *   texts?: unknown,
  *   ready?: () => Promise<void>,
  *   changeMigrator?: (model: Model, migrate: any, reduce: any) => unknown,
  * }} page What a store adds. `defaults` returns the app's whole state before any action. A
@@ -210,6 +222,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     [Symbol.for('conflux.hooks')]: {
       flush: page.flush,
       ready: page.ready,
+      texts: page.texts,
       migrateChanges: migrate && page.changeMigrator?.(model, migrate, apply),
       plain,
       isDocument: Boolean(root),

@@ -1,0 +1,95 @@
+// What a bound text field needs of a store's connection. The field gets it from the node, because
+// `conflux-wasm/text` is bundled without the merge engine.
+import { idOf, kindOf } from '../data/scope.js'
+import { nameOf } from '../merge/identity.js'
+import { sharedTextOf } from '../merge/text-history.js'
+import { viewAt } from '../merge/text-writer.js'
+
+/** @import { Id } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Cell } from '../merge/cell.js' */
+/** @import { Path } from '../merge/identity.js' */
+/** @import { MergeWriter } from '../merge/merge-writer.js' */
+/** @import { Input } from '../merge/text-writer.js' */
+/** @import { Model } from '../node/node-options.js' */
+
+/** @type {(cell: Cell) => Id[]} */
+const idPathOf = (cell) => {
+  const { parent, key, value } = cell
+  if (!parent) return `${key}`.split('.')
+  const step = parent.isList ? (idOf(value, parent.scope) ?? parent.read().keys.indexOf(key)) : key
+  return [...idPathOf(parent), step]
+}
+
+export class TextAccess {
+  #model
+  #writer
+  #connection
+
+  /**
+   * @param {Model} model
+   * @param {MergeWriter} writer
+   * @param {{ flush(): void, committed(): Slices | undefined, warn(message: string, topic: string): void }} connection
+   */
+  constructor(model, writer, connection) {
+    this.#model = model
+    this.#writer = writer
+    this.#connection = connection
+  }
+
+  get rules() {
+    return this.#model.merge
+  }
+
+  /** The app's data as JSON, without the edits that have not been sent. */
+  get state() {
+    const [{ state }, { root }] = [this.#writer.draft, this.#model]
+    return root ? state[root.name] : state
+  }
+
+  /** @param {Id[]} keys The properties and indexes that lead to a text in `state`. */
+  describe(keys) {
+    const { root, parts } = this.#model
+    const all = root ? [root.name, ...keys] : keys
+    const part = parts.find(
+      ({ path, isSynced }) => isSynced && path.every((it, i) => it === all[i]),
+    )
+    if (!part) return undefined
+    let cell = this.#writer.draft.root(part.name)
+    for (const key of all.slice(part.path.length))
+      cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
+    if (kindOf(cell.scope) !== 'text') {
+      const pattern = keys.map((key) => (typeof key === 'number' ? '*' : key)).join('.')
+      this.#connection.warn(
+        `a field is bound to \`${pattern}\`, where the last writer wins. To merge typing, add \`'${pattern}': { kind: 'text' }\` to \`merge\` and raise \`version\``,
+        `text ${keys[0]}`,
+      )
+    }
+    const { path } = cell
+    const view = viewAt(cell, this.#connection.committed())
+    return { shared: sharedTextOf(cell), view, path, name: nameOf(path) }
+  }
+
+  /**
+   * Where a text is after its item has moved, as a path with ids.
+   * @param {Path} path From `describe`.
+   */
+  follow(path) {
+    const cell = this.#writer.draft.find(path)
+    return cell && idPathOf(cell).slice(this.#model.root ? 1 : 0)
+  }
+
+  /**
+   * Sends the change that `set` makes in the store.
+   * @type {(input: Input, set: () => void) => void}
+   */
+  send(input, set) {
+    this.#writer.input = input
+    try {
+      set()
+      this.#connection.flush()
+    } finally {
+      this.#writer.input = undefined
+    }
+  }
+}
