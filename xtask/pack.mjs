@@ -96,7 +96,7 @@ const BUNDLED = { text: 'diff', files: '@noble/hashes', server: 'ws' }
 const licenseOf = (/** @type {string} */ place) => readFileSync(path.join(place, 'LICENSE'), 'utf8')
 const notices = Object.entries(BUNDLED).map(
   ([entry, name]) =>
-    `The entry \`conflux-wasm/${entry}\` includes a part of the package \`${name}\`, under this license:\n\n${licenseOf(path.join(NODE_MODULES, name))}`,
+    `The entry \`conflux-wasm/${entry}\`, like those that share its code, includes a part of the package \`${name}\`, under this license:\n\n${licenseOf(path.join(NODE_MODULES, name))}`,
 )
 writeFileSync(inside('LICENSE'), [licenseOf(root), ...notices].join('\n---\n\n'))
 

@@ -67,6 +67,46 @@ describe('two values of a text', () => {
   })
 })
 
+it('the same value from each page that opens is stored once', async (t) => {
+  const { create } = await openBoard(t)
+  for (let i = 0; i < 3; i++) {
+    const page = create()
+    page.set('title', 'Report')
+    await page.settled()
+    assert.deepEqual([titles(page), page.rejected], [['Report'], []])
+  }
+})
+
+it('a text can be replaced although the old and new value together exceed the limit', async (t) => {
+  const { ann } = await openBoard(t, { title: 'a'.repeat(6000) }, { maxActionBytes: 10_000 })
+  ann.set('title', 'b'.repeat(6000))
+  await ann.settled()
+  assert.deepEqual([titles(ann), ann.rejected], [['b'.repeat(6000)], []])
+})
+
+it('deleting a key that is then rejected leaves its neighbor', async (t) => {
+  const pause = pausesOf(t)
+  const title = 'pay 100 before the end of the month'
+  const validate = (_, __, ___, next) => next.title.length <= title.length
+  const { ann } = await openBoard(t, { title }, { validate })
+  const field = fieldAt(ann, 'title').setSelectionRange(7)
+  field.type('0')
+  pause()
+  field.backspace()
+  await ann.settled()
+  assert.deepEqual([field.value, ann.rejected.sort()], [title, ['REJECTED', 'TEXT_CONFLICT']])
+})
+
+it('an edit of a card that was created again with another text of that length is reported', async (t) => {
+  const { ann, bob } = await openBoard(t)
+  await concurrently(ann, bob, async () => {
+    fieldAt(bob, cardPath).type('s')
+    await ann.set('todo', [])
+    await ann.set('todo', [{ id: 'a', text: 'note' }])
+  })
+  assert.deepEqual(bob.rejected, ['TEXT_CONFLICT'])
+})
+
 it('a method streams an answer while a user edits its start, and both see strings', async (t) => {
   const types = new Set()
   const { ann, bob } = await openBoard(
@@ -245,6 +285,31 @@ describe('undo', () => {
       await settle(ann, bob)
       assert.deepEqual([bob.get(), ann.rejected], [states.at(-1), []])
     })
+
+  it('takes the keys together that also change a second text', async (t) => {
+    pausesOf(t)
+    const { ann } = await openBoard(t)
+    const before = ann.get()
+    const set = (text) => ann.set({ title: text, todo: [{ id: 'a', text }] })
+    await typeSlowly(ann, fieldAt(ann, cardPath, set), 'board')
+    await ann.undo()
+    assert.deepEqual([ann.get(), ann.status().canUndo], [before, false])
+  })
+
+  it('back to `null` can be redone while another user types', async (t) => {
+    const pause = pausesOf(t)
+    const { ann, bob } = await openBoard(t, { title: null })
+    const field = fieldAt(ann, 'title')
+    for (const word of ['one', 'two']) await typeSlowly(ann, field, word).then(() => pause())
+    for (let i = 0; i < 2; i++) await ann.undo()
+    assert.equal(ann.get().title, null)
+    await ann.redo()
+    await settle(bob)
+    fieldAt(bob, 'title').setSelectionRange(0).type('>')
+    await settle(bob, ann)
+    await ann.redo()
+    assert.deepEqual([field.value, ann.rejected], ['>onetwo', []])
+  })
 
   it('and redo restore the selection', async (t) => {
     pausesOf(t)

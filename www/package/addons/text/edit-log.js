@@ -1,12 +1,11 @@
 // A page's own record of where a text was edited. It outlasts the history in the state, so an undo
 // still knows which characters are this user's after minutes of typing together.
-import { align } from './align.js'
 import { editAt, oldestRevision, rangesOf, runsSince } from './ranges.js'
 
 /** @import { Run } from './align.js' */
 /** @import { Range } from './ranges.js' */
 /** @import { TextHistory } from './spans.js' */
-/** @typedef {{ id?: string, ranges: Range[] }} Entry */
+/** @typedef {{ id: string, ranges: Range[] }} Entry */
 /**
  * @typedef {{ length: number, addedBy: string[], removedBy?: string }} Piece Some characters, which may
  *   be deleted. `addedBy` has the edit that typed them, and each undo that brought them back.
@@ -33,7 +32,7 @@ const cut = (pieces, offset) => {
 }
 
 /** @type {(pieces: Piece[], entry: Entry) => void} */
-const applyEntry = (pieces, { id = '', ranges }) => {
+const applyEntry = (pieces, { id, ranges }) => {
   for (const { at, end, length } of ranges) {
     const start = cut(pieces, at)
     for (const piece of pieces.slice(start, cut(pieces, end))) piece.removedBy ??= id
@@ -90,7 +89,7 @@ export class EditLog {
 
   /**
    * @param {TextHistory} history
-   * @param {Map<string | undefined, Set<string>>} reversed
+   * @param {Map<string, Set<string>>} reversed
    * @param {Entry[]} entries
    */
   constructor(
@@ -104,7 +103,7 @@ export class EditLog {
   }
 
   /**
-   * The log up to a later version of the text.
+   * The log up to a later version of the text. It starts again if edits in between are unknown.
    * @param {TextHistory} next
    * @returns {EditLog}
    */
@@ -112,13 +111,13 @@ export class EditLog {
     const { revision, edits, text } = this.#history
     if (next.revision === revision && next.text === text) return this
     const [last, known] = [edits.at(-1), editAt(next, revision)]
-    // The text was deleted and written again, or an earlier state was restored.
-    if (next.revision <= revision || (last && known && last !== known))
-      return new EditLog(next, this.reversed)
-    const added =
-      oldestRevision(next) <= revision
-        ? entriesSince(next, revision)
-        : [{ ranges: rangesOf(align(text, next.text)) }]
+    const continues =
+      revision < next.revision &&
+      oldestRevision(next) <= revision &&
+      (!last || !known || last === known)
+    // Comparing the two texts could take another user's word for this user's.
+    if (!continues && next.text !== text) return new EditLog(next, this.reversed)
+    const added = continues ? entriesSince(next, revision) : []
     return new EditLog(next, this.reversed, this.#entries.slice(-MAX_ENTRIES).concat(added))
   }
 
@@ -129,7 +128,7 @@ export class EditLog {
    */
   without(edits) {
     const ids = new Set(edits.keys())
-    const found = this.#entries.filter(({ id = '' }) => ids.has(id))
+    const found = this.#entries.filter(({ id }) => ids.has(id))
     if (found.length < ids.size) return undefined
     /** @type {Piece[]} */
     const pieces = [{ length: Infinity, addedBy: [] }]

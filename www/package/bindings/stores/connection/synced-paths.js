@@ -55,7 +55,7 @@ const conflictError = (dropped) =>
 const estimateError = (estimated) =>
   fail(
     'TEXT_CONFLICT',
-    `the edit of ${listOf(estimated)} was saved, but the text had changed so much that its place is an estimate: ask the user to check it`,
+    `the edit of ${listOf(estimated)} was saved, but its place is an estimate, because the version of the text that it was made in is unknown: ask the user to check it`,
   )
 
 /**

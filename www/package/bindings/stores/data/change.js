@@ -6,7 +6,7 @@
  * @typedef {object} Written
  * @property {string[]} names The paths that a change touches.
  * @property {object} fields Its contents.
- * @property {string} [typing] The name of the text in which it types.
+ * @property {string} [typing] Names the texts in which it types.
  * @property {() => void} [onSettled]
  * @property {(earlier: Action, maxBytes: number) => Written | undefined} [fold] In a gesture, makes
  *   one change of the previous one and this one. Call it before anything else is written or shown.

@@ -11,8 +11,8 @@ import { fingerprint, readable } from './identity.js'
 import { requireWritten } from './merge-state.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
-import { fitText, isTextEdit } from './text-edits.js'
 import { hasTexts, textAfter } from './text-history.js'
+import { fitText, isTextEdit } from './text-judge.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Rules, Scope } from '../data/scope.js' */

@@ -335,7 +335,9 @@ export class Editor {
   /** @type {(cell: Cell, value: unknown, ids?: Ids) => Outcome} */
   #write(cell, value, ids) {
     const { parent } = cell
-    const oldIds = this.#inverses && withoutHistories(cell.ids, cell.value)
+    // An empty text comes back as a new one, just as its first edit has created it.
+    const needsIds = this.#inverses && cell.value !== ''
+    const oldIds = needsIds && withoutHistories(cell.ids, cell.value)
     if (value === undefined && parent?.isList) {
       if (parent.isPositional && cell.next) return 'mismatch'
       this.#inverses?.({

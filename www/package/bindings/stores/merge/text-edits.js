@@ -1,9 +1,9 @@
-// Makes and inverts the edits of a string with the kind `text`, and fits them to the judge's state.
-import { nextId, placeEdit, stepIn } from '../../../addons/text/edits.js'
+// Makes and inverts the edits of a string with the kind `text`.
+import { nextId, stepIn } from '../../../addons/text/edits.js'
 import { rangesOf, runsSince } from '../../../addons/text/ranges.js'
 import { kindOf } from '../data/scope.js'
 import { fingerprint, nameOf } from './identity.js'
-import { canBeText, historyOf, sharedTextOf, textAfter } from './text-history.js'
+import { canBeText, historyOf } from './text-history.js'
 
 /** @import { Range } from '../../../addons/text/ranges.js' */
 /** @import { TextHistory } from '../../../addons/text/spans.js' */
@@ -25,8 +25,8 @@ export const setsText = (edit, cell) =>
   canBeText(cell)
 
 /**
- * The name of the text in which a change types, if it does. Such a change edits one text, and
- * otherwise only sets values such as `updatedAt`.
+ * Names the texts in which a change types, if it does. Such a change otherwise only sets values such as
+ * `updatedAt`.
  * @type {(edits: PackedEdit[]) => string | undefined}
  */
 export const typingIn = (edits) => {
@@ -34,8 +34,8 @@ export const typingIn = (edits) => {
   /** @param {PackedEdit} edit */
   const isScalar = (edit) =>
     edit.op === 'set' && !['object', 'undefined'].includes(typeof edit.value)
-  const isTyping = texts.length === 1 && edits.every((edit) => edit === texts[0] || isScalar(edit))
-  return isTyping ? `${nameOf(texts[0].path)}` : undefined
+  const isTyping = texts.length > 0 && edits.every((edit) => edit.op === 'text' || isScalar(edit))
+  return isTyping ? fingerprint(texts.map(({ path }) => nameOf(path))) : undefined
 }
 
 /** @type {(from: string, to: string, ranges: Range[]) => TextStep[]} */
@@ -83,43 +83,4 @@ export const invertText = (cell, id, next) => {
     steps: stepsOf(next.text, cell.value ?? '', ranges).map(withoutContext),
     expects: fingerprint(next.text),
   }
-}
-
-/** @param {unknown} value */
-const isString = (value) => typeof value === 'string'
-
-/** @param {any} edit */
-export const isTextEdit = ({ id, revision, seen, steps, base = '' }) =>
-  isString(id) &&
-  /^[\w.]{1,32}$/.test(id) &&
-  Number.isInteger(revision) &&
-  isString(base) &&
-  Array.isArray(seen) &&
-  seen.every(isString) &&
-  Array.isArray(steps) &&
-  steps.every(
-    (step) =>
-      [step?.length, step?.at].every((n) => Number.isInteger(n) && n >= 0) &&
-      [step.remove, step.insert, step.before ?? '', step.after ?? ''].every(isString),
-  )
-
-/**
- * Returns a page's edit as it is committed, and whether its place is an estimate. An undo is never
- * estimated, because it could remove the characters of another user.
- * @type {(edit: TextEdit, cell: Cell | undefined, isUndo: boolean) => [TextEdit, boolean?]}
- */
-export const fitText = ({ expects, base, ...edit }, cell, isUndo) => {
-  const stored = { ...edit, steps: edit.steps.map(withoutContext) }
-  if (!cell || !canBeText(cell) || (!isUndo && textAfter(cell, edit))) return [stored]
-  if (fingerprint(cell.value ?? '') === expects) return [editOfCurrent(cell, edit)]
-  if (isUndo) return [stored]
-  const view = { revision: -1, seen: [] }
-  const given = edit.steps.map((it) => ({
-    ...it,
-    before: it.before ?? '',
-    after: it.after ?? '',
-    view,
-  }))
-  const { steps } = placeEdit(sharedTextOf(cell), { id: edit.id, steps: given, base })
-  return [editOfCurrent(cell, { ...edit, steps }), true]
 }

@@ -37,8 +37,10 @@ import { isPlain, map, own } from '../data/values.js'
  *   steps: TextStep[],
  *   expects?: string,
  *   base?: string,
+ *   unless?: string,
  * }} TextEdit Changes a text as its author saw it. The optional fields, also those of its steps, are
- *   for the judge: `base` is the author's text, and `expects` its fingerprint.
+ *   for the judge: `base` is the author's text, and `expects` its fingerprint. The edit does nothing
+ *   to a text with the fingerprint `unless`.
  */
 
 /** All histories of a state have at most so many characters. */

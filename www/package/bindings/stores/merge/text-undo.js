@@ -2,10 +2,11 @@
 // only while the state's history reaches back to it, or if nobody else has edited the text.
 import { EditLog } from '../../../addons/text/edit-log.js'
 import { previousId } from '../../../addons/text/edits.js'
+import { groupBy } from '../data/values.js'
 import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
-import { insertedBy, stepsOf, typingIn, withoutContext } from './text-edits.js'
-import { historyOf } from './text-history.js'
+import { insertedBy, stepsOf, withoutContext } from './text-edits.js'
+import { historyOf, textAfter } from './text-history.js'
 import { viewAt } from './text-writer.js'
 
 /** @import { Id } from '../data/scope.js' */
@@ -19,22 +20,8 @@ const MAX_LOGS = 200
 /** @type {(change?: { edits?: PackedEdit[] }) => TextEdit[]} */
 export const textEditsOf = (change) => change?.edits?.filter((edit) => edit.op === 'text') ?? []
 
-/**
- * Groups consecutive changes that type in the same text.
- * @param {PackedEdit[][]} changes
- */
-const groupTyping = (changes) => {
-  /** @type {PackedEdit[][][]} */
-  const groups = []
-  let last
-  for (const edits of changes) {
-    const name = typingIn(edits)
-    if (name && name === last) groups[groups.length - 1].push(edits)
-    else groups.push([edits])
-    last = name
-  }
-  return groups
-}
+/** @param {{ edits?: PackedEdit[] }} change */
+const byText = (change) => groupBy(textEditsOf(change), ({ path }) => nameOf(path))
 
 export class TextUndo {
   /** @type {Map<Id, EditLog>} */
@@ -51,14 +38,17 @@ export class TextUndo {
    * @type {(change: { edits?: PackedEdit[] }, before: Slices, isOwn: boolean) => void}
    */
   follow(change, before, isOwn) {
-    for (const { path } of textEditsOf(change)) {
-      const name = nameOf(path)
+    for (const [name, [edit]] of byText(change)) {
       if (!isOwn && !this.#logs.has(name)) continue
-      const [old, cell] = [before, this.#committed()].map((state) => new Draft(state).find(path))
+      const [old, cell] = [before, this.#committed()].map((state) =>
+        new Draft(state).find(edit.path),
+      )
       if (!cell) continue
       const log = this.#logs.get(name)?.until(historyOf(old)) ?? new EditLog(historyOf(old))
       if (isOwn) this.#logs.delete(name)
-      this.#keep(name, log.until(historyOf(cell)))
+      // An undo of the first key also removes the string, with its history.
+      const next = typeof cell.value !== 'string' && old && textAfter(old, edit)
+      this.#keep(name, log.until(next || historyOf(cell)))
     }
   }
 
@@ -70,18 +60,25 @@ export class TextUndo {
   }
 
   /**
-   * Yields the edits of undos in turn, with one text edit for consecutive keys.
+   * Yields the edits of undos in turn, in which the first edit of a text stands for all of them.
    * @param {PackedEdit[][]} undos
    * @param {() => Slices} state Returns the state after those that were yielded.
    */
   *rebase(undos, state) {
-    for (const group of groupTyping(undos)) {
-      const all = group.flat()
-      const joined = group.length > 1 && this.#join(textEditsOf({ edits: all }), state())
-      if (joined) yield [joined, ...all.filter(({ op }) => op !== 'text')]
-      else
-        for (const edits of group)
-          yield edits.map((edit) => (edit.op === 'text' && this.#join([edit], state())) || edit)
+    const inverses = byText({ edits: undos.flat() })
+    const isJoined = new Set()
+    /** @type {(edit: PackedEdit) => PackedEdit | PackedEdit[]} */
+    const rebase = (edit) => {
+      if (edit.op !== 'text') return edit
+      const all = inverses.get(nameOf(edit.path)) ?? []
+      if (isJoined.has(all)) return []
+      const joined = edit === all[0] && this.#join(all, state())
+      if (joined) isJoined.add(all)
+      return joined || edit
+    }
+    for (const undo of undos) {
+      const edits = undo.flatMap(rebase)
+      if (edits.length > 0) yield edits
     }
   }
 
@@ -94,9 +91,7 @@ export class TextUndo {
     const stored = historyOf(new Draft(committed).find(last.path))
     const log = this.#logs.get(name)?.until(stored) ?? this.#keep(name, new EditLog(stored))
     const edits = new Map(inverses.map((it) => [previousId(it.id), insertedBy(it)]))
-    // The log lacks edits that have arrived in a snapshot, but the state may have them.
-    const result =
-      log.until(history).without(edits) ?? new EditLog(history, log.reversed).without(edits)
+    const result = log.until(history).without(edits)
     if (!result) return undefined
 
     // An undo is named after its first key and a redo after its last, so that a field can restore the

@@ -52,23 +52,30 @@ export const foldedEdit = (earlier, result) => (cell, to) => {
  * Replaces each `set` of a text among the edits that are about to be applied to a draft.
  * @type {(edits: Edit[], draft: Draft, link: Link, describe: Describe) => Edit[]}
  */
-export const withTextEdits = (edits, draft, { committed, isConnected, maxBytes = 0 }, describe) => {
+export const withTextEdits = (edits, draft, link, describe) => {
+  const { committed, freshness, isConnected, maxBytes = Infinity } = link
   // Offline, others may edit more than the history keeps, and the judge then needs the author's text.
   // A character has up to three bytes, and each pending edit may have a copy.
-  let room = isConnected ? 0 : maxBytes / 4 / 3
+  let room = isConnected ? 0 : (link.maxBytes ?? 0) / 4 / 3
   return edits.map((edit) => {
     const cell = edit.op === 'set' && draft.find(edit.path)
     if (!cell || !setsText(edit, cell)) return edit
     const [from, view] = [cell.value ?? '', viewAt(cell, committed)]
     const { id, ranges } = describe(cell, edit.value)
+    const [steps, expects] = [stepsOf(from, edit.value, ranges), fingerprint(from)]
+    // The steps have the deleted text too, so the new value alone may still fit.
+    if (new TextEncoder().encode(JSON.stringify(steps)).length > maxBytes * 0.7)
+      return { ...edit, expects }
     room -= from.length * (view.seen.length + 1)
     return {
       op: 'text',
       path: edit.path,
       id,
       ...view,
-      steps: stepsOf(from, edit.value, ranges),
-      expects: fingerprint(from),
+      steps,
+      expects,
+      // An app may set the same value whenever a page opens.
+      ...(freshness === 'early' && { unless: fingerprint(edit.value) }),
       ...(room > 0 && { base: from }),
     }
   })
