@@ -43,15 +43,24 @@ const release = async (t, { data, edits, unseen, meanwhile, v1, v2, library }) =
   if (meanwhile) page.set(meanwhile)
   await settle(page)
   const before = page.get()
-  const results = await contextOf(page)
-    .machine.hooks.migrateChanges(saved, unsent)
-    .catch((error) => unsent.map(() => ({ error })))
+  const { migrateChanges = async () => unsent.map(() => ({})) } = contextOf(page).machine.hooks
+  const results = await migrateChanges(saved, unsent).catch((error) =>
+    unsent.map(() => ({ error })),
+  )
   const dropped = []
   for (const [i, { change = unsent[i] }] of results.entries())
     dropped.push(...((await page.node.perform('dispatch', [change]))?.dropped ?? []))
   await settle(page)
   const errors = results.flatMap(({ error }) => error?.message ?? [])
-  return { before, after: page.get(), errors, dropped, results, unsent }
+  return {
+    before,
+    after: page.get(),
+    errors,
+    dropped,
+    results,
+    unsent,
+    stored: page.node.getState(),
+  }
 }
 
 const expectState = ({ after, errors, dropped }, expected) =>
@@ -67,6 +76,44 @@ const change = (index, fields) => (state) => ({
 })
 const forEachCard = (convert) => ({
   migrate: (stored) => ({ ...stored, cards: stored.cards?.map(convert) }),
+})
+
+describe('an unsent edit of a text', () => {
+  const merge = { 'cards.*.text': { kind: 'text' } }
+  const long = 'word '.repeat(100)
+
+  it('applies after its rule was added', async (t) => {
+    const edits = [
+      change(0, { text: 'one!' }),
+      change(1, { text: long }),
+      change(1, { text: `${long}!` }),
+    ]
+    const result = await release(t, { data: { cards }, edits, v2: { merge } })
+    assert.equal(result.unsent[2].edits[0].op, 'splice')
+    expectState(
+      result,
+      edits.reduce((state, edit) => edit(state), { cards }),
+    )
+  })
+
+  for (const [name, v2, key] of [
+    ['another version', { merge }, 'text'],
+    ['its rule was removed', {}, 'text'],
+    [
+      'its property was renamed',
+      {
+        merge: { 'cards.*.body': { kind: 'text' } },
+        ...forEachCard(({ id, text }) => ({ id, body: text })),
+      },
+      'body',
+    ],
+  ])
+    it(`merges after ${name}`, async (t) => {
+      const [edits, unseen] = [[change(0, { text: 'one!' })], change(0, { text: 'only one' })]
+      const result = await release(t, { data: { cards }, edits, unseen, v1: { merge }, v2 })
+      assert.deepEqual([result.after.cards[0][key], result.errors], ['only one!', []])
+      assert.equal(/revision|texts/.test(JSON.stringify(result.stored)), 'merge' in v2)
+    })
 })
 
 describe('an unsent edit gets the new shape', () => {

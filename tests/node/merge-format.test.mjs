@@ -117,3 +117,36 @@ it('reduces the stored edits of rules with a kind', () => {
     [{ steps: [0, 1, 2], cards: [8], stroke, likes: 7 }, {}],
   )
 })
+
+it('stored edits of texts give the same histories, and evict the same ones', () => {
+  const { reduce } = redux.sharedOptions({ sync: ['doc'], merge: { 'doc.*': { kind: 'text' } } })
+  const apply = (state, action) => reduce(state, { type: '@@conflux/change', ...action })
+  const type = (key, id, seen, step) => ({
+    op: 'text',
+    path: ['doc', key],
+    id,
+    revision: 0,
+    seen,
+    steps: [step],
+  })
+  const first = apply(reduce(), { isLoad: true, changes: { doc: { value: { a: 'the cat' } } } })
+  const edits = [
+    type('a', 'x', [], { length: 7, at: 4, remove: '', insert: 'big ' }),
+    type('a', 'y', [], { length: 7, at: 7, remove: '', insert: 's' }),
+    type('a', 'z', ['y'], { length: 8, at: 0, remove: 'the ', insert: '' }),
+    type('a', 'unknown', [], { length: 1, at: 0, remove: '', insert: '?' }),
+  ]
+  const state = apply(first, { edits })
+  const history = '[3,["x","y","z"],[[4,0,3],[4,1],[3,0],[1,2]]]'
+  assert.deepEqual(
+    [state.doc, state['@@conflux'].merge.ids.doc],
+    [{ a: 'big cats' }, { a: { revision: 3, history, clock: 2 } }],
+  )
+  const step = { length: 0, at: 0, remove: '', insert: '.' }
+  const many = Array.from({ length: 3000 }, (_, i) => type(`k${i}`, 'x', [], step))
+  const { ids, texts } = apply(state, { edits: many })['@@conflux'].merge
+  assert.deepEqual(
+    [ids.doc.a, Object.keys(ids.doc).find((key) => ids.doc[key].history), texts],
+    [{ revision: 3 }, 'k1361', { clock: 3003, size: 77_033 }],
+  )
+})

@@ -203,3 +203,31 @@ it('both reducers give hand-written edits the same result and the same undo', { 
     }
   }
 })
+
+it(
+  'the release without the kind `text` refuses its rule, and a room that has it',
+  { skip },
+  async (t) => {
+    for (const level of ['warn', 'error']) t.mock.method(console, level, () => {})
+    const relay = await startRelay({ args: ['--memory'] })
+    t.after(() => relay.stop())
+    const channel = { name: 'websocket', url: `ws://${relay.address}/ws`, WebSocket }
+    const open = async ({ packageDir, conflux }, options) => {
+      const { createShared } = await import(pathToFileURL(path.join(packageDir, 'sharednode.js')))
+      const page = createShared({ conflux, room: 'text', channel, ...options })
+      t.after(page.close)
+      await page.ready()
+      return page
+    }
+    const withRule = { version: 2, merge: { title: { kind: 'text' } } }
+    const before = await open(old)
+    before.set('title', 'old')
+    await settle(before)
+    await assert.rejects(open(old, { ...withRule, room: 'other' }), /A rule is the name of an id/)
+    const outdated = new Promise((resolve) => before.node.on('outdated', resolve))
+    const page = await open(current, withRule)
+    page.set('title', (title) => `${title}er`)
+    await Promise.all([page.settled(), outdated])
+    assert.deepEqual([before.get().title, page.getState().title], ['old', 'older'])
+  },
+)

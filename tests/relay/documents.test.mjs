@@ -1,11 +1,13 @@
 // The option `shared` of `createServer`.
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'
 import vm from 'node:vm'
 import WebSocket from 'ws'
 import { createShared, entry } from '../node/documents.mjs'
 import { warnings } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
+import { fieldAt } from '../node/text-field.mjs'
 import { listening } from './app-server.mjs'
 import { eventually } from './support.mjs'
 
@@ -144,4 +146,37 @@ it('refuses options that it would ignore', async (t) => {
     await assert.rejects(serve(t, { shared: { validate() {} }, ...options }), {
       code: 'INVALID_OPTIONS',
     })
+})
+
+it('a key in a long text sends under 600 bytes, and the server has a string', async (t) => {
+  const [column, id] = [randomUUID(), randomUUID()]
+  const shared = { ...board, merge: { 'columns.*.cards.*.text': { kind: 'text' } } }
+  const server = await serve(t, { shared })
+  let bytes = 0
+  class Counting extends WebSocket {
+    send(data) {
+      // The other frames are heartbeats.
+      if (Buffer.from(data).includes('dispatch')) bytes += Buffer.byteLength(data)
+      super.send(data)
+    }
+  }
+  const channel = { url: `${server.site}/conflux`, headers: { cookie: 'ann' }, WebSocket: Counting }
+  const page = await visit(t, server, { ...shared, channel })
+  const field = fieldAt(page, ['columns', '*', 'cards', id, 'text'])
+  for (const character of 'a字') {
+    page.set('columns', [{ id: column, cards: [{ id, text: character.repeat(100_000) }] }])
+    await page.settled()
+    const sizes = []
+    for (const key of character.repeat(10)) {
+      bytes = 0
+      field.setSelectionRange(50_000).type(key)
+      await page.settled()
+      sizes.push(bytes)
+    }
+    t.diagnostic(`${character}: ${sizes}`)
+    assert.ok(Math.min(...sizes) > 0 && Math.max(...sizes) < 600, `${sizes}`)
+  }
+  const { state } = await (await server.fetch('/api/rooms/r/state?latest=true')).json()
+  for (const { columns } of [state.doc, (await server.read('r')).state])
+    assert.equal(columns[0].cards[0].text, field.value)
 })
