@@ -71,7 +71,8 @@ export const shareAwareness = (node, awareness, key) => {
   return () => {
     stop()
     awareness.off('update', send)
-    node.presence.update({ [key]: null })
+    // With `null`, each closed editor would leave its key behind, until the presence is full.
+    node.presence.update({ [key]: undefined })
     const clients = [...entries.values()].map(({ client }) => client)
     removeAwarenessStates(awareness, clients, node)
     for (const client of clients) awareness.meta.delete(client)
