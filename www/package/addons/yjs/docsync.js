@@ -309,6 +309,7 @@ export class DocSync {
     this.#loading = {}
     for (const stop of this.#stops.splice(0)) stop()
     this.#writer.stop()
+    if (this.error) this.#writer.cancelFailed()
     if (!this.#hold) return
     await Promise.race([this.#hold.ended, this.#field.node.ready.catch(() => {})])
     if (this.#hold) this.#flush(false)
