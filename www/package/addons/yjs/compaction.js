@@ -5,7 +5,7 @@
 // asking (`NO_CHANGE`), and each answer is the next part. That page also asks after a large
 // deletion, whose size the judge cannot see without loading the document.
 import * as Y from 'yjs'
-import { contextOf } from '../../common/hostof.js'
+import { contextOf, hostOf } from '../../common/hostof.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { MAX_PART, NO_CHANGE, fromDoc, keepsDeleted, load, sizeOf } from './stored.js'
 
@@ -33,6 +33,10 @@ const RECENT = 10
 const MAX_UPLOAD_TIME = 8 * 86_400_000
 /** What an action needs besides its updates, in bytes. */
 const OVERHEAD = 2000
+/** The same with `createShared`, whose action repeats the recent updates, each with its path. */
+const SHARED_OVERHEAD = 6000
+/** That action also names each update that it removes, in about this many bytes at most. */
+const REMOVAL_SIZE = 20
 /** The id of a compaction's upload is this and the number of updates that it replaces. */
 const PREFIX = 'compact-'
 
@@ -44,6 +48,20 @@ const sending = new WeakMap()
 
 /** @type {(updates: string[], keeps: boolean) => string} */
 const merge = (updates, keeps) => fromDoc(load(updates, new Y.Doc({ gc: !keeps })))
+
+/**
+ * Whether this is a method of `createShared`. Its action is the difference between two states, so
+ * the one for an upload's last part contains all parts.
+ * @param {Judge} node
+ */
+const isInShared = (node) => Boolean(hostOf(node)?.machine.hooks.isDocument)
+
+/** @type {(node: Judge, log: Log, change: YjsChange) => number} */
+const overheadOf = (node, { updates, uploads }, { part }) => {
+  if (!isInShared(node)) return OVERHEAD
+  const earlierParts = uploads[part?.id ?? '']?.parts ?? []
+  return SHARED_OVERHEAD + REMOVAL_SIZE * updates.length + sizeOf(earlierParts)
+}
 
 /**
  * The id of a compaction that is under way.
@@ -86,7 +104,7 @@ export const compactIfDue = (node, log, change) => {
   const count = isSmall ? Math.max(1, updates.length - RECENT) : updates.length
   const keeps = keepsDeleted(log) || keepsDeleted({ ...log, clocks: change.clocks })
   const [update, expired] = [merge(updates.slice(0, count), keeps), expiredOf(node, log)]
-  const room = maxActionBytes(node) - JSON.stringify(change).length - OVERHEAD
+  const room = maxActionBytes(node) - JSON.stringify(change).length - overheadOf(node, log, change)
   const compact =
     update.length < room
       ? { count, update, expired: expired.concat(unfinished(log) ?? []) }
@@ -130,10 +148,13 @@ export const compactOnRequest = (node, log) => {
   const [text, expired] = [merge(updates, keepsDeleted(log)), expiredOf(node, log)]
   if (text.length > (1 - MIN_GAIN) * sizeOf(updates))
     return { update: NO_CHANGE, compact: { count: 0, size: text.length, expired } }
-  if (text.length < maxActionBytes(node) - OVERHEAD) {
+  if (text.length < maxActionBytes(node) - overheadOf(node, log, {})) {
     snapshotIfShrunk(node, updates, text)
     return { update: NO_CHANGE, compact: { count: updates.length, update: text, expired } }
   }
+  // The last part would be rejected, and the others would stay in the state.
+  if (isInShared(node))
+    return { update: NO_CHANGE, compact: { count: 0, size: sizeOf(updates), expired } }
   sending.set(node, { updates, text })
   return nextPart(node, log, PREFIX + updates.length)
 }
