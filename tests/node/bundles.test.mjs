@@ -121,7 +121,8 @@ it("files, history, journals and bindings reach a node's inside only through its
       'addons/effects.js',
       'addons/startover.js',
       'addons/yjs/compaction.js',
-      // It only gives a stand-in for a node a host.
+      // These two only give a stand-in for a node a host.
+      'addons/yjs/documentnode.js',
       'bindings/first-view.js',
       'common/finishing.js',
       'common/hostof.js',

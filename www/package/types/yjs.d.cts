@@ -8,7 +8,8 @@ export type ProviderOptions = api.ProviderOptions
 export type ConfluxProvider<
   State = StoredDoc,
   M extends Methods = api.YjsMethods,
-> = api.ConfluxProvider<State, M>
+  Source = unknown,
+> = api.ConfluxProvider<State, M, Source>
 export declare const ConfluxProvider: typeof api.ConfluxProvider
 export declare const fromDoc: typeof api.fromDoc
 export declare const prepareUpdate: typeof api.prepareUpdate

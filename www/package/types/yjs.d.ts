@@ -1,6 +1,7 @@
 import type { Awareness } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
 import type { ConfluxError, Methods, Node, Options, conflux } from './index.js'
+import type { Shared } from './shared.js'
 
 /**
  * A Yjs document in the state. It starts as `''`, or as the result of `fromDoc`. Read it with
@@ -61,7 +62,10 @@ export declare function prepareUpdate(
   edit: YjsEdit,
 ): YjsChange
 
-/** Call this in the reducer, with the document that the method saw. Returns the new one. */
+/**
+ * Call this in the reducer, with the document that the method saw. Returns the new one. With
+ * `createShared`, call it in the method.
+ */
 export declare function storeUpdate(stored: StoredDoc | undefined, change: YjsChange): StoredDoc
 
 /** A new `Y.Doc` with the stored content, for example to read its text on a server. */
@@ -143,13 +147,19 @@ export interface ProviderEvents {
 }
 
 /** Shares a Yjs document and its awareness, between tabs or in a room. */
-export declare class ConfluxProvider<State = StoredDoc, M extends Methods = YjsMethods> {
+export declare class ConfluxProvider<
+  State = StoredDoc,
+  M extends Methods = YjsMethods,
+  Source = unknown,
+> {
   /** Creates a node whose state is the document. */
   constructor(create: typeof conflux, doc: Doc, options: ProviderOptions)
   /** Binds the document to one field of a node's state. */
   constructor(node: Node<State, M>, doc: Doc, options: FieldOptions<State, M>)
-  /** The node. */
-  readonly node: Node<State, M>
+  /** Binds it to one field of a document of `createShared`, also before its engine has loaded. */
+  constructor(shared: Source & Shared<State, M>, doc: Doc, options: FieldOptions<State, M>)
+  /** The node. With `createShared`, it is `undefined` until the engine has loaded. */
+  readonly node: unknown extends Source ? Node<State, M> : Node<any, any> | undefined
   /** The document. */
   readonly doc: Doc
   /** Carets and names, which travel as the node's presence. */

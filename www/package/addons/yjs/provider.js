@@ -5,15 +5,18 @@ import { GATE } from '../../common/channel.js'
 import { call, fail, report } from '../../common/errors.js'
 import { finish } from '../../common/finishing.js'
 import { checkFunction } from '../../common/options.js'
+import { isShared, nodeOf } from '../../common/source.js'
 import { shareAwareness } from './awareness.js'
 import { hasProvider } from './docreader.js'
 import { DocSync } from './docsync.js'
+import { documentNode } from './documentnode.js'
 import { prepareUpdate } from './prepare.js'
 import { storeUpdate } from './stored.js'
 
 /** @import { AnyNode, Conflux, Judge } from '../../api/context.js' */
 /** @import { Gate } from '../../common/channel.js' */
 /** @import { ConfluxError, Methods, Options } from '../../types/index.js' */
+/** @import { Shared } from '../../types/shared.js' */
 /** @import { ConfluxProvider as Declared, ProviderEvents } from '../../types/yjs.js' */
 /**
  * @import { FieldOptions, ProviderOptions, StoredDoc, YjsChange, YjsEdit }
@@ -74,8 +77,13 @@ const watchSubdocuments = (doc) => {
 
 /** @implements {Declared<any, any>} */
 export class ConfluxProvider {
-  /** @type {AnyNode} */
-  node
+  /** @type {AnyNode | Shared<any>} */
+  #source
+  /**
+   * The node, or the adapter for a document.
+   * @type {AnyNode}
+   */
+  #node
   #sync
   #key
   /**
@@ -99,7 +107,7 @@ export class ConfluxProvider {
   #destroyed
 
   /**
-   * @param {Conflux | AnyNode} source The function `conflux`, or a node.
+   * @param {Conflux | AnyNode | Shared<any>} source The function `conflux`, a node or a document.
    * @param {Y.Doc} doc
    * @param {Partial<ProviderOptions & FieldOptions<any, any>>} options
    */
@@ -112,13 +120,15 @@ export class ConfluxProvider {
         'ConfluxProvider expects a Y.Doc as its second argument. If it is one, the app has two copies of yjs',
       )
     if (initialContent !== undefined) checkFunction('initialContent', initialContent)
-    const node = (this.node =
-      typeof source === 'function' ? this.#createNode(source, forNode, connect) : source)
-    if (typeof node?.perform !== 'function')
+    const target =
+      typeof source === 'function' ? this.#createNode(source, forNode, connect) : source
+    const node = (this.#node = isShared(target) ? documentNode(target) : target)
+    if (typeof node?.perform !== 'function' || (isShared(target) && !target.presence))
       throw fail(
         'INVALID_ARGUMENT',
-        'ConfluxProvider expects the function `conflux` or a node as its first argument',
+        'ConfluxProvider expects the function `conflux`, a node or the result of createShared() as its first argument',
       )
+    this.#source = target
     this.doc = doc
     /** @type {Awareness} */
     this.awareness = awareness ?? new Awareness(doc)
@@ -154,6 +164,11 @@ export class ConfluxProvider {
     return create(/** @type {Options<any, any>} */ (yjsOptions({ ...options, channel })))
   }
 
+  /** A document has none until its engine has loaded, which the declared type expresses. */
+  get node() {
+    return /** @type {AnyNode} */ (nodeOf(this.#source))
+  }
+
   get synced() {
     return this.#sync.isSynced
   }
@@ -167,11 +182,11 @@ export class ConfluxProvider {
   }
 
   get wsconnected() {
-    return this.shouldConnect && this.node.status().connected
+    return this.shouldConnect && this.#node.status().connected
   }
 
   get wsconnecting() {
-    return this.shouldConnect && !this.node.status().connected
+    return this.shouldConnect && !this.#node.status().connected
   }
 
   connect() {
@@ -183,7 +198,7 @@ export class ConfluxProvider {
 
   #start() {
     this.#setGate(true)
-    this.#stopAwareness = shareAwareness(this.node, this.awareness, this.#key)
+    this.#stopAwareness = shareAwareness(this.#node, this.awareness, this.#key)
     this.#sync.resume(!this.#hasSynced)
   }
 
@@ -197,7 +212,7 @@ export class ConfluxProvider {
       if (turn === this.#disconnects && !this.shouldConnect && !this.#destroyed)
         this.#setGate(false)
     }
-    if (this.node.status().pending === 0) close()
+    if (this.#node.status().pending === 0) close()
     else this.#sync.sent.then(close)
     this.#sync.pause()
     this.#emitStatus()
@@ -246,7 +261,7 @@ export class ConfluxProvider {
   on(event, listener) {
     // Not earlier, because a node with a listener stops logging its errors.
     if (event === 'connection-error' && !this.#listeners.has(event) && !this.#destroyed)
-      this.#stops.push(this.node.on('error', (error) => this.#emit(event, error, this)))
+      this.#stops.push(this.#node.on('error', (error) => this.#emit(event, error, this)))
     this.#listeners.set(event, (this.#listeners.get(event) ?? new Set()).add(listener))
   }
 
@@ -286,7 +301,7 @@ export class ConfluxProvider {
     for (const stop of this.#stops.splice(0)) stop()
     if (this.#sync.hasWork) this.#setGate(true)
     const closed = this.#sync.close()
-    const done = () => closed.then(() => this.node.settled())
-    return (this.#destroyed = this.#gate ? finish(this.node, done(), CLOSE_DELAY) : closed)
+    const done = () => closed.then(() => this.#node.settled())
+    return (this.#destroyed = this.#gate ? finish(this.#node, done(), CLOSE_DELAY) : closed)
   }
 }
