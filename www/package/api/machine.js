@@ -9,6 +9,7 @@ import { checkFunction, describe, invalid, isMissing } from '../common/options.j
 import { createSaver } from './saver.js'
 import { createViews } from './views.js'
 
+/** @import { TextAccess } from '../bindings/stores/connection/text-access.js' */
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode } from './context.js' */
 /** @import { Greeting } from '../common/channel.js' */
@@ -77,7 +78,7 @@ export class Machine {
    *   plain?(state: unknown): unknown,
    *   mirror?(state: unknown): unknown,
    *   isDocument?: boolean,
-   *   texts?: import('../bindings/stores/connection/text-access.js').TextAccess,
+   *   texts?: TextAccess,
    *   greeted?(greeting: Greeting): void,
    *   onError?(error: Error): void,
    *   judged?(method: string, claims: string, performId: string, error?: Error): void,

@@ -5,7 +5,7 @@ import { GATE } from '../../common/channel.js'
 import { call, fail, report } from '../../common/errors.js'
 import { finish } from '../../common/finishing.js'
 import { checkFunction } from '../../common/options.js'
-import { isShared, nodeOf } from '../../common/source.js'
+import { followNode, isShared, nodeOf } from '../../common/source.js'
 import { shareAwareness } from './awareness.js'
 import { hasProvider } from './docreader.js'
 import { DocSync } from './docsync.js'
@@ -77,8 +77,8 @@ const watchSubdocuments = (doc) => {
 
 /** @implements {Declared<any, any>} */
 export class ConfluxProvider {
-  /** @type {AnyNode | Shared<any>} */
-  #source
+  /** A document has none until its engine has loaded, which the declared type expresses. */
+  node
   /**
    * The node, or the adapter for a document.
    * @type {AnyNode}
@@ -128,7 +128,8 @@ export class ConfluxProvider {
         'INVALID_ARGUMENT',
         'ConfluxProvider expects the function `conflux`, a node or the result of createShared() as its first argument',
       )
-    this.#source = target
+    this.node = /** @type {AnyNode} */ (nodeOf(target))
+    const stopFollowing = followNode(target, (current) => void (this.node = current))
     this.doc = doc
     /** @type {Awareness} */
     this.awareness = awareness ?? new Awareness(doc)
@@ -142,6 +143,7 @@ export class ConfluxProvider {
     const destroy = () => this.destroy()
     doc.on('destroy', destroy)
     this.#stops = [
+      stopFollowing,
       () => doc.off('destroy', destroy),
       node.on('status', () => this.#emitStatus()),
       watchSubdocuments(doc),
@@ -162,11 +164,6 @@ export class ConfluxProvider {
     const hasSocket = name === 'websocket' && options.channel && 'room' in options.channel
     const channel = hasSocket ? { ...options.channel, [GATE]: this.#gate } : options.channel
     return create(/** @type {Options<any, any>} */ (yjsOptions({ ...options, channel })))
-  }
-
-  /** A document has none until its engine has loaded, which the declared type expresses. */
-  get node() {
-    return /** @type {AnyNode} */ (nodeOf(this.#source))
   }
 
   get synced() {
