@@ -14,8 +14,10 @@ import { MAX_SEARCHES } from './search.js'
 const mentions = (ids, key) => {
   if (typeof ids !== 'object' || !ids) return false
   if (Array.isArray(ids) && typeof ids[0] !== 'object') return ids.includes(key)
-  const parts = Array.isArray(ids) ? ids.filter(Boolean) : Object.values(ids)
-  return parts.some((part) => mentions(part, key))
+  if (Array.isArray(ids)) return ids.some((part) => mentions(part, key))
+  // Without copies, because each item with an edited text has an entry.
+  for (const name in ids) if (mentions(ids[name], key)) return true
+  return false
 }
 
 /**
