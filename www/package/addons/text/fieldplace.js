@@ -67,3 +67,17 @@ const pinScroll = (field, place) => {
       scrollTo(field, last)
   })
 }
+
+/**
+ * After a `focus()` without `preventScroll`, as React's, WebKit scrolls to the selection late in the
+ * next frame. This scrolls back.
+ * @param {Field} field
+ */
+export const revertFocusScroll = (field) => {
+  const [place, { value }] = [placeOf(field), field]
+  const revert = () => {
+    const { start, end } = selectionOf(field)
+    if (field.value === value && start === place.start && end === place.end) scrollTo(field, place)
+  }
+  field.ownerDocument.defaultView?.requestAnimationFrame(() => setTimeout(revert))
+}

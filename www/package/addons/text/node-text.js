@@ -27,7 +27,7 @@ export class NodeText {
     return this.#options.onError
   }
 
-  /** @param {TextSource} previous */
+  /** @type {(previous: TextSource) => boolean} */
   continues(previous) {
     if (!(previous instanceof NodeText)) return false
     const [a, b] = [previous.#options, this.#options]

@@ -27,7 +27,7 @@ export class StoreText {
   #set
   /**
    * What the last lookup has found. `stored` is the text as the merge engine knows it.
-   * @type {{ found?: Found, snapshot?: Snapshot, stored?: { path: Path, name: Id } }}
+   * @type {{ found?: Found, snapshot?: Snapshot, stored?: { path: Path } }}
    */
   #last = {}
 
@@ -67,9 +67,8 @@ export class StoreText {
   }
 
   get location() {
-    this.#refresh(this.#locate())
-    const { found, stored } = this.#last
-    return { owner: this.#controls.node, name: stored?.name, path: JSON.stringify(found?.ids) }
+    const owner = internalsOf(this.#store)?.document ?? this.#store
+    return { owner, state: this.#state, path: JSON.stringify(this.#locate()?.keys) }
   }
 
   /** @param {TextSource} previous */

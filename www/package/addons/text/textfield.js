@@ -5,8 +5,8 @@
 import { diff, match, stepIn } from './edits.js'
 import { Reversals, bookmark, findBookmark } from './fieldcaret.js'
 import { listen } from './fieldevents.js'
-import { watchFocus } from './fieldfocus.js'
-import { placeOf, selectionOf, setPlace } from './fieldplace.js'
+import { bindings, watchFocus } from './fieldfocus.js'
+import { placeOf, revertFocusScroll, selectionOf, setPlace } from './fieldplace.js'
 import { scrollToKeep, scrollToShow } from './fieldscroll.js'
 import { FieldUndo } from './fieldundo.js'
 import { NodeText } from './node-text.js'
@@ -17,6 +17,7 @@ import { StoreText } from './store-text.js'
 /** @import { Replacement } from './align.js' */
 /** @import { Bookmark } from './fieldcaret.js' */
 /** @import { Field } from './fieldevents.js' */
+/** @import { Location } from './fieldfocus.js' */
 /** @import { Place } from './fieldplace.js' */
 /** @import { View } from './spans.js' */
 /** @typedef {{ shared: SharedText, text: string, edits: string[], view: View }} Snapshot */
@@ -30,20 +31,12 @@ import { StoreText } from './store-text.js'
  *   that has the same text.
  * @property {{ undo(): Promise<unknown>, redo(): Promise<unknown> }} [undo]
  * @property {(error: any) => void} [onError]
- * @property {{ owner: unknown, name: unknown, path: string }} [location] When the text's item moves, only
- *   `path` changes.
+ * @property {Location} [location]
  */
 /** @typedef {[source: any, path?: unknown, set?: (text: string) => void]} Arguments */
 
 /** @type {View} */
 const NO_VIEW = { revision: 0, seen: [] }
-
-/**
- * The fields that are bound now.
- * @type {Set<BoundField>}
- */
-const active = new Set()
-let stopWatchingFocus = () => {}
 
 /**
  * What a field shows. It outlives a binding, because frameworks bind again on every render, also
@@ -78,9 +71,23 @@ class BoundField {
     this.#source = source
     this.#text = this.#value = field.value
     if (!('location' in source)) return
-    field.addEventListener('focus', () => this.#watchFocus())
-    // A new field with `autofocus` may replace one whose card has moved.
-    if (field.ownerDocument?.activeElement === field) queueMicrotask(() => this.#watchFocus())
+    // A new field with `autofocus` may replace one whose card has moved, so that is checked first.
+    const watchSoon = () => queueMicrotask(() => watchFocus(this))
+    field.addEventListener('focus', watchSoon)
+    if (this.#hasFocus) watchSoon()
+  }
+
+  get field() {
+    return this.#field
+  }
+
+  get #hasFocus() {
+    const root = /** @type {Document | undefined} */ (this.#field.getRootNode?.())
+    return root?.activeElement === this.#field
+  }
+
+  locate() {
+    return this.#source.location
   }
 
   /**
@@ -103,36 +110,23 @@ class BoundField {
       },
       controller.signal,
     )
-    const stop = source.subscribe(() => this.#render())
+    const stop = source.subscribe(() => {
+      // The framework may now move the field, before a pending `selectionchange` or `scroll` event.
+      if (bindings.has(this) && !this.#isPerforming && this.#hasFocus) this.#remember()
+      this.#render()
+    })
     this.#render()
     if (!source.undo) this.#history ??= new FieldUndo(this.#text)
-    active.add(this)
+    if ('location' in source) bindings.add(this)
     return (this.#unbind = () => {
-      if (this.#source === source) active.delete(this)
+      if (this.#source === source) bindings.delete(this)
       controller.abort()
       stop()
     })
   }
 
-  #watchFocus() {
-    const older = new WeakSet(active)
-    const firstPath = this.#source.location?.path
-    /** @param {BoundField} other */
-    const isSuccessor = (other) => {
-      if (older.has(other) || !other.#field.isConnected) return false
-      const [mine, its] = [this.#source.location, other.#source.location]
-      const isSameText = mine?.name && mine.name === its?.name && mine.owner === its.owner
-      return isSameText && its.path !== firstPath
-    }
-    stopWatchingFocus()
-    stopWatchingFocus = watchFocus(this.#field, (focused) => {
-      const next = this.#field.isConnected ? this : [...active].find(isSuccessor)
-      if (next && (!focused || focused === next.#field)) next.#takeFocus(this)
-    })
-  }
-
   /** @param {BoundField} old This field, or the one that it replaces. */
-  #takeFocus(old) {
+  takeFocus(old) {
     // A field that has left the page has lost its scroll position and its composition.
     const place = { top: 0, left: 0, ...(old.#place ?? selectionOf(old.#field)) }
     this.#isComposing = false
@@ -140,9 +134,13 @@ class BoundField {
     this.#view = old.#view
     this.#history = old.#history
     this.#reversals = old.#reversals
+    const wasFocused = this.#hasFocus
     this.#field.focus({ preventScroll: true })
     this.#write(place)
     this.#render()
+    if (wasFocused) revertFocusScroll(this.#field)
+    // An inactive window emits no `focus` event.
+    watchFocus(this)
   }
 
   /**
