@@ -18,7 +18,19 @@ const blocks = await docSnippets(['instant', 'undo', 'collaborative-text'], 'jsx
 const all = blocks
   .filter(({ name }) => !name.startsWith('Coalescing performs'))
   .map(({ code }) => code)
-const [wholeStore, whole, undoStore, store, react, vue, svelte, solid, plain] = all
+const [wholeStore, whole, undoStore] = all
+const store = all.at(-1)
+// The guide binds a document, and says what to pass with a reducer instead.
+const [react, vue, svelte, solid, plain] = all
+  .filter((code) => code.includes("'./board.js'"))
+  .map((code) =>
+    code
+      .replace("{ board } from './board.js'", "{ title } from './store.js'")
+      .replace(/board, (\[.*?\]|'title')/, 'title')
+      .replace('default function CardText', 'function Title')
+      .replace('<textarea', '<input')
+      .replace('</textarea>', ''),
+  )
 const stores = { whole: wholeStore, undo: undoStore }
 
 const mount = {
