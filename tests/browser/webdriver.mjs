@@ -11,7 +11,7 @@ const TIMEOUT = 60_000
 /** WebDriver's codes for the keys that the tests press. */
 const KEYS = {
   Backspace: '\uE003', Enter: '\uE006', Shift: '\uE008', Control: '\uE009', End: '\uE010', Home: '\uE011',
-  ArrowLeft: '\uE012', ArrowUp: '\uE013', ArrowRight: '\uE014', ArrowDown: '\uE015', Delete: '\uE017',
+  ArrowLeft: '\uE012', ArrowUp: '\uE013', ArrowRight: '\uE014', ArrowDown: '\uE015', Delete: '\uE017', Escape: '\uE00C',
 }
 
 /** Runs in the page: evaluates an expression, or calls a function with an argument. Returns the value or the error. */
@@ -155,11 +155,15 @@ class Page extends EventEmitter {
     await this.#command('POST', `/element/${Object.values(element)[0]}/click`, {})
   }
 
+  #point(...actions) {
+    return this.#command('POST', '/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] })
+  }
+
   mouse = {
-    click: (x, y) => {
-      const actions = [{ type: 'pointerMove', x, y }, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }]
-      return this.#command('POST', '/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] })
-    },
+    move: (x, y) => this.#point({ type: 'pointerMove', x, y }),
+    down: () => this.#point({ type: 'pointerDown', button: 0 }),
+    up: () => this.#point({ type: 'pointerUp', button: 0 }),
+    click: (x, y) => this.#point({ type: 'pointerMove', x, y }, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }),
   }
 
   keyboard = {

@@ -88,6 +88,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/documents.",
     "browser/app-life.",
     "browser/document-work.",
+    "browser/text-saving.",
     "browser/document-sources.",
     "browser/sync.",
     "browser/sync-device.",
@@ -98,6 +99,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "browser/own-server.",
     "packaging/editors.",
     "packaging/fields.",
+    "packaging/card-text.",
 ];
 const IN_FIREFOX: &[&str] =
     &["browser/lab.", "browser/restrictions.", "packaging/board.", "site/site."];
