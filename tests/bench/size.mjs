@@ -37,13 +37,15 @@ const bundle = async (contents) => {
 
 const kilobytes = (files) => files.reduce((sum, bytes) => sum + gzipped(bytes), 0) / 1000
 
-/** What the README's first example loads before its first paint, and its engine. */
+/** What a document loads before its first paint, without and with a text field, and its engine. */
 const ofDocument = async () => {
   const external = ['react', './sharedengine.js']
   const options = { bundle: true, minify: true, format: 'esm', write: false }
   const first = "export { createShared } from './shared.js'; export { useShared } from './react.js'"
   const bundles = await Promise.all([
-    build({ ...options, external, stdin: { contents: first, resolveDir: packageDir } }),
+    ...[first, `${first}; export { textRef } from './text.js'`].map((contents) =>
+      build({ ...options, external, stdin: { contents, resolveDir: packageDir } }),
+    ),
     build({
       ...options,
       external: ['./conflux.js'],
@@ -56,10 +58,17 @@ const ofDocument = async () => {
 export default async ({ results, rounds }) => {
   for (const _ of rounds(1)) {
     const core = (await downloads(packageDir)).map(({ bytes }) => bytes)
-    const [first, engine] = await ofDocument()
+    const [first, withField, engine] = await ofDocument()
     results.add('gzipped', OWN, 'KB', kilobytes(core), OWN)
     results.add('gzipped', 'a document', 'KB', kilobytes([first, engine, ...core]), OWN)
     results.add('gzipped', 'a document, before its first paint', 'KB', kilobytes([first]), OWN)
+    results.add(
+      'gzipped',
+      'a text field, before its first paint',
+      'KB',
+      kilobytes([withField]),
+      OWN,
+    )
     for (const [who, contents] of Object.entries(PAGES))
       results.add('gzipped', who, 'KB', kilobytes(await bundle(contents)), OWN)
   }

@@ -291,6 +291,7 @@ const size = (find) =>
     [
       ['Yjs with y-webrtc', 'yjs and y-webrtc'],
       ['Conflux with `useShared`, before the first paint', 'a document, before its first paint'],
+      ['The same with `textRef`', 'a text field, before its first paint'],
       ['Conflux with `useShared`, in total', 'a document'],
       ['Conflux with a reducer', OWN],
       ['Automerge', 'automerge'],

@@ -76,7 +76,7 @@ const LAYERS = {
   browser: ['storage'],
   channels: [],
   storage: [],
-  bindings: [],
+  bindings: ['addons'],
   addons: [],
   history: ['storage'],
   files: ['channels', 'storage'],
@@ -169,7 +169,7 @@ const sizeOf = (contents) =>
 const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
 
 it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons stay within their limits", (t) => {
-  const limits = { undo: 3000, text: 11_000, history: 11_500, files: 15_000 }
+  const limits = { undo: 3000, text: 12_500, history: 11_500, files: 15_000 }
   const hooks =
     '{ useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo }'
   for (const name of [...FRAMEWORKS, ...Object.keys(limits)]) {

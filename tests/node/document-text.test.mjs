@@ -353,6 +353,20 @@ describe('a bound field', () => {
     assert.deepEqual([field.value, bob.get().done, bob.get().todo, bob.rejected], ['', [], [], []])
   })
 
+  it('keeps its caret when this page moves the card, and is empty when it deletes it', async (t) => {
+    const { ann: document } = await openBoard(t)
+    const data = { todo: [{ id: 'a', text: 'card' }], done: [] }
+    const options = { merge: { 'todo.*.text': TEXT, 'done.*.text': TEXT } }
+    const [{ ann }, { bob }] = [await openRoom(t, data, options), await openRoom(t, data, options)]
+    for (const page of [document, ann, bob]) {
+      const field = fieldAt(page, cardPath, () => {}).setSelectionRange(2)
+      await moveCard(page)
+      assert.equal(`${field}`, 'ca|rd')
+      await page.set(() => ({ done: [] }))
+      assert.equal(field.value, '')
+    }
+  })
+
   it('knows which of two equal characters is new', async (t) => {
     const { ann, bob } = await openBoard(t, { title: 'a b' })
     await concurrently(ann, bob, () => {

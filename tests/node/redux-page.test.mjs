@@ -319,9 +319,9 @@ it('routes zundo and redux-undo, so that an undo leaves the work of others alone
 
 it('each way to share a store stays within its size in a bundle', (t) => {
   for (const [names, entry, limit] of [
-    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 42_000],
+    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 51_000],
     ['createStore, reduxOptions', 'redux', 10_000],
-    ['shared', 'zustand', 40_000],
+    ['shared', 'zustand', 48_000],
   ]) {
     const stdin = { contents: `export { ${names} } from './${entry}.js'`, resolveDir: packageDir }
     const bytes = gzipped(

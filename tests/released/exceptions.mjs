@@ -303,10 +303,10 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entries for stores now convert unsent changes, visit only what has changed and fold undos, and a document has methods.',
+      why: 'The entries for stores now convert unsent changes, visit only what has changed, fold undos and merge texts, and a document has methods.',
       patch: [
-        ['node/redux-page', '34_000', '42_000'],
-        ['node/redux-page', '33_000', '40_000'],
+        ['node/redux-page', '34_000', '51_000'],
+        ['node/redux-page', '33_000', '48_000'],
         ['node/bundles', 'bytes <= 10_000', 'bytes <= 12_000'],
       ],
     },
@@ -323,8 +323,11 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entry for history now takes a document.',
-      patch: [['node/bundles', 'history: 11_100', 'history: 11_500']],
+      why: 'The entries for history and text now take a document.',
+      patch: [
+        ['node/bundles', 'history: 11_100', 'history: 11_500'],
+        ['node/bundles', 'text: 11_000', 'text: 12_500'],
+      ],
     },
   ],
   '4dcc88e': [
@@ -373,15 +376,18 @@ export const EXCEPTIONS = {
     },
     {
       reason: 'size',
-      why: 'The entry for history was 10 bytes below its limit, and has more methods.',
-      patch: [['node/bundles', 'history: 11_000', 'history: 11_500']],
+      why: 'The entry for history was 10 bytes below its limit, and has more methods. The one for text takes a document.',
+      patch: [
+        ['node/bundles', 'history: 11_000', 'history: 11_500'],
+        ['node/bundles', 'text: 11_000', 'text: 12_500'],
+      ],
     },
     {
       reason: 'size',
       why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
       patch: [
-        ['node/redux-page', '27_000', '42_000'],
-        ['node/redux-page', '26_000', '40_000'],
+        ['node/redux-page', '27_000', '51_000'],
+        ['node/redux-page', '26_000', '48_000'],
       ],
     },
   ],
@@ -468,8 +474,8 @@ export const EXCEPTIONS = {
       reason: 'size',
       why: 'The entries for stores now include the merge engine, and the one for history has grown.',
       patch: [
-        ['node/redux-page', 'bytes < 10_000', 'bytes < 36_500'],
-        ['node/bundles', '? 10_000', '? 11_500'],
+        ['node/redux-page', 'bytes < 10_000', 'bytes < 51_000'],
+        ['node/bundles', '? 10_000', '? 12_500'],
       ],
     },
     {

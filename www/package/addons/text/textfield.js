@@ -9,9 +9,7 @@ import { bindings, watchFocus } from './fieldfocus.js'
 import { placeOf, revertFocusScroll, selectionOf, setPlace } from './fieldplace.js'
 import { scrollToKeep, scrollToShow } from './fieldscroll.js'
 import { FieldUndo } from './fieldundo.js'
-import { NodeText } from './node-text.js'
 import { revise, splice } from './spans.js'
-import { StoreText } from './store-text.js'
 
 /** @import { SharedText } from '../../types/text.js' */
 /** @import { Replacement } from './align.js' */
@@ -33,7 +31,6 @@ import { StoreText } from './store-text.js'
  * @property {(error: any) => void} [onError]
  * @property {Location} [location]
  */
-/** @typedef {[source: any, path?: unknown, set?: (text: string) => void]} Arguments */
 
 /** @type {View} */
 const NO_VIEW = { revision: 0, seen: [] }
@@ -275,20 +272,9 @@ class BoundField {
 /** @type {WeakMap<Field, BoundField>} */
 const fields = new WeakMap()
 
-/** @type {(field: Field, ...args: Arguments) => () => void} */
-export const bindText = (field, from, path, set) => {
-  const source = from?.select ? new NodeText(from) : new StoreText(from, path, set)
+/** @type {(field: Field, source: TextSource) => () => void} */
+export const bindField = (field, source) => {
   const bound = fields.get(field) ?? new BoundField(field, source)
   fields.set(field, bound)
   return bound.bind(source)
-}
-
-/** @type {(...args: Arguments) => (field: unknown) => void} */
-export const textRef = (...args) => {
-  /** @type {(() => void) | undefined} */
-  let unbind
-  return (field) => {
-    unbind?.()
-    unbind = field ? bindText(/** @type {Field} */ (field), ...args) : undefined
-  }
 }

@@ -168,7 +168,12 @@ export class Connection {
     }
     const { writer } = this.#paths
     const flush = () => this.flush()
-    const forFields = { flush, warn: this.#host.warn, committed: () => this.#committed }
+    const forFields = {
+      flush,
+      hasUnsent: () => this.#paths.hasUnsent,
+      warn: this.#host.warn,
+      committed: () => this.#committed,
+    }
     const page = {
       defaults: this.#host.defaults,
       predict: writer.predict,

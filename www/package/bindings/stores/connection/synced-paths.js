@@ -161,6 +161,10 @@ export class SyncedPaths {
     this.#batch.dispatches.push(dispatch)
   }
 
+  get hasUnsent() {
+    return this.#batch !== undefined
+  }
+
   /** Starts a gesture, and returns its end. */
   gesture() {
     this.flush()

@@ -1,7 +1,6 @@
 // What a bound text field needs of a store's connection. The field gets it from the node, because
 // `conflux-wasm/text` is bundled without the merge engine.
 import { idOf, kindOf } from '../data/scope.js'
-import { nameOf } from '../merge/identity.js'
 import { sharedTextOf } from '../merge/text-history.js'
 import { viewAt } from '../merge/text-writer.js'
 
@@ -12,6 +11,14 @@ import { viewAt } from '../merge/text-writer.js'
 /** @import { MergeWriter } from '../merge/merge-writer.js' */
 /** @import { Input } from '../merge/text-writer.js' */
 /** @import { Model } from '../node/node-options.js' */
+
+/**
+ * @typedef {object} Page
+ * @property {() => void} flush
+ * @property {() => boolean} hasUnsent
+ * @property {() => Slices | undefined} committed
+ * @property {(message: string, topic: string) => void} warn
+ */
 
 /** @type {(cell: Cell) => Id[]} */
 const idPathOf = (cell) => {
@@ -29,7 +36,7 @@ export class TextAccess {
   /**
    * @param {Model} model
    * @param {MergeWriter} writer
-   * @param {{ flush(): void, committed(): Slices | undefined, warn(message: string, topic: string): void }} connection
+   * @param {Page} connection
    */
   constructor(model, writer, connection) {
     this.#model = model
@@ -39,6 +46,11 @@ export class TextAccess {
 
   get rules() {
     return this.#model.merge
+  }
+
+  /** Whether the running handler has changed the store. That is sent in a microtask. */
+  get hasUnsent() {
+    return this.#connection.hasUnsent()
   }
 
   /** The app's data as JSON, without the edits that have not been sent. */
@@ -67,7 +79,7 @@ export class TextAccess {
     }
     const { path } = cell
     const view = viewAt(cell, this.#connection.committed())
-    return { shared: sharedTextOf(cell), view, path, name: nameOf(path) }
+    return { shared: sharedTextOf(cell), view, path }
   }
 
   /**

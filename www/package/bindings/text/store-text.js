@@ -1,17 +1,17 @@
 // A field's source for a string in a document, or in a Redux or Zustand store.
-import { isId, patternsOf, scopeAt } from '../../bindings/stores/data/scope.js'
+import { isId, patternsOf, scopeAt } from '../stores/data/scope.js'
 import { hostOf } from '../../common/hostof.js'
 import { badArgument } from '../../common/options.js'
 import { internalsOf, isShared } from '../../common/source.js'
-import { carryOver } from './align.js'
-import { runsFrom } from './ranges.js'
-import { withHistory } from './spans.js'
+import { carryOver } from '../../addons/text/align.js'
+import { runsFrom } from '../../addons/text/ranges.js'
+import { withHistory } from '../../addons/text/spans.js'
 import { findText, withText } from './text-path.js'
 
-/** @import { Id } from '../../bindings/stores/data/scope.js' */
-/** @import { Path } from '../../bindings/stores/merge/identity.js' */
+/** @import { Id } from '../stores/data/scope.js' */
+/** @import { Path } from '../stores/merge/identity.js' */
 /** @import { Found } from './text-path.js' */
-/** @import { Snapshot, TextSource } from './textfield.js' */
+/** @import { Snapshot, TextSource } from '../../addons/text/textfield.js' */
 
 /** The view of a text whose history the page does not have, as before the engine has loaded. */
 const UNKNOWN = { revision: -1, seen: [] }
@@ -25,6 +25,8 @@ export class StoreText {
   /** @type {Id[]} */
   #path
   #set
+  /** @type {(() => void) | undefined} */
+  #onChange
   /**
    * What the last lookup has found. `stored` is the text as the merge engine knows it.
    * @type {{ found?: Found, snapshot?: Snapshot, stored?: { path: Path } }}
@@ -81,7 +83,12 @@ export class StoreText {
 
   /** @param {() => void} callback */
   subscribe(callback) {
-    return this.#store.subscribe(callback)
+    const stop = this.#store.subscribe(callback)
+    this.#onChange = callback
+    return () => {
+      this.#onChange = undefined
+      stop()
+    }
   }
 
   /** @type {(state: unknown, path: Id[]) => Found | undefined} */
@@ -110,6 +117,11 @@ export class StoreText {
 
   read() {
     const [found, { snapshot }] = [this.#locate(), this.#last]
+    // Only when this page's change is sent does the engine know whether it has moved the item.
+    if (!found && snapshot && this.#engine?.hasUnsent) {
+      queueMicrotask(() => this.#onChange?.())
+      return snapshot
+    }
     const isCurrent = snapshot?.text === textOf(found) && snapshot.view !== UNKNOWN
     return isCurrent ? snapshot : this.#refresh(found)
   }

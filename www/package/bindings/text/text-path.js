@@ -1,8 +1,8 @@
 // Finds and replaces a text in an app's state, by a path such as `['cards', id, 'text']`.
-import { enter, idOf } from '../../bindings/stores/data/scope.js'
-import { isPlain, own } from '../../bindings/stores/data/values.js'
+import { enter, idOf } from '../stores/data/scope.js'
+import { isPlain, own } from '../stores/data/values.js'
 
-/** @import { Id, Scope } from '../../bindings/stores/data/scope.js' */
+/** @import { Id, Scope } from '../stores/data/scope.js' */
 /**
  * @typedef {{ value: unknown, keys: Id[], ids: Id[] }} Found `keys` is the path with the index of each
  *   list item, and `ids` with its id.
