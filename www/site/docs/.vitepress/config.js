@@ -50,8 +50,12 @@ export default defineConfig({
     languageAlias: { caddyfile: 'nginx' },
     // Braces are never attributes.
     attrs: { disable: true },
-    config: (markdown) =>
-      void markdown.use(repositoryLinks, { root, repository }).use(playgroundLinks),
+    config(markdown) {
+      markdown.use(repositoryLinks, { root, repository }).use(playgroundLinks)
+      // Vue would evaluate double braces in inline code.
+      markdown.renderer.rules.code_inline = (tokens, index) =>
+        `<code v-pre>${markdown.utils.escapeHtml(tokens[index].content)}</code>`
+    },
   },
   themeConfig: {
     logo: '/../icon.svg',
