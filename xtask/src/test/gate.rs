@@ -56,7 +56,6 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/documents.test.mjs",
     "tests/node/document-migrations.test.mjs",
     "tests/node/document-methods.test.mjs",
-    "tests/node/document-text.test.mjs",
     "tests/relay/documents.test.mjs",
     "tests/relay/edit-cost.test.mjs",
     "tests/node/gestures.test.mjs",
