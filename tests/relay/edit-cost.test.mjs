@@ -24,14 +24,16 @@ const SCANS = 8
 /** The cases that change more than one. */
 const CHANGED = { 'a move between lists': 2, 'a gesture': 3 }
 
-/** The package's function calls since the last count, and the steps of its busiest loop. */
+/** The calls of each of the package's functions since the last count, and the steps of its busiest loop. */
 const count = async () => {
   const { result } = await session.post('Profiler.takePreciseCoverage')
   const functions = result
     .filter(({ url }) => url.startsWith(pathToFileURL(packageDir).href))
-    .flatMap(({ functions }) => functions)
+    .flatMap(({ scriptId, functions }) =>
+      functions.map(({ ranges }) => ({ id: `${scriptId}:${ranges[0].startOffset}`, ranges })),
+    )
   return {
-    calls: functions.reduce((sum, { ranges }) => sum + ranges[0].count, 0),
+    calls: new Map(functions.map(({ id, ranges }) => [id, ranges[0].count])),
     steps: Math.max(...functions.flatMap(({ ranges }) => ranges.map(({ count }) => count))),
   }
 }
@@ -53,7 +55,7 @@ const RULES = {
   local: { 'todo.*.selected': false, 'done.*.selected': false },
 }
 
-/** Each returns the keys that its nth use changes. */
+/** Each returns the keys that its nth use changes. All uses must be the same amount of work. */
 const EDITS = {
   'a field in a list': ({ todo }, n) => ({ todo: changed(todo, 700 + n, { x: n }) }),
   'a field and a local one': ({ todo }, n) => ({
@@ -67,7 +69,7 @@ const EDITS = {
   'an append': ({ todo }, n) => ({ todo: [...todo, card(`new${n}`)] }),
   'a removal': ({ todo }, n) => ({ todo: todo.toSpliced(500 + n, 1) }),
   'a move within a list': ({ todo }, n) => ({
-    todo: todo.toSpliced(n, 1).toSpliced(todo.length - 100, 0, todo[n]),
+    todo: todo.toSpliced(20 * n, 1).toSpliced(todo.length - 20 * n, 0, todo[20 * n]),
   }),
   'a move between lists': ({ todo, done }, n) => ({
     todo: todo.toSpliced(n, 1),
@@ -76,7 +78,10 @@ const EDITS = {
   'an append behind moved items': ({ done }, n) => ({ done: [...done, card(`late${n}`)] }),
 }
 
-/** The least work of several edits, because the first one builds indexes, and a timer may fire meanwhile. */
+/**
+ * The work that several edits have in common. The first one builds indexes, and heartbeats or saves
+ * can run during any of them, so each function counts with its fewest calls.
+ */
 const workOf = async (edit, pages) => {
   const counts = []
   for (let n = 1; n <= 6; n++) {
@@ -85,8 +90,10 @@ const workOf = async (edit, pages) => {
     await settle(...pages)
     counts.push(await count())
   }
-  const least = (field) => Math.min(...counts.map((it) => it[field]))
-  return { calls: least('calls'), steps: least('steps') }
+  const least = (read) => Math.min(...counts.map(read))
+  let calls = 0
+  for (const id of counts[0].calls.keys()) calls += least((it) => it.calls.get(id) ?? 0)
+  return { calls, steps: least((it) => it.steps) }
 }
 
 const assertSameWork = async (t, rooms, edit) => {
