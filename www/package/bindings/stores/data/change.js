@@ -49,6 +49,12 @@ export const CHANGE = '@@conflux/change'
 export const UNDO = '@@conflux/undo'
 
 /**
+ * The size of a change, or a part of one, as it is sent.
+ * @param {unknown} value
+ */
+export const jsonBytes = (value) => new TextEncoder().encode(JSON.stringify(value)).length
+
+/**
  * A document's app writes paths without the name of the synced path.
  * @param {string} message
  */

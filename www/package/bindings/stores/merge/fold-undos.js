@@ -3,7 +3,7 @@
 // The page runs them one by one on its state, as the judge would. The result is the state without the
 // gesture, but with the edits of others. The difference to it is the gesture as a single change, and
 // its inverse has the same guards as any undo. This needs no rules for combining edits.
-import { CHANGE, UNDO } from '../data/change.js'
+import { CHANGE, UNDO, jsonBytes } from '../data/change.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { META } from '../data/values.js'
@@ -28,7 +28,7 @@ const asUndo = (edits) => ({ type: CHANGE, label: UNDO, edits })
 const inverseOf = (edits, before) => invertEdits(asUndo(edits), before)?.edits ?? []
 
 /** @param {PackedEdit[]} edits */
-const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(asUndo(edits))).length
+const bytesOf = (edits) => jsonBytes(asUndo(edits))
 
 /** @type {(state: Slices) => Part[]} */
 const partsIn = (state) => {

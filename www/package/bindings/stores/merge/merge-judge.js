@@ -60,7 +60,7 @@ const isListOf = (list, isValid) => Array.isArray(list) && list.length > 0 && li
 
 /** @type {(edit: any, parts: Part[], rules: Rules) => void} */
 const checkShape = (edit, parts, rules) => {
-  const hasKinds = Object.values(rules).some(isPlain)
+  const hasKinds = () => Object.values(rules).some(isPlain)
   /** @param {any} path */
   const isPath = (path) => {
     if (!Array.isArray(path)) return false
@@ -77,9 +77,9 @@ const checkShape = (edit, parts, rules) => {
       edit.start >= 0 &&
       edit.start <= edit.end,
     // Without a kind in the rules, a node may run a release that cannot reduce these two.
-    delta: () => hasKinds && isDelta(edit.delta),
+    delta: () => hasKinds() && isDelta(edit.delta),
     count: () =>
-      hasKinds && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
+      hasKinds() && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
     text: () => isTextEdit(edit),
     add: () =>
       isListOf(

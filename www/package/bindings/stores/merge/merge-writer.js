@@ -1,6 +1,7 @@
 // Makes a page's changes with the option `merge`. It keeps the keys of the items that the store
 // shows, because the store's state has none.
 import { isDevelopment } from '../../../common/development.js'
+import { jsonBytes } from '../data/change.js'
 import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
 import { enter, enterItem, isEqual, kindOf, toShared } from '../data/scope.js'
@@ -34,7 +35,7 @@ import { foldedEdit, newEdit, withTextEdits } from './text-writer.js'
 const MAX_FOLDED_STEPS = 50
 
 /** @param {Edit[]} edits */
-const bytesOf = (edits) => new TextEncoder().encode(JSON.stringify(joinRuns(edits))).length
+const bytesOf = (edits) => jsonBytes(joinRuns(edits))
 
 /** @param {PackedEdit[]} edits */
 export const pathsOf = (edits) =>

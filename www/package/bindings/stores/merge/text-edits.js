@@ -24,13 +24,16 @@ export const setsText = (edit, cell) =>
   kindOf(cell.scope) === 'text' &&
   canBeText(cell)
 
+/** @type {(edits?: PackedEdit[]) => TextEdit[]} */
+export const textEditsIn = (edits = []) => edits.filter((edit) => edit.op === 'text')
+
 /**
  * Names the texts in which a change types, if it does. Such a change otherwise only sets values such as
  * `updatedAt`.
  * @type {(edits: PackedEdit[]) => string | undefined}
  */
 export const typingIn = (edits) => {
-  const texts = edits.filter(({ op }) => op === 'text')
+  const texts = textEditsIn(edits)
   /** @param {PackedEdit} edit */
   const isScalar = (edit) =>
     edit.op === 'set' && !['object', 'undefined'].includes(typeof edit.value)

@@ -5,7 +5,7 @@ import { previousId } from '../../../addons/text/edits.js'
 import { groupBy } from '../data/values.js'
 import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
-import { insertedBy, stepsOf, withoutContext } from './text-edits.js'
+import { insertedBy, stepsOf, textEditsIn, withoutContext } from './text-edits.js'
 import { historyOf, textAfter } from './text-history.js'
 import { viewAt } from './text-writer.js'
 
@@ -17,11 +17,8 @@ import { viewAt } from './text-writer.js'
 /** A page has logs for so many of the texts that it has edited last. */
 const MAX_LOGS = 200
 
-/** @type {(change?: { edits?: PackedEdit[] }) => TextEdit[]} */
-export const textEditsOf = (change) => change?.edits?.filter((edit) => edit.op === 'text') ?? []
-
-/** @param {{ edits?: PackedEdit[] }} change */
-const byText = (change) => groupBy(textEditsOf(change), ({ path }) => nameOf(path))
+/** @param {PackedEdit[]} edits */
+const byText = (edits) => groupBy(textEditsIn(edits), ({ path }) => nameOf(path))
 
 export class TextUndo {
   /** @type {Map<Id, EditLog>} */
@@ -35,10 +32,10 @@ export class TextUndo {
 
   /**
    * Call this with each committed change.
-   * @type {(change: { edits?: PackedEdit[] }, before: Slices, isOwn: boolean) => void}
+   * @type {(change: { edits: PackedEdit[] }, before: Slices, isOwn: boolean) => void}
    */
   follow(change, before, isOwn) {
-    for (const [name, [edit]] of byText(change)) {
+    for (const [name, [edit]] of byText(change.edits)) {
       if (!isOwn && !this.#logs.has(name)) continue
       const [old, cell] = [before, this.#committed()].map((state) =>
         new Draft(state).find(edit.path),
@@ -65,7 +62,7 @@ export class TextUndo {
    * @param {() => Slices} state Returns the state after those that were yielded.
    */
   *rebase(undos, state) {
-    const inverses = byText({ edits: undos.flat() })
+    const inverses = byText(undos.flat())
     const isJoined = new Set()
     /** @type {(edit: PackedEdit) => PackedEdit | PackedEdit[]} */
     const rebase = (edit) => {

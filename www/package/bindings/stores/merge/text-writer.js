@@ -1,10 +1,11 @@
 // Turns a page's new value for a text into an edit that merges.
 import { newId } from '../../../addons/text/edits.js'
 import { rangesBetween, rangesOf, runsFrom, viewOf } from '../../../addons/text/ranges.js'
+import { jsonBytes } from '../data/change.js'
 import { META } from '../data/values.js'
 import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
-import { setsText, stepsOf } from './text-edits.js'
+import { setsText, stepsOf, textEditsIn } from './text-edits.js'
 import { historyOf } from './text-history.js'
 
 /** @import { Range } from '../../../addons/text/ranges.js' */
@@ -41,7 +42,7 @@ export const foldedEdit = (earlier, result) => (cell, to) => {
   const [{ revision, text }, next] = [historyOf(cell), historyOf(result.find(cell.path))]
   if (next.text !== to) return newEdit()(cell, to)
   const name = nameOf(cell.path)
-  const first = earlier.filter((it) => it.op === 'text').find(({ path }) => nameOf(path) === name)
+  const first = textEditsIn(earlier).find(({ path }) => nameOf(path) === name)
   return {
     id: first?.id ?? newId(),
     ranges: rangesOf(runsFrom(next, { revision, seen: [] }, text)),
@@ -64,8 +65,7 @@ export const withTextEdits = (edits, draft, link, describe) => {
     const { id, ranges } = describe(cell, edit.value)
     const [steps, expects] = [stepsOf(from, edit.value, ranges), fingerprint(from)]
     // The steps have the deleted text too, so the new value alone may still fit.
-    if (new TextEncoder().encode(JSON.stringify(steps)).length > maxBytes * 0.7)
-      return { ...edit, expects }
+    if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, expects }
     room -= from.length * (view.seen.length + 1)
     return {
       op: 'text',

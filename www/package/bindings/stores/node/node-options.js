@@ -19,7 +19,8 @@ import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../dat
 import { foldUndos } from '../merge/fold-undos.js'
 import { canonical } from '../merge/identity.js'
 import { adopt, applyEdits, invertEdits, withBases, withOrigins } from '../merge/merge-state.js'
-import { TextUndo, textEditsOf } from '../merge/text-undo.js'
+import { textEditsIn } from '../merge/text-edits.js'
+import { TextUndo } from '../merge/text-undo.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 
@@ -83,7 +84,7 @@ const createFolder = (committed) => {
   const texts = new TextUndo(committed)
   return {
     follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
-    needsFold: ([, [undo]]) => textEditsOf(undo).length > 0,
+    needsFold: ([, [undo]]) => textEditsIn(undo.edits).length > 0,
     fold(inverses, state, maxBytes) {
       const undos = inverses.map(([, [undo]]) => undo)
       const folded = foldUndos(undos, state, maxBytes, texts)
