@@ -82,6 +82,9 @@ it('a text can be replaced although the old and new value together exceed the li
   ann.set('title', 'b'.repeat(6000))
   await ann.settled()
   assert.deepEqual([titles(ann), ann.rejected], [['b'.repeat(6000)], []])
+  ann.set('title', 'c'.repeat(10_001))
+  await ann.settled()
+  assert.deepEqual([titles(ann), ann.rejected], [['b'.repeat(6000)], ['TOO_LARGE']])
 })
 
 it('deleting a key that is then rejected leaves its neighbor', async (t) => {
@@ -309,6 +312,32 @@ describe('undo', () => {
     await settle(bob, ann)
     await ann.redo()
     assert.deepEqual([field.value, ann.rejected], ['>onetwo', []])
+  })
+
+  it('fails, and removes nothing, if the page has missed more edits than the history has', async (t) => {
+    const { ann, bob } = await openBoard(t)
+    bob.set('title', 'the cat')
+    await settle(bob, ann)
+    const other = 'the cat '.repeat(26)
+    await concurrently(ann, bob, async () => {
+      bob.undo()
+      await typeSlowly(ann, fieldAt(ann, 'title').setSelectionRange(0), other)
+    })
+    assert.deepEqual([titles(ann, bob), bob.rejected], [[`${other}the cat`], ['SYNC_CONFLICT']])
+  })
+
+  it("in a store without `undo` uses the field's own history", async (t) => {
+    pausesOf(t)
+    const { ann, bob } = await openRoom(t, { title: '-' }, { merge: { title: TEXT } })
+    const field = fieldAt(bob, 'title')
+    await concurrently(ann, bob, async () => {
+      field.paste('bob')
+      await ann.set(() => ({ title: 'ann-' }))
+    })
+    assert.equal(field.value, 'ann-bob')
+    field.dispatchEvent(Object.assign(new Event('input'), { inputType: 'historyUndo' }))
+    await settle(bob, ann)
+    assert.deepEqual(titles(ann, bob), ['ann-'])
   })
 
   it('and redo restore the selection', async (t) => {

@@ -9,7 +9,7 @@ import { warnings } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { fieldAt } from '../node/text-field.mjs'
 import { listening } from './app-server.mjs'
-import { eventually } from './support.mjs'
+import { eventually, folderWith, program, run } from './support.mjs'
 
 const board = { room: 'r', initial: { owner: 'ann', title: '' } }
 const serve = (t, options) => listening(t, { methods: undefined, reduce: undefined, ...options })
@@ -179,4 +179,25 @@ it('a key in a long text sends under 600 bytes, and the server has a string', as
   const { state } = await (await server.fetch('/api/rooms/r/state?latest=true')).json()
   for (const { columns } of [state.doc, (await server.read('r')).state])
     assert.equal(columns[0].cards[0].text, field.value)
+})
+
+it('an exported room has its text as a string, which still merges', async (t) => {
+  // The room is exported before it has saved its state, so the copy warns about a replay.
+  warnings(t)
+  const shared = { ...board, merge: { title: { kind: 'text' } } }
+  const cwd = folderWith()
+  const server = await serve(t, { shared, data: `${cwd}/old` })
+  const page = await visit(t, server, shared)
+  fieldAt(page, 'title').type('Plan')
+  await page.settled()
+  await run(program, ['room', 'export', 'r', 'r.room', '--data', 'old'], { cwd })
+
+  const copy = await serve(t, { shared, data: `${cwd}/new` })
+  await run(program, ['room', 'import', 'r.room', '--data', 'new'], { cwd })
+  const [ann, bob] = [await visit(t, copy, shared), await visit(t, copy, shared)]
+  assert.equal(ann.get().title, 'Plan')
+  ann.set('title', 'My Plan')
+  bob.set('title', 'Plan B')
+  await Promise.all([ann.settled(), bob.settled()])
+  assert.equal((await copy.read('r')).state.title, 'My Plan B')
 })
