@@ -158,13 +158,7 @@ impl<D: Database> Log for DatabaseLog<D> {
 
     fn put_chunk(&self, room: &str, snapshot: u64, number: u32, chunk: &[u8]) -> Result<(), Error> {
         let content = seal_chunk(room, snapshot, number, chunk);
-        self.write_room(room, |sql| {
-            // The judge may not know of the deletion yet.
-            if tables::held_end(sql, room)? == Life::TOMBSTONE {
-                return Ok(());
-            }
-            tables::put_chunk(sql, (room, snapshot, number), &content)
-        })
+        self.write_room(room, |sql| snapshots::put_chunk(sql, (room, snapshot, number), &content))
     }
 
     fn put_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error> {
@@ -173,6 +167,15 @@ impl<D: Database> Log for DatabaseLog<D> {
 
     fn replace_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error> {
         self.store_snapshot(room, |sql| snapshots::replace(sql, room, snapshot))
+    }
+
+    fn finish_snapshot(&self, room: &str, snapshot: Snapshot, last: &[u8]) -> Result<bool, Error> {
+        let number = snapshot.chunks.saturating_sub(1);
+        let content = seal_chunk(room, snapshot.id, number, last);
+        self.store_snapshot(room, |sql| {
+            snapshots::put_chunk(sql, (room, snapshot.id, number), &content)?;
+            Ok(snapshots::replace(sql, room, snapshot)? || snapshots::put(sql, room, snapshot)?)
+        })
     }
 
     fn keep_copy(&self, room: &str) -> Result<Option<u64>, Error> {

@@ -1,11 +1,23 @@
 //! Makes an uploaded snapshot a room's newest one, and deletes what that makes unnecessary.
 
 use conflux::room::Stored;
-use conflux::room::service::is_worth_cutting;
+use conflux::room::service::{Life, is_worth_cutting};
 
 use super::Snapshot;
 use super::sql::{Cell, Problem, Transaction, Value};
-use super::tables::{Room, at, has, hold, last_record, load, name_snapshot, size};
+use super::tables::{self, Room, at, has, held_end, hold, last_record, load, name_snapshot, size};
+
+/// Stores a sealed chunk, unless its room is deleted, which the judge may not know yet.
+pub(super) fn put_chunk(
+    sql: &mut impl Transaction,
+    key @ (name, ..): (&str, u64, u32),
+    content: &[u8],
+) -> Result<(), Problem> {
+    if held_end(sql, name)? == Life::TOMBSTONE {
+        return Ok(());
+    }
+    tables::put_chunk(sql, key, content)
+}
 
 /// See [`super::Log::put_snapshot`].
 pub(super) fn put(

@@ -208,6 +208,16 @@ pub trait Log: Send + Sync {
     /// As for [`Log::append`].
     fn replace_snapshot(&self, room: &str, snapshot: Snapshot) -> Result<bool, Error>;
 
+    /// Stores a snapshot's last chunk, and then does [`Log::replace_snapshot`], or else
+    /// [`Log::put_snapshot`]. A database needs one transaction for all of that.
+    ///
+    /// # Errors
+    /// As for [`Log::append`].
+    fn finish_snapshot(&self, room: &str, snapshot: Snapshot, last: &[u8]) -> Result<bool, Error> {
+        self.put_chunk(room, snapshot.id, snapshot.chunks.saturating_sub(1), last)?;
+        Ok(self.replace_snapshot(room, snapshot)? || self.put_snapshot(room, snapshot)?)
+    }
+
     /// Copies the room's snapshots and log. Returns the copy's number, or `None` if this storage
     /// keeps no copies.
     ///

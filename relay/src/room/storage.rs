@@ -43,9 +43,8 @@ impl RoomLog {
                 log.put_chunk(room, id, chunk.number, chunk.data.as_slice())?;
                 Response::ChunkStored(id)
             }
-            Request::StoreSnapshot(snapshot, judge) => {
-                let is_taken =
-                    log.replace_snapshot(room, snapshot)? || log.put_snapshot(room, snapshot)?;
+            Request::StoreSnapshot(snapshot, last, judge) => {
+                let is_taken = log.finish_snapshot(room, snapshot, last.as_slice())?;
                 tracing::debug!(room = &**room, index = snapshot.at.index, is_taken, "snapshot");
                 Response::SnapshotStored(is_taken.then_some(snapshot.at), judge)
             }

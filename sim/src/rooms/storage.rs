@@ -68,8 +68,8 @@ impl World {
                 Input::Log(Response::Appended(self.append(prev, &record)?))
             }
             Work::Request(mut request) => {
-                if let Request::StoreSnapshot(snapshot, _) = &mut request {
-                    self.split(snapshot);
+                if let Request::StoreSnapshot(snapshot, last, _) = &mut request {
+                    self.split(snapshot, last);
                 }
                 let response = self.log.execute(request);
                 note!(self, "the log answers {response:?}");
@@ -86,13 +86,15 @@ impl World {
     }
 
     /// Splits a snapshot into several chunks, because the judge's are larger than any state here.
-    fn split(&mut self, snapshot: &mut Snapshot) {
-        let first = self.log.chunks.get(&(snapshot.id, 0)).filter(|_| snapshot.chunks == 1);
-        let Some(bytes) = first.cloned() else { return };
+    fn split(&mut self, snapshot: &mut Snapshot, last: &mut Blob) {
+        if snapshot.chunks > 1 {
+            return;
+        }
+        let bytes = last.clone();
         let size = self.rng.random_range(bytes.len() / 4 + 1..=bytes.len() + 1);
         for (number, chunk) in (0..).zip(bytes.as_slice().chunks(size)) {
             self.log.chunks.insert((snapshot.id, number), chunk.into());
-            snapshot.chunks = number + 1;
+            (snapshot.chunks, *last) = (number + 1, chunk.into());
         }
     }
 

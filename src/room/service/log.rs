@@ -39,8 +39,9 @@ pub enum Request {
     End,
     /// Store a chunk of the snapshot with this id.
     StoreChunk(u64, Chunk),
-    /// Make this the newest snapshot. The connection, if any, waits for the result.
-    StoreSnapshot(Snapshot, Option<ConnectionId>),
+    /// Store the last chunk of this snapshot, and make it the newest one. The connection, if any,
+    /// waits for the result.
+    StoreSnapshot(Snapshot, Blob, Option<ConnectionId>),
 }
 
 /// The result of a [`Request`].
@@ -93,7 +94,8 @@ impl MemoryLog {
                 self.chunks.insert((id, chunk.number), chunk.data);
                 Response::ChunkStored(id)
             }
-            Request::StoreSnapshot(snapshot, judge) => {
+            Request::StoreSnapshot(snapshot, last, judge) => {
+                self.chunks.insert((snapshot.id, snapshot.chunks - 1), last);
                 Response::SnapshotStored(self.put_snapshot(snapshot).then_some(snapshot.at), judge)
             }
         }

@@ -176,6 +176,7 @@ impl Owner {
                 {
                     self.effects.push(Effect::Log(Request::StoreChunk(id, chunk)));
                 }
+                self.finish_upload();
             }
             ToRoom::Frame { connection, to, frame } => self.forward(connection, to, frame),
             // The other guests do not see this one leave.
@@ -198,11 +199,12 @@ impl Owner {
                 self.run_keeper(|keeper, now| keeper.handle_appended(now, outcome));
             }
             Response::End(end) => self.run_keeper(|keeper, now| keeper.handle_end(now, end)),
-            Response::ChunkStored(id) => match self.snapshots.handle_stored(id) {
-                Some((judge, true)) => self.store_snapshot(Some(judge)),
-                Some((judge, false)) => self.notify(judge, FromRelay::ChunkStored),
-                None => {}
-            },
+            Response::ChunkStored(id) => {
+                if let Some(judge) = self.snapshots.handle_stored(id) {
+                    self.notify(judge, FromRelay::ChunkStored);
+                    self.finish_upload();
+                }
+            }
             Response::SnapshotStored(accepted, judge) => {
                 if let Some(at) = accepted {
                     self.snapshots.handle_put(at);
@@ -415,12 +417,18 @@ impl Owner {
         members.filter_map(|member| member.replay).filter(|(_, until)| *until > self.now)
     }
 
+    fn finish_upload(&mut self) {
+        if let Some(judge) = self.snapshots.finish_upload() {
+            self.store_snapshot(Some(judge));
+        }
+    }
+
     /// Stores an uploaded snapshot, unless a replay needs what that would delete; so this is called
     /// whenever a replay advances or ends. `judge` waits for the acknowledgement of its last chunk.
     fn store_snapshot(&mut self, judge: Option<ConnectionId>) {
         let slowest = self.blocking_replays().map(|(reached, _)| reached).min();
-        if let Some(snapshot) = self.snapshots.take_complete(slowest) {
-            self.effects.push(Effect::Log(Request::StoreSnapshot(snapshot, judge)));
+        if let Some((snapshot, last)) = self.snapshots.take_complete(slowest) {
+            self.effects.push(Effect::Log(Request::StoreSnapshot(snapshot, last, judge)));
         } else if let Some(judge) = judge {
             self.notify(judge, FromRelay::ChunkStored);
         }
