@@ -154,6 +154,8 @@ pub struct Registers {
     pub ballast: Blob,
     /// Whether half of the states count as exact ([`Machine::check`]). In older releases none does.
     pub marks_exact: bool,
+    /// Whether most actions count as changes ([`Machine::is_change`]).
+    pub has_changes: bool,
     /// What its user sees ([`Registers::look_ahead`]).
     pub preview: Preview<State>,
 }
@@ -171,6 +173,7 @@ impl Default for Registers {
             salt: 0,
             ballast: Blob::default(),
             marks_exact: false,
+            has_changes: false,
             preview: Preview::new(State::default()),
         }
     }
@@ -296,6 +299,11 @@ impl Machine for Registers {
         };
         self.preview.advance(state, action, &next);
         Ok(next)
+    }
+
+    fn is_change(&mut self, action: &[u8]) -> bool {
+        let action = postcard::from_bytes::<Action>(action);
+        self.has_changes && action.is_ok_and(|it| !it.op.is_multiple_of(16))
     }
 
     fn check(&mut self, state: &State) -> Result<bool, Failure> {

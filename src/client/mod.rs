@@ -71,8 +71,8 @@ pub struct Client {
     sessions: Vec<Session>,
     /// The journal of the session that has sent last.
     last_sender: Option<JournalId>,
-    /// The last check after which an idle session has acknowledged its outcomes.
-    acknowledged_check: Index,
+    /// The last acknowledgement of an idle session: the term, the check before it, and its `ack`.
+    acknowledged: (Term, Index, Seq),
     /// See [`Client::connect_as`]. `None` if any session may use the connection.
     guest: Option<JournalId>,
     /// A session that the leader is to be asked to close.
@@ -129,7 +129,7 @@ impl Client {
             rng,
             sessions: vec![Session::new(0, nonce, Performs::new())],
             last_sender: Some(0),
-            acknowledged_check: 0,
+            acknowledged: (0, 0, 0),
             guest: None,
             closed: None,
             reads: SortedMap::new(),

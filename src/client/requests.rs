@@ -157,8 +157,9 @@ impl Client {
         bodies.into_iter().map(message).collect()
     }
 
-    /// Lets the leader drop the outcomes of a session that has been idle since the last `check`. It
-    /// is sent once for each check and not retried, because leaders of earlier releases ignore it.
+    /// Lets the leader drop the outcomes of a session that has been idle since the last `check`, or whose
+    /// page may leave its room before the next one. It is sent once for each check and leader, and not
+    /// retried, because leaders of earlier releases ignore it.
     pub(crate) fn take_acknowledgement(
         &mut self,
         order: &dyn Order,
@@ -167,16 +168,21 @@ impl Client {
     ) -> Option<(NodeId, Message)> {
         // A client that has stopped has failed its performs, whose outcomes the next page may need.
         let is_working = self.standing == Standing::Settles && self.ended.is_none();
-        if check == self.acknowledged_check || !is_working {
+        if !is_working {
             return None;
         }
         let (leader, at) = (order.leader()?, self.sender()?);
         let mine = &self.sessions[at];
         let session = mine.reference().filter(|_| mine.recovery.is_none() && !mine.has_work())?;
-        let is_due =
-            |it: &&store::Session| it.is_idle_since(check) && it.keeps_known_outcomes(self.ack(at));
+        let is_leaving = self.is_leaving && order.vouches_for_senders();
+        let is_due = |it: &&store::Session| {
+            (is_leaving || it.is_idle_since(check)) && it.keeps_known_outcomes(self.ack(at))
+        };
         let ack = sessions.find(session).filter(is_due)?.next();
-        self.acknowledged_check = check;
+        let acknowledged = (order.term(), check, ack);
+        if std::mem::replace(&mut self.acknowledged, acknowledged) == acknowledged {
+            return None;
+        }
         let body = Body::Perform { session, ack, first: ack, requests: Vec::new() };
         Some((leader, Message { term: order.term(), body }))
     }

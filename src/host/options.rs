@@ -136,10 +136,12 @@ fn common(
     let max_action_bytes = number(options, "maxActionBytes", f64::from(1 << 20), most)?;
     let version = number(options, "version", 1.0, (1.0, f64::from(u32::MAX)))?;
     let is_service = flag(options, "isService", false)?;
+    let defers_changes = flag(options, "defersChanges", false)?;
     let store = store::Config {
         max_action_bytes: max_action_bytes as usize,
         retry: election_timeout.0,
         version: version as u32,
+        changes_after: defers_changes.then_some(store::Config::CHANGES_AFTER),
         waits_for_copy: matches!(kind, Kind::Room { .. }),
         is_service,
         can_reload: !is_service && !matches!(kind, Kind::Fixed { .. }),

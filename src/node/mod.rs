@@ -194,6 +194,10 @@ impl<S: Clone + PartialEq> Node<S> {
             Input::Receive { from, packet } => {
                 self.receive(now, from, packet, client.as_deref_mut(), &mut out);
             }
+            Input::ReceiveOpen { from, packet } => {
+                self.receive(now, from, packet, client, &mut out);
+                return out;
+            }
             Input::Persisted(seq) => self.persisted(now, seq, &mut out),
             Input::Returned(returned) => {
                 self.returned(now, returned, client.as_deref_mut(), &mut out);

@@ -68,6 +68,14 @@ pub enum Input<S> {
         /// What it sent.
         packet: Packet,
     },
+    /// A client asks for a session, and the next input has its first performs. The node waits for
+    /// those, so that both become one append.
+    ReceiveOpen {
+        /// The member that sent it.
+        from: NodeId,
+        /// Its [`store::Body::Open`].
+        packet: Packet,
+    },
     /// This write and all before it are durable.
     Persisted(PersistSeq),
     /// The user code in [`Output::call`] returned.

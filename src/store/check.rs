@@ -98,14 +98,10 @@ pub(super) struct Rest {
     pub(super) urgent: Index,
     /// The node closes once that action is stored.
     pub(super) is_closing: bool,
-}
-
-impl Rest {
-    /// An action was applied.
-    pub(super) fn changed(&mut self, now: Time) {
-        self.changed_at = now;
-        self.confirmed = None;
-    }
+    /// The last applied action whose replay needs the app's code, or a later one.
+    pub(super) app_action: Index,
+    /// The applied actions of which that is not known yet.
+    pub(super) unclassified: Vec<Blob>,
 }
 
 /// A second run of the actions before a check ([`super::rerun`]).
@@ -198,7 +194,8 @@ impl Checks {
     /// The state has changed, and is to be checked after this pause. A large one is checked less often:
     /// saving it takes half a percent of the time at most.
     pub(super) fn changed(&mut self, now: Time, pause: Time) {
-        self.change_due.get_or_insert(now + pause.max(200 * self.saving_takes));
+        let due = now + pause.max(200 * self.saving_takes);
+        self.change_due = Some(self.change_due.map_or(due, |earlier| earlier.min(due)));
     }
 
     /// The bytes of log that count like the reduction of an action that took so many ms. A node that

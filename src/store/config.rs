@@ -25,6 +25,9 @@ pub struct Config {
     /// How long actions must pause until a small state is stored, in ms. `None`: only a long log is
     /// compacted, as in older releases.
     pub rest_after: Option<Time>,
+    /// Replaces `check_after` and `rest_after` while all unsaved actions are changes
+    /// ([`super::Machine::is_change`]), in ms. `None`: changes count like other actions.
+    pub changes_after: Option<Time>,
     /// A leader waits for [`super::Store::approve_replay`], because its room can be copied.
     pub waits_for_copy: bool,
     /// The node may be a page that stays open while the app changes ([`super::Notice::OtherBuild`]).
@@ -58,6 +61,7 @@ impl Default for Config {
             retry: 300,
             check_after: 5_000,
             rest_after: Some(750),
+            changes_after: None,
             waits_for_copy: false,
             can_reload: false,
             is_service: false,
@@ -71,6 +75,9 @@ impl Default for Config {
 }
 
 impl Config {
+    /// A server's `changes_after`.
+    pub const CHANGES_AFTER: Time = 10_000;
+
     /// How long to wait before asking a node again that has been silent for `silence` ms. The pause
     /// grows by half each time, up to a limit.
     pub(crate) fn retry_after(&self, silence: Time) -> Time {

@@ -59,15 +59,16 @@ impl<S: Clone + PartialEq> Store<S> {
     pub(super) fn stage_wanted_snapshot(&mut self, order: &dyn Order) {
         // The relay asks every guest that may judge.
         self.checks.is_snapshot_wanted &= order.leader().is_none_or(|id| id == order.id());
-        let (version, index) = (self.config.version, self.next_index(order));
+        let version = self.config.version;
         let Replica { meta, tip_meta, .. } = &self.replica;
         let is_current = meta.release == Some(version) && tip_meta.release == Some(version);
         if self.checks.is_snapshot_wanted
             && is_current
             && order.takes_proposals()
-            && self.stage_unreduced(order, Command::Check { version })
+            && self.stage_check(order)
         {
-            (self.checks.is_snapshot_wanted, self.checks.for_snapshot) = (false, Some(index));
+            self.checks.is_snapshot_wanted = false;
+            self.checks.for_snapshot = self.replica.tip_meta.open_check;
         }
     }
 
@@ -124,27 +125,61 @@ impl<S: Clone + PartialEq> Store<S> {
         let is_overdue = self.is_overdue(order);
         let is_wanted =
             self.poll().is_some_and(|poll| poll.is_wanted) || self.wants_rest_check(order);
-        if let Some(check) = open.filter(|_| self.replica.meta.open_check == open)
-            && let Some(hash) = self.poll().and_then(|it| it.right_hash(check, order, is_overdue))
+        let right_hash = |check| match self.replica.meta.open_check == open {
+            true => self.poll()?.right_hash(check, order, is_overdue),
+            false => self.own_state(Position::new(check, order.term()))?.hash,
+        };
+        if let Some(check) = open
+            && let Some(hash) = right_hash(check)
         {
             self.stage_unreduced(order, Command::Checked { check, hash });
         } else if self.replica.tip_meta.release == Some(self.config.version)
             && self.replica.meta.release == Some(self.config.version)
             && (is_overdue || open.is_none() && (is_wanted || self.is_change_due()))
+            && self.stage_check(order)
+            && let Some(leader) = &mut self.leader
         {
-            let version = self.config.version;
-            if self.stage_unreduced(order, Command::Check { version })
-                && let Some(leader) = &mut self.leader
-            {
-                (self.checks.unchecked_bytes, leader.poll.is_wanted) = (0, false);
-            }
+            (self.checks.unchecked_bytes, leader.poll.is_wanted) = (0, false);
         }
     }
 
-    /// The check at `at` is applied: the state is to be saved.
+    /// Returns whether the check is staged.
+    fn stage_check(&mut self, order: &dyn Order) -> bool {
+        self.stage_idle_acknowledgements(order);
+        self.stage_unreduced(order, Command::Check { version: self.config.version })
+    }
+
+    fn own_state(&self, at: Position) -> Option<&OwnState> {
+        self.checks.own.as_ref().filter(|own| own.at == at)
+    }
+
+    /// A room's judge is its only voter. So it saves its state as soon as it has staged a check, and
+    /// the hash goes into the same append. It does not while actions would have to wait for that.
+    pub(super) fn save_staged_check(&mut self, order: &dyn Order) -> Option<Call<S>> {
+        let Replica { meta, tip_meta, .. } = &self.replica;
+        let at = Position::new(self.next_index(order) - 1, order.term());
+        let is_staged = self.staged() > 0 && tip_meta.open_check == Some(at.index);
+        let is_quiet = meta.changed == tip_meta.changed && self.is_fit();
+        let has_other_check = self.checks.own.is_some() || self.unsaved.is_some();
+        if !order.vouches_for_senders() || !is_staged || !is_quiet || has_other_check {
+            return None;
+        }
+        self.keep_for_check(at, self.config.version, tip_meta.sessions.clone());
+        self.save_checked(order)
+    }
+
+    /// The check at `at` is applied: the state is to be saved, unless [`Self::save_staged_check`] has
+    /// done that.
     pub(super) fn check_state(&mut self, at: Position, version: u32) {
+        if self.own_state(at).is_none() {
+            self.keep_for_check(at, version, self.replica.meta.sessions.clone());
+        }
+    }
+
+    /// Keeps the committed state and these sessions until they are saved.
+    fn keep_for_check(&mut self, at: Position, version: u32, sessions: Sessions) {
         // These count towards the next check, which is due when they are acknowledged.
-        let unacknowledged = self.replica.meta.sessions.unacknowledged_bytes();
+        let unacknowledged = sessions.unacknowledged_bytes();
         (self.checks.unchecked_bytes, self.checks.change_due) = (unacknowledged, None);
         let is_mine = self.replica.meta.release == Some(self.config.version);
         // A node whose turn has not come since the last check does not wait anew.
@@ -158,8 +193,7 @@ impl<S: Clone + PartialEq> Store<S> {
         if version != self.config.version || !is_mine || self.is_stopped() {
             return self.keep_own(at, None, Blob::from(""), log_bytes);
         }
-        let (state, sessions) =
-            (self.replica.committed.clone(), self.replica.meta.sessions.clone());
+        let state = self.replica.committed.clone();
         self.unsaved = Some(Unsaved { at, state, sessions, log_bytes, due, right: None, verified });
     }
 

@@ -114,8 +114,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 return None;
             }
             Command::Action { session, action, .. } => {
-                self.checks.changed(self.now, self.config.check_after);
-                self.rest.changed(self.now);
+                self.note_action(&action);
                 if current {
                     self.checks.first_live.get_or_insert(at.index);
                 }

@@ -163,6 +163,8 @@ impl ActiveSessions {
 #[derive(Debug, Default)]
 pub(super) struct Judge {
     active_sessions: ActiveSessions,
+    /// The idle sessions whose clients know all outcomes, each with its next perform.
+    idle: SortedMap<SessionId, Seq>,
     /// The performs to judge, in order.
     queue: VecDeque<Job>,
     /// What was added since the last confirmation was asked for.
@@ -208,6 +210,11 @@ impl Judge {
     /// that is not acknowledged.
     pub(super) fn take_acknowledged(&mut self) -> SortedMap<SessionId, Seq> {
         std::mem::take(&mut self.active_sessions.1)
+    }
+
+    /// The same for idle sessions, whose outcomes are too small to be urgent.
+    pub(super) fn take_idle(&mut self) -> SortedMap<SessionId, Seq> {
+        std::mem::take(&mut self.idle)
     }
 
     /// Whether a session may be closed because another one needs its place. One that this leader
@@ -291,7 +298,7 @@ impl Judge {
             }
         }
         if let Some(idle) = idle {
-            self.active_sessions.1.insert(session, idle.next());
+            self.idle.insert(session, idle.next());
         }
         if needs_receipt {
             self.answer(session, asked);

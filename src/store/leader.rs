@@ -6,7 +6,7 @@ use super::config::Config;
 use super::judge::Judge;
 use super::openings::Openings;
 use super::sessions::{Command, SessionRef};
-use crate::raft::{Blob, NodeId, Payload, Term, Time};
+use crate::raft::{Blob, Index, NodeId, Payload, Term, Time};
 
 /// See the [module](self).
 #[derive(Debug)]
@@ -22,6 +22,8 @@ pub(super) struct Leader<S> {
     pub(super) openings: Openings,
     /// Sessions that clients asked to close.
     pub(super) close_requests: Vec<SessionRef>,
+    /// The last entry that was staged for an idle client's acknowledgement.
+    pub(super) acknowledged: Index,
     pub(super) poll: Poll,
     /// Until when a new tab waits for a check.
     pub(super) join_by: Option<Time>,
@@ -41,6 +43,7 @@ impl<S> Leader<S> {
             open_requests: Vec::new(),
             openings: Openings::default(),
             close_requests: Vec::new(),
+            acknowledged: 0,
             poll: Poll::default(),
             join_by: None,
             successor: None,

@@ -231,6 +231,8 @@ enum OngoingCall<S> {
     /// The question which of those actions need the app's code; with the state before them, and its
     /// version.
     Counting(Blob, u32),
+    /// The question whether so many applied actions are all changes.
+    Classifying(usize),
     /// A step of the second run after a divergence.
     Rerunning(Rerun<S>),
     /// The deserialization of a state of this older version.
@@ -538,6 +540,9 @@ impl<S: Clone + PartialEq> Store<S> {
     /// What the node does for others: a snapshot, a state for a node whose own is wrong, and what a
     /// leader does.
     pub fn serve(&mut self, order: &dyn Order) -> Step<S> {
+        if let Some(call) = self.classify_actions() {
+            return Step::Call(call);
+        }
         if let Some(compact) = self.take_confirmed(order).or_else(|| self.take_rest(order)) {
             return compact;
         }
@@ -594,6 +599,11 @@ impl<S: Clone + PartialEq> Store<S> {
             (OngoingCall::Counting(state, from), Return::Count(changes)) => {
                 return self.load_for_replay(state, from, changes);
             }
+            (OngoingCall::Classifying(actions), Return::Count(changes)) => {
+                if changes < actions {
+                    self.note_app_action();
+                }
+            }
             (OngoingCall::Rerunning(rerun), returned) => {
                 return self.continue_rerun(rerun, returned);
             }
@@ -639,7 +649,7 @@ impl<S> OngoingCall<S> {
             Self::Idle => "nobody",
             Self::Reducing(_) => "an entry",
             Self::Judging(_) => "a perform",
-            Self::Staging(..) => "an action",
+            Self::Staging(..) | Self::Classifying(_) => "an action",
             Self::Founding | Self::Checking | Self::Giving(_) => "a state to save",
             Self::Loading(..) | Self::Mending(..) | Self::LoadingOld(_) => "a state to load",
             Self::Replaying | Self::Counting(..) | Self::Migrating(_) => "an old state",

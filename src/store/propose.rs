@@ -13,7 +13,7 @@ use super::{
 use crate::mistakes::{Mistake, made};
 use crate::order::Order;
 use crate::profile::Profile;
-use crate::raft::{Blob, Index, NodeId, Payload, Position, Refused};
+use crate::raft::{Blob, Index, Payload, Position, Refused};
 
 impl<S: Clone + PartialEq> Store<S> {
     /// A leader's next step: judge a perform, propose what is staged, or have leadership
@@ -84,6 +84,9 @@ impl<S: Clone + PartialEq> Store<S> {
                 self.stage_sessions(order);
             }
             self.stage_checks(order);
+            if let Some(call) = self.save_staged_check(order) {
+                return Step::Call(call);
+            }
             if let Some(leader) = self.leader.as_ref().filter(|it| !it.staged.is_empty()) {
                 return Step::Propose(leader.staged.encoded());
             }
@@ -142,14 +145,9 @@ impl<S: Clone + PartialEq> Store<S> {
     }
 
     /// Finds the session of a perform that was sent right behind `Open`.
-    pub(super) fn resolve_session(
-        &mut self,
-        order: &dyn Order,
-        from: NodeId,
-        session: &mut SessionRef,
-    ) {
-        // The own client's messages arrive together, so its `Open` is not staged yet.
-        if from == order.id() && order.takes_proposals() && self.may_judge() {
+    pub(super) fn resolve_session(&mut self, order: &dyn Order, session: &mut SessionRef) {
+        // If both messages have arrived together, the `Open` is not staged yet.
+        if order.takes_proposals() && self.may_judge() {
             self.stage_sessions(order);
         }
         if let Some(leader) = &mut self.leader {
@@ -197,6 +195,23 @@ impl<S: Clone + PartialEq> Store<S> {
         let acknowledged = self.leader.as_mut().map(|leader| leader.judge.take_acknowledged());
         for (session, ack) in acknowledged.into_iter().flatten() {
             self.stage_unreduced(order, Command::Acknowledge { session, ack });
+        }
+        if !order.vouches_for_senders() || self.rest.is_closing {
+            self.stage_idle_acknowledgements(order);
+        }
+    }
+
+    /// Stages the acknowledgements of idle clients. They matter only to the next snapshot, so a room's
+    /// judge keeps them until its next check, or until it closes.
+    pub(super) fn stage_idle_acknowledgements(&mut self, order: &dyn Order) {
+        let idle = self.leader.as_mut().map(|leader| leader.judge.take_idle());
+        for (session, ack) in idle.into_iter().flatten() {
+            let index = self.next_index(order);
+            if self.stage_unreduced(order, Command::Acknowledge { session, ack })
+                && let Some(leader) = &mut self.leader
+            {
+                leader.acknowledged = index;
+            }
         }
     }
 

@@ -73,7 +73,7 @@ impl<S: Clone + PartialEq> Store<S> {
         if let Body::Perform { session, .. } | Body::Chunk { session, .. } = &mut body
             && session.id == 0
         {
-            self.resolve_session(order, from, session);
+            self.resolve_session(order, session);
         }
         if !self.is_own_session(order, from, &body) {
             return;

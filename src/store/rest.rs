@@ -4,12 +4,16 @@
 //! Once the actions have paused, the leader starts an ordinary check ([`super::check`]). Each node
 //! whose state is confirmed then makes it a snapshot, however short the log is. A node that closes,
 //! or whose page is hidden, does not wait for the pause.
+//!
+//! Any build gets the same result from a change ([`super::Machine::is_change`]). So a server waits much
+//! longer while all unsaved actions are changes, and an occasional edit costs little more than its entry.
 
 use super::check::OwnState;
+use super::machine::Call;
 use super::release::Relation;
-use super::{Step, Store};
+use super::{OngoingCall, Step, Store};
 use crate::order::Order;
-use crate::raft::{Snapshot, Time};
+use crate::raft::{Blob, Snapshot, Time};
 
 /// A large state needs a longer pause: 1 ms for so many bytes. That limits what a user who edits
 /// slowly makes the nodes write.
@@ -21,6 +25,32 @@ impl<S: Clone + PartialEq> Store<S> {
     /// This node stores nothing, so no later build reads its log.
     pub fn never_rest(&mut self) {
         self.config.rest_after = None;
+    }
+
+    /// An action was applied.
+    pub(super) fn note_action(&mut self, action: &Blob) {
+        (self.rest.changed_at, self.rest.confirmed) = (self.now, None);
+        match self.config.changes_after {
+            Some(pause) => {
+                self.checks.changed(self.now, pause);
+                self.rest.unclassified.push(action.clone());
+            }
+            None => self.note_app_action(),
+        }
+    }
+
+    /// Replaying the applied actions needs the app's code.
+    pub(super) fn note_app_action(&mut self) {
+        self.checks.changed(self.now, self.config.check_after);
+        self.rest.app_action = self.replica.meta.last_action;
+    }
+
+    /// Begins to find out whether the new actions are changes.
+    pub(super) fn classify_actions(&mut self) -> Option<Call<S>> {
+        let actions =
+            Some(std::mem::take(&mut self.rest.unclassified)).filter(|it| !it.is_empty())?;
+        self.ongoing = OngoingCall::Classifying(actions.len());
+        Some(Call::CountChanges(actions))
     }
 
     /// Stores the result of all actions so far without waiting for a pause.
@@ -43,7 +73,10 @@ impl<S: Clone + PartialEq> Store<S> {
         let is_checking =
             self.replica.meta.open_check.is_some() || self.replica.meta.check <= self.rest.urgent;
         let is_saving = self.unsaved.as_ref().is_some_and(|it| it.right.is_some());
-        self.is_urgent(order) && (is_saving || is_checking && may_commit)
+        // The relay would take an entry that follows a service's last report for unfinished work.
+        let judge = self.leader.as_ref().filter(|_| order.vouches_for_senders());
+        let is_acknowledging = judge.is_some_and(|it| self.replica.applied < it.acknowledged);
+        is_acknowledging || self.is_urgent(order) && (is_saving || is_checking && may_commit)
     }
 
     /// Whether the state is so small that a guest may ask for a check just for its cached copy.
@@ -79,6 +112,8 @@ impl<S: Clone + PartialEq> Store<S> {
     /// When the pause after the last action is long enough.
     pub(super) fn rest_due(&self, order: &dyn Order) -> Option<Time> {
         let pause = self.config.rest_after.filter(|_| self.has_loose_actions(order))?;
+        let has_only_changes = self.rest.app_action <= order.log().base().index;
+        let pause = self.config.changes_after.filter(|_| has_only_changes).unwrap_or(pause);
         let rate = if order.vouches_for_senders() { UPLOAD_RATE } else { DISK_RATE };
         Some(self.rest.changed_at + pause.max((self.checks.state_bytes / rate) as Time))
     }

@@ -40,5 +40,6 @@ mod room_golden;
 mod room_guest;
 mod room_keeper;
 mod room_random;
+mod room_rest;
 mod sessions;
 mod store;

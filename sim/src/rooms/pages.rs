@@ -63,6 +63,8 @@ impl Page {
 impl World {
     fn config(&self, version: u32) -> store::Config {
         let conditions = &self.conditions;
+        let is_service = self.plan.has_current_clients() && self.plan.seed.is_multiple_of(4);
+        let has_changes = is_service && self.plan.seed.is_multiple_of(8);
         store::Config {
             max_message_bytes: conditions.max_message_bytes,
             max_pending_bytes: 1 << 20,
@@ -73,7 +75,8 @@ impl World {
             sends_early: self.plan.has_current_clients(),
             rest_after: self.plan.rest_after(),
             can_reload: self.plan.has_current_clients(),
-            is_service: self.plan.has_current_clients() && self.plan.seed.is_multiple_of(4),
+            is_service,
+            changes_after: has_changes.then_some(store::Config::CHANGES_AFTER),
             ..store::Config::default()
         }
     }
@@ -142,6 +145,7 @@ impl World {
                 salt: seed,
                 ballast: self.ballast(),
                 marks_exact: self.plan.has_current_clients(),
+                has_changes: config.changes_after.is_some(),
                 ..Registers::default()
             },
             disk: Disk::default(),

@@ -27,11 +27,11 @@ use super::types::{Effect, Input, Kind, Notice, Output, Phase, Settings};
 use crate::broadcast::Broadcasts;
 use crate::client::{Client, Perform};
 use crate::elastic::{self, View};
-use crate::node::{self, Node};
+use crate::node::{self, Node, Packet};
 use crate::presence::{self, EVERYONE, Person, Presence};
 use crate::raft::{self, Blob, Change, Index, NodeId, Raft, Time};
 use crate::sorted::SortedMap;
-use crate::store::Store;
+use crate::store::{Body, Store};
 use crate::wire::Header;
 
 /// How long a closing host waits for the next step in storing its state, in ms. After that, the
@@ -342,7 +342,10 @@ impl<S: Clone + PartialEq> Host<S> {
                 let nodes = Nodes(&self.nodes, self.waiting());
                 let (route, actions) = self.cluster.route(&header, &packet, &nodes);
                 if let Some(route) = route {
-                    let input = node::Input::Receive { from: route.from, packet };
+                    let input = match self.precedes_performs(&header, &packet) {
+                        true => node::Input::ReceiveOpen { from: route.from, packet },
+                        false => node::Input::Receive { from: route.from, packet },
+                    };
                     self.queue.push_front(Work::Node(route.to, input));
                 }
                 self.do_first(actions.into_iter().map(Work::Action));
@@ -358,6 +361,18 @@ impl<S: Clone + PartialEq> Host<S> {
             }
             Work::Message(_, message) => self.cluster(now, Event::Message(message)),
         }
+    }
+
+    /// Whether a packet opens a session, and the next message of its frame has performs.
+    fn precedes_performs(&self, header: &Header, packet: &Packet) -> bool {
+        let Some(Work::Message(next_header, Message::Node(Packet::Store(next)))) =
+            self.queue.front()
+        else {
+            return false;
+        };
+        matches!(packet, Packet::Store(it) if matches!(it.body, Body::Open { .. }))
+            && next_header == header
+            && matches!(next.body, Body::Perform { .. })
     }
 
     /// Puts work in front of the queue, in this order.

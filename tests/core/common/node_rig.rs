@@ -46,6 +46,10 @@ impl Machine for Counter {
         Ok(state)
     }
 
+    fn is_change(&mut self, action: &[u8]) -> bool {
+        action == b"change"
+    }
+
     fn save(&mut self, state: &State) -> Result<Vec<u8>, Failure> {
         if self.fail == "save" {
             return Err(Failure::new("NO_JSON", "no"));
