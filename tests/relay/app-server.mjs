@@ -1,6 +1,6 @@
 // Starts `createServer` for tests, in this process or in a project folder of its own.
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, symlinkSync } from 'node:fs'
+import { mkdirSync, readFileSync, readdirSync, symlinkSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { transformSync } from 'esbuild'
@@ -79,6 +79,12 @@ export const relaysOf = (data) =>
     .split('\n')
     .filter((line) => line.includes(`--data ${data} `))
     .map((line) => parseInt(line))
+
+/** How many transactions have written to the SQLite file in this folder: its WAL index counts them. */
+export const commitsIn = (data) => {
+  const index = readdirSync(data).find((name) => name.endsWith('-shm'))
+  return readFileSync(path.join(data, index)).readUInt32LE(8)
+}
 
 /** The first code block of a docs page that contains this text. */
 export const block = async (page, text, languages = 'js|ts') =>

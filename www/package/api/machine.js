@@ -69,7 +69,8 @@ export class Machine {
    * that an older version has not sent.
    * A service's `onError` gets the errors of effects, and `judged` each verdict. `cannotCopy` stops
    * it instead of a replay that cannot be undone, and `patience` is how long `close()` waits for each
-   * answer, in ms. `sealer` has its keys.
+   * answer, in ms. `sealer` has its keys. With `defersChanges` it saves changes later than other
+   * actions. `reduceChange` replays those of an older version if the reducer is the app's own.
    * @type {{
    *   start?(node: AnyNode): void,
    *   found?(): unknown,
@@ -87,6 +88,8 @@ export class Machine {
    *   cannotCopy?(why: string): void,
    *   patience?(): number,
    *   isChange?(action: unknown): boolean,
+   *   defersChanges?: boolean,
+   *   reduceChange?(state: any, change: unknown): unknown,
    *   migrateChanges?: import('../storage/journals/migration.js').MigrateChanges,
    *   load?(state: unknown): void,
    *   call?(node: AnyNode, name: string, args: unknown[]): void,
@@ -308,7 +311,9 @@ export class Machine {
    */
   replay(state, action, from, isMigrated) {
     this.hooks.replay?.(action, isMigrated)
-    if (!this.#migrateAction || this.hooks.isChange?.(action)) return this.reduce(state, action)
+    const { isChange, reduceChange } = this.hooks
+    if (reduceChange && !isMigrated && isChange?.(action)) return reduceChange(state, action)
+    if (!this.#migrateAction || isChange?.(action)) return this.reduce(state, action)
     // This reducer knows only its own version. The core ignores the error, and keeps the result of
     // migrating first.
     if (!isMigrated) throw new Error()

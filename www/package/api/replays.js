@@ -33,10 +33,12 @@ export class Replays {
    * @param {number} from The older version.
    */
   handle(doubt, from) {
-    const { node, options, channel, mayJudge } = this.#context
+    const { node, options, channel, machine, mayJudge } = this.#context
     const name = JSON.stringify(node.room ?? options.cluster)
     const subject = `the ${node.room ? 'room' : 'cluster'} ${name} stopped without saving its state`
     if (doubt === 'unverified') {
+      // All its actions are changes, which have the same result in every build.
+      if (machine.hooks.isDocument) return
       // This follows most crashes, and is harmless unless the reducer has changed.
       const log = globalThis.document ? console.info : console.warn
       return log(

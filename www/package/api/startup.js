@@ -198,13 +198,14 @@ const startCore = (context, checked, transport) => {
   /** @type {Callback} */
   let begin
   if (predecessor) context.predecessor = new Promise((resolve) => (begin = resolve))
-  const { isService } = context.machine.hooks
+  const { isService, defersChanges } = context.machine.hooks
+  const settings = { ...checked, isService, defersChanges }
   let refusal
   const core = guard(
     context,
     () => {
       try {
-        return new CoreNode({ ...checked, isService }, transport, hooks, context.state, hidden)
+        return new CoreNode(settings, transport, hooks, context.state, hidden)
       } catch (/** @type {any} */ error) {
         // Wrong options have a code, and what a channel throws was thrown on purpose, too.
         if (

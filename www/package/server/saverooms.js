@@ -1,5 +1,7 @@
 // `saveRooms`: stores the state of each room that still ends with actions, which the next build would
 // have to replay.
+import { setTimeout as sleep } from 'node:timers/promises'
+import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
 import { apiUrl, fetchApi } from '../common/relayhttp.js'
 
@@ -8,6 +10,8 @@ import { apiUrl, fetchApi } from '../common/relayhttp.js'
 
 /** How many rooms are saved at once, beside those that have users. */
 const CONCURRENCY = 8
+/** So often the relay is asked again for the state of an open room, within about five seconds. */
+const [MAX_POLLS, POLL_PAUSES] = [8, { first: 20 }]
 
 /** @type {(settings: Settings, route: string) => Promise<any>} */
 const get = async ({ url, token, WebSocket, hookTimeout }, route) => {
@@ -38,8 +42,8 @@ async function* listRooms(settings) {
 
 /**
  * @param {Settings} settings
- * @param {(room: string) => Promise<void>} visit Opens and leaves a room, unless it is open. Rejects
- *   if its replay misses the stored hash.
+ * @param {(room: string) => Promise<boolean>} visit Opens and leaves a room. Rejects if its replay
+ *   misses the stored hash. Resolves with `true` if the room is open already, and has begun to save.
  * @returns {Promise<SavedRooms>}
  */
 export const saveRooms = async (settings, visit) => {
@@ -52,9 +56,12 @@ export const saveRooms = async (settings, visit) => {
     if (actions.length === 0) return
     if (version !== settings.hello.version)
       throw new Error(`it has version ${version}, and this server has ${settings.hello.version}`)
-    await visit(room)
-    if ((await read()).actions[0]?.at === actions[0].at)
-      throw new Error('it is in use, and its server saves it when it goes quiet')
+    const maxPolls = (await visit(room)) ? MAX_POLLS : 0
+    for (let polls = 0; (await read()).actions[0]?.at === actions[0].at; polls++) {
+      if (polls === maxPolls)
+        throw new Error('it is in use, and its server saves it when it goes quiet')
+      await sleep(backoff(POLL_PAUSES, polls))
+    }
     result.saved.push(room)
   }
   const rooms = listRooms(settings)

@@ -81,6 +81,11 @@ export class ServedRoom {
     return true
   }
 
+  /** Begins to save the state without waiting for a pause. Returns whether it can. */
+  save() {
+    return this.#visit?.save() ?? false
+  }
+
   async close() {
     await this.#visit?.finish(false)
     this.#stop.abort()

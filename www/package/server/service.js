@@ -80,11 +80,13 @@ export class Service {
     await this.ready
     return saveRooms(this.#settings, async (name) => {
       if (this.#closing) throw fail('CLOSED', 'the service is closed')
-      if (this.#rooms.has(name)) return
+      const open = this.#rooms.get(name)
+      if (open) return open.save()
       /** @type {Error | undefined} */
       let failure
       await this.#visitBriefly(name, (error) => (failure = error))
       if (failure) throw failure
+      return false
     })
   }
 
@@ -194,7 +196,10 @@ export class Service {
     const outcome = await room.closed.finally(() => this.#rooms.delete(name))
     if (!outcome?.hasFailed) this.#failures.delete(name)
     const retry = outcome?.hasFailed ? this.#retryTime(name) : undefined
-    if (outcome && 'index' in outcome) {
+    // A report costs the relay a transaction. Without hooks, it only ends a wake-up or asks for one.
+    const { mirror, onOpen } = this.#settings
+    const needsReport = mirror || onOpen || retry || room.announcedAt === -Infinity
+    if (outcome && 'index' in outcome && needsReport) {
       const wake = retry === undefined ? outcome.wake : Math.min(retry, outcome.wake ?? Infinity)
       // Relays of earlier releases read only `mirrored`.
       this.#announcements.send({

@@ -1,6 +1,8 @@
 // Validates the options of `serveRooms`.
 import { randomUUID } from 'node:crypto'
 import { expandShared } from '../bindings/stores/node/document-model.js'
+import { isChange, reduceChange } from '../bindings/stores/node/node-options.js'
+import { traitsOf } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, checkNames, describe, invalid, isMissing } from '../common/options.js'
 import { createSealer } from '../common/sealer.js'
@@ -134,12 +136,16 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
     sign({ sub: 'conflux-service', role: 'judge', claims: { history: true }, ...scope })
   /**
    * What `sharedOptions` adds for a store. `seed` and `mirror` convert from and to the app's state.
-   * @type {Partial<Record<'seed' | 'mirror', (state: unknown) => unknown>>}
+   * @type {Partial<Record<'seed' | 'mirror' | 'isChange', (value: unknown) => any>>}
    */
   const storeHooks = Reflect.get(options, Symbol.for('conflux.hooks')) ?? {}
   const app = /** @type {Pick<AppOptions, (typeof NODE_OPTIONS)[number]>} */ (
     Object.fromEntries(NODE_OPTIONS.map((name) => [name, options[name]]))
   )
+  // Changes are saved late, so after a crash an app that has switched to a reducer may still find some.
+  const changeHooks = storeHooks.isChange
+    ? { defersChanges: Boolean(traitsOf(app.reduce).isOwn) }
+    : { isChange, reduceChange }
   // A bad key or reducer fails here instead of in the first room.
   token()
   conflux({ ...app, channel: { name: 'memory', room: randomUUID() } }).close()
@@ -197,6 +203,7 @@ export const readSettings = (conflux, given, caller = SERVE_ROOMS) => {
         },
         [Symbol.for('conflux.hooks')]: {
           ...storeHooks,
+          ...changeHooks,
           ...hooks,
           isService: true,
           sealer: sealerOf(room),

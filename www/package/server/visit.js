@@ -1,5 +1,5 @@
 // One node of a service in one room: runs `onOpen`, and finishes the room's work before it leaves.
-import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTask } from 'node:timers/promises'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/hostof.js'
 import { Mirror } from './mirror.js'
@@ -32,19 +32,15 @@ const MISMATCH = "this reducer replays the room's actions to another state than 
  * @param {Promise<unknown>} promise
  * @param {number} ms
  */
-const within = async (promise, ms) => {
-  const timer = new AbortController()
-  const late = sleep(Math.max(0, ms), false, { signal: timer.signal, ref: false }).catch(
-    () => false,
-  )
-  return Promise.race([
-    promise.then(
-      () => true,
-      () => true,
-    ),
-    late,
-  ]).finally(() => timer.abort())
-}
+const within = (promise, ms) =>
+  new Promise((resolve) => {
+    const timer = setTimeout(resolve, Math.max(0, ms), false).unref()
+    const settled = () => {
+      clearTimeout(timer)
+      resolve(true)
+    }
+    promise.then(settled, settled)
+  })
 
 /**
  * In a new room, a judge is ready before it has committed the first state.
@@ -164,6 +160,13 @@ export class Visit {
    */
   get #runners() {
     return [...this.#context.effects]
+  }
+
+  /** Only the judge can save the state. Returns whether it has begun to. */
+  save() {
+    const isJudge = this.node.status().role === 'judge'
+    if (isJudge) this.#context.core.wantSnapshot()
+    return isJudge
   }
 
   /**

@@ -68,7 +68,24 @@ import { createJudge } from './judge.js'
 export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : decode(encoded))
 
 /** @param {any} action */
-const hasEdits = (action) => action?.type === CHANGE && Array.isArray(action.edits)
+export const isChange = (action) => action?.type === CHANGE
+
+/** @param {any} action */
+const hasEdits = (action) => isChange(action) && Array.isArray(action.edits)
+
+/**
+ * Applies a change. The state has all the rules for that, so it needs no options of the app.
+ * @type {(state: Slices, change: any) => Slices}
+ */
+export const reduceChange = (state, change) => {
+  if (change.edits) return applyEdits(state, change.edits)
+  /** @type {{ unused?: string[], merge?: object }} */
+  const { unused = [], merge } = state[META] ?? {}
+  const loaded = unused.filter((name) => Object.hasOwn(change.changes, name))
+  const next = applyChange(state, change, unused)
+  const stillUnused = unused.filter((name) => !loaded.includes(name))
+  return setIn(merge ? withBases(next, loaded) : next, [META, 'unused'], stillUnused)
+}
 
 /** @typedef {['dispatch', [any]]} Inverse */
 
@@ -135,17 +152,11 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
 
   /** @type {(state: Slices, encoded: any) => Slices} */
   const apply = (state, encoded) => {
-    /** @type {{ unused?: string[], missed?: Action[], merge?: object }} */
-    const { unused = [], missed = [], merge } = state[META] ?? {}
-    if (encoded.type === CHANGE) {
-      if (encoded.edits) return applyEdits(state, encoded.edits)
-      const loaded = unused.filter((name) => Object.hasOwn(encoded.changes, name))
-      const next = applyChange(state, encoded, unused)
-      return withMeta(
-        merge ? withBases(next, loaded) : next,
-        unused.filter((name) => !loaded.includes(name)),
-        missed,
-      )
+    /** @type {{ unused?: string[], missed?: Action[] }} */
+    const { unused = [], missed = [] } = state[META] ?? {}
+    if (isChange(encoded)) {
+      const next = reduceChange(state, encoded)
+      return encoded.edits ? next : withMeta(next, next[META].unused, missed)
     }
     const action = decode(encoded)
     const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
@@ -240,8 +251,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
         )
         return complete(pick(slices, written), { [META]: { missed: meta?.missed } })
       },
-      /** @param {Action} action */
-      isChange: (action) => action?.type === CHANGE,
+      isChange,
       // The core tries to migrate first only if an action between the changes needs that.
       /**
        * @param {Action} action
