@@ -23,7 +23,7 @@ export const ENDED = 'ended'
 /** @param {string} key */
 const read = (key) => {
   try {
-    return JSON.parse(local().getItem(key) ?? '{}') ?? {}
+    return JSON.parse(local()?.getItem(key) ?? '{}') ?? {}
   } catch {
     return {}
   }

@@ -46,6 +46,7 @@ export class AppServer {
   #options
   #caller
   /** @type {SigningKey | (() => SigningKey) | undefined} */ #key
+  /** @type {ReturnType<typeof signerFor> | undefined} */ #signer
   /** @type {ChildRelay | undefined} */ #relay
   /** @type {Service[]} */ #services = []
   /**
@@ -258,7 +259,8 @@ export class AppServer {
 
   /** @param {object} claims */
   #sign(claims) {
-    return signerFor({ ...this.#options, key: this.#key })(claims)
+    this.#signer ??= signerFor({ ...this.#options, key: this.#key })
+    return this.#signer(claims)
   }
 
   /**

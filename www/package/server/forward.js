@@ -125,8 +125,8 @@ export const forwardUpgrade = (target, request, socket, head) => {
   outgoing.on('upgrade', ({ headers }, relay, relayHead) => {
     const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`)
     socket.write(`HTTP/1.1 101 Switching Protocols\r\n${lines.join('')}\r\n`)
-    socket.write(relayHead)
-    relay.write(head)
+    if (relayHead.length > 0) socket.write(relayHead)
+    if (head.length > 0) relay.write(head)
     for (const end of [socket, relay]) end.setNoDelay().setTimeout(STALLED, () => end.destroy())
     // The relay counts a connection only until it has closed it, so the user's must end too.
     socket.on('close', () => relay.destroy())

@@ -87,8 +87,8 @@ const toProfile = (given) => {
 /** @param {object} part */
 const encode = (part) => Buffer.from(JSON.stringify(part)).toString('base64url')
 
-/** @type {typeof api.signToken} */
-export const signToken = (options) => {
+/** @type {(options: api.TokenOptions, readKey: typeof readSigningKey) => string} */
+const signWith = (options, readKey) => {
   check(options)
   const {
     sub,
@@ -102,7 +102,7 @@ export const signToken = (options) => {
     issuer: iss,
     claims,
   } = options
-  const { key, alg, kid } = readSigningKey(options.key, options.kid)
+  const { key, alg, kid } = readKey(options.key, options.kid)
   // Not rounded, so that a token signed just after a revocation is later than it.
   const iat = Date.now() / 1000
   const payload = {
@@ -130,14 +130,22 @@ export const signToken = (options) => {
   return `${message}.${signature.toString('base64url')}`
 }
 
+/** @type {typeof api.signToken} */
+export const signToken = (options) => signWith(options, readSigningKey)
+
 /**
- * Returns a function that signs with a server's options.
+ * Returns a function that signs with a server's options. It reads a fixed key only once, because
+ * checking one takes longer than signing.
  * @param {Pick<api.TokenSettings, 'kid' | 'audience' | 'issuer'> & Pick<api.ServerSettings, 'key'>} options
  * @returns {(claims: object) => string}
  */
-export const signerFor =
-  ({ key, kid, audience, issuer }) =>
-  (claims) => {
+export const signerFor = ({ key, kid, audience, issuer }) => {
+  /** @type {ReturnType<typeof readSigningKey> | undefined} */
+  let fixed
+  const readKey =
+    typeof key === 'function' ? readSigningKey : () => (fixed ??= readSigningKey(key, kid))
+  return (claims) => {
     const settings = { key: typeof key === 'function' ? key() : key, kid, audience, issuer }
-    return signToken(/** @type {api.TokenOptions} */ ({ ...claims, ...settings }))
+    return signWith(/** @type {api.TokenOptions} */ ({ ...claims, ...settings }), readKey)
   }
+}

@@ -37,6 +37,12 @@ const [MAX_EDITS, MAX_LENGTH] = [8, 4096]
 const isSmall = (change) =>
   change.edits.length <= MAX_EDITS && JSON.stringify(change).length <= MAX_LENGTH
 
+/**
+ * Whether a method or reducer needs no guard for this argument.
+ * @type {(code: Function, change: unknown) => boolean}
+ */
+const isHarmless = (code, change) => Boolean(traitsOf(code).isOwn?.(change)) && isSmall(change)
+
 /** @type {(error: unknown, code: string) => boolean} */
 const isBug = (error, code) =>
   !(error instanceof Error) ||
@@ -110,9 +116,7 @@ export class Watchdog {
       const earlier = id && this.#interrupted.get(id)
       return earlier ? [{ error: earlier }] : runLimited(step, timeout, getNext)
     }
-    /** @type {(code: Function, action: unknown) => number} */
-    const timeoutFor = (code, action) =>
-      traitsOf(code).isOwn?.(action) && isSmall(action) ? 0 : this.#timeout
+    const methodTimeout = this.#timeout
     /** @type {(what: string, code: string, id: string | undefined, result: Result) => unknown} */
     const unwrap = (what, code, id, result) => {
       if (result !== 'interrupted') {
@@ -145,10 +149,12 @@ export class Watchdog {
        * @param {unknown[]} args
        */
       function (...args) {
-        const self = isolate(this)
+        const isGuarded = !isHarmless(method, args[0])
+        const self = isGuarded ? isolate(this) : this
         const id = self.performId
         const context = /** @type {Context} */ (contextOf(this))
-        const [state, maxBytes] = [context.core.provisional(), context.core.acceptedBytes()]
+        const { core } = context
+        const [state, maxBytes] = isGuarded ? [core.provisional(), core.acceptedBytes()] : [null, 0]
         let json = ''
         /** @param {unknown} action */
         const getReduction = (action) => {
@@ -159,7 +165,7 @@ export class Watchdog {
           return () => reduce(state, parsed)
         }
         judged = thrown = undefined
-        const timeout = timeoutFor(method, args[0])
+        const timeout = isGuarded ? methodTimeout : 0
         const [result, reduced] = run(id, () => method.apply(self, args), timeout, getReduction)
         const action = unwrap(`the method \`${name}\``, 'METHOD_FAILED', id, result)
         // The core may wait a turn before it asks, and nobody must see a half changed state.
@@ -173,7 +179,10 @@ export class Watchdog {
     const guardedReduce = (state, action) => {
       const { id, reduced } = judged ?? {}
       judged = undefined
-      const result = reduced ?? run(id, () => reduce(state, action), timeoutFor(reduce, action))[0]
+      // Without an action, the package's reducer only builds its first state.
+      const isGuarded = action === null ? !traitsOf(reduce).isOwn : !isHarmless(reduce, action)
+      const timeout = isGuarded ? methodTimeout : 0
+      const result = reduced ?? run(id, () => reduce(state, action), timeout)[0]
       return unwrap('the reducer', 'REDUCER_FAILED', id, result)
     }
     return {
