@@ -32,8 +32,8 @@ pub struct Config {
     pub waits_for_copy: bool,
     /// The node may be a page that stays open while the app changes ([`super::Notice::OtherBuild`]).
     pub can_reload: bool,
-    /// The node is a server's. It reports its verdicts, sends fewer receipts, and migrates no state
-    /// just to display it.
+    /// The node is a server's. It reports its verdicts, sends fewer receipts, delays idle clients'
+    /// acknowledgements, and migrates no state just to display it.
     pub is_service: bool,
     /// The log is compacted when it has grown by this many bytes, or by the size of the last
     /// snapshot if that is more.

@@ -196,13 +196,13 @@ impl<S: Clone + PartialEq> Store<S> {
         for (session, ack) in acknowledged.into_iter().flatten() {
             self.stage_unreduced(order, Command::Acknowledge { session, ack });
         }
-        if !order.vouches_for_senders() || self.rest.is_closing {
+        if !self.config.is_service || self.rest.is_closing {
             self.stage_idle_acknowledgements(order);
         }
     }
 
-    /// Stages the acknowledgements of idle clients. They matter only to the next snapshot, so a room's
-    /// judge keeps them until its next check, or until it closes.
+    /// Stages the acknowledgements of idle clients. They matter only to the next snapshot, so a
+    /// server keeps them until its next check, or until it closes. A page may be gone without closing.
     pub(super) fn stage_idle_acknowledgements(&mut self, order: &dyn Order) {
         let idle = self.leader.as_mut().map(|leader| leader.judge.take_idle());
         for (session, ack) in idle.into_iter().flatten() {

@@ -1,5 +1,6 @@
 // What a server stores for a room with few edits, and what a crash before the save leaves.
 import assert from 'node:assert/strict'
+import { readFileSync, readdirSync } from 'node:fs'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
 import { createShared } from '../node/documents.mjs'
@@ -13,9 +14,19 @@ import { eventually, folderWith } from './support.mjs'
 
 const PAUSE = 10_000
 
+// A slow reducer causes an early snapshot, and on a busy machine any reducer seems slow. So the
+// clock stands still while synchronous code runs.
+const realNow = performance.now.bind(performance)
+let now
+performance.now = () => {
+  if (now === undefined) queueMicrotask(() => (now = undefined))
+  return (now ??= realNow())
+}
+
 const board = {
   initial: { cards: [], votes: 0 },
   methods: {
+    nothing() {},
     vote() {
       return { votes: this.getProvisionalState().votes + 1 }
     },
@@ -31,8 +42,9 @@ const channelOf = ({ url }) => ({
   WebSocket,
 })
 
-const openBoard = async (t, relay) => {
-  const page = createShared({ ...board, conflux, room: 'doc-1', channel: channelOf(relay) })
+const openBoard = async (t, relay, options) => {
+  const channel = channelOf(relay)
+  const page = createShared({ ...board, conflux, room: 'doc-1', channel, ...options })
   t.after(page.close)
   await page.ready()
   const add = (id) => {
@@ -116,6 +128,26 @@ describe('a quiet room', { timeout: 120_000, concurrency: true }, () => {
     const commits = []
     for (const use of visits) commits.push(await relay.commitsOf(() => visit(use)))
     assert.deepEqual(commits.slice(1), [5, 1])
+  })
+
+  it("leaves an idle user's deleted card out of the next snapshot", async (t) => {
+    const relay = await secured(t)
+    const service = await deploy(t, relay, {}, ofDocument)
+    const [ann, bob] = [await openBoard(t, relay), await openBoard(t, relay)]
+    await ann.add('a private note')
+    await service.saveRooms()
+    await Promise.all([ann.node.read(), bob.node.read()])
+    // Its verdict shows that the server has Ann's acknowledgement, which came first.
+    await ann.perform('nothing')
+    bob.set('cards', [])
+    await bob.settled()
+    await service.saveRooms()
+    const path = folderWith()
+    const newcomer = await openBoard(t, relay, { storage: { name: 'file', path } })
+    await newcomer.close()
+    const copy = readdirSync(path).map((name) => readFileSync(`${path}/${name}`, 'latin1'))
+    assert.match(copy.join(), /"cards":\[\]/)
+    assert.doesNotMatch(copy.join(), /private note/)
   })
 
   it("waits for a store's `sync` changes, but not for its shared actions", async (t) => {
