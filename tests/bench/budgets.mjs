@@ -5,10 +5,14 @@ import {
   DISK,
   FOLLOWER,
   IMPORT,
+  ISOLATED_CPU,
   LEADER,
   LIST,
   OWN,
+  SERVED_DOCUMENT,
   SLOW,
+  STREAM_CPU,
+  VISIT_CPU,
   YJS,
   paintIn,
 } from './summary.mjs'
@@ -206,10 +210,19 @@ const networkBudgets = (find) => {
 }
 
 /** @param {Find} find */
-const serverBudget = (find) => {
-  const what = '50 rooms, 400 changes per second: Node.js CPU per change'
-  const ratio = find('server', what, 'Conflux').p50 / find('server', what, 'Hocuspocus').p50
-  return budget('The app’s server: CPU per change, vs. Hocuspocus', 'server', ratio, 2.2)
+const serverBudgets = (find) => {
+  /** @type {(label: string, what: string, limit: number) => Budget} */
+  const cpu = (label, what, limit) => {
+    const { ratio = NaN } = find('server', what, SERVED_DOCUMENT)
+    return budget(`A document’s server: CPU per ${label}, vs. Hocuspocus`, 'server', ratio, limit)
+  }
+  const commits = find('server', 'SQLite, isolated edits: commits per edit', SERVED_DOCUMENT)
+  return [
+    cpu('edit in a stream', STREAM_CPU, 1.7),
+    cpu('isolated edit', ISOLATED_CPU, 2.5),
+    cpu('visit', VISIT_CPU, 3),
+    budget('A document’s server: commits per isolated edit', 'server', commits.p50, 2, 'commits'),
+  ]
 }
 
 /** @param {Budget} budget */
@@ -227,5 +240,5 @@ const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
 export const budgets = (find) =>
   table(
     ['Scenario', 'Budget', 'Used', 'Result'],
-    [...localBudgets(find), ...networkBudgets(find), serverBudget(find)].map(cells),
+    [...localBudgets(find), ...networkBudgets(find), ...serverBudgets(find)].map(cells),
   )

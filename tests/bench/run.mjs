@@ -25,7 +25,7 @@ const CONTESTS = {
   failover: [45, 10],
   relay: [30, 6],
   rooms: [30, 10],
-  server: [160, 15],
+  server: [700, 200],
   services: [100, 10],
   wakeups: [300, 60],
   saving: [480, 240],

@@ -1,27 +1,41 @@
-// A process of server-load.mjs: the server, or with a `port` its users. Without the `folder` of a
+// A process of server-testbed.mjs: the server, or with a `port` its users. Without the `folder` of a
 // Conflux package, they use Hocuspocus.
+import { subscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { createRequire } from 'node:module'
 import net from 'node:net'
-import { setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
 import WebSocket from 'ws'
 
-const { folder, data, options, port, rooms, writers, pause } = JSON.parse(process.argv[2])
+const { folder, app, options, port } = JSON.parse(process.argv[2])
 const require = createRequire(`${process.env.CONFLUX_COMPETITORS}/`)
-const app = {
-  methods: { move: (x) => ({ x }) },
-  reduce: (state = { x: 0 }, action) => action ?? state,
-}
 /** After so many changes, the next room has its turn. */
 const BURST = 20
 globalThis.WebSocket = WebSocket
 
+const shapes = Array.from({ length: 10 }, (_, i) => ({ id: `s${i}`, x: 0, y: i, color: 'teal' }))
+const moved = (state, x) => ({ shapes: state.shapes.with(0, { ...state.shapes[0], x }) })
+
+const board = {
+  initial: { shapes: [] },
+  ...(app === 'methods' && {
+    methods: {
+      move(x) {
+        return moved(this.getProvisionalState(), x)
+      },
+    },
+  }),
+}
+const reducer = {
+  methods: { move: (x) => ({ x }) },
+  reduce: (state = { shapes }, action) => (action ? moved(state, action.x) : state),
+}
+
 const listen = async () => {
   if (folder) {
     const server = await require(`${folder}/server.cjs`).createServer({
-      ...app,
+      ...(app === 'reducer' ? reducer : { shared: board, seed: () => ({ shapes }) }),
       ...options,
-      data,
       authorize: (_, room) => ({ sub: room, role: 'write' }),
       relayArgs: ['--max-connections', '5000', '--max-rooms', '5000', '--max-per-address', '5000'],
     })
@@ -33,33 +47,58 @@ const listen = async () => {
 }
 
 const serve = async () => {
-  let writes = 0
+  const counts = { writes: 0, sockets: 0, requests: 0 }
   const write = net.Socket.prototype._writeGeneric
   net.Socket.prototype._writeGeneric = function (...args) {
-    writes++
+    counts.writes++
     return write.apply(this, args)
   }
-  process.on('message', () => {
+  for (const side of ['server', 'client']) subscribe(`net.${side}.socket`, () => counts.sockets++)
+  subscribe('http.server.request.start', () => counts.requests++)
+  const usage = () => {
     const { user, system } = process.cpuUsage()
-    process.send({ cpu: user + system, writes })
-  })
-  process.send((await listen()).address().port)
+    return { cpu: user + system, ...counts }
+  }
+  return [{ usage }, (await listen()).address().port]
 }
 
-/** `move` resolves when the server has acknowledged it. */
-const join = async (room) => {
-  if (folder) {
-    const channel = { room, url: `http://127.0.0.1:${port}/conflux` }
-    const node = require(`${folder}/node.cjs`)({ ...app, channel })
-    await node.ready
-    return { move: (x) => node.perform('move', [x]), get: () => node.getState().x }
+// Each of these opens a room. Its `move` resolves when the server has acknowledged it.
+
+const url = `http://127.0.0.1:${port}/conflux`
+
+const withReducer = async (room) => {
+  const node = require(`${folder}/node.cjs`)({ ...reducer, channel: { room, url } })
+  await node.ready
+  return {
+    move: (x) => node.perform('move', [x]),
+    get: () => node.getState().shapes[0].x,
+    close: () => node.close(),
   }
+}
+
+let pages = 0
+const withDocument = async (room) => {
+  const conflux = require(`${folder}/node.cjs`)
+  const { createShared } = require(`${folder}/sharednode.cjs`)
+  // Calls with equal options would share one connection.
+  const channel = { url, headers: { cookie: `page=${++pages}` } }
+  const page = createShared({ ...board, conflux, room, channel })
+  await page.ready()
+  const set = async (x) => {
+    page.set((state) => moved(state, x))
+    await nextTask()
+    await page.node.settled()
+  }
+  return {
+    move: app === 'methods' ? (x) => page.perform('move', [x]) : set,
+    get: () => page.get().shapes[0].x,
+    close: () => page.close(),
+  }
+}
+
+const withHocuspocus = async (name) => {
   const { HocuspocusProvider } = require('@hocuspocus/provider')
-  const provider = new HocuspocusProvider({
-    url: `ws://127.0.0.1:${port}`,
-    name: room,
-    awareness: null,
-  })
+  const provider = new HocuspocusProvider({ url: `ws://127.0.0.1:${port}`, name, awareness: null })
   await new Promise((resolve) => provider.on('synced', resolve))
   const map = provider.document.getMap()
   let acknowledge
@@ -69,30 +108,75 @@ const join = async (room) => {
       acknowledge = resolve
       map.set('x', x)
     })
-  return { move, get: () => map.get('x') }
+  return { move, get: () => map.get('x'), close: () => provider.destroy() }
 }
 
-const use = async () => {
+const use = () => {
+  const withConflux = app === 'reducer' ? withReducer : withDocument
+  const join = folder ? withConflux : withHocuspocus
   const pairs = []
-  for (let i = 0; i < rooms; i++) pairs.push(await Promise.all([`${i}`, `${i}`].map(join)))
   let changes = 0
-  process.on('message', async (seconds) => {
-    const [before, end] = [changes, performance.now() + 1000 * seconds]
-    const run = async (_, i) => {
-      await sleep((i * pause) / rooms)
-      while (performance.now() < end) {
-        const [writer, watcher] = pairs.shift()
-        for (let n = 0; n < BURST && performance.now() < end; n++)
-          await Promise.all([writer.move(++changes), pause && sleep(pause)])
-        pairs.push([writer, watcher])
-      }
-    }
-    await Promise.all(Array.from({ length: writers }, run))
+
+  /** Returns how many changes `work` has made, once all watchers have them. */
+  const counted = async (work) => {
+    const before = changes
+    await work()
     while (pairs.some(([writer, watcher]) => watcher.get() !== writer.get())) await sleep(10)
-    process.send(changes - before)
-  })
-  process.send('ready')
+    return changes - before
+  }
+
+  /** Runs `step` so many times, evenly spread over `ms`. */
+  const spread = (length, ms, step) =>
+    Promise.all(Array.from({ length }, (_, i) => sleep((i * ms) / length).then(() => step(i))))
+
+  const commands = {
+    /** From now on so many rooms are open, each with a writer and a watcher. */
+    async occupy(rooms) {
+      for (const page of pairs.splice(rooms).flat()) await page.close()
+      for (let i = pairs.length; i < rooms; i++)
+        pairs.push(await Promise.all([`${i}`, `${i}`].map(join)))
+    },
+
+    /** Each open room gets `count` changes, `pause` ms apart. */
+    edit: (count, pause) =>
+      counted(() =>
+        spread(pairs.length, pause, async (i) => {
+          for (let n = 0; n < count; n++)
+            await Promise.all([pairs[i][0].move(++changes), sleep(pause)])
+        }),
+      ),
+
+    /** So many writers go from room to room, and wait only for their last acknowledgement. */
+    race: (writers, ms) =>
+      counted(() => {
+        const end = performance.now() + ms
+        return spread(writers, 0, async () => {
+          while (performance.now() < end) {
+            const pair = pairs.shift()
+            for (let n = 0; n < BURST && performance.now() < end; n++) await pair[0].move(++changes)
+            pairs.push(pair)
+          }
+        })
+      }),
+
+    /** Opens each of so many other rooms, changes it and leaves. Returns the times in ms. */
+    visit: (rooms, ms) =>
+      spread(rooms, ms, async (i) => {
+        const begin = performance.now()
+        const page = await join(`idle-${i}`)
+        const shown = performance.now() - begin
+        await page.move(Math.random())
+        const acknowledged = performance.now() - begin
+        await page.close()
+        return { shown, acknowledged }
+      }),
+  }
+  return [commands, 'ready']
 }
 
 process.on('disconnect', () => process.exit())
-await (port ? use() : serve())
+const [commands, first] = await (port ? use() : serve())
+process.on('message', async ([id, name, ...args]) =>
+  process.send([id, await commands[name](...args)]),
+)
+process.send([0, first])

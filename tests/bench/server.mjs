@@ -3,14 +3,20 @@ import { fileURLToPath } from 'node:url'
 import { secured, sign } from '../relay/backend.mjs'
 import { folderWith, join, secret as key, start } from '../relay/support.mjs'
 import { measureLoad } from './server-load.mjs'
+import { measureQuiet } from './server-quiet.mjs'
+import { withCleanUp } from './server-testbed.mjs'
 import { inTurn } from './table.mjs'
 
 export const compares =
-  "Time until a user's perform is committed and applied, on loopback. With `createServer`, the user's socket passes through the app's " +
-  'process. The baseline connects to a separate relay, whose rooms a `serveRooms` process judges. Both verify a token and store each ' +
-  'action in SQLite. Under load, each room has a user who sets a number and one who watches. Hocuspocus 3 has no authentication, and ' +
-  'stores nothing. At full speed, each writer waits only for its last acknowledgement, and rooms take turns of 20 changes. The 2,000 users run in one process on the ' +
-  'same cores, and take a part of them. Socket writes are those of the Node.js server.'
+  "The first rows are the time until a user's perform is committed and applied, on loopback. With `createServer`, the user's socket " +
+  "passes through the app's process. The baseline connects to a separate relay, whose rooms a `serveRooms` process judges. In the other " +
+  'rows, each room has ten records, a user who changes a number, and one who watches. Conflux verifies a token and stores each edit. ' +
+  'Hocuspocus 3 has no authentication, and stores nothing. No app has a `validate`, and the document with a method makes its edits through ' +
+  'it. In a stream, 20 rooms get 133 edits a second, and the servers take turns. Isolated edits are 1.5 s apart in each of 20 rooms. A ' +
+  'visit opens an idle room, edits it and leaves, and counts until the server has left too. For these two loads, all servers run at the ' +
+  "same time. Commits are the transactions that write, including the relay's heartbeat on PostgreSQL. Writes, requests and sockets are " +
+  'those of the Node.js server. At full speed, the app is a reducer on SQLite, each writer waits only for its last acknowledgement, and ' +
+  'rooms take turns of 20 changes. The users run in one process on the same cores, and take a part of them.'
 
 const BASELINE = 'separate relay'
 const PROCESS = fileURLToPath(new URL('server-process.mjs', import.meta.url))
@@ -21,9 +27,7 @@ const timed = async (work) => {
   return performance.now() - begin
 }
 
-export default async ({ results, rounds, quick }) => {
-  const cleanUps = []
-  const t = { after: (cleanUp) => cleanUps.unshift(cleanUp) }
+const measureLatency = async (t, { results, rounds, quick }) => {
   const connect = async (options) => {
     const server = start(t, process.execPath, [PROCESS, JSON.stringify({ ...options, key })])
     const [, url] = await server.logged(/ready at (\S+)/)
@@ -47,6 +51,10 @@ export default async ({ results, rounds, quick }) => {
       }
     }
   }
-  for (const cleanUp of cleanUps) await cleanUp()
-  await measureLoad({ results, rounds, quick })
+}
+
+export default async (contest) => {
+  await withCleanUp((t) => measureLatency(t, contest))
+  await measureQuiet(contest)
+  await measureLoad(contest)
 }

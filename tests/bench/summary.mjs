@@ -262,11 +262,27 @@ const services = comparison('services', { Conflux: OWN, Hocuspocus: 'Hocuspocus'
   ['Open it and get the first change acknowledged', 'sleeping room, first change acknowledged'],
 ])
 
-const server = comparison('server', BESIDE_HOCUSPOCUS, [
+export const SERVED_DOCUMENT = 'Conflux, document'
+export const STREAM_CPU = 'SQLite, a stream: Node.js CPU per edit'
+export const ISOLATED_CPU = 'SQLite, isolated edits: Node.js CPU per edit'
+export const VISIT_CPU = 'SQLite, idle rooms: Node.js CPU per visit'
+
+const serverCpu = comparison(
+  'server',
+  {
+    Document: SERVED_DOCUMENT,
+    'With a method': `${SERVED_DOCUMENT} with a method`,
+    Reducer: 'Conflux, reducer',
+    Hocuspocus: 'Hocuspocus',
+  },
   [
-    '400 changes a second: Node.js CPU time for each',
-    '50 rooms, 400 changes per second: Node.js CPU per change',
+    ['An edit in a steady stream', STREAM_CPU],
+    ['An edit 1.5 s after the last one', ISOLATED_CPU],
+    ['Open an idle room, edit it and leave', VISIT_CPU],
   ],
+)
+
+const server = comparison('server', BESIDE_HOCUSPOCUS, [
   ['1,000 rooms, 50 writing at a time: changes', '1,000 rooms, 50 at full speed: changes'],
   ['1,000 rooms, overloaded: changes', '1,000 rooms, all at full speed: changes'],
 ])
@@ -343,6 +359,7 @@ export const TABLES = {
   large,
   cursors,
   services,
+  serverCpu,
   server,
   editor,
   size,

@@ -26,6 +26,11 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
     contests.env("CONFLUX_BUILDS", packages.join("\n"));
     if needs(options, "network") {
         programs::require(&["nginx", "openssl"])?;
+    }
+    if needs(options, "server") {
+        programs::require(&["postgres", "openssl"])?;
+    }
+    if compares_relays(options) {
         let mut relays = Vec::new();
         for build in &others {
             relays.push(optimized_relay(build)?.display().to_string());
@@ -84,9 +89,14 @@ fn needs(options: &Bench, contest: &str) -> bool {
     options.contests.is_empty() || options.contests.iter().any(|name| name == contest)
 }
 
+/// Whether a contest will run that gives each build its own relay.
+fn compares_relays(options: &Bench) -> bool {
+    needs(options, "network") || needs(options, "server")
+}
+
 /// Builds the commits to compare with. Returns their folders.
 fn other_builds(options: &Bench) -> Result<Vec<PathBuf>> {
-    if options.against.is_empty() && needs(options, "network") {
+    if options.against.is_empty() && compares_relays(options) {
         return Ok(vec![releases::build(releases::LAST)?]);
     }
     options.against.iter().map(|revision| releases::build(revision)).collect()
