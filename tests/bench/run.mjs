@@ -96,9 +96,9 @@ const commit = git.stdout?.trim() || 'unknown'
 const contests = []
 for (const name of positionals.length ? positionals : Object.keys(CONTESTS)) contests.push(await run(name))
 const about = { commit, date: new Date().toISOString().slice(0, 10), machine: machine(), seconds: elapsed(), quick: options.quick }
-console.log(`\n${describeRun(about)}\n\n${print(contests)}`)
 const results = { contests: contests.map((contest) => ({ ...contest, about })) }
 await mkdir(OUT, { recursive: true })
 await writeFile(path.join(OUT, 'results.json'), `${JSON.stringify(results, null, 2)}\n`)
+console.log(`\n${describeRun(about)}\n\n${print(contests)}`)
 if (options.write) await writeReport(results)
 process.exitCode = contests.some(({ failed }) => failed) ? 1 : 0

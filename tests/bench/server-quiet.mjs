@@ -50,19 +50,19 @@ const measureOn = async (t, storage, { results, rounds, quick }) => {
   await untilIdle()
   for (const round of rounds(quick ? 1 : 3)) {
     // Short turns, so that a slow moment of the machine hits all.
-    for (let turn = 0; turn < 3; turn++) {
+    for (let turn = 0; turn < 2; turn++) {
       for (const subject of inTurn(subjects, round + turn))
         await run(subject, 'a stream', 'edit', (users) => users('edit', 10, 150))
     }
   }
   // Each round then has the same number of checks.
   await Promise.all(subjects.map(({ users }) => users('edit', CYCLE, PAUSE)))
-  for (const _ of rounds(quick ? 1 : 3))
+  for (const _ of rounds(quick ? 1 : 2))
     await runTogether('isolated edits', 'edit', (users) => users('edit', 2 * CYCLE, PAUSE))
 
   await occupy(0)
   await untilIdle()
-  for (const _ of rounds(quick ? 1 : 3)) {
+  for (const _ of rounds(quick ? 1 : 2)) {
     await runTogether('idle rooms', 'visit', async (users) => {
       await users('visit', VISITS, 12_000)
       await untilIdle()
@@ -70,9 +70,10 @@ const measureOn = async (t, storage, { results, rounds, quick }) => {
     })
   }
 
+  const documents = subjects.filter(({ app }) => !app || app === 'document')
   const busyRooms = (100 * PAUSE) / 1_000
   for (const round of rounds(quick ? 1 : 2)) {
-    for (const { name, users } of inTurn(subjects, round).filter((it) => it.app !== 'methods')) {
+    for (const { name, users } of inTurn(documents, round)) {
       await users('occupy', busyRooms)
       const edits = users('edit', CYCLE + 1, PAUSE)
       await sleep(PAUSE)

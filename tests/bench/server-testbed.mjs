@@ -79,19 +79,20 @@ export const withCleanUp = async (work) => {
   }
 }
 
+/** The label, the unit, and the baseline if that is not zero. */
 const FIGURES = {
-  cpu: ['Node.js CPU', 'µs'],
+  cpu: ['Node.js CPU', 'µs', PEER],
   relay: ['relay CPU', 'µs'],
-  writes: ['socket writes', 'writes'],
+  writes: ['socket writes', 'writes', PEER],
   commits: ['commits', 'commits'],
   requests: ['HTTP requests', 'requests'],
-  sockets: ['sockets', 'sockets'],
+  sockets: ['sockets', 'sockets', PEER],
 }
 
 /** Adds these figures of `measure` to the results, as rows such as "a stream: commits per change". */
 export const addFigures = (results, { what, per, who }, used, names) => {
   for (const name of names.filter((name) => name in used)) {
-    const [label, unit] = FIGURES[name]
-    results.add(`${what}: ${label} per ${per}`, who, unit, used[name], PEER)
+    const [label, unit, baseline] = FIGURES[name]
+    results.add(`${what}: ${label} per ${per}`, who, unit, used[name], baseline)
   }
 }
