@@ -134,7 +134,8 @@ describe('a quiet room', { timeout: 120_000, concurrency: true }, () => {
     const relay = await secured(t)
     const service = await deploy(t, relay, {}, ofDocument)
     const [ann, bob] = [await openBoard(t, relay), await openBoard(t, relay)]
-    await ann.add('a private note')
+    ann.set('cards', [{ id: 'a', text: 'a private note' }])
+    await ann.settled()
     await service.saveRooms()
     await Promise.all([ann.node.read(), bob.node.read()])
     // Its verdict shows that the server has Ann's acknowledgement, which came first.
