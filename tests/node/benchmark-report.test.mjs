@@ -132,14 +132,17 @@ it("the README's figures agree with the recorded run", async () => {
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux'),
     find('open 2 MB, as built: 1/5 Mbit/s: time', 'Hocuspocus'),
   ]
+  const size = (who) => find('gzipped', who).p50
+  const firstPaint = size('a document, before its first paint')
   const sizes = [
-    'yjs and y-webrtc',
-    'a document, before its first paint',
-    'a document',
-    'conflux-wasm',
-  ].map((who) => find('gzipped', who))
+    size('yjs and y-webrtc'),
+    firstPaint,
+    size('a document'),
+    Math.round(size('a text field, before its first paint') - firstPaint),
+    size('conflux-wasm'),
+  ]
   assert.deepEqual(readme.match(/[\d.]+ (KB|MB|ms|s)\b/g), [
     ...times.map((row) => `${rounded(row)} ${row.unit}`),
-    ...sizes.map(({ p50 }) => `${number(p50)} KB`),
+    ...sizes.map((kb) => `${number(kb)} KB`),
   ])
 })
