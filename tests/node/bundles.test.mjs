@@ -71,16 +71,17 @@ it('entries that create nodes share one copy of each module', () => {
 
 /** The folders that each source folder may import, besides itself, `common` and `types`. */
 const LAYERS = {
-  entries: ['addons', 'api', 'bindings', 'browser', 'channels', 'server', 'storage'],
+  entries: ['addons', 'api', 'bindings', 'browser', 'channels', 'server', 'storage', 'sync'],
   api: ['channels', 'storage'],
   browser: ['storage'],
   channels: [],
   storage: [],
-  bindings: ['addons'],
+  bindings: ['addons', 'sync'],
+  sync: ['addons'],
   addons: [],
   history: ['storage'],
   files: ['channels', 'storage'],
-  server: ['bindings'],
+  server: ['sync'],
   common: [],
 }
 
@@ -192,7 +193,7 @@ it('createShared with its hooks, cursors and avatars is at most 12 KB before its
 })
 
 it('the main entry has no binding and no add-on', () => {
-  const optional = ['bindings', 'addons', 'files'].flatMap((folder) =>
+  const optional = ['bindings', 'sync', 'addons', 'files'].flatMap((folder) =>
     readdirSync(new URL(`../../www/package/${folder}`, import.meta.url), { recursive: true }),
   )
   const names = optional.map((file) => path.basename(file))

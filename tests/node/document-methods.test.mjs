@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { z } from 'zod'
-import { fingerprint } from '../../www/package/bindings/stores/merge/identity.js'
+import { fingerprint } from '../../www/package/sync/merge/identity.js'
 import { add, concurrently, createShared, entry, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 import { imported as conflux } from './support.mjs'

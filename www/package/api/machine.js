@@ -9,7 +9,7 @@ import { checkFunction, describe, invalid, isMissing } from '../common/options.j
 import { createSaver } from './saver.js'
 import { createViews } from './views.js'
 
-/** @import { TextAccess } from '../bindings/stores/connection/text-access.js' */
+/** @import { TextAccess } from '../sync/connection/text-access.js' */
 /** @import { AppOptions } from '../common/options.js' */
 /** @import { AnyNode } from './context.js' */
 /** @import { Greeting } from '../common/channel.js' */

@@ -10,8 +10,8 @@ export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'
 export { idsOf, itemOf, setItem } from './record-sources.js'
 export { viewOf } from './viewsource.js'
-export { avatars } from './people/avatars.js'
-export { cursors } from './people/cursors.js'
+export { avatars } from '../addons/people/avatars.js'
+export { cursors } from '../addons/people/cursors.js'
 
 /** @import { Node, Status } from '../types/index.js' */
 /** @typedef {Node<any, any>} AnyNode */

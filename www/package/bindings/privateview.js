@@ -14,7 +14,7 @@ import { badArgument } from '../common/options.js'
 import { isShared } from '../common/source.js'
 import { viewerOf } from '../common/viewer.js'
 import { requestView } from './requestview.js'
-import { isEqual } from './stores/data/scope.js'
+import { isEqual } from '../sync/data/scope.js'
 
 /** @import { NodeHost } from '../api/host.js' */
 /** @import { Admission } from '../common/channel.js' */

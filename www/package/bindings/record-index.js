@@ -1,6 +1,6 @@
 // Finds the records of a list or object by id. It follows a new version by its difference.
-import { differenceOf, keysOf } from './stores/data/difference.js'
-import { isPlain, isSameKind } from './stores/data/values.js'
+import { differenceOf, keysOf } from '../sync/data/difference.js'
+import { isPlain, isSameKind } from '../sync/data/values.js'
 
 /** @type {(a: unknown[], b: unknown[]) => boolean} */
 const isSameList = (a, b) => a === b || (a.length === b.length && a.every((it, i) => it === b[i]))

@@ -6,7 +6,7 @@ import { toStore } from 'svelte/store'
 import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
-export { avatars, cursors } from './people/on-demand.js'
+export { avatars, cursors } from './on-demand.js'
 export { fromWritables, useShared } from './svelte-shared.js'
 
 /** @import * as api from '../types/svelte.js' */

@@ -17,7 +17,7 @@ import { keyOf } from './key-source.js'
 import { MutableState, mutableStateOf } from './mutable/mutable-state.js'
 import { StoreCopies } from './mutable/store-copies.js'
 import { TOUCH } from './mutable/traps.js'
-import { pick } from './stores/data/values.js'
+import { pick } from '../sync/data/values.js'
 import { afterMount, isHydrating } from './vue-lifecycle.js'
 
 /** @import * as api from '../types/vue.js' */

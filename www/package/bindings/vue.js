@@ -10,7 +10,7 @@ import {
   watch,
 } from 'vue'
 import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
-import { avatars, cursors } from './people/on-demand.js'
+import { avatars, cursors } from './on-demand.js'
 import { afterMount, inPage, isHydrating } from './vue-lifecycle.js'
 
 export { withFirstView } from './bindings.js'

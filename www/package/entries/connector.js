@@ -1,9 +1,9 @@
 // Connects a document to a node.
 import { createUndo } from '../addons/undo.js'
-import { DocumentLink } from '../bindings/stores/document/document-link.js'
+import { DocumentLink } from '../sync/document/document-link.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { Connect } from '../bindings/stores/document/shared-document.js' */
+/** @import { Connect } from '../sync/document/shared-document.js' */
 
 /** @type {(conflux: Conflux) => Connect} */
 export const connector = (conflux) => (document) =>

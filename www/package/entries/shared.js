@@ -1,12 +1,12 @@
 // The entry `conflux-wasm/shared` for browsers. It imports the engine on demand, so that a page
 // renders without waiting for the WebAssembly module.
-import { createHandle } from '../bindings/stores/document/create-shared.js'
+import { createHandle } from '../sync/document/create-shared.js'
 import { loadEngine } from './loadengine.js'
 
 /** @import * as api from '../types/shared.js' */
 
-export { avatars } from '../bindings/people/avatars.js'
-export { cursors } from '../bindings/people/cursors.js'
+export { avatars } from '../addons/people/avatars.js'
+export { cursors } from '../addons/people/cursors.js'
 
 /** @type {typeof api.createShared} */
 export const createShared = (options) => createHandle(options, loadEngine)

@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/shared` for development servers. Vite before 8 moves the package's scripts
 // away from the WebAssembly file, so this entry embeds the module. The engine still loads on demand,
 // so that an app goes through the same states as in production.
-import { createHandle } from '../bindings/stores/document/create-shared.js'
+import { createHandle } from '../sync/document/create-shared.js'
 // This import must be static. When an app starts to import another entry, Vite renames the chunks that
 // use conflux.js, and Vite 8 notices that only if an entry's static imports have changed.
 import inline from './inline.js'
@@ -9,8 +9,8 @@ import { loadEngine } from './loadengine.js'
 
 /** @import * as api from '../types/shared.js' */
 
-export { avatars } from '../bindings/people/avatars.js'
-export { cursors } from '../bindings/people/cursors.js'
+export { avatars } from '../addons/people/avatars.js'
+export { cursors } from '../addons/people/cursors.js'
 
 /** @type {typeof api.createShared} */
 export const createShared = (options) =>

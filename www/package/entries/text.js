@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/text`: plain text that several people edit at once.
 import { NodeText } from '../addons/text/node-text.js'
 import { bindField } from '../addons/text/textfield.js'
-import { StoreText } from '../bindings/text/store-text.js'
+import { StoreText } from '../sync/text/store-text.js'
 
 /** @import { Field } from '../addons/text/fieldevents.js' */
 /** @typedef {[source: any, path?: unknown, set?: (text: string) => void]} Arguments */

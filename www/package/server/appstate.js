@@ -1,9 +1,9 @@
 // Turns the JSON of a room's state into the state that the app's pages show.
 import { internalsOf } from '../common/source.js'
-import { Converter } from '../bindings/stores/data/converter.js'
-import { defaultsOf, withDefaults } from '../bindings/stores/data/defaults.js'
-import { partsOf } from '../bindings/stores/data/parts.js'
-import { META, isPlain } from '../bindings/stores/data/values.js'
+import { Converter } from '../sync/data/converter.js'
+import { defaultsOf, withDefaults } from '../sync/data/defaults.js'
+import { partsOf } from '../sync/data/parts.js'
+import { META, isPlain } from '../sync/data/values.js'
 
 /** @type {(json: any, options: Record<string, any>) => unknown} */
 export const toAppState = (json, { shared, deserialize }) => {

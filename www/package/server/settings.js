@@ -1,7 +1,7 @@
 // Validates the options of `serveRooms`.
 import { randomUUID } from 'node:crypto'
-import { expandShared } from '../bindings/stores/node/document-model.js'
-import { isChange, reduceChange } from '../bindings/stores/node/node-options.js'
+import { expandShared } from '../sync/node/document-model.js'
+import { isChange, reduceChange } from '../sync/node/node-options.js'
 import { traitsOf } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
 import { checkFunction, checkNames, describe, invalid, isMissing } from '../common/options.js'

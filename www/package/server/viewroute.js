@@ -1,6 +1,6 @@
 // The route at which a user gets their private view. The relay supplies the state, for the user's
 // own token. So it also checks that token, and any server of several can answer.
-import { expandShared } from '../bindings/stores/node/document-model.js'
+import { expandShared } from '../sync/node/document-model.js'
 import { fail } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { createSealer } from '../common/sealer.js'

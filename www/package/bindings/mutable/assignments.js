@@ -1,9 +1,9 @@
 // Turns what the app assigns into branches. Each branch has one place: assigning an object that has a
 // place in the document copies it, and assigning one that has none moves it.
-import { MAX_DEPTH, groupBy, isContainer, map } from '../stores/data/values.js'
+import { MAX_DEPTH, groupBy, isContainer, map } from '../../sync/data/values.js'
 import { Branch } from './branch.js'
 import { forward } from './traps.js'
-import { toData } from './without-proxies.js'
+import { toData } from '../../sync/data/without-proxies.js'
 
 /** @import { MutableState } from './mutable-state.js' */
 

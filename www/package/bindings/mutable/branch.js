@@ -1,5 +1,5 @@
 // One object or list of a document, with an identity that outlasts its immutable versions.
-import { isContainer, map } from '../stores/data/values.js'
+import { isContainer, map } from '../../sync/data/values.js'
 
 /** Stands for the set of an object's keys, where a key is tracked or has changed. */
 export const KEYS = /* @__PURE__ */ Symbol()

@@ -1,6 +1,6 @@
 // Updates branches to a state that something other than their own mutations has made. Components
 // hold on to items, so each branch follows its object through edits and moves.
-import { isSameKind, own } from '../stores/data/values.js'
+import { isSameKind, own } from '../../sync/data/values.js'
 import { Branch, KEYS, dataOf, partOf } from './branch.js'
 
 /** @import { IdOf, RemovedItems } from './removed-items.js' */

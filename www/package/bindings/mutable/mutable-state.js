@@ -8,7 +8,7 @@ import { Branch, KEYS } from './branch.js'
 import { follow } from './follow.js'
 import { RemovedItems } from './removed-items.js'
 import { trapsOf } from './traps.js'
-import { DATA } from './without-proxies.js'
+import { DATA } from '../../sync/data/without-proxies.js'
 
 /** @import { SharedSource } from '../../types/shared.js' */
 /**

@@ -1,6 +1,6 @@
 // The items that have left a document, and that the app may still hold. One that comes back, by a move
 // or an undo, gets its branch back.
-import { groupBy, isContainer } from '../stores/data/values.js'
+import { groupBy, isContainer } from '../../sync/data/values.js'
 import { Branch } from './branch.js'
 
 /** @typedef {(data: any) => unknown} IdOf */

@@ -1,6 +1,6 @@
 // Converts between a store's mutable objects and the immutable data that `attach` needs. Whatever has
 // not changed keeps its identity, on both sides.
-import { MAX_DEPTH, isContainer, isSameKind, map } from '../stores/data/values.js'
+import { MAX_DEPTH, isContainer, isSameKind, map } from '../../sync/data/values.js'
 import { recordsById } from './removed-items.js'
 
 /** @type {(value: any) => boolean} */

@@ -1,7 +1,7 @@
 // What the proxy of a branch does when the app reads or writes it.
-import { isContainer } from '../stores/data/values.js'
+import { isContainer } from '../../sync/data/values.js'
 import { Branch } from './branch.js'
-import { DATA } from './without-proxies.js'
+import { DATA } from '../../sync/data/without-proxies.js'
 
 /** @import { MutableState } from './mutable-state.js' */
 

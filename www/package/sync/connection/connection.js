@@ -1,0 +1,547 @@
+// Connects an app's own store to one cluster or room. The store reduces its own actions as always.
+// shared-slices.js and synced-paths.js send them, and this file keeps the store and the node equal.
+//
+// The invariants:
+// - Between comparisons (scheduler.js), the store differs from the node's provisional state only by
+//   what it has sent, or will send at the end of the running handler.
+// - Whatever is taken back from the store is reported: as a rejection, or with a warning.
+import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
+import { finish, jobs, resume } from '../../common/finishing.js'
+import { hostOf, progressOf } from '../../common/hostof.js'
+import { CHANGE } from '../data/change.js'
+import { Converter } from '../data/converter.js'
+import { withDefaults } from '../data/defaults.js'
+import { readParts } from '../data/parts.js'
+import { isEqual } from '../data/scope.js'
+import { isEmpty, map, pick } from '../data/values.js'
+import { MergeWriter } from '../merge/merge-writer.js'
+import { provisionalOf, repairRoot } from '../node/judge.js'
+import { decodeAction, nodeOptions } from '../node/node-options.js'
+import { changeMigrator } from './old-changes.js'
+import { Outbox } from './outbox.js'
+import { Scheduler } from './scheduler.js'
+import { SharedSlices } from './shared-slices.js'
+import { SyncedPaths } from './synced-paths.js'
+import { TextAccess } from './text-access.js'
+import { UnsharedData } from './unshared.js'
+
+/** @import { AnyNode, Conflux } from '../../api/context.js' */
+/** @import { StoreNode } from '../../types/stores.js' */
+/** @import { Undo } from '../../types/undo.js' */
+/** @import { Dropped, Freshness } from '../data/change.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { Model, StoreOptions } from '../node/node-options.js' */
+/** @import { Folding } from './gestures.js' */
+/** @import { Source } from './unshared.js' */
+/**
+ * @typedef {object} Host
+ * @property {() => Slices} read The store's shared parts, by name. Those of a slice that is not
+ *   injected yet are absent.
+ * @property {() => Slices} defaults The store's whole state before any action.
+ * @property {(commits: unknown[]) => void} changed The store should take over `take()`.
+ * @property {(action: Action, error: any) => void} rejected The same, because this action was
+ *   rejected.
+ * @property {() => void} [received] `freshness` may have changed.
+ * @property {(message: string, topic?: string) => void} warn
+ */
+/**
+ * @typedef {object} Session What exists once the connection has a node.
+ * @property {StoreNode<any>} node
+ * @property {Undo<any> | undefined} undo
+ * @property {Scheduler} scheduler
+ * @property {Partial<StoreOptions>} options
+ * @property {number | undefined} logouts
+ */
+
+/** How long a disconnected node may take to finish its pending actions, in ms. */
+const CLOSE_DELAY = 10_000
+
+/** @type {(a: Slices, b: Slices) => boolean} */
+const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], b[name]))
+
+export class Connection {
+  #host
+  /** The store may have dates, maps and sets. Everything behind this class has JSON. */
+  #converter
+  #outbox
+  #slices
+  #paths
+  #unshared
+  /**
+   * The undo history for the app, with the option `undo`.
+   * @type {Undo<any> | undefined}
+   */
+  undo
+  /** @type {Session | undefined} */
+  #session
+  /**
+   * Set by `close()`.
+   * @type {Promise<void> | undefined}
+   */
+  closed
+  /** @type {Freshness} */
+  #freshness = 'early'
+  /** The store may show preloaded slices, which stay until the cluster's state arrives. */
+  #isPreloaded
+  /**
+   * The remote actions since the last comparison.
+   * @type {unknown[]}
+   */
+  #commits = []
+  /**
+   * The store's newest committed action since then; `null` if anything else has happened.
+   * @type {Action | null | undefined}
+   */
+  #onlyOwn = null
+  /**
+   * The comparison of `update`, while the store takes over its result.
+   * @type {{ shown: Slices, provisional: unknown, result: [Slices, Slices?] } | undefined}
+   */
+  #offered
+  /**
+   * Set between `hold` and `resume`, to the freshness of what the store shows meanwhile.
+   * @type {Freshness | undefined}
+   */
+  #held
+
+  /**
+   * @param {Model} model
+   * @param {Host} host
+   * @param {boolean} isPreloaded
+   */
+  constructor(model, host, isPreloaded) {
+    const converter = (this.#converter = new Converter(model.parts))
+    const defaults = () => converter.stateToJson(host.defaults())
+    const { warn } = host
+    this.model = model
+    this.#host = host
+    this.#isPreloaded = isPreloaded
+    this.#outbox = new Outbox(model, {
+      start: (encoded, isShown, folding) => this.#start(encoded, isShown, folding),
+      isStoring: () =>
+        Boolean(this.#session?.options.offline) &&
+        /forming|member/.test(this.node?.status().phase ?? ''),
+      failed: (action, error, isStored) => this.#handleFailure(action, error, isStored),
+    })
+    this.#slices = new SharedSlices(model, this.#outbox)
+    this.#paths = new SyncedPaths(model, this.#outbox, {
+      defaults,
+      warn,
+      reject: (change, error) => this.#reject(change, error),
+      status: () => this.#status(),
+      group: () => this.#session?.undo?.group(),
+      accepted: (values) => this.#unshared.accept(values),
+    })
+    this.#unshared = new UnsharedData(model, {
+      defaults,
+      toState: (json) => converter.stateFromJson(json),
+      update: () => this.update(),
+      edit: (change) => this.editShared(change),
+    })
+  }
+
+  get node() {
+    return this.#session?.node
+  }
+
+  /** What the store shows. */
+  get freshness() {
+    return this.#unshared.isHolding ? 'early' : (this.#held ?? this.#freshness)
+  }
+
+  get #hasState() {
+    return this.#freshness !== 'early'
+  }
+
+  /**
+   * @param {Conflux} conflux
+   * @param {StoreOptions} options
+   */
+  open(conflux, { undo, onUnshared, ...options }) {
+    /** @param {Freshness} freshness */
+    const receive = (freshness) => {
+      this.flush()
+      if (this.#freshness !== 'live') this.#freshness = freshness
+      this.#isPreloaded = false
+      this.update()
+      this.#host.received?.()
+    }
+    const { writer } = this.#paths
+    const flush = () => this.flush()
+    const forFields = {
+      flush,
+      hasUnsent: () => this.#paths.hasUnsent,
+      warn: this.#host.warn,
+      committed: () => this.#committed,
+    }
+    const page = {
+      defaults: this.#host.defaults,
+      predict: writer.predict,
+      flush,
+      texts:
+        writer instanceof MergeWriter ? new TextAccess(this.model, writer, forFields) : undefined,
+      changeMigrator,
+      // So that the store has the state when the app's `await node.ready` continues.
+      ready: () => this.#unshared.settle(() => receive('live')),
+    }
+    /** @type {StoreNode<any>} */
+    const node = conflux(nodeOptions(this.model, options, page))
+    const history = undo?.(node)
+    // An app's test may have a mock, which calls no hooks.
+    node.ready.then(
+      () => hostOf(node) ?? receive('live'),
+      () => {},
+    )
+    const scheduler = new Scheduler(
+      node,
+      () => this.update(),
+      () => receive('cached'),
+    )
+    node.on('commit', ({ isOwn, action, performer, perform }) => {
+      this.#onlyOwn = scheduler.commit(perform) && this.#onlyOwn !== null ? action : null
+      if (action && !isOwn) this.#commits.push({ action: decodeAction(action), performer })
+      else if (action?.type === CHANGE) this.#paths.committed(action, perform)
+    })
+    node.on('refused', ({ name, args, error }) => {
+      const isMethod = this.model.root && name !== 'dispatch'
+      this.#reject(isMethod ? { method: name, args } : decodeAction(args[0]), error)
+    })
+    this.#session = { node, undo: history, scheduler, options, logouts: jobs().logouts }
+    this.undo = history && this.model.merge ? this.#flushing(history) : history
+    // A document loads single keys: see document-load.js.
+    if (!this.model.root) this.#unshared.open(node, onUnshared)
+    this.#outbox.open()
+  }
+
+  /**
+   * An undo history that knows the changes of the running handler.
+   * @param {Undo<any>} undo
+   * @returns {Undo<any>}
+   */
+  #flushing(undo) {
+    /** @type {<F extends (...args: any[]) => any>(run: F) => (...args: any[]) => ReturnType<F>} */
+    const afterFlush =
+      (run) =>
+      (...args) => {
+        this.flush()
+        return run.apply(undo, args)
+      }
+    return {
+      ...undo,
+      perform: afterFlush(undo.perform),
+      undo: afterFlush(undo.undo),
+      redo: afterFlush(undo.redo),
+      group: afterFlush(() => afterFlush(undo.group())),
+    }
+  }
+
+  gesture() {
+    return this.#paths.gesture()
+  }
+
+  /** Stops updating the store, so that its next edit is based on what it shows now. */
+  hold() {
+    this.flush()
+    this.#held = this.freshness
+  }
+
+  /** The caller must then `diverge()`. */
+  resume() {
+    this.flush()
+    this.#held = undefined
+  }
+
+  get isHeld() {
+    return this.#held !== undefined
+  }
+
+  get reporting() {
+    return this.#paths.reporting
+  }
+
+  /** Sends what the running handler has changed so far. */
+  flush() {
+    this.#paths.flush()
+  }
+
+  /**
+   * What the store should show instead of these parts, and the node's state if that is its source.
+   * @type {(shown: Slices) => [Slices, Slices?]}
+   */
+  #compare(shown) {
+    const node = this.closed ? undefined : this.node
+    if (this.#isPreloaded || !(node || this.closed)) return [shown]
+    const stored = node && repairRoot(this.model, provisionalOf(node))[0]
+    const state = stored && withDefaults(stored, this.model.defaults)
+    if (state && !this.#unshared.allows(state, shown, this.#hasState)) return [shown]
+    const values = this.model.parts
+      .filter(({ name }) => name in shown)
+      .map((part) => {
+        const way = part.isSynced ? this.#paths : this.#slices
+        return [part.name, way.current(part, shown[part.name], state, this.#commits.length > 0)]
+      })
+    return [Object.fromEntries(values), state]
+  }
+
+  /**
+   * What the store should show instead of these parts.
+   * @param {Slices} shown
+   */
+  current(shown) {
+    const [values] = this.#compare(this.#converter.toJson(shown))
+    return this.#converter.fromJson(values, shown)
+  }
+
+  /** The values for all parts, which the store must take over now. */
+  take() {
+    this.flush()
+    const shown = this.#host.read()
+    const json = this.#converter.toJson(shown)
+    const [values, state] = this.#offeredFor(json) ?? this.#compare(json)
+    if (state) this.#paths.writer.show?.(state, values)
+    return this.#converter.fromJson(values, shown)
+  }
+
+  /**
+   * The result of `update`, unless the store or the node has changed since.
+   * @param {Slices} shown
+   */
+  #offeredFor(shown) {
+    const offered = this.#offered
+    this.#offered = undefined
+    if (!offered || this.closed || offered.provisional !== this.#provisional()) return undefined
+    return isIdentical(shown, offered.shown) ? offered.result : undefined
+  }
+
+  #provisional() {
+    return this.node && provisionalOf(this.node)
+  }
+
+  /** Compares the store with the node, and updates it if they differ. */
+  update() {
+    this.flush()
+    this.#session?.scheduler.reset()
+    // The node lacks the queued actions, so they would disappear for a moment.
+    if (this.closed || this.#held || !this.#outbox.isEmpty) return
+    const shown = this.#converter.toJson(this.#host.read())
+    this.#isPreloaded &&= !isEqual(pick(shown, this.model.keys), this.model.initial)
+    const [values, state] = this.#compare(shown)
+    if (this.#hasState && !state) return
+    const provisional = state && this.#provisional()
+    const isChanged = !isIdentical(shown, values)
+    if (isChanged) this.#explainDifference(shown, values)
+    else if (state) this.#paths.writer.show?.(state, shown)
+    if (this.#hasState) {
+      this.#onlyOwn = undefined
+      for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(false)
+    }
+    this.#offered = state && { shown, provisional, result: [values, state] }
+    if (isChanged || this.#commits.length > 0) call(this.#host.changed, this.#commits)
+    this.#offered = undefined
+    this.#commits = []
+  }
+
+  /**
+   * Warns if nothing but the store's own action can have caused a difference. Class instances
+   * always differ, and equal rows may only have swapped places.
+   * @type {(shown: Slices, values: Slices) => void}
+   */
+  #explainDifference(shown, values) {
+    // A document has no reducer to blame, and reports mutations itself.
+    const action = !this.model.root && this.#onlyOwn
+    if (!action || !this.#session || this.#session.options.deserialize) return
+    const { node } = this.#session
+    if (provisionalOf(node) !== hostOf(node)?.announced || isEqual(shown, values)) return
+    this.#host.warn(
+      `${action.label ?? action.type} had a different result in the store than in the shared state, so the store was corrected. A shared ` +
+        'reducer must be pure and store only JSON, and no root reducer may change its slice. Name a logout in `logout`, or use `sync`',
+    )
+  }
+
+  /**
+   * The store has changed in a way that is not shared. With `isTakenBack`, it is corrected at once.
+   */
+  diverge(isTakenBack = true) {
+    this.#onlyOwn = null
+    if (isTakenBack) this.update()
+  }
+
+  /**
+   * The app has loaded these parts from its own server or storage. They are shown only while nobody
+   * has written them.
+   * @param {Slices} loaded
+   * @param {Source} source
+   * @param {string[]} fills Those that are sent without waiting for an edit.
+   */
+  load(loaded, source, fills = Object.keys(loaded)) {
+    const values = this.#converter.toJson(loaded)
+    this.flush()
+    for (const { name, isSynced } of this.model.parts.filter(({ name }) => name in values)) {
+      const { first } = isSynced ? this.#paths : this.#slices
+      first.load(name, values[name], fills.includes(name))
+      if (isSynced) this.#unshared.note({ name, source, value: values[name] })
+    }
+    if (this.closed) for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(true)
+    // Until then there is nothing to correct, and a server that only renders keeps what it has
+    // loaded.
+    this.diverge(this.#hasState)
+  }
+
+  /**
+   * A source that covers the whole store has been read. `values` are what it had, unless `load` has
+   * got that already.
+   * @param {Source} source
+   * @param {Slices} [values]
+   */
+  hasRead(source, values) {
+    const shown = this.#host.read()
+    const parts = this.model.parts.filter(({ name, isSynced }) => isSynced && name in shown)
+    const defaults = values && parts.length > 0 ? readParts(parts, this.#host.defaults()) : {}
+    const [json, initial] = [values ?? {}, defaults].map((it) => this.#converter.toJson(it))
+    for (const { name, scope } of parts) {
+      const isDefault = isEqual(json[name], initial[name], scope)
+      this.#unshared.note({ name, source, value: isDefault ? undefined : json[name] })
+    }
+  }
+
+  /**
+   * The store starts with these parts. Without `merge`, a room does not know what it has started
+   * from, so defaults cannot be told from a user's data.
+   * @param {Slices} values
+   */
+  startsWith(values) {
+    if (!this.model.merge) return
+    const json = this.#converter.toJson(values)
+    for (const { name } of this.model.parts.filter(
+      ({ name, isSynced }) => isSynced && name in json,
+    ))
+      this.#unshared.note({
+        name,
+        source: 'initial',
+        value: isEmpty(json[name]) ? undefined : json[name],
+      })
+  }
+
+  ignoreInitial(parts = this.model.parts) {
+    this.#unshared.ignoreInitial(parts)
+  }
+
+  /**
+   * Sends what the store has just done.
+   * @param {Slices} before The store's parts.
+   * @param {Slices} after
+   * @param {string} label
+   * @param {Action} [action] What has changed the slices that are shared by actions.
+   */
+  edit(before, after, label, action) {
+    if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
+    this.#paths.edit({
+      before: this.#converter.toJson(before),
+      after: this.#converter.toJson(after, before),
+      label,
+    })
+  }
+
+  /**
+   * Changes synced data beside the store, which then takes the result over.
+   * @param {(shared: Slices) => [Slices, Dropped[]]} change
+   */
+  async editShared(change) {
+    this.flush()
+    if (this.closed || !this.node) throw fail('CLOSED', 'the store is disconnected')
+    const state = withDefaults(provisionalOf(this.node), this.model.defaults)
+    const parts = this.model.parts.filter(({ isSynced }) => isSynced)
+    const before = map(readParts(parts, state), (value, name) =>
+      this.#paths.first.choose(name, state, value),
+    )
+    this.#paths.writer.show?.(state, before)
+    const [values, dropped] = change(before)
+    const label = '@@conflux/add'
+    const sending = this.#paths.write({ before, after: { ...before, ...values }, label })
+    this.diverge()
+    await sending
+    this.#paths.report({ type: CHANGE, label }, dropped)
+  }
+
+  get #committed() {
+    return /** @type {Slices | undefined} */ (hostOf(this.node)?.announced)
+  }
+
+  #status() {
+    const { node } = this
+    return {
+      freshness: this.freshness,
+      committed: this.#committed,
+      isConnected: this.#freshness === 'live' && Boolean(node && progressOf(node).connected),
+      showsPrediction: Boolean(this.model.root && hostOf(node)?.hasPendingBesides('dispatch')),
+      maxBytes: hostOf(node)?.maxBytes ?? Infinity,
+    }
+  }
+
+  /** @type {(encoded: Action, optimistic: boolean, folding?: Folding) => Promise<any>} */
+  #start(encoded, optimistic, folding) {
+    const { node, undo, scheduler } = /** @type {Session} */ (this.#session)
+    // A node on a server never gets a state, and a comparison would undo the action.
+    if (this.#hasState) scheduler.pause()
+    const isUndoable = encoded.type === CHANGE && !encoded.isLoad
+    const performer = (isUndoable && undo) || /** @type {AnyNode} */ (node)
+    const promise = performer.perform('dispatch', [encoded], {
+      optimistic,
+      ...(folding && { latest: folding.latest, combine: folding.combine }),
+    })
+    if (optimistic) scheduler.track(promise, folding?.isFolded())
+    return promise
+  }
+
+  /** @type {(action: Action, error: any, isStored: boolean) => void} */
+  #handleFailure(action, error, isStored) {
+    // A logout keeps what is pending for its user's next login.
+    const isKeptForOwner =
+      error.code === 'OUTCOME_UNKNOWN' && this.closed && !this.node?.status().connected
+    if (isStored && (INTERRUPTIONS.includes(error.code) || isKeptForOwner))
+      this.#session?.scheduler.cancel()
+    // A node on a server only renders.
+    else if (this.#hasState || error.code !== 'UNSUPPORTED') this.#reject(action, error)
+  }
+
+  /**
+   * @param {Action} action
+   * @param {any} error
+   */
+  #reject(action, error) {
+    this.#isPreloaded = false
+    this.#onlyOwn = null
+    call(this.#host.rejected, action, error)
+  }
+
+  /** @param {Slices | Promise<Slices> | undefined} loading */
+  import(loading) {
+    return this.#slices.import(loading)
+  }
+
+  /** @param {Promise<void>} [cleanup] What else `closed` waits for. */
+  close(cleanup) {
+    this.flush()
+    this.#isPreloaded = false
+    this.#outbox.close()
+    this.#session?.scheduler.cancel()
+    const finishing = this.closed ?? (this.#session && this.#finish(this.#session))
+    return (this.closed = Promise.all([finishing, cleanup]).then(() => this.#unshared.close()))
+  }
+
+  /**
+   * Cancels `close()` while the node has pending actions and is not closing yet. Returns whether the
+   * connection is open again. The caller must then `diverge()`.
+   */
+  reopen() {
+    if (!this.node?.status().pending || !resume(this.node)) return false
+    this.closed = undefined
+    this.#outbox.open()
+    return true
+  }
+
+  /** @param {Session} session */
+  #finish({ node, logouts }) {
+    return finish(node, node.settled(), logouts === jobs().logouts ? CLOSE_DELAY : 0)
+  }
+}

@@ -1,0 +1,157 @@
+// What the Redux enhancer and the Zustand middleware have in common: a connection that can be
+// replaced, and warnings.
+import { isDevelopment } from '../../common/development.js'
+import { invalid } from '../../common/options.js'
+import { readParts } from '../data/parts.js'
+import { isEqual } from '../data/scope.js'
+import { isContainer } from '../data/values.js'
+import { Connection } from './connection.js'
+import { leaveRooms } from './store-record.js'
+
+/** @import { Conflux } from '../../api/context.js' */
+/** @import { ChannelOptions } from '../../common/options.js' */
+/** @import { StoreNode } from '../../types/stores.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { Model, StoreOptions } from '../node/node-options.js' */
+/** @import { Host } from './connection.js' */
+
+/** @param {Model} model */
+const namesOf = ({ parts }) => JSON.stringify(parts.map(({ name, isSynced }) => [name, isSynced]))
+
+/**
+ * Returns a function that logs a warning once for each `topic`.
+ * @returns {Host['warn']}
+ */
+export const warnOnce = () => {
+  const warned = new Set()
+  return (message, topic = message) => {
+    if (!warned.has(topic)) console.warn(`conflux: ${message}`)
+    warned.add(topic)
+  }
+}
+
+/**
+ * Links a store to a cluster or room, and to others later. Call `start` once the store exists.
+ * @param {Conflux} conflux
+ * @param {StoreOptions & { autoConnect?: boolean }} options
+ * @param {(options: StoreOptions) => [Model, StoreOptions]} split Returns the model
+ *   and the node's options.
+ * @param {Omit<Host, 'warn'>} store
+ */
+export const createLink = (conflux, { autoConnect = true, ...options }, split, store) => {
+  if (typeof conflux !== 'function') throw invalid('`conflux` is required')
+  const warn = warnOnce()
+  /** @type {Host} */
+  const host = {
+    ...store,
+    warn,
+    rejected(action, error) {
+      if (error.code === 'TEXT_CONFLICT') console.warn(`conflux: ${error.message}`)
+      else if (error.code !== 'REJECTED')
+        console.warn(`conflux: ${String(action.label ?? action.type)} failed:`, error)
+      store.rejected(action, error)
+    },
+  }
+  /**
+   * The nodes that have not closed yet, and the latest one.
+   * @type {Set<StoreNode<any>>}
+   */
+  const nodes = new Set()
+  const checksEdits = isDevelopment()
+  /**
+   * The shared parts before any action, in development.
+   * @type {Slices | undefined}
+   */
+  let defaults
+
+  /**
+   * Looks for a load or a logout that the app has not named.
+   * @type {(before: Slices, after: Slices, label: string) => void}
+   */
+  const checkEdit = (before, after, label) => {
+    const { parts } = link.connection.model
+    const isEdit = parts.some(
+      ({ name, scope }) =>
+        name in before && name in after && !isEqual(before[name], after[name], scope),
+    )
+    if (!isEdit) return
+    const initial = (defaults ??= readParts(parts, store.defaults()))
+    /** @param {Slices} values */
+    const isInitial = (values) =>
+      parts.every(({ name, scope }) => isEqual(values[name], initial[name], scope))
+    if (isInitial(after) && Object.values(before).some(isContainer)) {
+      warn(
+        `${label} has reset the shared data for everyone. If it is a logout, name it with \`logout\``,
+        'logout',
+      )
+    } else if (globalThis.navigator?.userActivation?.hasBeenActive === false) {
+      warn(
+        `${label} has changed shared data before any user input, so it does that whenever a page opens. If it loads data, name it with \`load\``,
+        'load',
+      )
+    }
+  }
+
+  const link = {
+    connection: new Connection(split(options)[0], host, true),
+    warn,
+    start: () => autoConnect && link.controls.connect(),
+    /** @type {(before: Slices, after: Slices, label: string, action?: Action) => void} */
+    edit(before, after, label, action) {
+      link.connection.edit(before, after, label, action)
+      if (checksEdits && !link.connection.closed) checkEdit(before, after, label)
+    },
+    /** Disconnects, and hides what the browser has stored of this store's rooms. */
+    logout() {
+      link.connection.flush()
+      const left = leaveRooms(conflux, [...nodes], link.connection.model)
+      nodes.clear()
+      link.connection.close(left)
+      host.changed([])
+    },
+    /**
+     * What the app gets on its store. Enhancers copy these properties, so `node` and `undo` cannot
+     * be getters.
+     */
+    controls: {
+      node: undefined,
+      undo: undefined,
+      gesture: () => link.connection.gesture(),
+      /** @param {Partial<StoreOptions & { channel: ChannelOptions }>} [changes] */
+      connect(changes = {}) {
+        const old = link.connection
+        // A room has no `cluster`.
+        const merged = {
+          ...options,
+          ...(changes.channel?.room && { cluster: undefined }),
+          ...changes,
+        }
+        const [model, rest] = split(merged)
+        const isHotReload =
+          namesOf(model) === namesOf(old.model) &&
+          Object.keys(changes).every((name) => name === 'shared')
+        const next =
+          old.closed || (old.node && !isHotReload) ? new Connection(model, host, false) : old
+        Object.assign(next.model, model)
+        // Wrong options throw here, and the old connection stays.
+        if (!next.node) next.open(conflux, rest)
+        options = merged
+        Object.assign(this, { node: next.node, undo: next.undo })
+        nodes.add(/** @type {StoreNode<any>} */ (next.node))
+        if (next !== old) {
+          link.controls.disconnect().then(() => old.node && nodes.delete(old.node))
+          link.connection = next
+        }
+        return /** @type {StoreNode<any>} */ (next.node)
+      },
+      disconnect() {
+        const closed = link.connection.close()
+        host.changed([])
+        return closed
+      },
+      /** @param {Slices | undefined} state */
+      importState: (state) => link.connection.import(state),
+    },
+  }
+  return link
+}

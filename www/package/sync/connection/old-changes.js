@@ -1,0 +1,260 @@
+// Converts the changes that an older version of the app has stored and not sent. Each is applied to
+// a state of that version, and what that does to the migrated state becomes the new change.
+import { afterOthers } from '../../common/schedule.js'
+import { CHANGE, UNDO } from '../data/change.js'
+import { Converter } from '../data/converter.js'
+import { defaultsOf, withDefaults } from '../data/defaults.js'
+import { readParts, writeParts } from '../data/parts.js'
+import { isEqual, toShared } from '../data/scope.js'
+import { META, getIn, isContainer, isPlain, setIn } from '../data/values.js'
+import { Draft } from '../merge/draft.js'
+import { isGlobal, keySource } from '../merge/identity.js'
+import { adopt, applyEdits, editsTo } from '../merge/merge-state.js'
+import { MergeWriter, neededDefaults } from '../merge/merge-writer.js'
+import { valuesAfter } from '../merge/migrated-edit.js'
+import { MigrationRuns } from '../merge/migration-runs.js'
+import { Editor } from '../merge/operations.js'
+import { splitRuns } from '../merge/runs.js'
+import { fitText } from '../merge/text-judge.js'
+import { applyChange } from '../patches/patch-change.js'
+import { PatchWriter } from '../patches/patch-writer.js'
+import { replacement } from '../patches/patch.js'
+
+/** @import { MigrateChanges } from '../../storage/journals/migration.js' */
+/** @import { Freshness, Written } from '../data/change.js' */
+/** @import { Defaults } from '../data/defaults.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { Migration } from '../merge/migration-runs.js' */
+/** @import { Edit } from '../merge/operations.js' */
+/** @import { Model } from '../node/node-options.js' */
+
+/**
+ * Applies a change in either format. Returns nothing if one of its edits does not fit.
+ * @type {(state: Slices, change: any) => Slices | undefined}
+ */
+const tryChange = (state, change) => {
+  if (!change.edits) return applyChange(state, change, [])
+  const draft = new Draft(state)
+  const editor = new Editor(draft)
+  const fits = splitRuns(change.edits).every((edit) => {
+    const [placed] =
+      edit.op === 'text' ? fitText(edit, draft.find(edit.path), change.label === UNDO) : [edit]
+    return editor.apply(placed) === 'applied'
+  })
+  return fits ? draft.state : undefined
+}
+
+/**
+ * The values that a change brings for the paths that have none: a document's defaults, or a store's
+ * first values.
+ * @type {(state: Slices, change: any) => Slices}
+ */
+const withFirstValues = (state, change) => {
+  if (!change.isLoad) return withDefaults(state, change.defaults)
+  /** @type {(name: string) => boolean} */
+  const isUnwritten = (name) => getIn(state, name.split('.')) === undefined
+  return applyChange(state, change, Object.keys(change.changes).filter(isUnwritten))
+}
+
+/**
+ * Gives the converted change the guards of the original, so that it overwrites no more than that.
+ * @type {(change: Action, edits: Edit[]) => Freshness}
+ */
+const freshnessOf = (change, edits) => {
+  if (change.isEarly) return 'early'
+  if (!change.edits)
+    return JSON.stringify(change.changes).includes('"expects":') ? 'cached' : 'live'
+  const guarded = edits.filter((edit) => edit.op === 'set').filter(({ expects }) => expects)
+  if (guarded.length === 0) return 'live'
+  return guarded.every(({ value }) => isContainer(value)) ? 'cached' : 'early'
+}
+
+/**
+ * New items keep their keys, because the next change may need them and may not be converted.
+ * @param {Edit[]} edits
+ */
+const reuseKeys = (edits) => {
+  const added = edits.flatMap((edit) => (edit.op === 'add' ? edit.items.map(([key]) => key) : []))
+  const [keys, newKey] = [added.filter(isGlobal), keySource(Math.random())]
+  return () => `${keys.shift() ?? newKey()}`
+}
+
+/**
+ * The values of `state` that `other` lacks, as defaults.
+ * @type {(state: any, other: any, parent: string[]) => Defaults}
+ */
+const missingIn = (state, other, parent) =>
+  defaultsOf(state, parent).flatMap(({ path, value }) => {
+    const known = getIn(other, path.slice(-1))
+    if (known === undefined) return { path, value }
+    return isPlain(value) && isPlain(known) ? missingIn(value, known, path) : []
+  })
+
+class Conversion {
+  #model
+  #parts
+  /** @type {Migration} */
+  #migration
+  /** The older version's state as it is stored. */
+  #stored
+  /** That state with the changes so far. */
+  #old
+  #runs
+  /** The runs on that state before any change, from which the migrated state is made. */
+  #firstRuns
+  /** The migrated state with the converted changes so far. It has keys even without `merge`. */
+  #state
+
+  /**
+   * @param {Model} model
+   * @param {(slices: Slices) => Slices} migrate
+   * @param {Slices} stored
+   * @param {Action[]} changes
+   */
+  constructor(model, migrate, stored, changes) {
+    const synced = model.parts.filter(({ isSynced }) => isSynced)
+    /** @param {string} json */
+    const run = (json) => {
+      const values = new Converter(synced).toJson(readParts(synced, migrate(JSON.parse(json))))
+      const written = synced.filter(({ name }) => values[name] !== undefined)
+      return Object.fromEntries(
+        written.map(({ name, scope }) => [name, toShared(values[name], scope)]),
+      )
+    }
+    const idNames = Object.values(model.merge ?? {}).filter((rule) => typeof rule === 'string')
+    this.#migration = { run, idNames: ['id', ...idNames], sameRuns: 0 }
+    this.#model = model
+    this.#stored = stored
+    this.#old = changes.reduce(withFirstValues, stored)
+    this.#runs = this.#firstRuns = this.#runsOn(this.#old)
+    const { first } = this.#runs
+    this.#parts = synced.filter(({ name }) => name in first)
+    const slices = writeParts(this.#parts, {}, first)
+    const old = model.merge && setIn(this.#old, [META, 'unused'], [])
+    const [, merge] = adopt(slices, this.#parts, model.merge ?? {}, old)
+    this.#state = { ...slices, [META]: { merge, unused: [] } }
+  }
+
+  /** @param {Slices} state */
+  #runsOn(state) {
+    return new MigrationRuns(setIn(state, [META], undefined), this.#migration)
+  }
+
+  /**
+   * Takes the changes in their order. Throws if one cannot be converted, and then leaves it out of
+   * the states.
+   * @param {Action} change
+   * @returns {Action}
+   */
+  convert(change) {
+    if (change.isLoad) return this.#convertLoad(change)
+    const old = tryChange(this.#old, change)
+    if (!old || old === this.#old) throw new Error('it does not fit the state in this browser')
+    const after = this.#runsOn(old)
+    if (Object.keys(after.first).length !== this.#parts.length)
+      throw new Error('it changes which synced paths have a value')
+    const [converted, state] = this.#rewrite(change, after)
+    const defaults = change.defaults && { defaults: this.#defaultsFor(converted) }
+    ;[this.#old, this.#runs, this.#state] = [old, after, state]
+    return { ...converted, ...defaults }
+  }
+
+  /** @type {(change: Action, after: MigrationRuns) => [Action, Slices]} */
+  #rewrite(change, after) {
+    const parts = this.#parts
+    const original = splitRuns(change.edits ?? [])
+    const unchanged = this.#tryUnchanged(change)
+    /** @param {Slices} values */
+    const staysRight = (values) => unchanged && isEqual(readParts(parts, unchanged), values)
+    // Most edits are not affected, and then need no further runs of `migrate`.
+    if (unchanged && staysRight(after.first)) return [change, unchanged]
+    if (!this.#firstRuns.isRepeated) this.#firstRuns.repeat()
+    const { values, ids } = valuesAfter(this.#state, parts, { before: this.#runs, after, original })
+    if (unchanged && staysRight(values)) return [change, unchanged]
+
+    const { randomIds, derivedIds } = this.#firstRuns
+    if (ids.some((id) => randomIds.has(id)))
+      throw new Error('the edit would refer to an id that `migrate` generates')
+    // If the room had other items than this browser's copy, such an id may name another one there.
+    const isBlind = ids.some((id) => derivedIds.has(id))
+    const freshness = isBlind ? 'early' : freshnessOf(change, original)
+    const fields = this.#write(values, freshness, reuseKeys(original))
+    const applied = fields.edits ?? editsTo(this.#state, parts, values, Math.random())
+    return [{ type: CHANGE, label: change.label, ...fields }, applyEdits(this.#state, applied)]
+  }
+
+  /**
+   * The migrated state after the original change, if that still applies.
+   * @param {Action} change
+   */
+  #tryUnchanged(change) {
+    // A patch knows nothing of the keys beside the data, which later changes need.
+    if (!change.edits || !this.#model.merge) return undefined
+    return tryChange(this.#state, change)
+  }
+
+  /** @type {(after: Slices, freshness: Freshness, newKey: () => string) => { edits?: Edit[] }} */
+  #write(after, freshness, newKey) {
+    const [parts, { merge }] = [this.#parts, this.#model]
+    const dispatch = { before: readParts(parts, this.#state), after, label: '' }
+    const options = { freshness, isConnected: false, unwritten: [], isGesture: false }
+    if (!merge) return Object(new PatchWriter(() => {}).write(parts, dispatch, options)?.fields)
+
+    const writer = new MergeWriter({ parts, merge, defaults: [] }, () => {}, newKey)
+    writer.show(this.#state, dispatch.before)
+    const written = /** @type {Written} */ (writer.write(parts, dispatch, options))
+    /** @type {{ edits?: Edit[] }} */
+    const { edits = [] } = written.fields
+    // `migrate` may number items, and then another page's new item has the same id. Without `bases`,
+    // the judge reports every edit whose item it does not find.
+    return { edits: edits.map((edit) => (edit.op === 'add' ? { ...edit, isGuarded: true } : edit)) }
+  }
+
+  /**
+   * What `migrate` has made of a document's defaults, as far as a change needs it.
+   * @param {Action} change
+   */
+  #defaultsFor({ edits }) {
+    const { first } = this.#firstRuns
+    try {
+      return neededDefaults(missingIn(first, this.#runsOn(this.#stored).first, []), edits)
+    } catch {
+      // `migrate` needs a key that somebody else has stored since this browser's copy was made.
+      return neededDefaults(missingIn(first, this.#stored, []), edits)
+    }
+  }
+
+  /** @type {(load: Action) => Action} */
+  #convertLoad(load) {
+    const changes = this.#parts
+      .filter(({ path }) => getIn(this.#stored, path) === undefined)
+      .map(({ name, scope }) => [name, replacement(this.#firstRuns.first[name], scope)])
+    return { ...load, changes: Object.fromEntries(changes) }
+  }
+}
+
+/**
+ * @param {Model} model
+ * @param {(slices: any, from: number) => any} migrate The app's.
+ * @param {(state: Slices, change: Action) => Slices} reduce
+ * @returns {MigrateChanges}
+ */
+export const changeMigrator =
+  (model, migrate, reduce) =>
+  async ({ version, json, actions }, changes) => {
+    // The other actions cannot change a synced path.
+    const stored = actions.filter((it) => it?.type === CHANGE).reduce(reduce, JSON.parse(json))
+    /** @param {Slices} slices */
+    const run = (slices) => migrate(slices, version) ?? slices
+    const conversion = new Conversion(model, run, stored, changes)
+    const results = []
+    for (const change of changes) {
+      await new Promise((resolve) => afterOthers(() => resolve(undefined)))
+      try {
+        results.push({ change: conversion.convert(change) })
+      } catch (error) {
+        results.push({ error })
+      }
+    }
+    return results
+  }

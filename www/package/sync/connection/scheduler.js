@@ -1,0 +1,123 @@
+// Decides when a store is compared with its node. It affects only when a change is shown, never
+// whether.
+//
+// Reading the node's provisional state reduces the pending actions again. So while the app keeps
+// dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
+// until commits stall.
+import { hostOf, progressOf } from '../../common/hostof.js'
+import { withoutCopy } from '../../common/listeners.js'
+
+/** @import { AnyNode } from '../../api/context.js' */
+
+/**
+ * How long a remote action that is not committed yet waits for its commit, which names its author,
+ * in ms.
+ */
+const COMMIT_DELAY = 50
+
+export class Scheduler {
+  #node
+  #compare
+  /**
+   * The promises of the store's own actions that are not committed yet.
+   * @type {Set<Promise<unknown>>}
+   */
+  pending = new Set()
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #timer
+  /**
+   * Removes the `provisional` listener, which would itself read the state.
+   * @type {(() => void) | undefined}
+   */
+  #unwatch
+  /**
+   * The commit that subscribers are about to hear of is the store's own, and newer ones are
+   * pending.
+   */
+  #isSuperseded = false
+  #isQueued = false
+  /** @type {Promise<unknown> | undefined} */
+  #newest
+
+  /**
+   * @param {AnyNode} node
+   * @param {() => void} compare
+   * @param {() => void} compareCommitted Called once for all commits of a turn.
+   */
+  constructor(node, compare, compareCommitted) {
+    this.#node = node
+    this.#compare = compare
+    node.subscribe(() => {
+      if (!this.#isSuperseded && !this.#isQueued) {
+        this.#isQueued = true
+        queueMicrotask(() => {
+          this.#isQueued = false
+          const host = hostOf(node)
+          if (host) host.pace(compareCommitted)
+          else compareCommitted()
+        })
+      }
+      this.#isSuperseded = false
+    })
+    this.reset()
+  }
+
+  /**
+   * Returns whether a commit is one of the store's own actions.
+   * @param {Promise<unknown> | undefined} perform
+   */
+  commit(perform) {
+    const isOwn = perform !== undefined && this.pending.delete(perform)
+    this.#isSuperseded = isOwn && this.pending.size > 0
+    return isOwn
+  }
+
+  /** The store is about to send an action. */
+  pause() {
+    this.#unwatch?.()
+    this.#unwatch = undefined
+    this.#postpone()
+  }
+
+  /**
+   * @param {Promise<unknown>} perform An action that the store already shows.
+   * @param {boolean} [isFolded] It has replaced the previous one.
+   */
+  track(perform, isFolded) {
+    if (isFolded && this.#newest) this.pending.delete(this.#newest)
+    this.#newest = perform
+    const settle = () => {
+      this.pending.delete(perform)
+      if (this.#timer) this.#postpone()
+    }
+    this.pending.add(perform)
+    perform.then(settle, settle)
+  }
+
+  /** A comparison is running. The next change of the node starts the timer again. */
+  reset() {
+    this.cancel()
+    this.#unwatch ??= this.#node.on(
+      'provisional',
+      withoutCopy(() => {
+        // This page has performed beside the store, as an undo does, and expects to see that at
+        // once.
+        const isLocal = progressOf(this.#node).pending > this.pending.size
+        if (!this.#timer) this.#postpone(isLocal ? 0 : undefined)
+      }),
+    )
+  }
+
+  cancel() {
+    clearTimeout(this.#timer)
+    this.#timer = undefined
+  }
+
+  /**
+   * A long queue is slow to commit and costly to reduce again, so each action adds a millisecond.
+   */
+  #postpone(delay = COMMIT_DELAY + this.pending.size) {
+    this.cancel()
+    this.#timer = setTimeout(this.#compare, delay)
+  }
+}

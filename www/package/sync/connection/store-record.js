@@ -1,0 +1,141 @@
+// What a browser remembers of a store in each room or cluster, in IndexedDB.
+import { jobs } from '../../common/finishing.js'
+import { hostOf } from '../../common/hostof.js'
+import { forgetUser, readLogin } from '../../common/login.js'
+
+/** @import { AnyNode, Conflux } from '../../api/context.js' */
+/** @import { BrowserStorage, NodeHost } from '../../api/host.js' */
+/** @import { Stamp } from '../../storage/journals/ownership.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Model } from '../node/node-options.js' */
+/**
+ * @typedef {object} Stored
+ * @property {string[]} parts The names of the store's shared parts.
+ * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
+ * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
+ *   has loaded on this device. The app's storage has followed the shared data since.
+ * @property {{ owner: Partial<Stamp>, values: Slices, initial?: string[] }[]} copies See
+ *   unshared.js. `initial` names the values that were the store's initial state.
+ * @property {boolean} [tracksInitial] Absent if the device has joined with a release that did not
+ *   list the initial state in `loads`.
+ */
+
+const DATABASE = 'conflux:stores'
+
+/** @param {Model} model */
+const namesOf = ({ parts }) => parts.map(({ name }) => name)
+
+/** @param {NodeHost} host */
+const roomOf = ({ options: { channel, storage, offline } }) =>
+  storage === 'indexeddb' && channel.url && channel.room
+    ? { url: channel.url, room: channel.room, offline }
+    : undefined
+
+/** @param {NodeHost} host */
+const keyOf = ({ options: { channel, cluster } }) =>
+  JSON.stringify([channel?.url, channel?.room, cluster])
+
+/** @param {BrowserStorage | undefined} platform */
+const open = (platform) =>
+  platform?.missing() || platform?.isDenied?.() ? undefined : platform?.database?.(DATABASE)
+
+export class StoreRecord {
+  #host
+  #database
+  /** @type {Promise<unknown>} */
+  #lastEdit = Promise.resolve()
+  /** @type {Stored} */
+  stored
+  /**
+   * Set until the record has been read. Never rejects: if storage fails, so will the next write.
+   * @type {Promise<void> | undefined}
+   */
+  reading
+
+  /**
+   * @param {AnyNode} node
+   * @param {Model} model
+   */
+  constructor(node, model) {
+    const host = (this.#host = hostOf(node))
+    const fields = { parts: namesOf(model), room: host && roomOf(host) }
+    this.stored = { ...fields, loads: [], copies: [], tracksInitial: true }
+    const isNeeded = fields.room || model.parts.some(({ isSynced }) => isSynced)
+    this.#database = isNeeded ? open(host?.platform) : undefined
+    this.reading = this.edit((stored) => ({ ...stored, ...fields }))
+      ?.catch(() => {})
+      .then(() => void (this.reading = undefined))
+  }
+
+  /** @returns {Partial<Stamp>} */
+  get owner() {
+    return this.#host?.journals?.user.stamp ?? {}
+  }
+
+  /** @param {{ owner: Partial<Stamp> }} entry */
+  isMine = ({ owner }) => this.#host?.journals?.user.owns(owner) ?? owner.login === undefined
+
+  /**
+   * Changes the record here at once, and atomically in storage, where other tabs change it too.
+   * @param {(stored: Stored) => Stored} change
+   * @returns {Promise<void> | undefined} Nothing if there is no storage.
+   */
+  edit(change) {
+    const [database, known] = [this.#database, this.stored]
+    this.stored = change(known)
+    if (!database || !this.#host) return undefined
+    const key = keyOf(this.#host)
+    // An edit reads before it writes, and must not miss the last one's write.
+    const editing = this.#lastEdit.then(() =>
+      database.edit([key], (all) => (all[key] = change(all[key] ?? known))),
+    )
+    this.#lastEdit = editing.catch(() => {})
+    return editing.then((stored) => {
+      if (this.reading) this.stored = stored
+    })
+  }
+
+  close() {
+    this.#lastEdit.then(() => this.#database?.close())
+  }
+}
+
+/**
+ * The storage's side of a store's logout: its nodes finish as the old user, and its rooms, also
+ * those of earlier visits, lose their copies. Never rejects.
+ * @type {(conflux: Conflux, nodes: AnyNode[], model: Model) => Promise<void>}
+ */
+export const leaveRooms = async (conflux, nodes, model) => {
+  const hosts = nodes.flatMap((node) => hostOf(node) ?? [])
+  /** @type {BrowserStorage} */
+  const platform = hosts[0]?.platform ?? Reflect.get(conflux, Symbol.for('conflux.platform'))
+  const database = open(platform)
+  if (!database) return
+  const login = readLogin()
+  /** @param {Stored['room']} room */
+  const leave = async (room) => {
+    if (!room) return
+    forgetUser(room.url)
+    for (const job of jobs()) if (job.isResend && job.node.room === room.room) job.end()
+    await platform.leaveRoom?.(room, login)
+  }
+  /** @param {NodeHost} host */
+  const leaveOpen = async (host) => roomOf(host) && host.logOut(() => leave(roomOf(host)))
+  const leaveEarlier = async () => {
+    const [keys, records] = await database.read(['keys', 'values'])
+    for (const [i, key] of keys.entries()) {
+      // Another version of the app may have shared other parts as well.
+      if (!namesOf(model).some((name) => records[i].parts.includes(name))) continue
+      if (!hosts.some((host) => keyOf(host) === key)) await leave(records[i].room)
+      // The logout resets the app's storage, so what it loads next is not from this room.
+      await database.edit([key], (all) => void (all[key] &&= { ...all[key], loads: [] }))
+    }
+  }
+  try {
+    await Promise.all([...hosts.map(leaveOpen), leaveEarlier()])
+  } catch (error) {
+    console.warn(`conflux: the logout cannot clear the cached rooms (${error}) (STORAGE_FAILED)`)
+  } finally {
+    database.close()
+  }
+}

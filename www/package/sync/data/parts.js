@@ -1,0 +1,114 @@
+// The shared parts of a state, from the options `sync`, `local` and `merge`.
+import { invalid } from '../../common/options.js'
+import { RESERVED, patternsOf, scopeAt } from './scope.js'
+import { getIn, isPlain, setIn } from './values.js'
+
+/** @import { Kind, Rules, Scope } from './scope.js' */
+/**
+ * @typedef {{ name: string, path: string[], scope: Scope, isSynced: boolean }} Part A shared key,
+ *   or a path of `sync`.
+ */
+
+/** @type {(option: string, names: unknown) => string[][]} */
+const parsePaths = (option, names) => {
+  if (!Array.isArray(names))
+    throw invalid(`\`${option}\` must be an array of paths, such as ['notes.items']`)
+  return names.map((name) => {
+    const path = typeof name === 'string' ? name.split('.') : ['']
+    if (path.some((key) => key === '' || RESERVED.includes(key)))
+      throw invalid(`\`${option}\` has ${JSON.stringify(name)}, which is not a path`)
+    return path
+  })
+}
+
+/** @type {(path: string[], prefix: string[]) => boolean} */
+const startsWith = (path, prefix) => prefix.every((key, i) => key === path[i] || path[i] === '*')
+
+/** @type {Kind[]} */
+export const KINDS = ['keyed', 'positional', 'whole', 'counter', 'text', 'date', 'map', 'set']
+
+/** @param {unknown} rule */
+const isRule = (rule) => {
+  if (isPlain(rule)) return KINDS.includes(rule.kind) && Object.keys(rule).length === 1
+  return rule === false || (typeof rule === 'string' && rule !== '')
+}
+
+/**
+ * The rules of the option `merge`, or `undefined` if it is off.
+ * @type {(merge: unknown) => Rules | undefined}
+ */
+export const rulesOf = (merge = false) => {
+  if (typeof merge === 'boolean') return merge ? {} : undefined
+  if (isPlain(merge) && Object.values(merge).every(isRule)) return merge
+  throw invalid(
+    `\`merge\` must be true, or an object with a rule for each path, and is ${JSON.stringify(merge)}. A rule is the name of an id, \`false\`, or \`{ kind }\` with one of ${KINDS.join(', ')}`,
+  )
+}
+
+/**
+ * All shared parts of a state.
+ * @param {string[]} keys The keys that are shared by actions.
+ * @param {unknown} [sync]
+ * @param {unknown} [local] Patterns, or an object with the default value for each.
+ * @param {Rules} [rules]
+ * @returns {Part[]}
+ */
+export const partsOf = (keys, sync = [], local = [], rules = {}) => {
+  const paths = parsePaths('sync', sync)
+  const patterns = parsePaths('local', isPlain(local) ? Object.keys(local) : local).map((path) => ({
+    path,
+    value: getIn(local, [path.join('.')]),
+  }))
+  for (const path of paths) {
+    const name = path.join('.')
+    if (path.includes('*'))
+      throw invalid(`\`sync\` has \`${name}\`: only \`local\` accepts a \`*\``)
+    const outer = [...keys.map((key) => [key]), ...paths].find(
+      (other) => other !== path && startsWith(path, other),
+    )
+    if (outer)
+      throw invalid(`\`sync\` has \`${name}\`, but \`${outer.join('.')}\` is already shared`)
+  }
+  for (const { path } of patterns) {
+    const isInside = paths.some((synced) => path.length > synced.length && startsWith(path, synced))
+    if (!isInside || path.at(-1) === '*')
+      throw invalid(
+        `\`local\` has \`${path.join('.')}\`, which is not a property inside a path of \`sync\``,
+      )
+  }
+  for (const path of parsePaths('merge', Object.keys(rules))) {
+    if (!paths.some((synced) => startsWith(path, synced)))
+      throw invalid(`\`merge\` has \`${path.join('.')}\`, which is not inside a path of \`sync\``)
+  }
+  return [
+    ...keys.map((key) => ({ name: key, path: [key], scope: scopeAt([key]), isSynced: false })),
+    ...paths.map((path) => ({
+      name: path.join('.'),
+      path,
+      scope: scopeAt(path, patterns, patternsOf(rules)),
+      isSynced: true,
+    })),
+  ]
+}
+
+/**
+ * The values of a state's parts, by name.
+ * @type {(parts: Part[], state: unknown) => Record<string, any>}
+ */
+export const readParts = (parts, state) =>
+  Object.fromEntries(
+    parts.map(({ name, path, isSynced }) => [
+      name,
+      isSynced ? getIn(state, path) : /** @type {any} */ (state)[name],
+    ]),
+  )
+
+/**
+ * Puts those of the parts into a state that `values` has.
+ * @type {(parts: Pick<Part, 'name' | 'path'>[], state: any, values: Record<string, any>) => any}
+ */
+export const writeParts = (parts, state, values) =>
+  parts.reduce(
+    (state, { name, path }) => (name in values ? setIn(state, path, values[name]) : state),
+    state,
+  )

@@ -1,0 +1,213 @@
+// A position in synced data: its path, and the patterns of `local` and `merge` that apply below it.
+import { fail } from '../../common/errors.js'
+import { MAX_DEPTH, isPlain, isSameKind, own } from './values.js'
+
+/** @import { MergeRule } from '../../types/stores.js' */
+/**
+ * @typedef {{ path: string[], value?: any }} Pattern A path relative to a scope, in which `*` is
+ *   any key. Its value is a default of `local`, or a rule of `merge`.
+ */
+/**
+ * @typedef {object} Scope
+ * @property {string | number} key
+ * @property {number} depth
+ * @property {Scope} [parent]
+ * @property {Pattern[]} local
+ * @property {Pattern[]} rules
+ * @property {MergeRule} [rule]
+ */
+/** @typedef {Extract<MergeRule, object>['kind']} Kind */
+/** @typedef {Record<string, MergeRule>} Rules */
+/** @typedef {string | number} Id */
+
+/** No synced path may have these keys. */
+export const RESERVED = ['__proto__', '@@conflux']
+/**
+ * Arrays of ids under these keys merge like arrays of items: those of `createEntityAdapter`, and of
+ * Redux's guide to normalized state.
+ */
+const ID_LISTS = ['ids', 'allIds']
+
+/** @type {(pattern: Pattern, key: string | number) => boolean} */
+const matches = ({ path }, key) => path[0] === '*' || path[0] === `${key}`
+
+/** @type {(patterns: Pattern[], key: string | number) => Pattern[]} */
+const below = (patterns, key) =>
+  patterns.length === 0
+    ? patterns
+    : patterns
+        .filter((pattern) => pattern.path.length > 1 && matches(pattern, key))
+        .map(({ path, value }) => ({ path: path.slice(1), value }))
+
+/** @type {(scope: Scope, key: string | number) => Scope} */
+export const enter = (scope, key) => ({
+  key,
+  depth: scope.depth + 1,
+  parent: scope,
+  local: below(scope.local, key),
+  rules: below(scope.rules, key),
+  rule: scope.rules.find((rule) => rule.path.length === 1 && matches(rule, key))?.value,
+})
+
+/**
+ * The scope at a path from the root of the state.
+ * @type {(path: string[], local?: Pattern[], rules?: Pattern[]) => Scope}
+ */
+export const scopeAt = (path, local = [], rules = []) =>
+  path.reduce(enter, { key: '', depth: 0, local, rules })
+
+/** @type {(values: Record<string, unknown>) => Pattern[]} */
+export const patternsOf = (values) =>
+  Object.entries(values).map(([name, value]) => ({ path: name.split('.'), value }))
+
+/** @type {(scope: Scope) => string[]} */
+export const pathOf = ({ parent, key }) => (parent ? [...pathOf(parent), `${key}`] : [])
+
+/** @type {(scope: Scope, key: string) => boolean} */
+export const isLocal = ({ local }, key) =>
+  local.length > 0 && local.some(({ path }) => path.length === 1 && path[0] === key)
+
+/**
+ * The keys of an object that count: neither local nor `undefined`.
+ * @type {(object: Record<string, any>, scope: Scope) => string[]}
+ */
+export const sharedKeys = (object, scope) =>
+  Object.keys(object).filter((key) => object[key] !== undefined && !isLocal(scope, key))
+
+/**
+ * @param {unknown} value
+ * @returns {value is Id}
+ */
+export const isId = (value) => typeof value === 'string' || Number.isFinite(value)
+
+/**
+ * The name of the id of the object at `scope`, or of the items of the array there.
+ * @param {Scope} scope
+ */
+export const idName = ({ rule }) => (typeof rule === 'string' ? rule : 'id')
+
+/** @param {Scope} scope */
+export const kindOf = ({ rule }) => (typeof rule === 'object' ? rule.kind : undefined)
+
+/**
+ * Whether the strings and numbers in the array at `scope` are their own ids.
+ * @param {Scope} scope
+ */
+const isKeyedByValue = (scope) => {
+  const kind = kindOf(scope)
+  return kind ? kind === 'keyed' || kind === 'set' : ID_LISTS.includes(`${scope.key}`)
+}
+
+/**
+ * The id of an item of the array at `scope`, if it has one.
+ * @type {(item: any, scope: Scope) => Id | undefined}
+ */
+export const idOf = (item, scope) => {
+  if (kindOf(scope) === 'positional') return undefined
+  const id = isPlain(item) ? item[idName(scope)] : isKeyedByValue(scope) && item
+  return isId(id) ? id : undefined
+}
+
+/**
+ * Whether the option `merge` treats this as one value: a scalar, a list of numbers such as
+ * `[x, y]`, or what the app has named.
+ * @type {(value: unknown, scope: Scope) => boolean}
+ */
+export const isWhole = (value, scope) => {
+  if (scope.rule === false || kindOf(scope) === 'whole') return true
+  if (!Array.isArray(value)) return !isPlain(value)
+  if (isKeyedByValue(scope) || kindOf(scope) === 'positional') return false
+  return value.some((item) => typeof item === 'number')
+}
+
+/**
+ * The scope of an array's item.
+ * @type {(scope: Scope, item: unknown, index: number | string) => Scope}
+ */
+export const enterItem = (scope, item, index) => enter(scope, idOf(item, scope) ?? index)
+
+/**
+ * Deep equality, apart from local properties and the order of keys.
+ * @type {(a: any, b: any, scope?: Scope) => boolean}
+ */
+export const isEqual = (a, b, scope = scopeAt([])) => {
+  if (a === b) return true
+  if (!isSameKind(a, b) || scope.depth > MAX_DEPTH) return false
+  if (Array.isArray(a))
+    return (
+      a.length === b.length && a.every((item, i) => isEqual(item, b[i], enterItem(scope, item, i)))
+    )
+  const keys = sharedKeys(a, scope)
+  return (
+    keys.length === sharedKeys(b, scope).length &&
+    keys.every((key) => isEqual(a[key], own(b, key), enter(scope, key)))
+  )
+}
+
+/** @type {(a: unknown, b: unknown, list: Scope) => boolean} */
+export const isEqualItem = (a, b, list) => a === b || isEqual(a, b, enterItem(list, a, '*'))
+
+const STORE_JSON =
+  'store JSON there, give a Date, Map or Set its kind in `merge`, or name the property in `local`'
+
+/** @type {(scope: Scope, what: string, remedy?: string) => Error} */
+const cannotSync = (scope, what, remedy = STORE_JSON) =>
+  fail(
+    'NOT_JSON',
+    `\`${pathOf(scope).slice(0, 12).join('.')}\` is ${what}, which cannot be synced: ${remedy}`,
+  )
+
+/**
+ * Like `enter`, for a property that is about to be sent.
+ * @type {(scope: Scope, key: string) => Scope}
+ */
+export const enterShared = (scope, key) => {
+  if (RESERVED.includes(key)) throw cannotSync(enter(scope, key), 'a reserved key')
+  return enter(scope, key)
+}
+
+/**
+ * A copy without local properties. Throws `NOT_JSON` for what cannot be sent.
+ * @type {(value: any, scope: Scope) => any}
+ */
+export const toShared = (value, scope) => {
+  if (value === null || typeof value === 'boolean' || isId(value)) return value
+  if (scope.depth > MAX_DEPTH)
+    throw cannotSync(
+      scope,
+      `a cycle, or nested more than ${MAX_DEPTH} levels deep`,
+      'store its parts side by side, and refer to them by id',
+    )
+  if (Array.isArray(value))
+    return Array.from(value, (item, i) => toShared(item, enterItem(scope, item, i)))
+  if (isPlain(value))
+    return Object.fromEntries(
+      sharedKeys(value, scope).map((key) => [key, toShared(value[key], enterShared(scope, key))]),
+    )
+  throw cannotSync(
+    scope,
+    value === undefined || typeof value === 'number' ? `${value}` : `a ${value.constructor?.name}`,
+  )
+}
+
+/**
+ * Like `toShared`, but what is not JSON becomes what the app's storage would make of it.
+ * @type {(value: unknown, scope: Scope) => unknown}
+ */
+export const toStorable = (value, scope) => {
+  try {
+    return toShared(value, scope)
+  } catch {
+    return JSON.parse(JSON.stringify(value ?? null))
+  }
+}
+
+/** @type {(item: unknown, list: Scope) => any} */
+export const toSharedItem = (item, list) => toShared(item, enterItem(list, item, '*'))
+
+/**
+ * Whether a value has a property that is local at `scope`. Throws `NOT_JSON` like `toShared`.
+ * @type {(value: unknown, scope: Scope) => boolean}
+ */
+export const hasLocal = (value, scope) =>
+  value !== undefined && !isEqual(toShared(value, scope), value)

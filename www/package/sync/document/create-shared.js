@@ -1,0 +1,191 @@
+// `createShared`: the app's handle on a document. A page has one document for each name, room and
+// user, however many handles there are. Elsewhere, calls share one only if they are the same user.
+import { call, fail } from '../../common/errors.js'
+import { jobs } from '../../common/finishing.js'
+import { badArgument, checkFunction, describe, invalid } from '../../common/options.js'
+import { INTERNALS } from '../../common/source.js'
+import { withoutProxies } from '../data/without-proxies.js'
+import { clone, isContainer, isPlain } from '../data/values.js'
+import { Attachment } from './attachment.js'
+import { FIRST_STATUS, SharedDocument } from './shared-document.js'
+
+/** @import { Shared, SharedOptions } from '../../types/shared.js' */
+/** @import { Internals } from '../../common/source.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { LoadEngine } from './shared-document.js' */
+
+/**
+ * Weak, because a render that React discards never releases its document.
+ * @type {Map<string, WeakRef<SharedDocument>>}
+ */
+const documents = new Map()
+let handles = 0
+
+const forgetAll = () => documents.forEach((document) => document.deref()?.forget())
+
+/** @param {SharedOptions<any>} options */
+const check = (options) => {
+  if (!isPlain(options)) throw badArgument('createShared', 'an object of options', options)
+  // With `room: undefined`, all documents of a route that is still loading would be the same one.
+  const address = 'room' in options ? 'room' : 'name'
+  if (typeof options[address] !== 'string' || options[address] === '')
+    throw invalid(`\`${address}\` must be a non-empty string, and is ${describe(options[address])}`)
+  if (!isPlain(options.initial ?? {}))
+    throw invalid(`\`initial\` must be an object, and is ${describe(options.initial)}`)
+  for (const name of /** @type {const} */ ([
+    'validate',
+    'migrate',
+    'onRejected',
+    'onUnshared',
+    'conflux',
+  ]))
+    if (options[name] !== undefined) checkFunction(name, options[name])
+}
+
+/**
+ * Whether JSON would lose a part of a value, such as a function that returns a token.
+ * @type {(value: any) => boolean}
+ */
+const isOpaque = (value) =>
+  isContainer(value) ? Object.values(value).some(isOpaque) : Object(value) === value
+
+/** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => SharedDocument} */
+const findDocument = (options, loadEngine) => {
+  const { name, room, channel, offline, id } = options
+  // A page has one user at a time. A server's modules are shared by the requests of all users.
+  if (!globalThis.document && (!options.conflux || isOpaque(channel)))
+    return new SharedDocument(options, loadEngine)
+  const key = JSON.stringify([name, id, room && [room, channel, offline, jobs().logouts]])
+  const document = documents.get(key)?.deref() ?? new SharedDocument(options, loadEngine)
+  documents.set(key, new WeakRef(document))
+  jobs().onLogout = (jobs().onLogout ?? new Set()).add(forgetAll)
+  return document
+}
+
+/** @type {(document: SharedDocument, state: Slices, keyOrChanges: unknown, value: unknown) => Slices} */
+const changesOf = ({ link }, state, keyOrChanges, value) => {
+  /** @type {(update: unknown, current: unknown) => any} */
+  const resolve = (update, current) =>
+    withoutProxies(typeof update === 'function' ? update(current) : update, current, link?.compare)
+  if (typeof keyOrChanges === 'string')
+    return { [keyOrChanges]: resolve(value, state[keyOrChanges]) }
+  const changes = resolve(keyOrChanges, state)
+  if (isPlain(changes)) return changes
+  throw badArgument('set', 'a key and a value, or an object with the keys that change', changes)
+}
+
+const onServer = () =>
+  fail(
+    'UNSUPPORTED',
+    'a document has only its initial state outside a page: change it in an event handler or effect, or pass the option `conflux` in Node.js',
+  )
+
+/** @type {(options: SharedOptions<any>, loadEngine: LoadEngine) => Shared<any>} */
+export const createHandle = (options, loadEngine) => {
+  check(options)
+  const isOnServer = !globalThis.document && !options.conflux
+  const document = findDocument(options, loadEngine)
+  const handle = { options, number: ++handles, isClosed: false }
+  document.define(handle)
+  /** @type {Set<Attachment>} */
+  const attachments = new Set()
+  /** @type {(() => Promise<void>) | undefined} */
+  let release
+  let opensItself = !isOnServer
+  const open = () => void (opensItself && (release ??= document.retain(handle)))
+  queueMicrotask(open)
+
+  /** @type {Internals} */
+  const internals = {
+    options,
+    document,
+    first: { state: options.initial ?? {}, status: FIRST_STATUS },
+    set(keyOrChanges, value, view) {
+      if (isOnServer) throw onServer()
+      document.edit((state) => changesOf(document, state, keyOrChanges, value), view)
+    },
+    own() {
+      opensItself = false
+      return () => (isOnServer ? async () => {} : document.retain(handle))
+    },
+  }
+  const collected = () => {
+    document.collect()
+    return document.link
+  }
+  const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
+  return {
+    // `__v_skip` keeps Vue from wrapping this in a `ref`.
+    ...{ [INTERNALS]: internals, __v_skip: true },
+    get: () => document.state,
+    getProvisionalState: () => document.state,
+    getState: () => document.link?.committed() ?? document.initial,
+    /** @type {(method: string, ...rest: any[]) => any} */
+    perform(method, ...rest) {
+      const callback = typeof rest.at(-1) === 'function' && rest.pop()
+      const [args, how] = typeof rest[0] === 'number' ? [[], rest[0]] : rest
+      const performing = isOnServer
+        ? Promise.reject(onServer())
+        : document.perform(method, withoutProxies(args), how)
+      if (!callback) return performing
+      return void performing.then(
+        (change) => call(callback, null, change),
+        (error) => call(callback, error),
+      )
+    },
+    async load(values) {
+      if (!isPlain(values ?? {})) throw badArgument('load', 'an object with top-level keys', values)
+      const saved = clone(withoutProxies(values ?? {}))
+      await loaded()
+      return Boolean(await document.link?.saved.load(saved))
+    },
+    async settled() {
+      if (!document.link) await loaded().catch(() => {})
+      await document.settled()
+    },
+    presence: document.presence,
+    /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
+    set: (keyOrChanges, value) => internals.set(keyOrChanges, value),
+    subscribe(callback) {
+      if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
+      const listener = () => callback()
+      // Nothing changes there, and the requests of a server would each leave a listener behind.
+      if (!isOnServer) document.listeners.add(listener)
+      return () => void document.listeners.delete(listener)
+    },
+    status: () => document.status,
+    undo: async () => collected()?.reverse('undo'),
+    redo: async () => collected()?.reverse('redo'),
+    /** @type {(options?: { hold?: boolean }) => any} */
+    gesture(options) {
+      if (options?.hold) return document.hold()
+      const end = collected()?.gesture()
+      return () => {
+        document.collect()
+        end?.()
+      }
+    },
+    attach(name, store, keys) {
+      if (isOnServer) return () => {}
+      const attachment = new Attachment(document, name, store, keys)
+      attachments.add(attachment)
+      return () => {
+        attachments.delete(attachment)
+        attachment.detach()
+      }
+    },
+    get node() {
+      return document.link?.node
+    },
+    loaded,
+    ready: async () => (await loaded()).ready,
+    async close() {
+      handle.isClosed = true
+      for (const attachment of attachments) attachment.detach()
+      // Edits of this turn must still be sent.
+      open()
+      await release?.()
+      document.forget()
+    },
+  }
+}

@@ -1,0 +1,321 @@
+// Connects a document to the engine. A page loads this file, and all that it imports, on demand.
+import { isDevelopment } from '../../common/development.js'
+import { hostOf, progressOf } from '../../common/hostof.js'
+import { loginStamp } from '../../common/login.js'
+import { afterOthers } from '../../common/schedule.js'
+import { Connection } from '../connection/connection.js'
+import { warnOnce } from '../connection/link.js'
+import { withAppPaths } from '../data/change.js'
+import { Converter } from '../data/converter.js'
+import { withDefaults } from '../data/defaults.js'
+import { differenceOf } from '../data/difference.js'
+import { getIn, isContainer } from '../data/values.js'
+import { userOf } from '../node/document-methods.js'
+import { documentModel, storedDefaults } from '../node/document-model.js'
+import { OPTIONS, OWN_OPTIONS, optionWarnings } from '../node/document-warnings.js'
+import { invertSync } from '../node/node-options.js'
+import { DevelopmentChecks } from './development-checks.js'
+import { DocumentLoad } from './document-load.js'
+
+/** @import { AnyNode, Conflux } from '../../api/context.js' */
+/** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
+/** @import * as undoEntry from '../../types/undo.js' */
+/** @import { Dropped } from '../data/change.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { StoreOptions } from '../node/node-options.js' */
+/** @import { SharedDocument } from './shared-document.js' */
+/**
+ * @typedef {object} Call A perform.
+ * @property {string} method
+ * @property {any} args
+ * @property {any} options
+ * @property {(change: unknown) => void} resolve
+ * @property {(error: unknown) => void} reject
+ * @property {boolean} [isStored] It has failed here, but a later page will send it.
+ */
+
+const DIFFERENT_DEFAULTS =
+  'This also happens if `initial` differs between pages, for example by generated ids or dates'
+
+/** @type {(options: SharedOptions<any>) => any} */
+const nodeOptionsOf = (given) => {
+  const { name, room, channel } = given
+  const options = { ...given }
+  for (const option of Object.keys(options))
+    if (OWN_OPTIONS.includes(option) || !OPTIONS.includes(option))
+      Reflect.deleteProperty(options, option)
+  if (room !== undefined) return { ...options, channel: { ...channel, room } }
+  return { ...options, cluster: name, channel: channel ?? { name: 'broadcast' } }
+}
+
+/** After so many ms, the app has probably forgotten to end a held gesture. */
+const LONG_HOLD = 30_000
+
+/** A node whose token cannot change stops with one of these when the room refuses it. */
+const DENIALS = ['UNAUTHORIZED', 'FORBIDDEN']
+
+/**
+ * What decides who a connection's user is, apart from the values in the document's key.
+ * @param {SharedOptions<any>} options
+ */
+const credentialsOf = ({ channel }) => {
+  const { token, headers } = Object(channel)
+  const functions = [token, headers].map((it) => typeof it === 'function' && it)
+  return [...functions, globalThis.document && loginStamp()]
+}
+
+/** @param {Dropped} entry */
+const withAppPath = ({ path, value }) => ({ path: path.slice(1), value })
+
+export class DocumentLink {
+  #document
+  #credentials
+  #connection
+  #warnOnce = warnOnce()
+  /** @type {(message: string, topic?: string) => void} */
+  #warn = (message, topic) => this.#warnOnce(withAppPaths(message), topic)
+  /** @type {DevelopmentChecks | undefined} */ checks
+  /** @type {ReturnType<typeof setTimeout> | undefined} */ #holdTimer
+  /** The page is showing the result of its own call, such as an undo. */
+  #isRefreshing = false
+  /** The number of pending performs of methods, whose results may differ from their predictions. */
+  #performs = 0
+  #converter
+  /** @type {SharedStatus['error']} */ #error = null
+  #isOutdated = false
+  /**
+   * The last result of `committed`, and what it was made from.
+   * @type {{ stored: unknown, initial: Slices, state: Slices } | undefined}
+   */
+  #committed
+  /** Changes when the node has caught up or is offline, which ends a first view. */
+  progress = ''
+  /** For `set`, which is loaded before the first paint, when there is little data to compare. */
+  compare = differenceOf
+
+  /**
+   * @param {SharedDocument} document
+   * @param {{ conflux: Conflux, createUndo: typeof undoEntry.createUndo }} engine
+   */
+  constructor(document, { conflux, createUndo }) {
+    const [model, rules] = documentModel(
+      () => document.options,
+      () => document.defaults,
+    )
+    const notify = () => document.notify()
+    this.#document = document
+    this.#credentials = credentialsOf(document.options)
+    this.#converter = new Converter(model.parts)
+    if (isDevelopment())
+      this.checks = new DevelopmentChecks(
+        document,
+        model.parts[0].scope,
+        this.#converter,
+        this.#warn,
+      )
+    this.#connection = new Connection(
+      model,
+      {
+        read: () => ({ doc: document.state }),
+        defaults: () => ({ doc: {} }),
+        changed: (commits) =>
+          this.#show(!this.#isRefreshing && (commits.length > 0 || this.#performs === 0)),
+        received: notify,
+        rejected: (change, error) => this.#reject(change, error),
+        warn: this.#warn,
+      },
+      false,
+    )
+    this.#readDefinition()
+    /** @type {StoreOptions['undo']} */
+    const undo = (node) => createUndo(node, { ...document.options.undo, invert: invertSync })
+    const { view, ...options } = nodeOptionsOf(document.options)
+    /** @type {StoreOptions['view']} */
+    const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
+    this.#connection.open(conflux, { ...options, ...rules, view: viewOfRoom, undo })
+    this.node = /** @type {AnyNode} */ (this.#connection.node)
+    this.host = hostOf(this.node)
+    this.saved = new DocumentLoad(document, this.#connection, this.node)
+    /** @param {SharedStatus['error']} error */
+    const stop = (error) => {
+      this.#error ??= error
+      notify()
+    }
+    this.node.ready.catch(stop)
+    this.node.on('status', ({ phase, reason }) => {
+      this.progress = `${phase} ${reason}`
+      // A read rejects with the reason. An `error` listener would silence the node's warnings.
+      if (phase === 'refused' && !this.#error) this.node.read().catch(stop)
+      notify()
+    })
+    this.node.on('pending', notify)
+    this.node.on('outdated', () => {
+      this.#isOutdated = true
+      notify()
+    })
+    this.host?.onAdmission(notify)
+    this.#connection.undo?.subscribe(notify)
+  }
+
+  /** Sends the edits so far, without waiting for the end of the handler. */
+  flush() {
+    this.#connection.flush()
+  }
+
+  /** @type {(before: Slices, after: Slices) => void} */
+  edit(before, after) {
+    this.#connection.edit({ doc: before }, { doc: after }, 'set')
+    this.checks?.edit(before, after)
+  }
+
+  /**
+   * The page shows the result after `refresh`.
+   * @param {Call} call
+   */
+  perform(call) {
+    const { method, args, options } = call
+    const how = options === null || typeof options !== 'object' ? { timeout: options } : options
+    const performing = this.node.perform(method, args, { optimistic: true, ...how })
+    const settle = () => afterOthers(() => this.#performs--)
+    this.#performs++
+    performing.then(settle, settle)
+    performing.then(call.resolve, (error) => {
+      this.refresh()
+      call.isStored = this.host?.isStored(error)
+      call.reject(error)
+    })
+  }
+
+  refresh() {
+    this.#isRefreshing = true
+    this.#connection.diverge()
+    this.#isRefreshing = false
+  }
+
+  /** The committed state, as the app knows it. */
+  committed() {
+    const [stored, { initial }] = [this.node.getState(), this.#document]
+    if (this.#committed?.stored === stored && this.#committed?.initial === initial)
+      return this.#committed.state
+    const state = { ...initial, ...Object(this.host?.machine.hooks.plain?.(stored)) }
+    this.#committed = { stored, initial, state }
+    return state
+  }
+
+  async settled() {
+    await this.node.settled()
+    await this.#connection.reporting
+    // A conflict is reported after its commit, and may make the page send a value again.
+    await new Promise((resolve) => afterOthers(() => resolve(undefined)))
+    await this.node.settled()
+  }
+
+  updateDefaults() {
+    this.#connection.flush()
+    this.#readDefinition()
+    this.refresh()
+  }
+
+  #readDefinition() {
+    const { options, defaults, state } = this.#document
+    for (const message of optionWarnings(options)) this.#warnOnce(message)
+    const { model } = this.#connection
+    model.defaults = storedDefaults(model, defaults, this.#converter)
+    this.checks?.checkValues(state)
+    this.checks?.findMutations()
+  }
+
+  /** @param {'undo' | 'redo'} direction */
+  async reverse(direction) {
+    if (this.#connection.isHeld) return
+    const reversing = this.#connection.undo?.[direction]()
+    this.refresh()
+    await reversing?.catch((error) => this.#reject({ type: direction }, error))
+  }
+
+  gesture() {
+    return this.#connection.gesture()
+  }
+
+  hold() {
+    const message = `a gesture has held the document for ${LONG_HOLD / 1000} s. Nothing is saved or updated until you call its \`end()\` or \`end.cancel()\``
+    this.#holdTimer ??= setTimeout(this.#warn, LONG_HOLD, message)
+    this.#connection.hold()
+  }
+
+  resume() {
+    clearTimeout(this.#holdTimer)
+    this.#holdTimer = undefined
+    this.#connection.resume()
+    this.refresh()
+  }
+
+  /** @returns {Partial<SharedStatus>} */
+  status() {
+    const { connected, pending, access } = progressOf(this.node)
+    const isDenied = this.host?.admission === null || DENIALS.includes(this.#error?.code ?? '')
+    const granted = access === 'judge' || !this.node.room ? 'write' : access
+    return {
+      hasState: this.#connection.freshness !== 'early',
+      connected,
+      pending,
+      ...this.#connection.undo?.status(),
+      user: isDenied ? null : userOf(this.node),
+      access: isDenied ? 'denied' : granted,
+      outdated: this.#isOutdated,
+      error: this.#error,
+    }
+  }
+
+  close() {
+    // The node may stay for a while, to finish its pending changes.
+    if (this.node.presence.all().some(({ isOwn }) => isOwn)) this.node.presence.set(null)
+    return this.#connection.close().then(() => this.saved.close())
+  }
+
+  isSameLogin() {
+    return credentialsOf(this.#document.options).at(-1) === this.#credentials.at(-1)
+  }
+
+  /** Cancels `close()` if the node is still finishing this user's changes, and says whether it is. */
+  reopen() {
+    const credentials = credentialsOf(this.#document.options)
+    return credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
+  }
+
+  /** @param {boolean} isRemote A load or another user has caused it. */
+  #show(isRemote) {
+    const [document, connection] = [this.#document, this.#connection]
+    if (connection.closed || connection.isHeld) return
+    if (document.placeholder && !this.node?.status().hasState) return
+    document.placeholder = undefined
+    const show = () => document.show(() => connection.take().doc)
+    if (isRemote && this.checks) this.checks.watchReactions(show)
+    else show()
+  }
+
+  /**
+   * Whether a path leads into a key whose default has items.
+   * @param {string[]} path
+   */
+  #isInDefault([, key, item]) {
+    const value = getIn(withDefaults({}, this.#connection.model.defaults), ['doc', key])
+    return item !== undefined && isContainer(value) && Object.keys(value).length > 0
+  }
+
+  /** @type {(change: Action, error: any) => void} */
+  #reject(change, error) {
+    /** @type {Dropped[] | undefined} */
+    const dropped = change.dropped
+    if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
+    if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
+      error.message += `. ${DIFFERENT_DEFAULTS}`
+    if (!this.#connection.closed) this.#document.placeholder = undefined
+    this.#show(false)
+    this.#document.reject(error, {
+      ...change,
+      dropped: dropped?.map(withAppPath),
+      ...(change.estimated && { estimated: change.estimated.map(withAppPath) }),
+    })
+  }
+}

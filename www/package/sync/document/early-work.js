@@ -1,0 +1,78 @@
+// The edits and performs of a document that wait for its engine, in their order.
+import { withApplied } from '../../common/errors.js'
+import { jobs } from '../../common/finishing.js'
+import { defaultsOf, withDefaults } from '../data/defaults.js'
+
+/** @import { Defaults } from '../data/defaults.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Call, DocumentLink } from './document-link.js' */
+/**
+ * @typedef {{ base: Slices, values: Slices, calls: Call[] }} Group New values, the state that they
+ *   replace, and the performs that follow them.
+ */
+
+export class EarlyWork {
+  /** @type {Group[]} */
+  #groups = []
+  #logouts = jobs().logouts
+  /** The number of edits and performs. */
+  count = 0
+
+  /** The edited values, without defaults. */
+  get state() {
+    const { base, values } = this.#groups.at(-1) ?? {}
+    return { ...base, ...values }
+  }
+
+  /** What is lost if this is never sent. */
+  get values() {
+    return this.#groups.flatMap(({ values }) => defaultsOf(values))
+  }
+
+  get hasLoggedOut() {
+    return this.#logouts !== jobs().logouts
+  }
+
+  /** @type {(base?: Slices) => Group} */
+  #startGroup(base = this.state) {
+    const group = { base, values: {}, calls: [] }
+    this.#groups.push(group)
+    return group
+  }
+
+  /**
+   * @param {Slices} changes
+   * @param {Slices} [shown] A placeholder state, if that is what the user has edited.
+   */
+  edit(changes, shown) {
+    const last = this.#groups.at(-1)
+    const group = last && !shown && last.calls.length === 0 ? last : this.#startGroup(shown)
+    group.values = { ...group.values, ...changes }
+    this.count++
+  }
+
+  /** @param {Call} call */
+  perform(call) {
+    const group = this.#groups.at(-1) ?? this.#startGroup()
+    group.calls.push(call)
+    this.count++
+  }
+
+  /** @param {unknown} error */
+  rejectPerforms(error) {
+    const calls = this.#groups.flatMap(({ calls }) => calls.splice(0))
+    this.count -= calls.length
+    for (const { reject } of calls) reject(withApplied(error))
+  }
+
+  /** @type {(link: DocumentLink, defaults: Defaults) => void} */
+  send(link, defaults) {
+    for (const { base, values, calls } of this.#groups) {
+      const before = withDefaults(base, defaults)
+      link.edit(before, withDefaults({ ...before, ...values }, defaults))
+      link.flush()
+      for (const call of calls) link.perform(call)
+    }
+    if (this.#groups.some(({ calls }) => calls.length > 0)) link.refresh()
+  }
+}

@@ -1,0 +1,485 @@
+// One document in one page: its state, and its connection while anybody uses it.
+//
+// | Phase     | The state is                         | An edit or perform |
+// | --------- | ------------------------------------ | ------------------ |
+// | `idle`    | the defaults, with the edits so far  | waits in memory    |
+// | `loading` | the same, until the engine has come  | waits in memory    |
+// | `open`    | the node's, with the defaults        | is sent            |
+// | `closed`  | the defaults, or the last state      | is rejected        |
+//
+// A closed document's node finishes its pending changes in the background. If a component opens the
+// document again meanwhile, it takes that node back: a new one would not show those changes.
+import { call, fail, report, withApplied } from '../../common/errors.js'
+import { withAppPaths } from '../data/change.js'
+import { defaultsOf, withDefaults } from '../data/defaults.js'
+import { clone, pick } from '../data/values.js'
+import { EarlyWork } from './early-work.js'
+
+/** @import { AnyNode } from '../../api/context.js' */
+/** @import { Presence } from '../../types/index.js' */
+/** @import { HeldGesture, RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
+/** @import { EditedView } from '../../common/source.js' */
+/** @import { Defaults } from '../data/defaults.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Attachment } from './attachment.js' */
+/** @import { Call, DocumentLink } from './document-link.js' */
+/** @typedef {(document: SharedDocument) => DocumentLink} Connect */
+/** @typedef {(options: SharedOptions<any>) => Promise<Connect | undefined>} LoadEngine */
+
+/**
+ * @typedef {object} Handle One call of `createShared`.
+ * @property {SharedOptions<any>} options
+ * @property {number} number Later calls have higher ones.
+ * @property {boolean} isClosed The app has called its `close()`.
+ */
+
+/** @type {SharedStatus} */
+export const FIRST_STATUS = {
+  hasState: false,
+  connected: false,
+  pending: 0,
+  canUndo: false,
+  canRedo: false,
+  user: null,
+  access: null,
+  outdated: false,
+  error: null,
+}
+
+/**
+ * The options that a node cannot change.
+ * @param {SharedOptions<any>} options
+ */
+const formatOf = ({ merge, local, version, validate, methods }) =>
+  JSON.stringify([merge, local, version, Boolean(validate), Object.keys(methods ?? {})])
+
+/** @type {readonly never[]} */
+const NOBODY = []
+
+const closed = () => fail('CLOSED', 'the document is closed')
+
+export class SharedDocument {
+  /** @type {'idle' | 'loading' | 'open' | 'closed'} */
+  #phase = 'idle'
+  /** @type {Set<{ handle: Handle }>} */
+  #users = new Set()
+  /**
+   * Whose `onRejected` is called: the latest handle that is open, or else the last one that was.
+   * @type {Handle | undefined}
+   */
+  #handle
+  #loadEngine
+  /** @type {Promise<void> | undefined} */ #loading
+  /** @type {Connect | undefined} */ #connect
+  /** @type {DocumentLink | undefined} */ link
+  /** The format that the current or last link was opened with. */
+  #format = ''
+  /**
+   * The link that this handle was the last to release.
+   * @type {{ link: DocumentLink, handle: Handle } | undefined}
+   */
+  #released
+  /** @type {SharedStatus['error']} */ #error = null
+  /** @type {EarlyWork | undefined} */ #early
+  /**
+   * The presence that waits for the engine.
+   * @type {any}
+   */
+  #earlyPresence
+  /** The link has not seen the latest options or defaults. */
+  #isRedefined = false
+  /** @type {Defaults} */ defaults = []
+  /** @type {Slices} */ state = {}
+  /**
+   * The defaults as a state.
+   * @type {Slices}
+   */
+  initial = {}
+  /**
+   * What the page shows until the node has a state: a first view that the user has edited, or the
+   * last state from before a component released the document.
+   * @type {'first view' | 'last state' | undefined}
+   */
+  placeholder
+  /**
+   * A gesture with `hold`, and the state at its start. The link does not see the edits since.
+   * @type {{ base: Slices, end: HeldGesture } | undefined}
+   */
+  #held
+  /** Listeners are being told of this page's own `set`. */
+  isEditing = false
+  status = FIRST_STATUS
+  /** @type {Map<string, Attachment>} */ attachments = new Map()
+  /** @type {Set<() => void>} */ listeners = new Set()
+  /**
+   * Runs the listeners. A framework may replace it, to update all its hooks together.
+   * @param {() => void} run
+   */
+  batch = (run) => run()
+  /**
+   * What the listeners have last heard of.
+   * @type {unknown[]}
+   */
+  #notified = []
+
+  /**
+   * @param {SharedOptions<any>} options
+   * @param {LoadEngine} loadEngine
+   */
+  constructor(options, loadEngine) {
+    this.options = options
+    this.#loadEngine = loadEngine
+  }
+
+  /**
+   * Takes the options of the latest `createShared`. That may run during a render, so listeners hear
+   * of it later.
+   * @param {Handle} handle
+   */
+  define(handle) {
+    const { options } = handle
+    if (this.#phase === 'closed') this.#phase = 'idle'
+    if (this.#users.size === 0) this.#handle = handle
+    // A new handle may belong to another user.
+    if (!this.link && !this.#early && !this.#held) this.placeholder = undefined
+    this.options = options
+    this.addDefaults(defaultsOf(options.initial ?? {}))
+  }
+
+  /** @param {Defaults} defaults */
+  addDefaults(defaults) {
+    const byPath = new Map(
+      [...this.defaults, ...defaults].map((it) => [JSON.stringify(it.path), it]),
+    )
+    this.defaults = [...byPath.values()]
+    this.initial = withDefaults({}, this.defaults)
+    const keepsState = this.link || this.#held || this.placeholder
+    this.state = withDefaults(keepsState ? this.state : (this.#early?.state ?? {}), this.defaults)
+    this.#isRedefined = true
+    queueMicrotask(() => this.#applyDefinition())
+  }
+
+  #applyDefinition() {
+    if (!this.#isRedefined) return
+    this.#isRedefined = false
+    if (this.link) this.#error = null
+    this.#attempt(() => {
+      if (this.#phase !== 'open') return
+      if (this.#format === formatOf(this.options)) return this.link?.updateDefaults()
+      this.#dropHeld()
+      this.#unlink()
+      this.#open()
+    })
+  }
+
+  /**
+   * Opens the document, and returns a function that releases it.
+   * @param {Handle} handle
+   */
+  retain(handle) {
+    const user = { handle }
+    this.#users.add(user)
+    this.#chooseHandle()
+    this.#reopen()
+    if (this.#phase === 'idle' || this.#phase === 'closed') this.#loading = this.#load()
+    /** @type {Promise<void> | undefined} */
+    let released
+    return () => (released ??= this.#release(user))
+  }
+
+  #chooseHandle() {
+    const open = [...this.#users].map(({ handle }) => handle)
+    this.#handle = open.sort((a, b) => b.number - a.number)[0] ?? this.#handle
+  }
+
+  /**
+   * Takes the released link back, if its node still has pending changes of the same user. Returns
+   * whether it has.
+   */
+  #reopen() {
+    const released = this.#released
+    this.#released = undefined
+    if (!released || released.handle.isClosed) return false
+    if (this.#format !== formatOf(this.options) || !released.link.reopen()) return false
+    this.link = released.link
+    if (this.#held) this.link.hold()
+    this.#phase = 'open'
+    this.#attempt(() => this.link?.updateDefaults())
+    return true
+  }
+
+  async #load() {
+    this.#phase = 'loading'
+    this.#error = null
+    const connect = await this.#loadEngine(this.options).catch((error) => this.#fail(error))
+    this.#phase = 'idle'
+    if (!connect) return
+    this.#connect = connect
+    if (this.#users.size > 0 || this.#early) this.#attempt(() => this.#open())
+  }
+
+  #open() {
+    this.#phase = 'idle'
+    if (this.options.room && this.#early?.hasLoggedOut) {
+      this.#dropEarly(fail('NOT_SENT', 'the user logged out before Conflux had loaded'))
+    }
+    this.link = this.#connect?.(this)
+    this.#phase = 'open'
+    this.#format = formatOf(this.options)
+    const early = this.#early
+    this.#early = undefined
+    if (this.#held) this.link?.hold()
+    if (this.link) early?.send(this.link, this.defaults)
+    if (this.#earlyPresence) call(this.presence.set, this.#earlyPresence)
+    this.#earlyPresence = undefined
+  }
+
+  /** @param {{ handle: Handle }} user */
+  async #release(user) {
+    this.#users.delete(user)
+    this.#chooseHandle()
+    // Also lets unmount handlers edit, and lets a component mount again with the same node.
+    await this.#loading
+    if (this.#users.size > 0) return
+    this.#phase = 'closed'
+    this.#dropHeld()
+    if (this.#early) this.#dropEarly(this.#error ?? closed())
+    const { link, state, status } = this
+    if (link || user.handle.isClosed) this.#released = link && { link, handle: user.handle }
+    const closing = this.#unlink()
+    // React's Activity releases the document of a hidden component, and later shows that again.
+    if (link?.isSameLogin() && status.hasState && !user.handle.isClosed) {
+      this.state = state
+      this.placeholder = 'last state'
+    }
+    this.notify()
+    await closing
+    if (this.#released?.link === link) this.#released = undefined
+  }
+
+  /** Drops the state that a released document has kept. */
+  forget() {
+    if (this.link || this.#early || this.#held || !this.placeholder) return
+    this.#unlink()
+    this.notify()
+  }
+
+  #unlink() {
+    const closing = this.link?.close()
+    this.link = undefined
+    this.placeholder = undefined
+    this.state = this.initial
+    return closing
+  }
+
+  /** @param {any} error */
+  #dropEarly(error) {
+    const early = this.#early
+    this.#early = this.placeholder = undefined
+    this.state = this.initial
+    early?.rejectPerforms(error)
+    if (early?.count) this.reject(error, { dropped: early.values })
+  }
+
+  /**
+   * Runs what throws for invalid options, where no caller could catch that.
+   * @param {() => void} step
+   */
+  #attempt(step) {
+    try {
+      step()
+    } catch (error) {
+      this.#fail(error)
+    }
+    this.notify()
+  }
+
+  /** @param {any} error */
+  #fail(error) {
+    error.message = withAppPaths(error.message)
+    this.#error = error
+    report(error)
+    this.#early?.rejectPerforms(error)
+    this.notify()
+  }
+
+  /** @type {(error: any, change: RejectedChange) => void} */
+  reject(error, change) {
+    const { onRejected } = this.#handle?.options ?? {}
+    const outcome = change.estimated ? '' : 'a change was rolled back: '
+    if (onRejected) call(onRejected, error, change)
+    else console.warn(`conflux: ${outcome}${error.message}. Handle \`onRejected\``)
+  }
+
+  /** @returns {Promise<AnyNode>} */
+  loaded() {
+    this.#applyDefinition()
+    return new Promise((resolve, reject) => {
+      const check = () => {
+        if (this.link) resolve(this.link.node)
+        else if (this.#error) reject(this.#error)
+        else if (this.#phase === 'closed') reject(closed())
+        else return
+        this.listeners.delete(check)
+      }
+      this.listeners.add(check)
+      check()
+    })
+  }
+
+  async settled() {
+    this.collect()
+    await (this.link ?? this.#released?.link)?.settled()
+  }
+
+  /** Call this before an edit or a perform. */
+  #prepare() {
+    // A component's children can edit before it opens the document, which it may also never do.
+    if (this.#phase === 'idle' && this.#handle && this.#reopen())
+      setTimeout(this.retain(this.#handle))
+    this.#applyDefinition()
+  }
+
+  /** @type {(method: string, args?: unknown[], options?: unknown) => Promise<unknown>} */
+  perform(method, args, options) {
+    this.#prepare()
+    this.collect()
+    /** @type {Call} */
+    const request = { method, args: clone(args), options, resolve() {}, reject() {} }
+    const performing = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }))
+    // As with a node's `rejected` listener, the promise then needs no `catch`.
+    if (this.#handle?.options.onRejected)
+      performing.catch(
+        (error) => request.isStored || this.reject(error, { method, args: args ?? [] }),
+      )
+    if (this.link) this.link.perform(request)
+    else if (this.#error || this.#phase === 'closed')
+      request.reject(withApplied(this.#error ?? closed()))
+    else (this.#early ??= new EarlyWork()).perform(request)
+    this.link?.refresh()
+    this.notify()
+    return performing
+  }
+
+  /** @type {Presence} */
+  presence = {
+    set: (value) =>
+      this.link ? this.link.node.presence.set(value) : void (this.#earlyPresence = value),
+    update: (changes) =>
+      this.link
+        ? this.link.node.presence.update(changes)
+        : this.presence.set({ ...this.#earlyPresence, ...changes }),
+    all: () => this.link?.node.presence.all() ?? NOBODY,
+  }
+
+  /**
+   * @param {(state: Slices) => Slices} getChanges Returns top-level keys.
+   * @param {EditedView} [view] A first view that the user has edited. Only the difference is sent.
+   */
+  edit(getChanges, view) {
+    this.#prepare()
+    const shown = /** @type {Slices | undefined} */ (view?.state)
+    const changes = getChanges(shown ?? this.state)
+    const before = shown ?? this.state
+    this.link?.checks?.afterHandler()
+    if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
+    if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
+    // Edits are sent together as one difference, which would include all that the view shows.
+    if (view) this.link?.flush()
+    view?.end()
+    if (view) this.placeholder = 'first view'
+    this.state = withDefaults({ ...before, ...changes }, this.defaults)
+    if (this.#held) this.#held.base = shown ?? this.#held.base
+    else this.#send(before, changes)
+    this.notify(true)
+  }
+
+  /** @type {(before: Slices, changes: Slices) => void} */
+  #send(before, changes) {
+    if (this.link) this.link.edit(before, this.state)
+    else (this.#early ??= new EarlyWork()).edit(changes, this.placeholder && before)
+  }
+
+  /** Starts a gesture that neither sends nor receives changes, or joins the one that is running. */
+  hold() {
+    this.#prepare()
+    this.collect()
+    /** @param {boolean} isCommit */
+    const ending = (isCommit) => () => void (this.#held?.end === end && this.#endHeld(isCommit))
+    /** @type {HeldGesture} */
+    const end = Object.assign(ending(true), { cancel: ending(false) })
+    const held = (this.#held ??= { base: this.state, end })
+    this.link?.hold()
+    this.notify()
+    return held.end
+  }
+
+  /**
+   * Returns the keys that the gesture has changed, if any.
+   * @param {boolean} isCommit
+   */
+  #endHeld(isCommit) {
+    this.collect()
+    const { state } = this
+    const base = withDefaults(this.#held?.base ?? state, this.defaults)
+    const keys = Object.keys(state).filter((key) => state[key] !== base[key])
+    const changes = keys.length > 0 && pick(state, keys)
+    this.#held = undefined
+    if (!isCommit) this.state = base
+    else if (changes) this.#send(base, changes)
+    this.link?.resume()
+    this.notify()
+    return changes
+  }
+
+  /** Only the app may commit a held gesture, because its lists may contain a placeholder item. */
+  #dropHeld() {
+    const changes = this.#held && this.#endHeld(false)
+    if (changes) this.reject(closed(), { dropped: defaultsOf(changes) })
+  }
+
+  /** Takes the edits that attached stores have not announced yet. */
+  collect() {
+    for (const attachment of this.attachments.values()) attachment.share()
+  }
+
+  /** @param {() => Slices} take Returns the node's data. */
+  show(take) {
+    this.collect()
+    // The node has its keys in the order of their first edits, and the app expects that of `initial`.
+    this.state = withDefaults({ ...this.initial, ...take() }, this.defaults)
+    this.link?.checks?.findMutations()
+    this.notify()
+  }
+
+  notify(isEdit = false) {
+    const status = {
+      ...FIRST_STATUS,
+      pending: this.#early?.count ?? 0,
+      ...this.link?.status(),
+      ...(this.#error && { error: this.#error }),
+      ...(this.#held && { canUndo: false, canRedo: false }),
+    }
+    status.hasState ||= this.placeholder === 'last state'
+    if (this.#held) status.pending++
+    const isNew = Object.entries(status).some(([key, it]) => it !== Reflect.get(this.status, key))
+    if (isNew) this.status = status
+    const now = [
+      this.state,
+      this.status,
+      this.link,
+      this.#phase,
+      this.defaults,
+      this.link?.progress,
+      this.link?.host?.announced,
+    ]
+    if (now.every((value, i) => value === this.#notified[i])) return
+    this.#notified = now
+    const wasEditing = this.isEditing
+    this.isEditing ||= isEdit
+    call(this.batch, () => {
+      for (const listener of [...this.listeners]) if (this.listeners.has(listener)) call(listener)
+    })
+    this.isEditing = wasEditing
+  }
+}

@@ -1,0 +1,227 @@
+// Checks a page's edits against the judge's state, and notes which of them no longer fit.
+import { fail } from '../../common/errors.js'
+import { CHANGE, UNDO } from '../data/change.js'
+import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
+import { META, isPlain, own } from '../data/values.js'
+import { Cell } from './cell.js'
+import { conflictOf, describe } from './conflicts.js'
+import { applyDelta, isDelta } from './delta.js'
+import { Draft } from './draft.js'
+import { fingerprint, readable } from './identity.js'
+import { requireWritten } from './merge-state.js'
+import { Editor } from './operations.js'
+import { joinRuns, splitRuns } from './runs.js'
+import { hasTexts, textAfter } from './text-history.js'
+import { fitText, isTextEdit } from './text-judge.js'
+
+/** @import { Part } from '../data/parts.js' */
+/** @import { Rules, Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Change } from './merge-state.js' */
+/** @import { Edit } from './operations.js' */
+/** @import { TextEdit } from './text-history.js' */
+
+/** @param {any} step */
+const isStep = (step) => {
+  if (typeof step === 'string') return !RESERVED.includes(step)
+  return Array.isArray(step) ? step.length === 1 && isId(step[0]) : isId(step?.id)
+}
+
+/**
+ * Whether stored keys, which an undo brings back, have the shape of their value.
+ * @type {(ids: any, value: unknown, rules: Rules) => boolean}
+ */
+const isIds = (ids, value, rules) => {
+  if (ids === undefined || ids === null) return true
+  if (!isPlain(ids)) return false
+  if (typeof value === 'string' && `${Object.keys(ids)}` === 'revision')
+    return (
+      hasTexts(rules) &&
+      Number.isInteger(ids.revision) &&
+      ids.revision > 0 &&
+      ids.revision < 2 ** 48
+    )
+  /** @param {string} key */
+  const fits = (key) => own(value, key) !== undefined && isIds(ids[key], own(value, key), rules)
+  if (!Array.isArray(value)) return Object.keys(ids).every(fits)
+  const { keys = value.map((_, i) => i), items = [], ...rest } = ids
+  return (
+    Object.keys(rest).length === 0 &&
+    Array.isArray(keys) &&
+    keys.length === value.length &&
+    keys.every(isId) &&
+    Array.isArray(items) &&
+    items.every((inner, i) => isIds(inner, value[i], rules))
+  )
+}
+
+/** @type {(list: unknown, isValid: (item: any) => boolean) => boolean} */
+const isListOf = (list, isValid) => Array.isArray(list) && list.length > 0 && list.every(isValid)
+
+/** @type {(edit: any, parts: Part[], rules: Rules) => void} */
+const checkShape = (edit, parts, rules) => {
+  const hasKinds = () => Object.values(rules).some(isPlain)
+  /** @param {any} path */
+  const isPath = (path) => {
+    if (!Array.isArray(path)) return false
+    if (!parts.some(({ name, isSynced }) => isSynced && name === path[0]))
+      throw fail('REJECTED', `\`${path[0]}\` is not in \`sync\``)
+    return path.every(isStep)
+  }
+  /** @type {Record<string, () => boolean>} */
+  const shapes = {
+    set: () => isIds(edit.ids, edit.value, rules),
+    splice: () =>
+      typeof edit.text === 'string' &&
+      [edit.start, edit.end].every(Number.isInteger) &&
+      edit.start >= 0 &&
+      edit.start <= edit.end,
+    // Without a kind in the rules, a node may run a release that cannot reduce these two.
+    delta: () => hasKinds() && isDelta(edit.delta),
+    count: () =>
+      hasKinds() && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
+    text: () => isTextEdit(edit),
+    add: () =>
+      isListOf(
+        edit.items,
+        (item) => item?.length > 1 && isId(item[0]) && isIds(item[2], item[1], rules),
+      ) && edit.items.every(Array.isArray),
+    remove: () => isListOf(edit.items, (item) => Array.isArray(item) && isId(item[0])),
+    order: () => isListOf(edit.places, (place) => isListOf(place?.ids, isId)),
+    move: () => isPath(edit.to),
+  }
+  if (!isPath(edit?.path) || !own(shapes, edit.op)?.())
+    throw fail('REJECTED', 'a change has a malformed edit')
+}
+
+/** @type {(edit: Edit, cell: Cell) => unknown} */
+const writtenBy = (edit, cell) => {
+  if (edit.op === 'delta') return applyDelta(cell.value, edit.delta)
+  if (edit.op === 'count') return edit.to ?? 0
+  if (edit.op === 'text') return ''
+  return edit.op === 'set' ? edit.value : undefined
+}
+
+/**
+ * Throws if an edit would share a local property, or nest data too deeply.
+ * @type {(edit: Edit, draft: Draft) => void}
+ */
+const checkValues = (edit, draft) => {
+  const cell = draft.locate(edit.path)
+  if (!(cell instanceof Cell)) return
+  const { parent, key, scope } = cell
+  /** @type {(item: unknown, list: Scope) => boolean} */
+  const isLocalItem = (item, list) => hasLocal(item, enterItem(list, item, '*'))
+  const target = edit.op === 'move' && draft.locate(edit.to)
+  const value = writtenBy(edit, cell)
+  const isOnLocal = parent?.isObject && isLocal(parent.scope, `${key}`)
+  if (
+    hasLocal(value, scope) ||
+    (isOnLocal && value !== undefined) ||
+    (edit.op === 'add' && edit.items.some(([, item]) => isLocalItem(item, scope))) ||
+    (target instanceof Cell && isLocalItem(cell.value, target.scope))
+  )
+    throw fail('REJECTED', `\`${readable(edit.path).join('.')}\` is local, or has a local property`)
+}
+
+/**
+ * Leaves out of an undo the removal of each id whose record stays, because somebody has edited it.
+ * `ids` and `entities` would disagree otherwise.
+ * @type {(edits: Edit[], state: Slices) => Edit[]}
+ */
+const keepReferences = (edits, state) => {
+  const draft = new Draft(state)
+  const editor = new Editor(draft)
+  /** @param {Edit} edit */
+  const isRemoval = (edit) => edit.op === 'set' && edit.value === undefined
+  const kept = new Set()
+  for (const edit of edits) {
+    if (editor.apply(edit) !== 'mismatch' || !isRemoval(edit)) continue
+    const cell = draft.locate(edit.path)
+    const id = cell instanceof Cell && cell.isObject && (cell.value.id ?? cell.key)
+    if (isId(id)) kept.add(fingerprint(id))
+  }
+  return edits.filter((edit) => !(edit.op === 'set' && isRemoval(edit) && kept.has(edit.expects)))
+}
+
+/**
+ * The edits that store a page's defaults where the draft has no value. They are applied to it.
+ * @type {(defaults: unknown, draft: Draft, parts: Part[]) => Edit[]}
+ */
+const applyDefaults = (defaults, draft, parts) => {
+  if (!Array.isArray(defaults)) throw fail('REJECTED', 'a change has malformed `defaults`')
+  return defaults.flatMap((entry) => {
+    /** @type {Edit} */
+    const edit = { op: 'set', path: entry?.path, value: entry?.value, isDefault: true }
+    checkShape(edit, parts, {})
+    if (!draft.find(edit.path)?.isMissing) return []
+    checkValues(edit, draft)
+    new Editor(draft).apply(edit)
+    return edit
+  })
+}
+
+/**
+ * Returns the change to commit, and the draft after it. Throws if the change reaches outside
+ * `sync`, or is an undo that has nothing left to revert.
+ * @param {Change} change
+ * @param {Slices} state
+ * @param {Part[]} parts
+ * @param {(edit: Edit) => Edit | undefined} [wholeOf] Replaces a difference that does not
+ *   fit.
+ * @returns {[Change, Draft]}
+ */
+export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, wholeOf) => {
+  if (!Array.isArray(edits) || typeof label !== 'string')
+    throw fail('REJECTED', 'a change needs a `label` and `edits`')
+  const { rules } = state[META].merge
+  for (const edit of edits) checkShape(edit, parts, rules)
+  requireWritten(state, edits)
+  const isUndo = label === UNDO
+  const draft = new Draft(state, parts)
+  const editor = new Editor(draft)
+  const first = applyDefaults(defaults, draft, parts)
+  // Otherwise the stored value may have begun as another page's default, with other items.
+  const hasSameDefaults = first.length === defaults.length
+  const drafts = { before: new Draft(state, parts), after: draft }
+  /** @type {Pick<Change, 'dropped' | 'missed' | 'estimated'>} */
+  const reports = {}
+  /** @type {(given: TextEdit) => Edit} */
+  const placeText = (given) => {
+    const cell = draft.find(given.path)
+    const [edit, isEstimate] = fitText(given, cell, isUndo)
+    if (isEstimate) (reports.estimated ??= []).push(describe(edit))
+    if (hasTexts(rules)) return edit
+    // The edit is from before the rule was removed. A node may now run a release that lacks the kind.
+    const value = cell && textAfter(cell, edit)?.text
+    if (value !== undefined) return { op: 'set', path: edit.path, value }
+    return { op: 'set', path: edit.path, value: describe(edit).value, expects: '' }
+  }
+  // Joined first, because that can reorder hand-written edits, and the reducer gets the joined ones.
+  const packed = joinRuns(isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits))
+  const judged = splitRuns(packed).map((given) => {
+    const edit = given.op === 'text' ? placeText(given) : given
+    checkValues(edit, draft)
+    const outcome = editor.apply(edit)
+    const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
+    if (whole) return editor.apply(whole) && whole
+    const name = `${edit.path[0]}`
+    // A page sends a delta only once it has caught up, or behind a whole value that is reported.
+    const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
+    const conflict = !isUndo && conflictOf(edit, outcome, drafts, hasSameKeys && hasSameDefaults)
+    if (conflict) (reports[conflict[0]] ??= []).push(conflict[1])
+    return edit
+  })
+  if (isUndo && !editor.hasChanged)
+    throw fail('SYNC_CONFLICT', 'Somebody else has changed everything that this would undo.')
+  const isRewritten = wholeOf || packed.some(({ op }) => op === 'text')
+  return [
+    {
+      type: CHANGE,
+      label,
+      edits: [...first, ...(isRewritten ? joinRuns(judged) : packed)],
+      ...reports,
+    },
+    draft,
+  ]
+}

@@ -1,0 +1,89 @@
+// Makes and inverts the edits of a string with the kind `text`.
+import { nextId, stepIn } from '../../addons/text/edits.js'
+import { rangesOf, runsSince } from '../../addons/text/ranges.js'
+import { kindOf } from '../data/scope.js'
+import { fingerprint, nameOf } from './identity.js'
+import { canBeText, historyOf } from './text-history.js'
+
+/** @import { Range } from '../../addons/text/ranges.js' */
+/** @import { TextHistory } from '../../addons/text/spans.js' */
+/** @import { Cell } from './cell.js' */
+/** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
+/** @import { TextEdit, TextStep } from './text-history.js' */
+
+/**
+ * Whether an edit gives a text a new value, and does not move another string into its slot.
+ * @param {Edit} edit
+ * @param {Cell} cell
+ * @returns {edit is SetEdit & { value: string }}
+ */
+export const setsText = (edit, cell) =>
+  edit.op === 'set' &&
+  typeof edit.value === 'string' &&
+  !edit.seen &&
+  kindOf(cell.scope) === 'text' &&
+  canBeText(cell)
+
+/** @type {(edits?: PackedEdit[]) => TextEdit[]} */
+export const textEditsIn = (edits = []) => edits.filter((edit) => edit.op === 'text')
+
+/**
+ * Names the texts in which a change types, if it does. Such a change otherwise only sets values such as
+ * `updatedAt`.
+ * @type {(edits: PackedEdit[]) => string | undefined}
+ */
+export const typingIn = (edits) => {
+  const texts = textEditsIn(edits)
+  /** @param {PackedEdit} edit */
+  const isScalar = (edit) =>
+    edit.op === 'set' && !['object', 'undefined'].includes(typeof edit.value)
+  const isTyping = texts.length > 0 && edits.every((edit) => edit.op === 'text' || isScalar(edit))
+  return isTyping ? fingerprint(texts.map(({ path }) => nameOf(path))) : undefined
+}
+
+/** @type {(from: string, to: string, ranges: Range[]) => TextStep[]} */
+export const stepsOf = (from, to, ranges) =>
+  ranges.map(({ at, end, length }) => {
+    const step = stepIn(from, at, end, to.slice(at, at + length))
+    from = from.slice(0, at) + step.insert + from.slice(end)
+    return step
+  })
+
+/** @param {TextEdit} edit */
+export const insertedBy = ({ steps }) => steps.map(({ insert }) => insert).join('')
+
+/** @type {(step: TextStep) => TextStep} */
+export const withoutContext = ({ length, at, remove, insert }) => ({ length, at, remove, insert })
+
+/**
+ * An edit of a text as it is now, in the form that is stored.
+ * @type {(cell: Cell, edit: Pick<TextEdit, 'path' | 'id' | 'steps'>) => TextEdit}
+ */
+export const editOfCurrent = (cell, { path, id, steps }) => ({
+  op: 'text',
+  path,
+  id,
+  revision: historyOf(cell).revision,
+  seen: [],
+  steps: steps.map(withoutContext),
+})
+
+/**
+ * Reverts the edit that is about to give a cell this text. See also text-undo.js.
+ * @type {(cell: Cell, id: string, next: TextHistory) => TextEdit}
+ */
+export const invertText = (cell, id, next) => {
+  const revision = next.revision - 1
+  const opposite = /** @type {const} */ ({ both: 'both', from: 'to', to: 'from' })
+  const runs = runsSince(next, { revision, seen: [] })
+  const ranges = rangesOf(runs.map(({ length, side }) => ({ length, side: opposite[side] })))
+  return {
+    op: 'text',
+    path: cell.path,
+    id: nextId(id),
+    revision,
+    seen: [id],
+    steps: stepsOf(next.text, cell.value ?? '', ranges).map(withoutContext),
+    expects: fingerprint(next.text),
+  }
+}

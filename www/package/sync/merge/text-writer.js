@@ -1,0 +1,82 @@
+// Turns a page's new value for a text into an edit that merges.
+import { newId } from '../../addons/text/edits.js'
+import { rangesBetween, rangesOf, runsFrom, viewOf } from '../../addons/text/ranges.js'
+import { jsonBytes } from '../data/change.js'
+import { META } from '../data/values.js'
+import { Draft } from './draft.js'
+import { fingerprint, nameOf } from './identity.js'
+import { setsText, stepsOf, textEditsIn } from './text-edits.js'
+import { historyOf } from './text-history.js'
+
+/** @import { Range } from '../../addons/text/ranges.js' */
+/** @import { View } from '../../addons/text/spans.js' */
+/** @import { Link } from '../data/change.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Cell } from './cell.js' */
+/** @import { Edit, PackedEdit } from './operations.js' */
+/** @typedef {(cell: Cell, to: string) => { id: string, ranges: Range[] }} Describe */
+/**
+ * @typedef {{ from: string, to: string, ranges: Range[] }} Input What a bound field knows of an edit.
+ *   Two strings alone do not tell which of two equal characters is new.
+ */
+
+/** @type {(cell: Cell, committed?: Slices) => View} */
+export const viewAt = (cell, committed) => {
+  const stored = committed?.[META]?.merge && new Draft(committed).find(cell.path)
+  return viewOf(historyOf(cell), historyOf(stored))
+}
+
+/** @type {(input?: Input) => Describe} */
+export const newEdit = (input) => (cell, to) => {
+  const from = cell.value ?? ''
+  const isKnown = input && input.from === from && input.to === to
+  return { id: newId(), ranges: isKnown ? input.ranges : rangesBetween(from, to) }
+}
+
+/**
+ * A fold reads its ranges from the history in `result`. It keeps the id of the earlier edit, by which a
+ * bound field knows it.
+ * @type {(earlier: PackedEdit[], result: Draft) => Describe}
+ */
+export const foldedEdit = (earlier, result) => (cell, to) => {
+  const [{ revision, text }, next] = [historyOf(cell), historyOf(result.find(cell.path))]
+  if (next.text !== to) return newEdit()(cell, to)
+  const name = nameOf(cell.path)
+  const first = textEditsIn(earlier).find(({ path }) => nameOf(path) === name)
+  return {
+    id: first?.id ?? newId(),
+    ranges: rangesOf(runsFrom(next, { revision, seen: [] }, text)),
+  }
+}
+
+/**
+ * Replaces each `set` of a text among the edits that are about to be applied to a draft.
+ * @type {(edits: Edit[], draft: Draft, link: Link, describe: Describe) => Edit[]}
+ */
+export const withTextEdits = (edits, draft, link, describe) => {
+  const { committed, freshness, isConnected, maxBytes = Infinity } = link
+  // Offline, others may edit more than the history keeps, and the judge then needs the author's text.
+  // A character has up to three bytes, and each pending edit may have a copy.
+  let room = isConnected ? 0 : (link.maxBytes ?? 0) / 4 / 3
+  return edits.map((edit) => {
+    const cell = edit.op === 'set' && draft.find(edit.path)
+    if (!cell || !setsText(edit, cell)) return edit
+    const [from, view] = [cell.value ?? '', viewAt(cell, committed)]
+    const { id, ranges } = describe(cell, edit.value)
+    const [steps, expects] = [stepsOf(from, edit.value, ranges), fingerprint(from)]
+    // The steps have the deleted text too, so the new value alone may still fit.
+    if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, expects }
+    room -= from.length * (view.seen.length + 1)
+    return {
+      op: 'text',
+      path: edit.path,
+      id,
+      ...view,
+      steps,
+      expects,
+      // An app may set the same value whenever a page opens.
+      ...(freshness === 'early' && { unless: fingerprint(edit.value) }),
+      ...(room > 0 && { base: from }),
+    }
+  })
+}

@@ -1,0 +1,215 @@
+// The methods of a document. A method sees the app's state and returns the keys that change. The judge
+// turns those into an ordinary change, so the reducer, the log and older pages need no method.
+import { rangesBetween } from '../../addons/text/ranges.js'
+import { fail } from '../../common/errors.js'
+import { hostOf } from '../../common/hostof.js'
+import { claimsOf } from '../../common/login.js'
+import { checkFunction, describe, invalid } from '../../common/options.js'
+import { CHANGE, inAppTerms } from '../data/change.js'
+import { Converter } from '../data/converter.js'
+import { withDefaults } from '../data/defaults.js'
+import { enter, toShared } from '../data/scope.js'
+import { getIn, isContainer, isPlain, map, own } from '../data/values.js'
+import { Draft } from '../merge/draft.js'
+import { fingerprint } from '../merge/identity.js'
+import { shorten } from '../merge/long-values.js'
+import { editsTo } from '../merge/merge-state.js'
+import { neededDefaults, pathsOf } from '../merge/merge-writer.js'
+import { Editor } from '../merge/operations.js'
+import { joinRuns, splitRuns } from '../merge/runs.js'
+import { editOfCurrent, setsText, stepsOf } from '../merge/text-edits.js'
+import { repairRoot } from './judge.js'
+
+/** @import { AnyNode, Callback, Judge } from '../../api/context.js' */
+/** @import { Admission } from '../../common/channel.js' */
+/** @import { Performer } from '../../types/index.js' */
+/** @import { Slices } from '../data/values.js' */
+/** @import { Cell } from '../merge/cell.js' */
+/** @import { Edit } from '../merge/operations.js' */
+/** @import { Model } from './node-options.js' */
+
+/** The user of all tabs of a cluster, and of a room without tokens. */
+const ANONYMOUS = 'anonymous'
+
+/**
+ * The claims of each admission. A document's status reads them after every edit.
+ * @type {WeakMap<Admission, Record<string, unknown>>}
+ */
+const decoded = new WeakMap()
+
+/** @param {Admission} admission */
+const admittedClaims = (admission) => {
+  if (!decoded.has(admission)) decoded.set(admission, claimsOf(admission.token ?? ''))
+  return admission.claims ?? decoded.get(admission)
+}
+
+/**
+ * The user of a page. Until the room has let it in, that is the browser's last user, if any.
+ * @type {(node: AnyNode) => string | null}
+ */
+export const userOf = (node) => {
+  const { admission, journals, options } = hostOf(node) ?? {}
+  const claims = admission && admittedClaims(admission)
+  const sub = claims ? (claims.sub ?? '') : journals?.user.subject
+  if (options?.kind !== 'room' || sub === '') return ANONYMOUS
+  return sub === undefined || sub === null ? null : `${sub}`
+}
+
+/** @type {(performer: Performer, presumed?: string | null) => Performer & { user: string }} */
+export const withUser = (performer, presumed) => ({
+  ...performer,
+  user: `${performer.claims?.sub ?? presumed ?? ANONYMOUS}`,
+})
+
+/** @type {(value: any) => any} */
+const frozen = (value) => (isContainer(value) ? Object.freeze(map(value, frozen)) : value)
+
+/**
+ * The state with its defaults. Those are frozen like the rest, because all rooms share them.
+ * @type {(model: Model, state: Slices) => Slices}
+ */
+const complete = ({ defaults = [] }, state) =>
+  withDefaults(
+    state,
+    defaults
+      .filter(({ path }) => getIn(state, path) === undefined)
+      .map(({ path, value }) => ({ path, value: frozen(value) })),
+  )
+
+/**
+ * A method's `this`: its node, with the app's state and the user.
+ * @type {(node: Judge, model: Model, provisional: Slices) => Judge}
+ */
+const thisFor = (node, model, provisional) => {
+  // A new one, because a method may mutate a Map or Set that it has made.
+  const converter = new Converter(model.parts)
+  /** @param {Slices} state */
+  const read = ({ doc }) => converter.fromJson({ doc: Object.freeze({ ...doc }) }).doc
+  const members = {
+    // A page that has not connected yet knows no claims.
+    performer: withUser(node.performer, node.optimistic ? userOf(node) : null),
+    getState: () => read(complete(model, repairRoot(model, node.getState())[0])),
+    getProvisionalState: () => read(provisional),
+  }
+  return new Proxy(node, {
+    get(_, name) {
+      const member = Reflect.get(name in members ? members : node, name)
+      return typeof member === 'function' ? member.bind(node) : member
+    },
+  })
+}
+
+/**
+ * The edit of a text has the same id in the page's prediction, on which the user may go on typing.
+ * @type {(edit: Edit, cell: Cell, seed: string) => Edit}
+ */
+const asDifference = (edit, cell, seed) => {
+  if (!setsText(edit, cell)) return shorten(edit, cell)
+  const [from, to] = [cell.value ?? '', edit.value]
+  const steps = stepsOf(from, to, rangesBetween(from, to))
+  return editOfCurrent(cell, { path: edit.path, id: fingerprint(seed), steps })
+}
+
+/**
+ * The edits that give a state these values. Text that grows, such as a streamed answer, is not stored
+ * again with each of them.
+ * @type {(model: Model, state: Slices, changes: Slices, seed: string) => Edit[]}
+ */
+const editsFor = (model, state, changes, seed) => {
+  const json = new Converter(model.parts).toJson({ doc: changes }).doc
+  const after = complete(model, { doc: { ...state.doc, ...json } })
+  const draft = new Draft(state, model.parts)
+  const editor = new Editor(draft)
+  const edits = splitRuns(editsTo(state, model.parts, after, seed)).map((edit) => {
+    const cell = draft.find(edit.path)
+    const short = cell ? asDifference(edit, cell, seed) : edit
+    editor.apply(edit)
+    return short
+  })
+  // A page can give existing items the keys that these edits would use. The result must still be exact.
+  const { scope } = draft.root('doc')
+  const left = pathsOf(editsTo(draft.state, model.parts, after, seed))
+  for (const key of new Set(left.map(([, key]) => `${key}`))) {
+    const [wanted, inner] = [own(after.doc, key), enter(scope, key)]
+    edits.push({
+      op: 'set',
+      path: ['doc', key],
+      ...(wanted !== undefined && { value: toShared(wanted, inner) }),
+    })
+  }
+  return edits
+}
+
+/** @type {(node: Judge, model: Model, name: string, run: (self: Judge) => any) => unknown} */
+const judgeMethod = (node, model, name, run) => {
+  const [stored, repair] = repairRoot(model, node.getProvisionalState())
+  const state = complete(model, stored)
+  const result = run(thisFor(node, model, state))
+  // The node reports an Error and a Promise itself.
+  if (result === undefined || result === null || result instanceof Error) return result
+  if (result instanceof Promise) return result
+  if (!isPlain(result))
+    throw new TypeError(
+      `\`${name}\` must return the keys that change, and returned ${describe(result)}`,
+    )
+  const edits = inAppTerms(() => editsFor(model, state, result, node.performId))
+  if (edits.length === 0) return undefined
+  const defaults = neededDefaults(model.defaults ?? [], edits, stored)
+  const first = defaults.map((it) => ({ op: 'set', ...it, isDefault: true }))
+  // The judge copies no `method` from a page's change, so that field can be trusted.
+  return {
+    type: CHANGE,
+    label: name,
+    method: name,
+    edits: [...repair, ...first, ...joinRuns(edits)],
+  }
+}
+
+/**
+ * The node's methods for those of a document.
+ * @param {Model} model
+ * @param {() => Record<string, Callback> | undefined} current Hot reloading replaces them.
+ * @returns {Record<string, Callback>}
+ */
+export const nodeMethods = (model, current) => {
+  const methods = current() ?? {}
+  if (!isPlain(methods)) throw invalid(`\`methods\` must be an object, and is ${describe(methods)}`)
+  return map(methods, (method, name) => {
+    if (name === 'dispatch')
+      throw invalid('a document uses the name `dispatch`: rename that method')
+    checkFunction(`methods.${name}`, method)
+    /**
+     * @this {Judge}
+     * @param {unknown[]} args
+     */
+    return function (...args) {
+      const latest = current()?.[name] ?? method
+      return judgeMethod(this, model, name, (self) => latest.apply(self, args))
+    }
+  })
+}
+
+/**
+ * Keeps all changes but those of methods away from the keys in `methodsOnly`.
+ * @type {(model: Model, keys: () => readonly string[]) => NonNullable<Model['guard']>}
+ */
+export const guardKeys = (model, keys) => ({
+  admit(change) {
+    if (!Array.isArray(change.defaults)) return change
+    /** @param {any} entry */
+    const keyOf = (entry) => entry?.path?.[1]
+    const guarded = change.defaults.map(keyOf).filter((key) => keys().includes(key))
+    const ofPage = change.defaults.filter((entry) => !guarded.includes(keyOf(entry)))
+    const ofJudge = (model.defaults ?? []).filter((entry) => guarded.includes(keyOf(entry)))
+    return { ...change, defaults: [...ofPage, ...ofJudge] }
+  },
+  check(state, after) {
+    if (keys().length === 0) return
+    const [old, next] = [state, after()].map((it) => withDefaults(it, model.defaults).doc)
+    // As JSON, because a method may rely on the order of an object's keys.
+    /** @type {(a: unknown, b: unknown) => boolean} */
+    const differ = (a, b) => a !== b && JSON.stringify(a) !== JSON.stringify(b)
+    const key = keys().find((key) => differ(own(old, key), own(next, key)))
+    if (key !== undefined) throw fail('REJECTED', `only a method can change \`${key}\``)
+  },
+})

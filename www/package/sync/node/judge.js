@@ -1,0 +1,157 @@
+// The `dispatch` method of a store's node. A page decides what it sends, so the judge checks again.
+import { fail } from '../../common/errors.js'
+import { hostOf } from '../../common/hostof.js'
+import { CHANGE } from '../data/change.js'
+import { IMPORT, META, clone, decode, isPlain, pick, setIn } from '../data/values.js'
+import { judgeEdits } from '../merge/merge-judge.js'
+import { applyEdits } from '../merge/merge-state.js'
+import { applyChange, checkChange, pathsBetween } from '../patches/patch-change.js'
+import { fitChange } from '../patches/patch-fit.js'
+import { convertChange } from './old-patches.js'
+
+/** @import { AnyNode, Judge } from '../../api/context.js' */
+/** @import { SharingOptions } from '../../types/stores.js' */
+/** @import { Writer } from '../data/change.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/** @import { Edit } from '../merge/operations.js' */
+/** @import { Model } from './node-options.js' */
+/**
+ * @typedef {{ change: Action, names: string[], after: () => Slices }} Judged What to commit, the
+ *   paths of `sync` that it touches, and the state after it.
+ */
+
+/**
+ * The node's own objects. The public method would make a frozen copy first. A method on a server has
+ * no host, but the state under a symbol.
+ * @param {AnyNode} node
+ * @returns {any}
+ */
+export const provisionalOf = (node) => {
+  const host = hostOf(node)
+  if (host) return host.provisional()
+  return Reflect.get(node, Symbol.for('conflux.provisional')) ?? node.getProvisionalState()
+}
+
+/**
+ * Returns what a method returns to reject, if `validate` has refused.
+ * @type {(verdict: any, name: string) => unknown}
+ */
+const refusal = (verdict, name) => {
+  // The node reports an Error and a Promise itself.
+  if (verdict instanceof Error || verdict?.then) return verdict
+  return (
+    (verdict === false || typeof verdict === 'string') &&
+    fail('REJECTED', verdict || `${name} was rejected`)
+  )
+}
+
+const notAnObject = () => fail('REJECTED', 'a change must leave the document an object')
+
+/**
+ * The judge of an earlier release may have let a change replace a document with another value.
+ * Returns the state with an empty document in its place, and the edits that lead there.
+ * @type {(model: Model, state: Slices) => [Slices, Edit[]]}
+ */
+export const repairRoot = ({ root }, state) => {
+  if (!root || isPlain(state[root.name]) || state[META].unused.length > 0) return [state, []]
+  /** @type {Edit[]} */
+  const edits = [{ op: 'set', path: [root.name], value: {}, isDefault: true }]
+  return [applyEdits(state, edits), edits]
+}
+
+/** @type {(model: Model, action: Action, state: Slices) => Judged | undefined} */
+const judgeLoad = ({ parts, root }, action, state) => {
+  const { unused } = state[META]
+  const change = checkChange(action, parts)
+  const names = Object.keys(change.changes).filter((name) => unused.includes(name))
+  change.changes = pick(change.changes, names)
+  if (root && names.some((name) => !isPlain(change.changes[name].value))) throw notAnObject()
+  return names.length > 0
+    ? { change, names, after: () => applyChange(state, change, unused) }
+    : undefined
+}
+
+/** @type {(model: Model, action: Action, state: Slices) => Judged} */
+const judgePatches = ({ parts }, action, state) => {
+  const change = fitChange(action, state, parts)
+  const after = () => applyChange(state, change, state[META].unused)
+  return { change, names: Object.keys(change.changes), after }
+}
+
+/**
+ * @param {Model} model
+ * @param {Pick<SharingOptions<Slices>, 'validate' | 'allowImport'> & {
+ *   plain: (state: Slices) => Slices,
+ *   predict?: Writer['predict'],
+ * }} options
+ */
+export const createJudge = (model, { validate, allowImport, plain, predict }) => {
+  /** @type {(node: Judge, encoded: Action) => unknown} */
+  const judgeAction = (node, encoded) => {
+    const action = decode(encoded)
+    const isImport = action.type === IMPORT
+    if (!(isImport ? allowImport : model.accepts(action)))
+      return fail(
+        'REJECTED',
+        isImport
+          ? 'loading shared slices or keys needs `allowImport: true`'
+          : `${action.type} is not shared`,
+      )
+    const verdict =
+      validate &&
+      !node.optimistic &&
+      refusal(
+        validate(clone(action), plain(node.getProvisionalState()), node.performer, undefined),
+        action.type,
+      )
+    if (verdict || !isImport) return verdict || encoded
+    const { unused } = provisionalOf(node)[META]
+    const keys = model.keys.filter((key) => key in encoded.payload && unused.includes(key))
+    return { type: IMPORT, payload: pick(encoded.payload, keys) }
+  }
+
+  /** @type {(node: Judge, action: any, state: Slices, repair: Edit[]) => Judged} */
+  const judgeMerge = (node, action, state, repair) => {
+    const old =
+      action.edits === undefined && convertChange(action, state, model.parts, node.performId)
+    const judge = (node.optimistic && predict) || judgeEdits
+    const [change, draft] = judge(old || action, state, model.parts)
+    if (model.root && !draft.root(model.root.name).isObject) throw notAnObject()
+    change.edits.unshift(...repair)
+    if (old && old.dropped) change.dropped = old.dropped
+    /** @type {Slices | undefined} */
+    let after
+    // What is checked must be the reducer's own result, and not that of the judge's draft.
+    return { change, names: draft.names, after: () => (after ??= applyEdits(state, change.edits)) }
+  }
+
+  /** @type {(node: Judge, action: Action) => unknown} */
+  const judgeChange = (node, action) => {
+    const validates = validate && !node.optimistic
+    const current = validates ? node.getProvisionalState() : provisionalOf(node)
+    const [state, repair] = repairRoot(model, current)
+    let judged
+    if (action.isLoad) judged = judgeLoad(model, action, state)
+    else if (model.merge)
+      judged = judgeMerge(node, model.guard?.admit(action) ?? action, state, repair)
+    else judged = judgePatches(model, action, state)
+    if (judged) model.guard?.check(state, judged.after)
+    if (!judged || !validates) return judged?.change
+
+    const { change, names } = judged
+    const { unused } = state[META]
+    const stillUnused = unused.filter(/** @param {string} name */ (name) => !names.includes(name))
+    const after = setIn(judged.after(), [META, 'unused'], action.isLoad ? stillUnused : unused)
+    const summary = { type: CHANGE, label: change.label, paths: pathsBetween(names, state, after) }
+    const verdict = validate(summary, plain(state), node.performer, plain(after))
+    return refusal(verdict, change.label) || change
+  }
+
+  /**
+   * @this {Judge}
+   * @param {Action} action
+   */
+  return function dispatch(action) {
+    return action?.type === CHANGE ? judgeChange(this, action) : judgeAction(this, action)
+  }
+}

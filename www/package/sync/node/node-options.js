@@ -1,0 +1,282 @@
+// The options of a node whose state is the shared parts of a store.
+//
+// The state has its bookkeeping under `META`:
+// - `keys` and `sync`: the slices and paths that this version of the app shares. `sync` is absent
+//   if it is empty.
+// - `merge`: replaces `sync` with the option `merge` (merge/draft.js). Releases that lack the
+//   option therefore refuse the state.
+// - `unused`: those that nobody has written yet. Only these can be loaded or imported. Such a path
+//   has no value.
+// - `missed`: old actions that a migration could not reduce, because their slice is no longer
+//   shared. They wait for its return.
+import { withTraits } from '../../common/builtin.js'
+import { withoutCopy } from '../../common/listeners.js'
+import { CHANGE } from '../data/change.js'
+import { Converter } from '../data/converter.js'
+import { readParts, writeParts } from '../data/parts.js'
+import { toStorable } from '../data/scope.js'
+import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../data/values.js'
+import { foldUndos } from '../merge/fold-undos.js'
+import { canonical } from '../merge/identity.js'
+import { adopt, applyEdits, invertEdits, withBases, withOrigins } from '../merge/merge-state.js'
+import { textEditsIn } from '../merge/text-edits.js'
+import { TextUndo } from '../merge/text-undo.js'
+import { applyChange, invertChange } from '../patches/patch-change.js'
+import { createJudge } from './judge.js'
+
+/** @import { Folder } from '../../common/builtin.js' */
+/** @import { Options } from '../../types/index.js' */
+/** @import { NodeOptions, SharingOptions } from '../../types/stores.js' */
+/** @import { Writer } from '../data/change.js' */
+/** @import { Rules } from '../data/scope.js' */
+/** @import { Action, Slices } from '../data/values.js' */
+/**
+ * @typedef {object} Model
+ * @property {string[]} keys The slices that are shared by actions.
+ * @property {import('../data/parts.js').Part[]} parts Those slices, and the paths that are shared by
+ *   changes.
+ * @property {Rules} [merge] The rules of that option, if it is on.
+ * @property {Slices} initial The first value of each slice.
+ * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have
+ *   changed.
+ * @property {{
+ *   inspect(action: Action): void,
+ *   remember(result: { action: Action, before: Slices, after: Slices }): (() => void) | undefined,
+ * }} [reducer] Lets `reduce` reuse the results of the store.
+ * @property {{ offer(key: string, shown: unknown, slice: unknown): boolean }} [frozen] Says whether
+ *   the store can take a slice of the node without comparing it.
+ * @property {(action: Action) => unknown} accepts Whether an action is shared.
+ * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of
+ *   `missed` after an action.
+ * @property {(action: Action) => Action} encode Prepares an action for JSON.
+ * @property {import('../data/defaults.js').Defaults} [defaults] What the page shows for missing
+ *   values. Such a page sends no first values.
+ * @property {{ name: string, read(value: Slices): Slices }} [root] The app knows only what is inside
+ *   this path, which starts as an empty object. `read` adds the defaults.
+ * @property {{
+ *   admit(change: Action): Action,
+ *   check(state: Slices, after: () => Slices): void,
+ * }} [guard] `admit` gives a page's change the judge's own defaults. `check` may throw to reject it.
+ */
+
+/** @typedef {NodeOptions<any> & SharingOptions<any>} StoreOptions */
+
+/**
+ * An action from the log, as the app knows it. A change is JSON already.
+ * @type {(encoded: any) => any}
+ */
+export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : decode(encoded))
+
+/** @param {any} action */
+export const isChange = (action) => action?.type === CHANGE
+
+/** @param {any} action */
+const hasEdits = (action) => isChange(action) && Array.isArray(action.edits)
+
+/**
+ * Applies a change. The state has all the rules for that, so it needs no options of the app.
+ * @type {(state: Slices, change: any) => Slices}
+ */
+export const reduceChange = (state, change) => {
+  if (change.edits) return applyEdits(state, change.edits)
+  /** @type {{ unused?: string[], merge?: object }} */
+  const { unused = [], merge } = state[META] ?? {}
+  const loaded = unused.filter((name) => Object.hasOwn(change.changes, name))
+  const next = applyChange(state, change, unused)
+  const stillUnused = unused.filter((name) => !loaded.includes(name))
+  return setIn(merge ? withBases(next, loaded) : next, [META, 'unused'], stillUnused)
+}
+
+/** @typedef {['dispatch', [any]]} Inverse */
+
+/** @type {(action: any, before: Slices) => Inverse | null} */
+const invert = (action, before) => {
+  if (action?.type !== CHANGE || action.isLoad) return null
+  const inverse = action.edits ? invertEdits(action, before) : invertChange(action, before)
+  return inverse ? ['dispatch', [inverse]] : null
+}
+
+/** @type {(committed: () => Slices) => Folder} */
+const createFolder = (committed) => {
+  const texts = new TextUndo(committed)
+  return {
+    follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
+    needsFold: ([, [undo]]) => textEditsIn(undo.edits).length > 0,
+    fold(inverses, state, maxBytes) {
+      const undos = inverses.map(([, [undo]]) => undo)
+      const folded = foldUndos(undos, state, maxBytes, texts)
+      return folded && ['dispatch', [folded]]
+    },
+  }
+}
+
+/** `invert` for `createUndo`. */
+export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy(invert), {
+  createFolder,
+})
+
+/**
+ * @param {Model} model
+ * @param {StoreOptions} options
+ * @param {{
+ *   defaults?: () => Slices,
+ *   constants?: Slices,
+ *   predict?: Writer['predict'],
+ *   flush?: () => void,
+ *   texts?: unknown,
+ *   ready?: () => Promise<void>,
+ *   changeMigrator?: (model: Model, migrate: any, reduce: any) => unknown,
+ * }} page What a store adds. `defaults` returns the app's whole state before any action. A
+ *   server has that in `constants` too, because it cannot have come from a user's storage.
+ * @returns {Options<any, any>}
+ */
+export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
+  // The store shows `model.initial`, where the app could mutate it.
+  const initial = clone(model.initial)
+  const { root } = model
+  const keys = [...model.keys].sort()
+  const synced = model.parts.filter(({ isSynced }) => isSynced)
+  const sync = model.merge ? [] : synced.map(({ name }) => name).sort()
+  const converter = new Converter(synced)
+  const ofServer = converter.toJson(readParts(synced, page.constants))
+  const constants = Object.fromEntries(
+    synced.flatMap(({ name, scope }) =>
+      isEmpty(ofServer[name]) ? [] : [[name, toStorable(ofServer[name], scope)]],
+    ),
+  )
+  /** @type {(state: Slices, unused: string[], missed: Action[], merge?: object) => Slices} */
+  const withMeta = (state, unused, missed, merge = state[META]?.merge) => ({
+    ...state,
+    [META]: { keys, ...(sync.length > 0 && { sync }), ...(merge && { merge }), unused, missed },
+  })
+
+  /** @type {(state: Slices, encoded: any) => Slices} */
+  const apply = (state, encoded) => {
+    /** @type {{ unused?: string[], missed?: Action[] }} */
+    const { unused = [], missed = [] } = state[META] ?? {}
+    if (isChange(encoded)) {
+      const next = reduceChange(state, encoded)
+      return encoded.edits ? next : withMeta(next, next[META].unused, missed)
+    }
+    const action = decode(encoded)
+    const changes = action.type === IMPORT ? action.payload : model.reduce(state, action)
+    /** @param {string} key */
+    const isUnused = (key) => !(key in changes) || changes[key] === state[key]
+    return withMeta(
+      { ...state, ...changes },
+      unused.filter(isUnused),
+      model.missed?.(state, action, encoded) ?? [],
+    )
+  }
+
+  /**
+   * A state of this version. `old` is the one that it was migrated from.
+   * @type {(given: Slices, old?: Slices) => Slices}
+   */
+  const complete = (given, old) => {
+    const unused = [
+      ...keys.filter((key) => !(key in given)),
+      ...synced.flatMap(({ name, path }) => (getIn(given, path) === undefined ? name : [])).sort(),
+    ]
+    const [slices, adopted] = model.merge
+      ? adopt(converter.stateToJson(given), synced, model.merge, old)
+      : [given]
+    const merge = adopted && withOrigins(adopted, old?.[META]?.merge, constants)
+    /** @type {Action[]} */
+    const missed = old?.[META]?.missed ?? []
+    return missed.reduce(apply, withMeta({ ...initial, ...slices }, unused, [], merge))
+  }
+
+  /**
+   * The state as the app knows it: without bookkeeping, and with the defaults of unwritten paths.
+   * @param {Slices} state
+   */
+  const plain = ({ [META]: meta, ...json }) => {
+    const slices = converter.stateFromJson(json)
+    if (root) return root.read(slices[root.name])
+    const unwritten = synced.filter(({ name }) => meta?.unused.includes(name))
+    const defaults = unwritten.length > 0 && page.defaults?.()
+    return defaults ? writeParts(unwritten, slices, clone(readParts(unwritten, defaults))) : slices
+  }
+
+  for (const name of /** @type {const} */ (['serialize', 'deserialize'])) {
+    const convert = /** @type {(slices: Slices) => Slices} */ (options[name])
+    /** @param {any} state */
+    options[name] &&= ({ [META]: meta, ...slices }) => ({
+      ...convert(slices),
+      [META]: meta,
+    })
+  }
+  const dispatch = createJudge(model, { validate, allowImport, plain, predict: page.predict })
+  /** @type {(state: Slices, action: any) => Slices} */
+  const reduce = (state, action) =>
+    action ? apply(state, action) : complete(root ? { [root.name]: {} } : {})
+  return {
+    ...options,
+    methods: {
+      ...options.methods,
+      dispatch: withTraits(dispatch, validate ? {} : { isOwn: hasEdits }),
+    },
+    reduce: withTraits(reduce, {
+      isOwn: hasEdits,
+      isImmutable: Boolean(model.merge) && keys.length === 0,
+    }),
+    /**
+     * @param {Slices} state
+     * @param {number} from
+     */
+    migrate(state, from) {
+      const slices = setIn(state, [META], undefined)
+      // `migrate` may mutate, and the keys of items are found by comparing.
+      const given = migrate && state[META]?.merge ? clone(slices) : slices
+      return complete(setIn(migrate?.(given, from) ?? given, [META], undefined), state)
+    },
+    [Symbol.for('conflux.hooks')]: {
+      flush: page.flush,
+      ready: page.ready,
+      texts: page.texts,
+      migrateChanges: migrate && page.changeMigrator?.(model, migrate, apply),
+      plain,
+      isDocument: Boolean(root),
+      /** @param {Slices} state */
+      mirror: (state) =>
+        root
+          ? converter.toJson({ [root.name]: plain(state) })[root.name]
+          : setIn(state, [META, 'merge'], undefined),
+      /** @param {Slices} seed The app's data, or a state that was mirrored. */
+      seed({ [META]: meta, ...slices }) {
+        if (root) return complete({ [root.name]: slices })
+        const written = Object.keys(slices).filter(
+          (key) => !(keys.includes(key) && meta?.unused?.includes(key)),
+        )
+        return complete(pick(slices, written), { [META]: { missed: meta?.missed } })
+      },
+      isChange,
+      // The core tries to migrate first only if an action between the changes needs that.
+      /**
+       * @param {Action} action
+       * @param {boolean} isMigrated
+       */
+      replay(action, isMigrated) {
+        const changesState = migrate || model.merge || action.edits
+        if (changesState && isMigrated && action.type === CHANGE)
+          throw new Error('a change of an older version needs the state of that version')
+      },
+      // With other reducers this node would replay the log to another state, and could make that
+      // the cluster's.
+      /** @param {Slices} state */
+      load(state) {
+        const { keys: storedKeys, sync: storedSync, merge } = state[META] ?? {}
+        for (const [what, stored = [], mine] of [
+          ['shared keys', storedKeys, keys],
+          ['synced paths', merge?.paths ?? storedSync, synced.map(({ name }) => name).sort()],
+        ]) {
+          if (`${stored}` !== `${mine}`)
+            throw new Error(`the ${what} changed from [${stored}] to [${mine}]: raise \`version\``)
+        }
+        if (canonical(merge?.rules) !== canonical(model.merge))
+          throw new Error('the option `merge` has changed: raise `version`')
+      },
+    },
+  }
+}

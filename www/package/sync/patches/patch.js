@@ -1,0 +1,238 @@
+// The difference between two values, in a form that also applies to a value that others have
+// changed meanwhile.
+//
+// Objects merge by key, and arrays whose items have unique ids by id. Any other value is replaced
+// whole. A patch for something that no longer exists does nothing. Patches are stored in the log,
+// so `applyPatch` must never change its results. With the option `merge`, pages send edits instead:
+// see merge/.
+import { fail } from '../../common/errors.js'
+import { placesOf, reorder } from '../data/order.js'
+import {
+  enter,
+  enterShared,
+  idOf,
+  isEqual,
+  isId,
+  isLocal,
+  pathOf,
+  toShared,
+} from '../data/scope.js'
+import { isPlain, isSameKind, own } from '../data/values.js'
+
+/** @import { Place } from '../data/order.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
+/**
+ * One of three forms. `fields` changes an object. `items` and `places` change an array. Otherwise
+ * it sets `value`, or without one deletes. With `expects`, which has the previous value or is
+ * empty, it fails if that value has changed.
+ * @typedef {{
+ *   fields?: Record<string, Patch>,
+ *   items?: [Id, Patch][],
+ *   places?: Place[],
+ *   value?: any,
+ *   expects?: unknown[],
+ * }} Patch
+ */
+/**
+ * @typedef {object} Observer
+ * @property {(before: unknown, after: unknown, scope: Scope) => boolean} [guards] Called for each
+ *   value that is replaced whole. Returns whether that gets `expects`.
+ * @property {(before: any, after: any, scope: Scope) => void} [changes] Called for each object that
+ *   is changed by key, unless it is an item of an array.
+ */
+
+/**
+ * An array's items by id, if each has its own.
+ * @type {(list: unknown, scope: Scope) => Map<Id, any> | undefined}
+ */
+export const byId = (list, scope) => {
+  if (!Array.isArray(list)) return undefined
+  const items = new Map()
+  for (const item of list) items.set(idOf(item, scope), item)
+  return items.size === list.length && !items.has(undefined) ? items : undefined
+}
+
+/**
+ * Returns `undefined` if nothing shared has changed.
+ * @type {(before: any, after: any, scope: Scope, observer?: Observer) => Patch | undefined}
+ */
+export const diff = (before, after, scope, observer) => {
+  if (before === after) return undefined
+  if (isPlain(before) && isPlain(after)) {
+    const patch = diffObjects(before, after, scope, observer)
+    if (patch) observer?.changes?.(before, after, scope)
+    return patch
+  }
+  const old = Array.isArray(after) && byId(before, scope)
+  const items = old && byId(after, scope)
+  if (old && items) return diffLists(old, items, scope, observer)
+  if (isEqual(before, after, scope)) return undefined
+  const patch = replacement(after, scope)
+  return observer?.guards?.(before, after, scope)
+    ? { ...patch, expects: Object.values(replacement(before, scope)) }
+    : patch
+}
+
+/** @type {(value: unknown, scope: Scope) => Patch} */
+export const replacement = (value, scope) =>
+  value === undefined ? {} : { value: toShared(value, scope) }
+
+/**
+ * @type {(
+ *   before: Record<string, any>,
+ *   after: Record<string, any>,
+ *   scope: Scope,
+ *   observer?: Observer,
+ * ) => Patch | undefined}
+ */
+const diffObjects = (before, after, scope, observer) => {
+  const changed = Object.keys(after).filter((key) => after[key] !== before[key])
+  const removed = Object.keys(before).filter((key) => !Object.hasOwn(after, key))
+  /** @type {Record<string, Patch> | undefined} */
+  let fields
+  for (const key of [...changed, ...removed]) {
+    const patch = isLocal(scope, key)
+      ? undefined
+      : diff(own(before, key), own(after, key), enterShared(scope, key), observer)
+    if (patch) (fields ??= {})[key] = patch
+  }
+  return fields && { fields }
+}
+
+/**
+ * @type {(
+ *   before: Map<Id, any>,
+ *   after: Map<Id, any>,
+ *   scope: Scope,
+ *   observer?: Observer,
+ * ) => Patch | undefined}
+ */
+const diffLists = (before, after, scope, observer) => {
+  const ids = [...after.keys()]
+  /** @type {[Id, Patch][]} */
+  const items = []
+  for (const id of [...ids, ...[...before.keys()].filter((id) => !after.has(id))]) {
+    const [old, item] = [before.get(id), after.get(id)]
+    const diffItem = isPlain(old) && isPlain(item) ? diffObjects : diff
+    const patch = old === item ? undefined : diffItem(old, item, enter(scope, id), observer)
+    if (patch) items.push([id, patch])
+  }
+  const places = placesOf([...before.keys()], ids)
+  return items.length + places.length > 0 ? { items, places } : undefined
+}
+
+/** @type {(scope: Scope, problem: string) => Error} */
+const conflict = (scope, problem) =>
+  fail('REDUCER_FAILED', `\`${pathOf(scope).join('.')}\` ${problem}`)
+
+/**
+ * Returns the patched value, which shares all unchanged parts. With `isStrict`, a patch for
+ * something that does not exist throws.
+ * @type {(current: any, patch: Patch, scope: Scope, isStrict?: boolean) => any}
+ */
+export const applyPatch = (current, patch, scope, isStrict) => {
+  if (!patch.fields && !patch.items) return replace(current, patch, scope)
+  if (patch.fields && isPlain(current)) return patchObject(current, patch.fields, scope, isStrict)
+  const items = patch.items && byId(current, scope)
+  if (items) return patchList(items, patch, scope, isStrict)
+  if (isStrict)
+    throw conflict(scope, 'is not in the shared state, so this change cannot be applied')
+  return current
+}
+
+/** @type {(current: any, patch: Patch, scope: Scope) => any} */
+const replace = (current, { value, expects }, scope) => {
+  if (expects && !isEqual(current, expects[0]) && !isEqual(current, value)) {
+    throw conflict(
+      scope,
+      'has a different value in the shared state than this change expects, so it is not overwritten',
+    )
+  }
+  // `diff` would have descended into two such values, so another page has created this one
+  // meanwhile. Both are kept.
+  const isMergeable =
+    isSameKind(current, value) && (isPlain(value) || (byId(current, scope) && byId(value, scope)))
+  if (!isMergeable) return value
+  const additions = diff(isPlain(value) ? {} : [], value, scope)
+  return additions ? applyPatch(current, additions, scope) : current
+}
+
+/**
+ * @type {(
+ *   object: Record<string, any>,
+ *   fields: Record<string, Patch>,
+ *   scope: Scope,
+ *   isStrict?: boolean,
+ * ) => any}
+ */
+const patchObject = (object, fields, scope, isStrict) => {
+  const next = { ...object }
+  for (const [key, patch] of Object.entries(fields)) {
+    const value = applyPatch(own(object, key), patch, enterShared(scope, key), isStrict)
+    if (value === undefined) delete next[key]
+    else next[key] = value
+  }
+  return next
+}
+
+/** @type {(list: Map<Id, any>, patch: Patch, scope: Scope, isStrict?: boolean) => any[]} */
+const patchList = (list, { items = [], places = [] }, scope, isStrict) => {
+  for (const [id, patch] of items) {
+    const item = applyPatch(list.get(id), patch, enter(scope, id), isStrict)
+    if (item === undefined) list.delete(id)
+    else if (idOf(item, scope) === id) list.set(id, item)
+    else throw conflict(enter(scope, id), 'would get a different id')
+  }
+  return places.length > 0
+    ? reorder([...list.keys()], places).flatMap((id) => (list.has(id) ? [list.get(id)] : []))
+    : [...list.values()]
+}
+
+/**
+ * The path of each value that a patch sets, deletes or moves.
+ * @type {(patch: Patch, path: string[]) => string[][]}
+ */
+export const changedPaths = ({ fields, items, places = [] }, path) => {
+  if (fields)
+    return Object.entries(fields).flatMap(([key, patch]) => changedPaths(patch, [...path, key]))
+  if (!items) return [path]
+  const placed = new Set(places.flatMap(({ ids }) => ids))
+  const edited = items.flatMap(([id, patch]) =>
+    placed.has(id) && 'value' in patch ? [] : changedPaths(patch, [...path, `${id}`]),
+  )
+  return [...edited, ...[...placed].map((id) => [...path, `${id}`])]
+}
+
+/**
+ * Throws unless a patch from another page is well-formed and leaves local properties alone.
+ * @type {(patch: any, scope: Scope) => void}
+ */
+export const checkPatch = (patch, scope) => {
+  /** @type {(isValid: unknown, problem?: string) => void} */
+  const require = (isValid, problem = 'has a malformed change') => {
+    if (!isValid) throw fail('REJECTED', `\`${pathOf(scope).join('.')}\` ${problem}`)
+  }
+  /** @param {string[]} keys */
+  const hasOnly = (...keys) => Object.keys(patch).every((key) => keys.includes(key))
+  require(isPlain(patch))
+  if ('fields' in patch) {
+    require(hasOnly('fields') && isPlain(patch.fields))
+    for (const [key, field] of Object.entries(patch.fields)) {
+      require(!isLocal(scope, key), `has a change to \`${key}\`, which is local`)
+      checkPatch(field, enterShared(scope, key))
+    }
+  } else if ('items' in patch) {
+    require(hasOnly('items', 'places') && Array.isArray(patch.items) && Array.isArray(patch.places))
+    for (const place of patch.places) require(Array.isArray(place?.ids))
+    for (const item of patch.items) {
+      require(Array.isArray(item) && isId(item[0]))
+      checkPatch(item[1], enter(scope, item[0]))
+    }
+  } else {
+    require(hasOnly('value', 'expects'))
+    require(isEqual(
+      replacement(patch.value, scope).value,
+      patch.value,
+    ), 'has a value with a local property')
+  }
+}
