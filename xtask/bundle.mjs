@@ -12,22 +12,22 @@ const ENTRIES = ['browser.js', 'inline.js', 'slim.js', 'offline.js']
 /** What conflux.js exports for them, by source file. */
 const SHARED = {
   './conflux.js': 'default, initSync, CoreNode',
-  './downloadcore.js': 'downloadCore',
+  './download-core.js': 'downloadCore',
   './shell.js': 'createConflux',
   './platform.js': 'browser',
   './args.js': 'decodeArgs, encodeArgs, keepUndefined, withNulls',
   './backoff.js': 'backoff',
-  './bytetext.js': 'toBytes, toText',
+  './byte-text.js': 'toBytes, toText',
   './errors.js': 'INTERRUPTIONS, cannotLoad, fail, report',
   './channel.js': 'drawSecret, joined',
   './database.js': 'CONFLICT, Database, OVER, databaseNames, within',
-  './filedatabase.js': 'endFilesLogin',
+  './file-database.js': 'endFilesLogin',
   './indexeddb.js': 'claim',
   './journal.js': 'lockName',
   './journal-state.js': 'transition',
   './user.js': 'User',
   './tails.js': 'keysWith, queueName, readAll, readTails, removeTail, writeTail',
-  './weblock.js': 'tryLock',
+  './web-lock.js': 'tryLock',
 }
 /** These must not load the core, so each has its own copy of the stateless helpers. */
 const STANDALONE = [
@@ -56,7 +56,7 @@ const keepDynamicImports = {
     ),
 }
 /** Published only as part of a CommonJS bundle. */
-const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redisnames.js']
+const NODE_ONLY = ['memoryroom.js', 'redis.js', 'redis-names.js']
 
 /**
  * Imports these source files from conflux.js.
@@ -112,7 +112,7 @@ export const bundle = async (folder) => {
       ...common,
       entryPoints: ['sharedengine.js'],
       outdir: '.',
-      plugins: [useShared(['./downloadcore.js'])],
+      plugins: [useShared(['./download-core.js'])],
     }),
     build({ ...common, entryPoints: STANDALONE, outdir: '.', external: ['yjs', 'y-protocols'] }),
     build({

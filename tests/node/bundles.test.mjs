@@ -120,13 +120,13 @@ it("files, history, journals and bindings reach a node's inside only through its
     users.sort(),
     [
       'addons/effects.js',
-      'addons/startover.js',
+      'addons/start-over.js',
       'addons/yjs/compaction.js',
       // These two only give a stand-in for a node a host.
-      'addons/yjs/documentnode.js',
+      'addons/yjs/document-node.js',
       'bindings/first-view.js',
       'common/finishing.js',
-      'common/hostof.js',
+      'common/host-of.js',
       'common/release.js',
       'entries/background.js',
       'server/isolate.js',
@@ -145,7 +145,7 @@ it('only four source files use the IndexedDB API, apart from feature detection',
   assert.deepEqual(
     users.sort(),
     [
-      'history/tabhistory.js',
+      'history/tab-history.js',
       'storage/database.js',
       'storage/indexeddb.js',
       'storage/nodes.js',
@@ -200,7 +200,7 @@ it('the main entry has no binding and no add-on', () => {
   const bundled = ['conflux', 'browser'].flatMap(
     (name) => JSON.parse(read(`${name}.js.map`)).sources,
   )
-  assert.ok(names.includes('textfield.js'))
+  assert.ok(names.includes('text-field.js'))
   assert.deepEqual(
     bundled.filter((name) => names.includes(name)),
     [],

@@ -10,7 +10,7 @@ import { closeAll, cluster, imported as conflux, leaderOf } from './support.mjs'
 
 const load = (name) => import(pathToFileURL(path.join(modulesDir, name)).href)
 const { stringify } = await load('stringify.js')
-const { createViews } = await load('views.js')
+const { createViews } = await load('frozen-copies.js')
 
 const methods = { dispatch: (action) => action }
 const open = (t, options) => {

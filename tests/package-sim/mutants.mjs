@@ -45,7 +45,7 @@ const FILES = {
   'timer.js': ['tabs-alone', 'few', 'all'],
   'ports.js': ['tabs-alone', 'few', 'all'],
   'browser.js': ['few'],
-  'downloadcore.js': ['few'],
+  'download-core.js': ['few'],
   'files.cjs': ['files-alone', 'files'],
   'folderlock.cjs': ['files-alone', 'deployments'],
   'sharedserver.cjs': ['shared-server', 'channels'],
@@ -54,12 +54,12 @@ const FILES = {
   'options.js': ['shell-alone', 'api'],
   'stringify.js': ['large-states', 'files'],
   'saver.js': ['large-states', 'files'],
-  'views.js': ['mutation', 'large-states'],
+  'frozen-copies.js': ['mutation', 'large-states'],
   'machine.js': ['shell-alone', 'mutation', 'api', 'few', 'files', 'all'],
   'presence.js': ['shell-alone', 'presence'],
   'tickets.js': ['shell-alone', 'api', 'few'],
   ...Object.fromEntries(
-    ['shell', 'context', 'events', 'guard', 'hooks', 'schedule', 'shutdown', 'startup', 'stoppedcore', 'transport']
+    ['shell', 'context', 'events', 'guard', 'hooks', 'schedule', 'shutdown', 'startup', 'stopped-core', 'transport']
       .map((name) => [`${name}.js`, ['shell-alone', 'storage-faults', 'api', 'crash', 'few', 'cluster', 'bindings', 'files', 'parity', 'all']]),
   ),
   'websocket.js': ['websocket-alone', 'channels', 'rooms'],

@@ -2,11 +2,11 @@
 // simulated network faults. It is a custom element. In development it can also start over.
 import { isDevelopment } from '../common/development.js'
 import { make } from '../common/dom.js'
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { claimsOf } from '../common/login.js'
 import { invalid } from '../common/options.js'
 import { internalsOf, nodeOf, watchNode } from '../common/source.js'
-import { canStartOver, followStartOver, startOver } from './startover.js'
+import { canStartOver, followStartOver, startOver } from './start-over.js'
 
 /** @import { Commit, Node as ConfluxNode } from '../types/index.js' */
 /** @typedef {ConfluxNode<any, any>} AnyNode */

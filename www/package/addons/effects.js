@@ -2,7 +2,7 @@
 // outbox. The leader or judge runs each item that is due, and then performs a method that removes it.
 import { backoff } from '../common/backoff.js'
 import { fail, report } from '../common/errors.js'
-import { contextOf } from '../common/hostof.js'
+import { contextOf } from '../common/host-of.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
 import { followNode } from '../common/source.js'
 

@@ -5,7 +5,7 @@
 // only when the real action is known (`sendAs`): the judge may reject the perform, or give a new
 // item another id than predicted.
 import { TYPING, traitsOf } from '../common/builtin.js'
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { wantsCopy, withoutCopy } from '../common/listeners.js'
 import { checkFunction, describe, invalid } from '../common/options.js'
 

@@ -7,7 +7,7 @@ import { NodeHost } from './host.js'
 import { Machine } from './machine.js'
 import { Presence } from './presence.js'
 import { ReplayPacer } from './pacer.js'
-import { ABSENT_CORE } from './stoppedcore.js'
+import { ABSENT_CORE } from './stopped-core.js'
 import { Tickets } from './tickets.js'
 
 /** @import { browser } from '../browser/platform.js' */
@@ -57,7 +57,7 @@ export const EVENTS = /** @type {const} */ ([
 ])
 
 export class Context {
-  /** Absent, running or stopped: see stoppedcore.js. */
+  /** Absent, running or stopped: see stopped-core.js. */
   core = ABSENT_CORE
   /**
    * Held until freed, because garbage collection would call into a core that may have crashed.

@@ -7,7 +7,7 @@ import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { createSaver } from './saver.js'
-import { createViews } from './views.js'
+import { createViews } from './frozen-copies.js'
 
 /** @import { TextAccess } from '../sync/connection/text-access.js' */
 /** @import { AppOptions } from '../common/options.js' */
@@ -239,7 +239,7 @@ export class Machine {
   }
 
   /**
-   * A frozen copy of a state, if views.js makes one. That also finds a reducer that mutates.
+   * A frozen copy of a state, if frozen-copies.js makes one. That also finds a reducer that mutates.
    * @param {unknown} state
    * @returns {any}
    */

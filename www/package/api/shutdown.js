@@ -2,7 +2,7 @@
 import { fail, report } from '../common/errors.js'
 import { emitPending, notice } from './events.js'
 import { crashed } from './guard.js'
-import { stoppedCore } from './stoppedcore.js'
+import { stoppedCore } from './stopped-core.js'
 
 /** @import { Status } from '../types/index.js' */
 /** @import { Context } from './context.js' */

@@ -1,6 +1,6 @@
 // What the bindings for all frameworks share: what of a node they show, and how a selection stays
 // the same value.
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
 import { internalsOf, isShared, nodeOf, watchPresence } from '../common/source.js'
 
@@ -9,7 +9,7 @@ export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'
 export { idsOf, itemOf, setItem } from './record-sources.js'
-export { viewOf } from './viewsource.js'
+export { viewOf } from './private-view-source.js'
 export { avatars } from '../addons/people/avatars.js'
 export { cursors } from '../addons/people/cursors.js'
 

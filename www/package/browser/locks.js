@@ -1,5 +1,5 @@
 // The locks of a cluster's nodes (Web Locks): who has a node's lock may run the node.
-import { requestLock } from '../common/weblock.js'
+import { requestLock } from '../common/web-lock.js'
 
 /** @import { Answers } from '../types/asks.js' */
 

@@ -5,7 +5,7 @@
 // generation are ignored.
 import { fail } from '../common/errors.js'
 import { OVER, databaseNames, deleteDatabase, describe, historyName } from '../storage/database.js'
-import { clearFiles } from '../storage/filedatabase.js'
+import { clearFiles } from '../storage/file-database.js'
 import { Locks } from './locks.js'
 import { NodeStore, isNode, mergeBatches } from '../storage/nodes.js'
 import { MIGRATE_OR_START_OVER, explain } from '../storage/owner.js'

@@ -59,7 +59,7 @@ class Room {
   }
 
   /**
-   * Stands in for a server's route (server/viewroute.js).
+   * Stands in for a server's route (server/view-route.js).
    * @type {(room: string, claims: Record<string, unknown>) => ReturnType<NonNullable<Admission['view']>>}
    */
   async view(room, claims) {

@@ -2,7 +2,7 @@
 import { backoff } from '../common/backoff.js'
 import { bytes, outage, place, requirePeer } from '../common/channel.js'
 import { fail } from '../common/errors.js'
-import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redisnames.js'
+import { hasLegacyNodes, prefixOf, subscriptionsOf } from './redis-names.js'
 
 /** @import { RedisClientType } from 'redis' */
 /** @import { Channel, Platform, Report } from '../common/channel.js' */

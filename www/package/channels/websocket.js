@@ -5,7 +5,7 @@ import { GATE, REFUSALS, bytes, drawSecret, joined, place, unreachable } from '.
 import { CONNECTING } from '../common/connecting.js'
 import { fail } from '../common/errors.js'
 import { loginStamp, subjectOf } from '../common/login.js'
-import { httpUrl, parseJson } from '../common/relayhttp.js'
+import { httpUrl, parseJson } from '../common/relay-http.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
 import { Tokens } from './tokens.js'

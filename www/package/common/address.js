@@ -2,7 +2,7 @@
 // server (server/gateway.js).
 import { isDevelopment } from './development.js'
 import { describe, invalid } from './options.js'
-import { TOKEN_HEADER } from './relayhttp.js'
+import { TOKEN_HEADER } from './relay-http.js'
 
 /** @import { ServerChannel } from '../types/index.js' */
 
@@ -74,7 +74,7 @@ const fetchToken = async (route, { room, headers }) => {
 }
 
 /**
- * A channel's token function. It notes what the server has announced, for relayhttp.js. With
+ * A channel's token function. It notes what the server has announced, for relay-http.js. With
  * `forRoom`, files are copied from other rooms.
  * @type {(route: string, channel: ServerChannel) => () => Promise<string>}
  */

@@ -1,7 +1,7 @@
 // What all channels are, and what several of them need.
 import { fail } from './errors.js'
 
-/** @import { Answer } from '../bindings/requestview.js' */
+/** @import { Answer } from '../bindings/request-view.js' */
 /** @import { Options, Sealer, Status } from '../types/index.js' */
 
 /** @typedef {(frame: Uint8Array) => void} Receive */

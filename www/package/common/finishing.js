@@ -1,5 +1,5 @@
 // Nodes that the app has left and that finish their pending performs in the background.
-import { contextOf } from './hostof.js'
+import { contextOf } from './host-of.js'
 
 /** @import { PlainOptions } from './options.js' */
 /** @import { AnyNode, Context } from '../api/context.js' */

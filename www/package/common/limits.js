@@ -1,5 +1,5 @@
 // The size limit of a node's performs and actions, for add-ons that have to stay below it.
-import { hostOf } from './hostof.js'
+import { hostOf } from './host-of.js'
 
 /**
  * In bytes, as src/store/config.rs computes it. The relay's part is known only once the node has

@@ -1,4 +1,4 @@
-// Lets the package's own callbacks do without the frozen copy of a state (api/views.js). Such a
+// Lets the package's own callbacks do without the frozen copy of a state (api/frozen-copies.js). Such a
 // listener of `provisional` gets no state, and an `onPredict` or `invert` gets the node's own.
 
 const WITHOUT_COPY = Symbol.for('conflux.withoutState')

@@ -2,7 +2,7 @@
 // finish there.
 import { call, fail, withApplied } from './errors.js'
 import { finish, jobs } from './finishing.js'
-import { contextOf } from './hostof.js'
+import { contextOf } from './host-of.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 

@@ -1,6 +1,6 @@
 // The entry for a backend in another process than its room server. It loads no WebAssembly.
 import { checkNames, describe, invalid } from '../common/options.js'
-import { toAppState } from '../server/appstate.js'
+import { toAppState } from '../server/app-state.js'
 import { createClient } from '../server/client.js'
 import { signerFor } from '../server/sign.js'
 

@@ -1,5 +1,5 @@
 // The entry for trusted backends. Node.js only.
-import { AppServer } from '../server/appserver.js'
+import { AppServer } from '../server/app-server.js'
 import { Service } from '../server/service.js'
 import conflux from './node.cjs'
 

@@ -1,7 +1,7 @@
 // The entry `conflux-wasm/shared` for browsers. It imports the engine on demand, so that a page
 // renders without waiting for the WebAssembly module.
 import { createHandle } from '../sync/document/create-shared.js'
-import { loadEngine } from './loadengine.js'
+import { loadEngine } from './load-engine.js'
 
 /** @import * as api from '../types/shared.js' */
 

@@ -5,7 +5,7 @@ import { createHandle } from '../sync/document/create-shared.js'
 // This import must be static. When an app starts to import another entry, Vite renames the chunks that
 // use conflux.js, and Vite 8 notices that only if an entry's static imports have changed.
 import inline from './inline.js'
-import { loadEngine } from './loadengine.js'
+import { loadEngine } from './load-engine.js'
 
 /** @import * as api from '../types/shared.js' */
 

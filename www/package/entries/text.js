@@ -1,9 +1,9 @@
 // The entry `conflux-wasm/text`: plain text that several people edit at once.
 import { NodeText } from '../addons/text/node-text.js'
-import { bindField } from '../addons/text/textfield.js'
+import { bindField } from '../addons/text/text-field.js'
 import { StoreText } from '../sync/text/store-text.js'
 
-/** @import { Field } from '../addons/text/fieldevents.js' */
+/** @import { Field } from '../addons/text/field-events.js' */
 /** @typedef {[source: any, path?: unknown, set?: (text: string) => void]} Arguments */
 
 export { createEdit, invertChange, transformEdit } from '../addons/text/edits.js'

@@ -1,5 +1,5 @@
 // The entry `conflux-wasm/view`: a user's private view, without a framework.
-import { viewOf } from '../bindings/viewsource.js'
+import { viewOf } from '../bindings/private-view-source.js'
 import { badArgument } from '../common/options.js'
 
 /** @type {typeof import('../types/view.js').watchView} */

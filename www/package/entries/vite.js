@@ -5,13 +5,13 @@ import * as viteApi from 'vite'
 import { fail } from '../common/errors.js'
 import { describe, invalid } from '../common/options.js'
 import { attach } from '../server/attach.js'
-import { KEY_FILE } from '../server/childrelay.js'
-import { DevServer } from '../server/devserver.js'
-import { SEAL_KEY_FILE } from '../server/sealkeys.js'
+import { KEY_FILE } from '../server/child-relay.js'
+import { DevServer } from '../server/dev-server.js'
+import { SEAL_KEY_FILE } from '../server/seal-keys.js'
 import createNode from './node.cjs'
 
 /** @import { EnvironmentModuleNode, Plugin, PreviewServer, UserConfig, ViteDevServer } from 'vite' */
-/** @import { ServerModule } from '../server/devserver.js' */
+/** @import { ServerModule } from '../server/dev-server.js' */
 
 /** The relay's files are matched by name, because the app's module chooses their folder later. */
 const PRIVATE = [

@@ -1,13 +1,13 @@
 // Reads a room's files: from the cache if the relay still has them, or else from the relay.
 import { fail } from '../common/errors.js'
 import { idOf } from './content.js'
-import { FileStates } from './filestates.js'
+import { FileStates } from './file-states.js'
 import { createQueue, orAbort } from './waiting.js'
 
 /** @import { FileReference } from '../types/files.js' */
-/** @import { FileCache } from './filecache.js' */
-/** @import { FileState } from './filestates.js' */
-/** @import { RelayFiles } from './relayfiles.js' */
+/** @import { FileCache } from './file-cache.js' */
+/** @import { FileState } from './file-states.js' */
+/** @import { RelayFiles } from './relay-files.js' */
 /**
  * @typedef {object} Wait
  * @property {AbortSignal} signal

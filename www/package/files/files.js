@@ -1,19 +1,19 @@
 // The entry `conflux-wasm/files`: images and other files beside a node's state.
 import { call, fail } from '../common/errors.js'
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
 import { isShared } from '../common/source.js'
 import { checkReference, idOf, toBlob } from './content.js'
-import { documentFiles } from './documentfiles.js'
+import { documentFiles } from './document-files.js'
 import { showImage } from './images.js'
-import { memoryFiles, tabFiles } from './localfiles.js'
-import { roomFiles } from './roomfiles.js'
+import { memoryFiles, tabFiles } from './local-files.js'
+import { roomFiles } from './room-files.js'
 import { onAbort, orAbort } from './waiting.js'
 
 /** @import { NodeHost } from '../api/host.js' */
 /** @import * as api from '../types/files.js' */
 /** @import { Downloads, Wait } from './downloads.js' */
-/** @import { FileCache } from './filecache.js' */
+/** @import { FileCache } from './file-cache.js' */
 /** @import { Uploads } from './uploads.js' */
 /**
  * Where a kind of cluster keeps its files.

@@ -5,17 +5,17 @@
 // needs only a token, so it goes on when its node closes. A copy from another room is stored the same
 // way before its bytes are there, because its reference may already be in the state.
 import { fail, withApplied } from '../common/errors.js'
-import { memoryStore } from './filestores.js'
-import { outage } from './relayfiles.js'
+import { memoryStore } from './file-stores.js'
+import { outage } from './relay-files.js'
 import { transfer } from './transfer.js'
 import { onAbort, orAbort } from './waiting.js'
 
 /** @import { NodeHost } from '../api/host.js' */
-/** @import { FileInfo, FileStore, Listed } from '../storage/filedatabase.js' */
+/** @import { FileInfo, FileStore, Listed } from '../storage/file-database.js' */
 /** @import { CopyOptions, FileReference } from '../types/files.js' */
-/** @import { FileCache } from './filecache.js' */
-/** @import { OtherRooms } from './otherrooms.js' */
-/** @import { RelayFiles } from './relayfiles.js' */
+/** @import { FileCache } from './file-cache.js' */
+/** @import { OtherRooms } from './other-rooms.js' */
+/** @import { RelayFiles } from './relay-files.js' */
 /** @import { Receipt } from './transfer.js' */
 /**
  * @typedef {object} Upload

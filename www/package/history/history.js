@@ -1,13 +1,13 @@
 // The entry `conflux-wasm/history`: a read-only node that shows the past of another.
 import { call, fail, withApplied } from '../common/errors.js'
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
 import { DOCUMENT, followNode, isShared } from '../common/source.js'
 import { Exactness } from './exactness.js'
 import { Recorder } from './recorder.js'
 import { Replay } from './replay.js'
-import { RoomHistory } from './roomhistory.js'
-import { TabHistory } from './tabhistory.js'
+import { RoomHistory } from './room-history.js'
+import { TabHistory } from './tab-history.js'
 import { createTimeline } from './timeline.js'
 
 /** @import { AnyNode, Callback } from '../api/context.js' */

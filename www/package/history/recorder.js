@@ -2,12 +2,12 @@
 import { backoff } from '../common/backoff.js'
 import { deleteDatabase, historyName } from '../storage/database.js'
 import { Replay } from './replay.js'
-import { TabHistory } from './tabhistory.js'
+import { TabHistory } from './tab-history.js'
 
 /** @import { TabHost } from '../api/host.js' */
 /** @import { Performer } from '../types/index.js' */
 /** @import { Stamp } from './replay.js' */
-/** @import { HistoryInfo, Written } from './tabhistory.js' */
+/** @import { HistoryInfo, Written } from './tab-history.js' */
 /** @typedef {Stamp & { state: unknown }} Seen */
 /**
  * Actions that this tab has seen in a row, and the states before and after them.

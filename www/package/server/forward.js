@@ -4,7 +4,7 @@ import http from 'node:http'
 import https from 'node:https'
 import { pipeline } from 'node:stream'
 import { claimsOf } from '../common/login.js'
-import { TOKEN_HEADER } from '../common/relayhttp.js'
+import { TOKEN_HEADER } from '../common/relay-http.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Socket } from 'node:net' */

@@ -2,7 +2,7 @@
 // private views, and on request those of `connectServer`. The relay's other routes are not reachable
 // from here.
 import { fail } from '../common/errors.js'
-import { TOKEN_HEADER } from '../common/relayhttp.js'
+import { TOKEN_HEADER } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 import {
   TEXT,
@@ -13,18 +13,18 @@ import {
   refuse,
   refuseUpgrade,
 } from './forward.js'
-import { NOT_SERVED, answerToken } from './tokenroute.js'
+import { NOT_SERVED, answerToken } from './token-route.js'
 
 /** @import { IncomingMessage, ServerResponse } from 'node:http' */
 /** @import { Socket } from 'node:net' */
-/** @import { TokenSettings } from './tokenroute.js' */
+/** @import { TokenSettings } from './token-route.js' */
 /**
  * @typedef {object} GatewaySettings
  * @property {string} path
  * @property {string[]} allowOrigins
  * @property {boolean} [allowBackend]
  * @property {(route: string) => URL} locate The HTTP URL of one of the relay's routes.
- * @property {(request: import('./viewroute.js').ViewRequest) => Promise<Response>} view
+ * @property {(request: import('./view-route.js').ViewRequest) => Promise<Response>} view
  */
 /** @typedef {{ route: string, query: URLSearchParams }} Found */
 /**

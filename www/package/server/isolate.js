@@ -1,5 +1,5 @@
 // Stands in for a service's node while a method runs, which must not enter the core (watchdog.js).
-import { contextOf } from '../common/hostof.js'
+import { contextOf } from '../common/host-of.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */

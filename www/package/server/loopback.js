@@ -50,7 +50,7 @@ export const fetchDirectly = async (url, init = {}) => {
 
 /**
  * The WebSocket class for a server's services. For its own relay, it connects to the current port,
- * and tells common/relayhttp.js how to do the same.
+ * and tells common/relay-http.js how to do the same.
  * @param {{ url: string } | undefined} relay The server's own one.
  * @param {any} [Socket] The app's class.
  */

@@ -1,7 +1,7 @@
 // Passes a room's committed state to the `mirror` hook: debounced, one call at a time, and again
 // after a failure.
 import { backoff } from '../common/backoff.js'
-import { RETRIES, runHook } from './runhook.js'
+import { RETRIES, runHook } from './run-hook.js'
 
 /** @import { AnyNode } from '../api/context.js' */
 

@@ -3,13 +3,13 @@ import { setImmediate as nextTask } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
 import { Announcements } from './announcements.js'
-import { runHook } from './runhook.js'
-import { saveRooms } from './saverooms.js'
-import { ServedRoom } from './servedroom.js'
+import { runHook } from './run-hook.js'
+import { saveRooms } from './save-rooms.js'
+import { ServedRoom } from './served-room.js'
 import { readSettings } from './settings.js'
 
 /** @import { Conflux } from '../api/context.js' */
-/** @import { Host } from './servedroom.js' */
+/** @import { Host } from './served-room.js' */
 /** @import { Caller, ServeOptions } from './settings.js' */
 
 /**

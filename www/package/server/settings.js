@@ -7,7 +7,7 @@ import { fail } from '../common/errors.js'
 import { checkFunction, checkNames, describe, invalid, isMissing } from '../common/options.js'
 import { createSealer } from '../common/sealer.js'
 import { reporter, throttle } from './reporting.js'
-import { readSealKeys } from './sealkeys.js'
+import { readSealKeys } from './seal-keys.js'
 import { signerFor } from './sign.js'
 import { watchVerdicts } from './verdicts.js'
 import { Watchdog } from './watchdog.js'
@@ -64,7 +64,7 @@ const KNOWN = [
  * @property {string} name
  * @property {string[]} options Its own options.
  * @property {boolean} hidesBugs Users do not get the message of a method's bug.
- * @property {import('./sealkeys.js').GetKeys} [developmentKey]
+ * @property {import('./seal-keys.js').GetKeys} [developmentKey]
  */
 
 /** @type {Caller} */

@@ -3,7 +3,7 @@ import { createHmac, sign } from 'node:crypto'
 import { toJson } from '../common/json.js'
 import { badArgument, describe, invalid } from '../common/options.js'
 import { RESERVED } from '../common/viewer.js'
-import { readSigningKey } from './signingkey.js'
+import { readSigningKey } from './signing-key.js'
 
 /** @import * as api from '../types/server.js' */
 

@@ -1,10 +1,10 @@
 // One node of a service in one room: runs `onOpen`, and finishes the room's work before it leaves.
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { fail } from '../common/errors.js'
-import { contextOf } from '../common/hostof.js'
+import { contextOf } from '../common/host-of.js'
 import { Mirror } from './mirror.js'
-import { runHook } from './runhook.js'
-import { servedDocument } from './serveddocument.js'
+import { runHook } from './run-hook.js'
+import { servedDocument } from './served-document.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 /** @import { Status } from '../types/index.js' */

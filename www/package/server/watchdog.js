@@ -11,12 +11,12 @@
 import { AssertionError } from 'node:assert'
 import { traitsOf, withTraits } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
-import { contextOf } from '../common/hostof.js'
+import { contextOf } from '../common/host-of.js'
 import { isolate } from './isolate.js'
-import { runLimited } from './timelimit.js'
+import { runLimited } from './time-limit.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
-/** @import { Result } from './timelimit.js' */
+/** @import { Result } from './time-limit.js' */
 
 /** Errors that come from a bug. Methods throw others to reject a perform. */
 const BUGS = [

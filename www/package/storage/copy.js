@@ -2,8 +2,8 @@
 // connected. It is labelled with its owner, and shown only to that user and until the next logout.
 import { ENDED, readLogin } from '../common/login.js'
 import { listen } from '../common/listen.js'
-import { requestLock } from '../common/weblock.js'
-import { clearFiles } from './filedatabase.js'
+import { requestLock } from '../common/web-lock.js'
+import { clearFiles } from './file-database.js'
 import { IndexedDbRecords } from './indexeddb.js'
 
 /** @import { PlainOptions } from '../common/options.js' */

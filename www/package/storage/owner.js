@@ -1,7 +1,7 @@
 // Whose a cluster is. Two applications of one site may use the same name for their clusters, such
 // as one from the docs on a port of localhost. Each would destroy the other's state, so the
 // registry has a mark of the application.
-import { isCollection } from '../common/iscollection.js'
+import { isCollection } from '../common/is-collection.js'
 
 /**
  * What is known of an application: the names of its methods, the version of its state, and what its

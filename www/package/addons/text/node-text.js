@@ -4,7 +4,7 @@ import { combineEdits, editOf, stepIn, withBase } from './edits.js'
 import { withHistory } from './spans.js'
 
 /** @import { TextEdit, TextFieldOptions } from '../../types/text.js' */
-/** @import { TextSource } from './textfield.js' */
+/** @import { TextSource } from './text-field.js' */
 /** @typedef {TextFieldOptions<any, any, any>} Options */
 
 /** @param {Options} options */

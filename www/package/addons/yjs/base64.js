@@ -1,5 +1,5 @@
 // Yjs updates are bytes, and actions are JSON.
-import { toBytes, toText } from '../../common/bytetext.js'
+import { toBytes, toText } from '../../common/byte-text.js'
 
 /** @param {Uint8Array} bytes */
 export const toBase64 = (bytes) => btoa(toText(bytes))

@@ -5,7 +5,7 @@
 // asking (`NO_CHANGE`), and each answer is the next part. That page also asks after a large
 // deletion, whose size the judge cannot see without loading the document.
 import * as Y from 'yjs'
-import { contextOf, hostOf } from '../../common/hostof.js'
+import { contextOf, hostOf } from '../../common/host-of.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { MAX_PART, NO_CHANGE, fromDoc, keepsDeleted, load, sizeOf } from './stored.js'
 

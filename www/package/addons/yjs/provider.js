@@ -1,4 +1,4 @@
-// A Yjs provider with the interface of y-websocket. docsync.js keeps the document equal to the room.
+// A Yjs provider with the interface of y-websocket. doc-sync.js keeps the document equal to the room.
 import { Awareness } from 'y-protocols/awareness'
 import * as Y from 'yjs'
 import { GATE } from '../../common/channel.js'
@@ -7,9 +7,9 @@ import { finish } from '../../common/finishing.js'
 import { checkFunction } from '../../common/options.js'
 import { followNode, isShared, nodeOf } from '../../common/source.js'
 import { shareAwareness } from './awareness.js'
-import { hasProvider } from './docreader.js'
-import { DocSync } from './docsync.js'
-import { documentNode } from './documentnode.js'
+import { hasProvider } from './doc-reader.js'
+import { DocSync } from './doc-sync.js'
+import { documentNode } from './document-node.js'
 import { prepareUpdate } from './prepare.js'
 import { storeUpdate } from './stored.js'
 

@@ -4,10 +4,10 @@
 //
 // Once a journal is stored, its page needs its Web Lock to add to it. It gives the lock up before
 // it may be frozen, and `acquire` finds out whether the journal is still its own afterwards.
-import { toText } from '../../common/bytetext.js'
+import { toText } from '../../common/byte-text.js'
 import { drawSecret } from '../../common/channel.js'
 import { local } from '../../common/local.js'
-import { tryLock } from '../../common/weblock.js'
+import { tryLock } from '../../common/web-lock.js'
 import { transition } from './journal-state.js'
 import { TAIL_PREFIX, removeTail, writeTail } from './tails.js'
 

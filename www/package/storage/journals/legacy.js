@@ -1,9 +1,9 @@
 // Reads what release 65ffa68 has left in localStorage: its outbox, and the backups of its offline
 // queues.
-import { toBytes } from '../../common/bytetext.js'
+import { toBytes } from '../../common/byte-text.js'
 import { joined } from '../../common/channel.js'
 import { fail } from '../../common/errors.js'
-import { tryLock } from '../../common/weblock.js'
+import { tryLock } from '../../common/web-lock.js'
 import { claim } from '../indexeddb.js'
 import { migratePerform } from './migration.js'
 import { readAll, removeTail } from './tails.js'

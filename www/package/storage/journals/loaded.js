@@ -1,6 +1,6 @@
 // A stored journal that the core has: the tickets of its performs, and the writing of its records.
 import { encodeArgs, withNulls } from '../../common/args.js'
-import { toBytes, toText } from '../../common/bytetext.js'
+import { toBytes, toText } from '../../common/byte-text.js'
 import { INTERRUPTIONS, fail } from '../../common/errors.js'
 import { removeBackup } from './legacy.js'
 import { migratePerform, withConversion } from './migration.js'

@@ -2,4 +2,4 @@
 // journal. Its name stays, because servers may list the package's files.
 export { Recovery } from './recovery.js'
 export { Queues } from './queue.js'
-export { endFilesLogin } from '../filedatabase.js'
+export { endFilesLogin } from '../file-database.js'

@@ -5,7 +5,7 @@
 // The order is the journals' age. A page that opens or resumes comes after all journals that are
 // stored then, and a journal that it takes later comes after all older ones.
 import { backoff } from '../../common/backoff.js'
-import { tryLock } from '../../common/weblock.js'
+import { tryLock } from '../../common/web-lock.js'
 import { CONFLICT, within } from '../database.js'
 import { lockName } from './journal.js'
 import { transition } from './journal-state.js'

@@ -1,7 +1,7 @@
 // Reads and deletes the stored journals of a room or cluster. Each has a log (queue.js), a tail
 // (tails.js) or both.
 import { decodeArgs } from '../../common/args.js'
-import { toBytes } from '../../common/bytetext.js'
+import { toBytes } from '../../common/byte-text.js'
 import { removeBackup, withBackup } from './legacy.js'
 import { Queues } from './queue.js'
 import { readTails, removeTail } from './tails.js'

@@ -2,7 +2,7 @@
 import { ENDED } from '../../common/login.js'
 import { COPY_PREFIX, clearCopy } from '../copy.js'
 import { databaseNames } from '../database.js'
-import { clearFiles, endFilesLogin, findFiles } from '../filedatabase.js'
+import { clearFiles, endFilesLogin, findFiles } from '../file-database.js'
 import { Queues } from './queue.js'
 import { StoredJournals } from './stored-journals.js'
 import { QUEUE_PREFIX, TAIL_PREFIX, readTails } from './tails.js'

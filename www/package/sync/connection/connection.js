@@ -7,7 +7,7 @@
 // - Whatever is taken back from the store is reported: as a rejection, or with a warning.
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
-import { hostOf, progressOf } from '../../common/hostof.js'
+import { hostOf, progressOf } from '../../common/host-of.js'
 import { CHANGE } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'

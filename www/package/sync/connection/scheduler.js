@@ -4,7 +4,7 @@
 // Reading the node's provisional state reduces the pending actions again. So while the app keeps
 // dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
 // until commits stall.
-import { hostOf, progressOf } from '../../common/hostof.js'
+import { hostOf, progressOf } from '../../common/host-of.js'
 import { withoutCopy } from '../../common/listeners.js'
 
 /** @import { AnyNode } from '../../api/context.js' */

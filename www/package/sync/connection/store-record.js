@@ -1,6 +1,6 @@
 // What a browser remembers of a store in each room or cluster, in IndexedDB.
 import { jobs } from '../../common/finishing.js'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { forgetUser, readLogin } from '../../common/login.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */

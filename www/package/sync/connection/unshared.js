@@ -6,7 +6,7 @@
 //
 // The initial state counts as a load too, because many apps read their storage into it.
 import { call } from '../../common/errors.js'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { writeParts } from '../data/parts.js'
 import { isEqual, toStorable } from '../data/scope.js'
 import { META, getIn } from '../data/values.js'

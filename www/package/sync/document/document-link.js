@@ -1,6 +1,6 @@
 // Connects a document to the engine. A page loads this file, and all that it imports, on demand.
 import { isDevelopment } from '../../common/development.js'
-import { hostOf, progressOf } from '../../common/hostof.js'
+import { hostOf, progressOf } from '../../common/host-of.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
 import { Connection } from '../connection/connection.js'

@@ -2,7 +2,7 @@
 // turns those into an ordinary change, so the reducer, the log and older pages need no method.
 import { rangesBetween } from '../../addons/text/ranges.js'
 import { fail } from '../../common/errors.js'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
 import { checkFunction, describe, invalid } from '../../common/options.js'
 import { CHANGE, inAppTerms } from '../data/change.js'

@@ -1,6 +1,6 @@
 // Finds the likely mistakes in a document's options and values. They are only warnings, because apps
 // of earlier releases run with them.
-import { isCollection } from '../../common/iscollection.js'
+import { isCollection } from '../../common/is-collection.js'
 import { NODE_OPTIONS, describe } from '../../common/options.js'
 import { KINDS } from '../data/parts.js'
 import { enter, enterItem, kindOf, pathOf } from '../data/scope.js'

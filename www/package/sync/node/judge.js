@@ -1,6 +1,6 @@
 // The `dispatch` method of a store's node. A page decides what it sends, so the judge checks again.
 import { fail } from '../../common/errors.js'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { CHANGE } from '../data/change.js'
 import { IMPORT, META, clone, decode, isPlain, pick, setIn } from '../data/values.js'
 import { judgeEdits } from '../merge/merge-judge.js'

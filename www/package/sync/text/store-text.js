@@ -1,6 +1,6 @@
 // A field's source for a string in a document, or in a Redux or Zustand store.
 import { isId, patternsOf, scopeAt } from '../data/scope.js'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { badArgument } from '../../common/options.js'
 import { internalsOf, isShared } from '../../common/source.js'
 import { carryOver } from '../../addons/text/align.js'
@@ -11,7 +11,7 @@ import { findText, withText } from './text-path.js'
 /** @import { Id } from '../data/scope.js' */
 /** @import { Path } from '../merge/identity.js' */
 /** @import { Found } from './text-path.js' */
-/** @import { Snapshot, TextSource } from '../../addons/text/textfield.js' */
+/** @import { Snapshot, TextSource } from '../../addons/text/text-field.js' */
 
 /** The view of a text whose history the page does not have, as before the engine has loaded. */
 const UNKNOWN = { revision: -1, seen: [] }

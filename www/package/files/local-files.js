@@ -1,12 +1,12 @@
 // The files of a cluster of tabs, or of a room in memory. All nodes use the same store, so there is
 // nothing to upload.
 import { fail } from '../common/errors.js'
-import { requestLock } from '../common/weblock.js'
-import { browserStore, memoryStore } from './filestores.js'
+import { requestLock } from '../common/web-lock.js'
+import { browserStore, memoryStore } from './file-stores.js'
 import { createQueue } from './waiting.js'
 
 /** @import { NodeHost } from '../api/host.js' */
-/** @import { FileStore } from '../storage/filedatabase.js' */
+/** @import { FileStore } from '../storage/file-database.js' */
 /** @import { Backend } from './files.js' */
 
 /**

@@ -3,11 +3,11 @@
 // That is decided from the updates alone, so one rule covers a restore, an old backup, a room that
 // was created again, and an app that resets its own field.
 import * as Y from 'yjs'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { toBase64 } from './base64.js'
 import { load, logOf, updatesAfter } from './stored.js'
 
-/** @import { Field } from './docwriter.js' */
+/** @import { Field } from './doc-writer.js' */
 /** @import { Log } from './stored.js' */
 /**
  * What a `Y.Doc` has got from one stored document.

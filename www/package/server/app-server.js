@@ -6,28 +6,28 @@ import net from 'node:net'
 import path from 'node:path'
 import { fail } from '../common/errors.js'
 import { badArgument } from '../common/options.js'
-import { httpUrl } from '../common/relayhttp.js'
+import { httpUrl } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
-import { OWN_OPTIONS, covers, readOptions } from './appoptions.js'
-import { toAppState } from './appstate.js'
+import { OWN_OPTIONS, covers, readOptions } from './app-options.js'
+import { toAppState } from './app-state.js'
 import { attach } from './attach.js'
-import { ChildRelay, relayError, storeKey } from './childrelay.js'
+import { ChildRelay, relayError, storeKey } from './child-relay.js'
 import { createClient } from './client.js'
 import { Gateway } from './gateway.js'
 import { fetchDirectly, socketClassFor } from './loopback.js'
 import { forExpress, forFastify } from './mount.js'
 import { reporter, throttle } from './reporting.js'
 import { lendRoots } from './roots.js'
-import { developmentKey } from './sealkeys.js'
+import { developmentKey } from './seal-keys.js'
 import { Service } from './service.js'
 import { readSettings } from './settings.js'
 import { signerFor } from './sign.js'
-import { answerView } from './viewroute.js'
+import { answerView } from './view-route.js'
 
 /** @import { Conflux } from '../api/context.js' */
 /** @import { Server, ServerOptions, SigningKey } from '../types/server.js' */
 /** @import { ServeOptions } from './settings.js' */
-/** @import { ViewRequest } from './viewroute.js' */
+/** @import { ViewRequest } from './view-route.js' */
 
 const CALLER = { name: 'createServer', options: [...OWN_OPTIONS, 'view'], hidesBugs: true }
 

@@ -1,6 +1,6 @@
 // The user's place in a field: the selection and the scroll position.
 
-/** @import { Field } from './fieldevents.js' */
+/** @import { Field } from './field-events.js' */
 /**
  * @typedef {{
  *   start: number | null,

@@ -4,7 +4,7 @@ import { backoff } from '../common/backoff.js'
 import { joined } from '../common/channel.js'
 import { fail } from '../common/errors.js'
 import { claimsOf } from '../common/login.js'
-import { apiUrl, fetchApi } from '../common/relayhttp.js'
+import { apiUrl, fetchApi } from '../common/relay-http.js'
 import { onAbort, orAbort, pause } from './waiting.js'
 
 /** @import { NodeHost } from '../api/host.js' */

@@ -1,6 +1,6 @@
 // The server inside Vite: starts it from the app's module, and replaces it when that changes.
 import { invalid } from '../common/options.js'
-import { AppServer } from './appserver.js'
+import { AppServer } from './app-server.js'
 import { refuse, refuseUpgrade } from './forward.js'
 import { DEFAULT_PATH, isSameOrigin, routeOf } from './gateway.js'
 

@@ -1,12 +1,12 @@
 // What `useView` shows: a node's private view, or until that arrives, one that a server has rendered.
 import { globalMap } from '../common/global-map.js'
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { loginStamp } from '../common/login.js'
 import { internalsOf, nodeOf, watchNode } from '../common/source.js'
-import { privateViewOf, selectorFor } from './privateview.js'
+import { privateViewOf, selectorFor } from './private-view.js'
 
 /** @import { Source } from './bindings.js' */
-/** @import { Select } from './privateview.js' */
+/** @import { Select } from './private-view.js' */
 
 /**
  * The login in which each rendered view was first shown, or `null` once a node has replaced it. It

@@ -7,19 +7,19 @@ import { backoff } from '../common/backoff.js'
 import { call, fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
 import { globalMap } from '../common/global-map.js'
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { listen } from '../common/listen.js'
 import { LOGIN_KEY, claimsOf, loginStamp } from '../common/login.js'
 import { badArgument } from '../common/options.js'
 import { isShared } from '../common/source.js'
 import { viewerOf } from '../common/viewer.js'
-import { requestView } from './requestview.js'
+import { requestView } from './request-view.js'
 import { isEqual } from '../sync/data/scope.js'
 
 /** @import { NodeHost } from '../api/host.js' */
 /** @import { Admission } from '../common/channel.js' */
 /** @import { Viewer } from '../types/index.js' */
-/** @import { Answer } from './requestview.js' */
+/** @import { Answer } from './request-view.js' */
 /** @typedef {(state: any, user: Viewer) => unknown} Select */
 /** @typedef {{ select: Select, callback: () => void, selected?: unknown }} Watcher */
 

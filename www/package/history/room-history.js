@@ -1,6 +1,6 @@
 // Reads a room's history from its relay's HTTP API.
 import { fail } from '../common/errors.js'
-import { apiUrl, fetchApi } from '../common/relayhttp.js'
+import { apiUrl, fetchApi } from '../common/relay-http.js'
 
 /** @import { Machine } from '../api/machine.js' */
 /** @import { Place } from './replay.js' */

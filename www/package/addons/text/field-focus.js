@@ -1,7 +1,7 @@
 // Keeps the user typing while somebody moves their card. A framework then moves the field's element or
 // creates a new one, and both take the focus away.
 
-/** @import { Field } from './fieldevents.js' */
+/** @import { Field } from './field-events.js' */
 /**
  * @typedef {object} Location Where a field's text is now.
  * @property {unknown} owner The document or store.

@@ -3,7 +3,7 @@ import { fail } from '../common/errors.js'
 
 /** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { Downloads, Wait } from './downloads.js' */
-/** @import { FileCache } from './filecache.js' */
+/** @import { FileCache } from './file-cache.js' */
 /** @typedef {{ place: string, cache: FileCache, downloads: Downloads }} Readable */
 
 export class OtherRooms {

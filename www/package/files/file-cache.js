@@ -2,7 +2,7 @@
 import { ENDED } from '../common/login.js'
 import { batched } from './waiting.js'
 
-/** @import { FileChange, FileStore } from '../storage/filedatabase.js' */
+/** @import { FileChange, FileStore } from '../storage/file-database.js' */
 /** @import { User } from '../storage/journals/user.js' */
 
 /**

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { isDevelopment, isProduction } from '../common/development.js'
 import { invalid } from '../common/options.js'
 import { deriveKey } from '../common/sealer.js'
-import { ensureKeyFile } from './keyfile.js'
+import { ensureKeyFile } from './key-file.js'
 
 /** @import { SealKey } from '../common/sealer.js' */
 /** @typedef {() => SealKey[]} GetKeys */

@@ -7,7 +7,7 @@
 import { align } from './align.js'
 
 /** @import { Replacement } from './align.js' */
-/** @import { Bookmarks } from './fieldcaret.js' */
+/** @import { Bookmarks } from './field-caret.js' */
 /** @typedef {Bookmarks & { isUndone: boolean }} Step */
 /** @typedef {{ text: string, added?: Step, removed?: Step }} Piece */
 

@@ -3,7 +3,7 @@
 import { match, stepIn } from './edits.js'
 
 /** @import { EditStep } from './edits.js' */
-/** @import { Selected } from './fieldplace.js' */
+/** @import { Selected } from './field-place.js' */
 /**
  * @typedef {{ ends: EditStep[], direction: Selected['direction'] }} Bookmark A selection with the
  *   text around its ends, by which it is found again after other people's edits.

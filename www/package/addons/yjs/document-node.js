@@ -1,6 +1,6 @@
 // Gives a document of `createShared` the part of a node's interface that a provider uses. A document
 // without a node looks like a node that is still connecting, so the provider needs no further states.
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { followNode, internalsOf, watchNode } from '../../common/source.js'
 
 /** @import { AnyNode } from '../../api/context.js' */

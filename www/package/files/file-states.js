@@ -1,10 +1,10 @@
 // Asks the relay what it has of a room's files. However many files are involved, one request is
 // under way at a time, and all files that are awaited share one poll.
 import { backoff } from '../common/backoff.js'
-import { RETRIES } from './relayfiles.js'
+import { RETRIES } from './relay-files.js'
 import { batched, orAbort } from './waiting.js'
 
-/** @import { RelayFiles } from './relayfiles.js' */
+/** @import { RelayFiles } from './relay-files.js' */
 /** @typedef {'unknown' | 'missing' | 'uploading' | 'ready' | 'removed'} FileState */
 /** @typedef {{ id: string, known: FileState, resolve(state?: FileState): void }} Waiter */
 

@@ -2,17 +2,17 @@
 import { jobs } from '../common/finishing.js'
 import { COPY_PREFIX } from '../storage/copy.js'
 import { Downloads } from './downloads.js'
-import { FileCache } from './filecache.js'
-import { browserStore, memoryStore } from './filestores.js'
-import { OtherRooms } from './otherrooms.js'
-import { RelayFiles } from './relayfiles.js'
+import { FileCache } from './file-cache.js'
+import { browserStore, memoryStore } from './file-stores.js'
+import { OtherRooms } from './other-rooms.js'
+import { RelayFiles } from './relay-files.js'
 import { Uploads } from './uploads.js'
 import { onAbort } from './waiting.js'
 
 /** @import { NodeHost } from '../api/host.js' */
 /** @import { CopyOptions, FileReference } from '../types/files.js' */
 /** @import { Backend } from './files.js' */
-/** @import { Readable } from './otherrooms.js' */
+/** @import { Readable } from './other-rooms.js' */
 
 /** How often to look for files that a closed tab has left, in ms. */
 const SCAN_INTERVAL = 20_000

@@ -3,20 +3,20 @@
 // The rule: only the user's input is an edit. Whatever else changes the field's value is undone,
 // before the next input at the latest.
 import { diff, match, stepIn } from './edits.js'
-import { Reversals, bookmark, findBookmark } from './fieldcaret.js'
-import { listen } from './fieldevents.js'
-import { bindings, watchFocus } from './fieldfocus.js'
-import { placeOf, revertFocusScroll, selectionOf, setPlace } from './fieldplace.js'
-import { scrollToKeep, scrollToShow } from './fieldscroll.js'
-import { FieldUndo } from './fieldundo.js'
+import { Reversals, bookmark, findBookmark } from './field-caret.js'
+import { listen } from './field-events.js'
+import { bindings, watchFocus } from './field-focus.js'
+import { placeOf, revertFocusScroll, selectionOf, setPlace } from './field-place.js'
+import { scrollToKeep, scrollToShow } from './field-scroll.js'
+import { FieldUndo } from './field-undo.js'
 import { revise, splice } from './spans.js'
 
 /** @import { SharedText } from '../../types/text.js' */
 /** @import { Replacement } from './align.js' */
-/** @import { Bookmark } from './fieldcaret.js' */
-/** @import { Field } from './fieldevents.js' */
-/** @import { Location } from './fieldfocus.js' */
-/** @import { Place } from './fieldplace.js' */
+/** @import { Bookmark } from './field-caret.js' */
+/** @import { Field } from './field-events.js' */
+/** @import { Location } from './field-focus.js' */
+/** @import { Place } from './field-place.js' */
 /** @import { View } from './spans.js' */
 /** @typedef {{ shared: SharedText, text: string, edits: string[], view: View }} Snapshot */
 /**

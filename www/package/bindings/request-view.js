@@ -1,6 +1,6 @@
-// One request for a private view: to the app's server (server/viewroute.js), or to a memory room.
+// One request for a private view: to the app's server (server/view-route.js), or to a memory room.
 import { fail } from '../common/errors.js'
-import { apiUrl, fetchApi, parseJson } from '../common/relayhttp.js'
+import { apiUrl, fetchApi, parseJson } from '../common/relay-http.js'
 import { VIEW_ROUTE } from '../common/viewer.js'
 
 /** @import { NodeHost } from '../api/host.js' */

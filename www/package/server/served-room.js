@@ -2,7 +2,7 @@
 // somebody waits.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
-import { RETRIES, runHook } from './runhook.js'
+import { RETRIES, runHook } from './run-hook.js'
 import { NO_JUDGE, Visit } from './visit.js'
 
 /** @import { Outcome } from './visit.js' */

@@ -4,7 +4,7 @@
 // the field and read its scroll size. The caller must set the value and the selection afterwards.
 import { align } from './align.js'
 
-/** @import { Field } from './fieldevents.js' */
+/** @import { Field } from './field-events.js' */
 /** @typedef {{ top?: number, left?: number }} Scroll */
 
 const AXES = /** @type {const} */ ({

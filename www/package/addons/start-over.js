@@ -1,6 +1,6 @@
 // Deletes a cluster of tabs or a room during development, and reloads the pages that show it.
-import { contextOf } from '../common/hostof.js'
-import { httpUrl } from '../common/relayhttp.js'
+import { contextOf } from '../common/host-of.js'
+import { httpUrl } from '../common/relay-http.js'
 
 /** @import { AnyNode, Context } from '../api/context.js' */
 
@@ -22,7 +22,7 @@ export const followStartOver = (node) => {
 }
 
 /**
- * Calls the route in server/devserver.js.
+ * Calls the route in server/dev-server.js.
  * @param {Context} context
  */
 const resetRoom = async ({ options: { channel } }) => {

@@ -8,14 +8,14 @@
 // the node connects, because the room usually has it. An edit, an outage or leaving ends that.
 import * as Y from 'yjs'
 import { fail, report, withApplied } from '../../common/errors.js'
-import { hostOf } from '../../common/hostof.js'
+import { hostOf } from '../../common/host-of.js'
 import { withoutCopy } from '../../common/listeners.js'
 import { deletedBy } from './compaction.js'
-import { DocReader } from './docreader.js'
-import { DocWriter } from './docwriter.js'
+import { DocReader } from './doc-reader.js'
+import { DocWriter } from './doc-writer.js'
 
 /** @import { ConfluxError } from '../../types/index.js' */
-/** @import { Field } from './docwriter.js' */
+/** @import { Field } from './doc-writer.js' */
 /**
  * @typedef {object} Owner
  * @property {unknown} origin The origin of the room's updates.

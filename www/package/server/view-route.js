@@ -5,10 +5,10 @@ import { fail } from '../common/errors.js'
 import { toJson } from '../common/json.js'
 import { createSealer } from '../common/sealer.js'
 import { viewerOf } from '../common/viewer.js'
-import { toAppState } from './appstate.js'
+import { toAppState } from './app-state.js'
 import { bearerClaims } from './forward.js'
-import { runHook } from './runhook.js'
-import { readSealKeys } from './sealkeys.js'
+import { runHook } from './run-hook.js'
+import { readSealKeys } from './seal-keys.js'
 import { TIMES } from './settings.js'
 
 /** @import { HookContext } from '../types/server.js' */
@@ -16,7 +16,7 @@ import { TIMES } from './settings.js'
  * @typedef {object} ViewSettings
  * @property {(room: string) => Record<string, any> | undefined} serviceOf
  * @property {(route: string, init: RequestInit) => Promise<Response>} fetch Asks the relay.
- * @property {import('./sealkeys.js').GetKeys | undefined} developmentKey
+ * @property {import('./seal-keys.js').GetKeys | undefined} developmentKey
  * @property {import('./reporting.js').Report} report
  */
 /** @typedef {{ authorization: string, query: URLSearchParams, signal?: AbortSignal | null }} ViewRequest */

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
-import { apiUrl, fetchApi } from '../common/relayhttp.js'
+import { apiUrl, fetchApi } from '../common/relay-http.js'
 
 /** @import { SavedRooms } from '../types/server.js' */
 /** @import { Settings } from './settings.js' */

@@ -6,9 +6,9 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { backoff } from '../common/backoff.js'
 import { fail } from '../common/errors.js'
-import { parseJson } from '../common/relayhttp.js'
-import { ensureKeyFile, writeKeyFile } from './keyfile.js'
-import { RETRIES } from './runhook.js'
+import { parseJson } from '../common/relay-http.js'
+import { ensureKeyFile, writeKeyFile } from './key-file.js'
+import { RETRIES } from './run-hook.js'
 
 /** @import { ChildProcess } from 'node:child_process' */
 /** @import { Report } from './reporting.js' */

@@ -1,6 +1,6 @@
 // The document that `onOpen` gets: a room's node, with the app's state. It has no `set`, because a
 // server edits through methods.
-import { hostOf } from '../common/hostof.js'
+import { hostOf } from '../common/host-of.js'
 import { INTERNALS } from '../common/source.js'
 
 /** @import { AnyNode } from '../api/context.js' */

@@ -1,9 +1,9 @@
 // The two places where a node keeps files.
 import { fail } from '../common/errors.js'
 import { describe } from '../storage/database.js'
-import { listFiles, readFile, writeFiles } from '../storage/filedatabase.js'
+import { listFiles, readFile, writeFiles } from '../storage/file-database.js'
 
-/** @import { FileInfo, FileStore } from '../storage/filedatabase.js' */
+/** @import { FileInfo, FileStore } from '../storage/file-database.js' */
 
 /** @param {unknown} error */
 const failStorage = (error) => {
