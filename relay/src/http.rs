@@ -13,12 +13,12 @@ use conflux::wire::relay::{MAX_ENVELOPE, MAX_ID};
 use serde::Deserialize;
 use tower_http::set_header::SetResponseHeaderLayer;
 
+use crate::clusters::{Node, Permit};
 use crate::guests::Admission;
 use crate::origin::check_origin;
 use crate::queue::CloseReason;
-use crate::rooms::{Node, Permit};
 use crate::site::Site;
-use crate::{Relay, addresses, api, guests, rooms, services};
+use crate::{Relay, addresses, api, clusters, guests, services};
 
 /// The buffer in which a guest's messages arrive, in bytes. Each guest has one all the time.
 const READ_BUFFER: usize = 8 << 10;
@@ -87,7 +87,7 @@ async fn ready(State(relay): State<Arc<Relay>>) -> Response {
 
 /// What the relay has counted, for Prometheus.
 async fn metrics(State(relay): State<Arc<Relay>>) -> Response {
-    relay.metrics.connections.set(relay.rooms.connections() as u64);
+    relay.metrics.connections.set(relay.clusters.connections() as u64);
     relay.metrics.rooms.set(relay.registry.count() as u64);
     if let Some(bytes) = relay.registry.logs.file_bytes().await {
         relay.metrics.file_bytes.set(bytes);
@@ -135,11 +135,11 @@ async fn enter(
                 .on_upgrade(move |socket| guests::serve(relay, permit, socket, room, admission))
         }
         Ok(Entrance::Cluster { permit, node }) => {
-            let connection = relay.rooms.enter(&permit, node);
+            let connection = relay.clusters.enter(&permit, node);
             upgrade
                 .max_message_size(MAX_ENVELOPE)
                 .max_frame_size(MAX_ENVELOPE)
-                .on_upgrade(move |socket| rooms::serve(relay, permit, socket, connection))
+                .on_upgrade(move |socket| clusters::serve(relay, permit, socket, connection))
         }
     }
 }
@@ -153,7 +153,7 @@ async fn announcements(
     check_origin(&headers, &relay.options.allow_origin)
         .map_err(|_| (StatusCode::FORBIDDEN, "this origin is not allowed"))?;
     let permit =
-        relay.rooms.reserve().ok_or((StatusCode::SERVICE_UNAVAILABLE, "the relay is full"))?;
+        relay.clusters.reserve().ok_or((StatusCode::SERVICE_UNAVAILABLE, "the relay is full"))?;
     let upgrade =
         upgrade.max_message_size(services::MAX_MESSAGE).max_frame_size(services::MAX_MESSAGE);
     Ok(upgrade.on_upgrade(|socket| services::serve(relay, permit, socket)))
@@ -188,7 +188,7 @@ fn admit(
     let id = query.id.map(|id| name(Some(id), "id")).transpose();
     let (room, id) = (name(query.room, "room")?, id?);
     let full = (StatusCode::SERVICE_UNAVAILABLE, "the relay is full".into());
-    let mut permit = relay.rooms.reserve().ok_or(full)?;
+    let mut permit = relay.clusters.reserve().ok_or(full)?;
     let (max, proxies) = (relay.options.max_per_address, &relay.options.proxy);
     let address = addresses::client(peer, headers, proxies);
     let place = address.map(|address| relay.addresses.take(address, max));

@@ -3,7 +3,7 @@
 //!
 //! Who connects with an `id` is a node of a cluster. The relay passes its frames on and stores
 //! nothing: nodes that lose their connection reconnect by themselves, and Raft tolerates the frames
-//! that were lost (`rooms`, `socket`). Who connects without one is a guest of a room, whose log the
+//! that were lost (`clusters`, `socket`). Who connects without one is a guest of a room, whose log the
 //! relay keeps (`room`).
 //!
 //! The folders for rooms, lower ones first: `tokens`, `bus`, `room`, `access`, `agents`, `services`,
@@ -15,6 +15,7 @@ mod agents;
 mod api;
 mod bus;
 mod cluster_leases;
+mod clusters;
 mod commands;
 mod folder;
 mod framing;
@@ -30,7 +31,6 @@ mod queue;
 mod rates;
 mod recent;
 mod room;
-mod rooms;
 mod services;
 mod site;
 mod socket;
@@ -52,11 +52,11 @@ use crate::addresses::Addresses;
 use crate::agents::Agents;
 use crate::bus::Bus;
 use crate::cluster_leases::Leases;
+use crate::clusters::Clusters;
 use crate::health::Health;
 use crate::metrics::Metrics;
 use crate::options::{Judges, Limits, LogFormat, Options};
 use crate::room::{Changes, Extras, Forgetting, Logs, Registry, Storage, forget};
-use crate::rooms::Rooms;
 use crate::tokens::Tokens;
 
 /// How long the relay waits for its sockets to close when it shuts down.
@@ -65,7 +65,7 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 /// What every connection shares.
 struct Relay {
     options: Options,
-    rooms: Arc<Rooms>,
+    clusters: Arc<Clusters>,
     leases: Leases,
     registry: Arc<Registry>,
     changes: Arc<Changes>,
@@ -121,7 +121,7 @@ async fn main() -> anyhow::Result<()> {
         serve.await;
         // `serve` does not wait for WebSockets, which still have to send their close frames, nor
         // for what the logs of rooms are writing.
-        while relay.rooms.connections() > 0 || relay.registry.count() > 0 {
+        while relay.clusters.connections() > 0 || relay.registry.count() > 0 {
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
         anyhow::Ok(())
@@ -207,7 +207,7 @@ impl Relay {
                 "rooms are open: anyone who knows a room's name can join; see --auth-key"
             );
         }
-        let rooms = Arc::new(Rooms::new(options.max_connections, options.limits.max_queue));
+        let clusters = Arc::new(Clusters::new(options.max_connections, options.limits.max_queue));
         let storage = match &options.database {
             _ if options.memory => Storage::Memory,
             Some(address) => Storage::Database {
@@ -241,7 +241,7 @@ impl Relay {
         let (addresses, agents) = (Arc::default(), Agents::new(registry.clone(), &options));
         Ok(Arc::new(Self {
             options,
-            rooms,
+            clusters,
             leases: Leases::default(),
             revocations: Revocations::new(registry.clone()),
             registry,

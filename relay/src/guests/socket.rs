@@ -17,12 +17,12 @@ use tokio::time::{sleep, timeout};
 use super::hello::Hello;
 use crate::Relay;
 use crate::access::{Expiry, Grant, authorize, latest_revoked};
+use crate::clusters::Permit;
 use crate::framing::UNREADABLE;
 use crate::options::Limits;
 use crate::queue::{CloseReason, Outbox, Protocol, lock};
 use crate::rates::Rates;
 use crate::room::{Entrance, Event};
-use crate::rooms::Permit;
 use crate::socket::{self, End, Visit, stopped};
 use crate::tokens::{Access, Scope};
 

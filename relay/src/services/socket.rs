@@ -18,11 +18,11 @@ use super::wakeups::{self, Notice};
 use crate::Relay;
 use crate::access::{Grant, authorize};
 use crate::bus::{Announcement, Offer};
+use crate::clusters::Permit;
 use crate::options::Judges;
 use crate::queue::{CloseReason, lock};
 use crate::random;
 use crate::room::Registry;
-use crate::rooms::Permit;
 use crate::socket::{self, End, stopped};
 use crate::tokens::Scope;
 

@@ -35,8 +35,8 @@ struct Entry {
 }
 
 /// All clusters, by their room's name, and the limits of connections.
-pub(crate) struct Rooms {
-    rooms: Mutex<HashMap<String, HashMap<String, Entry>>>,
+pub(crate) struct Clusters {
+    by_room: Mutex<HashMap<String, HashMap<String, Entry>>>,
     connections: Arc<AtomicUsize>,
     serials: AtomicUsize,
     max_connections: usize,
@@ -45,7 +45,7 @@ pub(crate) struct Rooms {
 
 /// A node's membership in its cluster, held by its socket's task. Dropping it leaves the cluster.
 pub(crate) struct Connection {
-    rooms: Arc<Rooms>,
+    clusters: Arc<Clusters>,
     room: String,
     id: String,
     outbox: Outbox,
@@ -102,10 +102,10 @@ impl Drop for Permit {
     }
 }
 
-impl Rooms {
+impl Clusters {
     pub(crate) fn new(max_connections: usize, max_queue: usize) -> Self {
         Self {
-            rooms: Mutex::default(),
+            by_room: Mutex::default(),
             connections: Arc::default(),
             serials: AtomicUsize::new(0),
             max_connections,
@@ -136,8 +136,8 @@ impl Rooms {
         let Node { room, id, client, is_back, notices } = node;
         let protocol = if notices { Protocol::Notices } else { Protocol::Frames };
         let (outbox, wakeups) = Outbox::new(self.max_queue, permit.serial, protocol);
-        let mut rooms = lock(&self.rooms);
-        let entries = rooms.entry(room.clone()).or_default();
+        let mut clusters = lock(&self.by_room);
+        let entries = clusters.entry(room.clone()).or_default();
         let other = entries.get(&id);
         let is_same = other.is_some_and(|other| client.is_some() && other.client == client);
         let other_stays =
@@ -150,16 +150,16 @@ impl Rooms {
         if !other_stays {
             entries.insert(id.clone(), Entry { client, outbox: outbox.clone() });
         }
-        drop(rooms);
-        (Connection { rooms: self.clone(), room, id, outbox }, wakeups)
+        drop(clusters);
+        (Connection { clusters: self.clone(), room, id, outbox }, wakeups)
     }
 }
 
 impl Connection {
     /// Passes a frame on to one node of the cluster, or to all others.
     fn send(&self, to: Option<&str>, frame: &Frame) {
-        let rooms = lock(&self.rooms.rooms);
-        let Some(room) = rooms.get(&self.room) else { return };
+        let clusters = lock(&self.clusters.by_room);
+        let Some(room) = clusters.get(&self.room) else { return };
         // Of two nodes with one id the others hear only one.
         if !self.is_in(room) {
             return;
@@ -202,14 +202,14 @@ impl Visit for Connection {
 
 impl Drop for Connection {
     fn drop(&mut self) {
-        let mut rooms = lock(&self.rooms.rooms);
-        if let Some(room) = rooms.get_mut(&self.room) {
+        let mut clusters = lock(&self.clusters.by_room);
+        if let Some(room) = clusters.get_mut(&self.room) {
             // By now the entry may belong to a newer connection.
             if self.is_in(room) {
                 room.remove(&self.id);
             }
             if room.is_empty() {
-                rooms.remove(&self.room);
+                clusters.remove(&self.room);
             }
         }
     }
@@ -223,10 +223,12 @@ mod tests {
     /// two connections is closed, if it is. They come in in the order of the requests, or (`late`)
     /// in the other one.
     fn enter_both(first: Node, second: Node, late: bool) -> [Option<CloseReason>; 2] {
-        let rooms = Arc::new(Rooms::new(10, 1 << 20));
-        let (earlier, later) = (rooms.reserve().expect("room"), rooms.reserve().expect("room"));
-        let enter =
-            |permit, node| rooms.enter(permit, Node { room: "r".into(), id: "a".into(), ..node });
+        let clusters = Arc::new(Clusters::new(10, 1 << 20));
+        let (earlier, later) =
+            (clusters.reserve().expect("room"), clusters.reserve().expect("room"));
+        let enter = |permit, node| {
+            clusters.enter(permit, Node { room: "r".into(), id: "a".into(), ..node })
+        };
         let (one, two) = if late {
             let two = enter(&later, second);
             (enter(&earlier, first), two)
@@ -236,7 +238,10 @@ mod tests {
         };
         let said = [&one, &two].map(|connection| connection.0.outbox.queue().reason());
         drop(if said[0].is_some() { one } else { two });
-        assert!(lock(&rooms.rooms)["r"].contains_key("a"), "the other one is still in its room");
+        assert!(
+            lock(&clusters.by_room)["r"].contains_key("a"),
+            "the other one is still in its room"
+        );
         said
     }
 
@@ -257,10 +262,10 @@ mod tests {
 
     #[test]
     fn a_connection_that_gave_way_to_another_one_sends_nothing_any_more() {
-        let rooms = Arc::new(Rooms::new(10, 1 << 20));
+        let clusters = Arc::new(Clusters::new(10, 1 << 20));
         let enter = |id: &str| {
             let node = Node { room: "r".into(), id: id.into(), ..Node::default() };
-            rooms.enter(&rooms.reserve().expect("room"), node)
+            clusters.enter(&clusters.reserve().expect("room"), node)
         };
         let (first, second, other) = (enter("a"), enter("a"), enter("b"));
         let next = || other.0.outbox.queue().pop(conflux::flow::Lane::Ordered);
