@@ -53,7 +53,7 @@
 //! - `openings`: finds the session of a perform that was sent right behind `Open`
 //! - `propose`: runs the methods, stages what was judged and proposes it
 //! - `follow`: reduces and applies entries, loads snapshots
-//! - `exact`: tells followers that they need not normalize a state
+//! - `trailer`: what follows an action in its entry, such as its author
 //! - `check`, `divergence`: find out whether the nodes' states differ, and make snapshots of states
 //!   that do not
 //! - `rest`: stores the state when actions pause
