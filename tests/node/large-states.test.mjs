@@ -10,7 +10,7 @@ import { closeAll, cluster, imported as conflux, leaderOf } from './support.mjs'
 
 const load = (name) => import(pathToFileURL(path.join(modulesDir, name)).href)
 const { stringify } = await load('stringify.js')
-const { createViews } = await load('frozen-copies.js')
+const { createFrozenCopies } = await load('frozen-copies.js')
 
 const methods = { dispatch: (action) => action }
 const open = (t, options) => {
@@ -256,13 +256,13 @@ it('stops copying the state after a long burst of reads, but not after as many w
     [11, true],
     [9, false],
   ]) {
-    const views = createViews(assert.fail)
+    const frozen = createFrozenCopies(assert.fail)
     const shown = Array.from({ length: 200 }, (_, count) => {
       time += pause
-      views.invalidate()
+      frozen.invalidate()
       const state = { count, rows }
-      assert.equal(views.get(state), views.get(state))
-      return views.get(state)
+      assert.equal(frozen.get(state), frozen.get(state))
+      return frozen.get(state)
     })
     assert.deepEqual(shown.at(-1), { count: 199, rows })
     assert.equal(Object.isFrozen(shown.at(-1)), isFrozen)

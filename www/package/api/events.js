@@ -75,7 +75,7 @@ export const emitProvisional = (context) => {
   context.emittedProvisional = state
   const isWanted = [...context.listeners.provisional].some(({ callback }) => wantsCopy(callback))
   context.isEmitting = true
-  emit(context, 'provisional', isWanted ? context.machine.view(state) : undefined)
+  emit(context, 'provisional', isWanted ? context.machine.forApp(state) : undefined)
   context.isEmitting = false
 }
 

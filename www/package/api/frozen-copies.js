@@ -20,7 +20,7 @@ const shallowCopy = (value) => (Array.isArray(value) ? [...value] : { ...value }
  * @param {() => void} onMutation Called when an original has changed since it was copied.
  * @param {boolean} [isImmutable] No original ever changes, so each is visited only once.
  */
-export const createViews = (onMutation, isImmutable) => {
+export const createFrozenCopies = (onMutation, isImmutable) => {
   /**
    * Each object's copy, so that unchanged parts keep their identity.
    * @type {WeakMap<object, any>}

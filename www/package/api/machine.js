@@ -7,7 +7,7 @@ import { fail } from '../common/errors.js'
 import { isThenable, serializer, toJson } from '../common/json.js'
 import { checkFunction, describe, invalid, isMissing } from '../common/options.js'
 import { createSaver } from './saver.js'
-import { createViews } from './frozen-copies.js'
+import { createFrozenCopies } from './frozen-copies.js'
 
 /** @import { TextAccess } from '../sync/connection/text-access.js' */
 /** @import { AppOptions } from '../common/options.js' */
@@ -49,9 +49,9 @@ export class Machine {
   saver
   /**
    * Absent with `deserialize`, and once the reducer has mutated a state.
-   * @type {ReturnType<typeof createViews> | undefined}
+   * @type {ReturnType<typeof createFrozenCopies> | undefined}
    */
-  #views
+  #frozenCopies
   #isProduction = isProduction()
   #skipsGuards
   /**
@@ -144,8 +144,8 @@ export class Machine {
     this.#serializer = serializer(options)
     this.saver = createSaver(this.#serializer.pieces)
     if (!options.deserialize)
-      this.#views = createViews(
-        () => this.#views && this.#mutated('in a recent action'),
+      this.#frozenCopies = createFrozenCopies(
+        () => this.#frozenCopies && this.#mutated('in a recent action'),
         isImmutable,
       )
     const state = this.reduce(undefined, null)
@@ -234,7 +234,7 @@ export class Machine {
    * @param {unknown} state
    * @returns {any}
    */
-  view(state) {
+  forApp(state) {
     return this.#skipsGuards ? state : this.copy(state)
   }
 
@@ -244,9 +244,9 @@ export class Machine {
    * @returns {any}
    */
   copy(state) {
-    const view = this.#views?.get(state)
+    const copy = this.#frozenCopies?.get(state)
     // `get` may have detected a mutation.
-    return this.#views ? view : state
+    return this.#frozenCopies ? copy : state
   }
 
   /**
@@ -257,7 +257,7 @@ export class Machine {
   #mutated(when) {
     this.mutates = true
     this.#watched = 0
-    this.#views = undefined
+    this.#frozenCopies = undefined
     console.warn(
       `conflux: the reducer mutated the previous state, ${when}: it must return a new object, or React and other subscribers see no change`,
     )
@@ -279,7 +279,7 @@ export class Machine {
       this.thrown = error
       throw error
     } finally {
-      this.#views?.invalidate()
+      this.#frozenCopies?.invalidate()
     }
     const next = this.#serializer.settle(reduced, state, isExact || this.#keepsJson?.(action))
     if (before !== undefined && before !== this.#tellApart(state))
@@ -366,7 +366,7 @@ export class Machine {
    */
   load(json, isOld) {
     if (json.length > SMALL) this.#watched = 0
-    if (json.length > LARGE) this.#views?.markLarge()
+    if (json.length > LARGE) this.#frozenCopies?.markLarge()
     const state = this.#serializer.load(json, isOld)
     if (!isOld) this.hooks.load?.(state)
     // The same object as long as the state is the same.

@@ -172,11 +172,11 @@ class Conflux {
     const state = context.core.state()
     // Both stay readable if the core crashes, and the provisional one must not be the older one.
     if (state !== context.state) context.provisional = context.state = state
-    return context.machine.view(state)
+    return context.machine.forApp(state)
   }
 
   getProvisionalState() {
-    return this.#context.machine.view(
+    return this.#context.machine.forApp(
       (this.#context.provisional = this.#context.core.provisional()),
     )
   }

@@ -100,7 +100,7 @@ export const start = (context, options) => {
   const missing = (elastic || isCopied) && context.platform.missing()
   // A server that renders pages imports the module that makes the node. There it shows the first
   // state, which is also what a page must show when it takes over what the server has rendered.
-  if (elastic) context.rendered = { state: context.machine.view(initial), status: NOWHERE }
+  if (elastic) context.rendered = { state: context.machine.forApp(initial), status: NOWHERE }
   if (elastic && missing && context.platform.isServer?.()) return startOnServer(context)
   // A store works without sharing, while a node would do nothing at all.
   if (elastic && missing && globalThis.isSecureContext === false && context.machine.hooks.plain)

@@ -9,7 +9,7 @@ export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'
 export { idsOf, itemOf, setItem } from './record-sources.js'
-export { viewOf } from './private-view-source.js'
+export { privateViewSource } from './private-view-source.js'
 export { avatars } from '../addons/people/avatars.js'
 export { cursors } from '../addons/people/cursors.js'
 
@@ -154,7 +154,7 @@ export const steady = (isEqual = Object.is, last = undefined) => {
 }
 
 /**
- * A framework's reactive view of a source, or of what `selector` selects from it. It shows
+ * A framework's reactive value for a source, or for what `selector` selects from it. It shows
  * `without` while there is no node.
  * @template N
  * @typedef {(

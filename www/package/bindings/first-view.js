@@ -18,7 +18,7 @@ const live = /* @__PURE__ */ globalMap('liveSources')
  * Hooks subscribe again whenever they get another object.
  * @type {WeakMap<FirstView<unknown>, WeakMap<object, object>>}
  */
-const views = /* @__PURE__ */ globalMap('firstViews')
+const standIns = /* @__PURE__ */ globalMap('firstViews')
 
 /** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
 const hasBetterState = (source, { index }) => {
@@ -74,8 +74,8 @@ const ofDocument = (shared, first) => {
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
       // The edit is pending work, although the status says so only after this turn.
-      const view = { state, end: () => live.set(shared, true) }
-      internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : view)
+      const edited = { state, end: () => live.set(shared, true) }
+      internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : edited)
     },
   })
 }
@@ -84,10 +84,10 @@ const ofDocument = (shared, first) => {
 export const withFirstView = (source, first) => {
   if (typeof first?.index !== 'number' || !('state' in first))
     throw badArgument('withFirstView', "the result of the server's read()", first)
-  const known = views.get(first) ?? new WeakMap()
+  const known = standIns.get(first) ?? new WeakMap()
   const key = source ?? first
   if (!known.has(key))
     known.set(key, isShared(source) ? ofDocument(source, first) : ofNode(source, first))
-  views.set(first, known)
+  standIns.set(first, known)
   return known.get(key)
 }

@@ -4,7 +4,7 @@
 /** @import { ConfluxError, Node } from '../types/index.js' */
 /** @import { Shared, SharedOptions, SharedStatus } from '../types/shared.js' */
 /** @typedef {Node<any, any>} AnyNode */
-/** @typedef {{ state: object, end(): void }} EditedView */
+/** @typedef {{ state: object, end(): void }} EditedFirstView */
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
@@ -12,7 +12,7 @@
  *   for all handles.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
- * @property {(keyOrChanges: unknown, value: unknown, view?: EditedView) => void} set Like the handle's,
+ * @property {(keyOrChanges: unknown, value: unknown, firstView?: EditedFirstView) => void} set Like the handle's,
  *   for an edit of a state that is shown in place of the document's.
  * @property {() => () => () => unknown} own Keeps a new handle from opening its document. Returns a
  *   function that opens it, which returns one that releases it.

@@ -1,5 +1,5 @@
 // Shows each user who is present once.
-import { PresenceView, createPart, personOf, setText } from './people.js'
+import { PresenceLayer, createPart, personOf, setText } from './people.js'
 
 /** @import * as api from '../../types/shared.js' */
 /** @import { Person } from './people.js' */
@@ -51,13 +51,13 @@ const drawAvatar = (avatar, { name, color, picture }, isOwn) => {
 
 /** @type {typeof api.avatars} */
 export const avatars = (element, options) => {
-  const view = new PresenceView('avatars', element, STYLE, (everybody) => {
+  const layer = new PresenceLayer('avatars', element, STYLE, (everybody) => {
     const people = new Map(everybody.map(personOf).map((person) => [person.key, person]))
     const [own] = everybody.filter(({ isOwn }) => isOwn).map(personOf)
-    const items = view.itemsFor([...people.keys()], createAvatar)
+    const items = layer.itemsFor([...people.keys()], createAvatar)
     for (const [i, person] of [...people.values()].entries())
       drawAvatar(items[i], person, person.key === own?.key)
   })
-  view.follow(options)
-  return { update: (next) => view.follow(next), destroy: () => view.destroy() }
+  layer.follow(options)
+  return { update: (next) => layer.follow(next), destroy: () => layer.destroy() }
 }

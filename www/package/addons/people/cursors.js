@@ -6,7 +6,7 @@
 // Over a scrolling child, a point means the same only to those who have scrolled that child equally.
 // It is then sent as `[scroll, x, y]`, which releases that know only `[x, y]` do not show.
 import { listen } from '../../common/listen.js'
-import { PresenceView, createPart, personOf, publish, setText } from './people.js'
+import { PresenceLayer, createPart, personOf, publish, setText } from './people.js'
 
 /** @import { Present } from '../../types/index.js' */
 /** @import * as api from '../../types/shared.js' */
@@ -38,7 +38,7 @@ const CURSOR_HEIGHT = 40
 const fieldOf = ({ area }) => (area ? `conflux:cursor:${area}` : 'conflux:cursor')
 
 /** @param {api.CursorsOptions} options */
-const viewOf = ({ view }) => {
+const transformOf = ({ view }) => {
   const { x = 0, y = 0, zoom = 1 } = (typeof view === 'function' ? view() : view) ?? {}
   return { x, y, zoom }
 }
@@ -68,7 +68,7 @@ const pointIn = (element, { clientX, clientY }, options) => {
   const { left, top, right, bottom, width } = element.getBoundingClientRect()
   // A captured pointer does not leave.
   if (clientX < left || clientX > right || clientY < top || clientY > bottom) return null
-  const [scale, { x, y, zoom }] = [width / element.offsetWidth, viewOf(options)]
+  const [scale, { x, y, zoom }] = [width / element.offsetWidth, transformOf(options)]
   const point = [
     (clientX - left) / scale - element.clientLeft + element.scrollLeft - x,
     (clientY - top) / scale - element.clientTop + element.scrollTop - y,
@@ -110,9 +110,9 @@ const roomBelow = (element) => {
 const createCursor = () =>
   createPart('div', 'cursor', createPart('div', 'arrow'), createPart('div', 'name'))
 
-/** @type {(layer: PresenceView, element: HTMLElement, everybody: readonly Present[], options: api.CursorsOptions) => void} */
+/** @type {(layer: PresenceLayer, element: HTMLElement, everybody: readonly Present[], options: api.CursorsOptions) => void} */
 const draw = (layer, element, everybody, options) => {
-  const [field, view] = [fieldOf(options), viewOf(options)]
+  const [field, transform] = [fieldOf(options), transformOf(options)]
   const others = everybody.filter(
     ({ isOwn, value }) => !isOwn && isShown(element, value?.[field], options),
   )
@@ -125,7 +125,10 @@ const draw = (layer, element, everybody, options) => {
   const labels = others.map((other, i) => {
     const { name, color } = personOf(other)
     const point = other.value[field].slice(-2)
-    const [x, y] = [point[0] * view.zoom + view.x, point[1] * view.zoom + view.y]
+    const [x, y] = [
+      point[0] * transform.zoom + transform.x,
+      point[1] * transform.zoom + transform.y,
+    ]
     const label = /** @type {HTMLElement} */ (items[i].lastChild)
     items[i].style.translate = `${x}px ${y}px`
     items[i].style.setProperty('--color', color)
@@ -150,8 +153,8 @@ export const cursors = (element, options) => {
   /** @type {PointerEvent | undefined} */
   let pointer
   let sent = 'null'
-  /** @type {PresenceView} */
-  const layer = new PresenceView('cursors', element, STYLE, (everybody) =>
+  /** @type {PresenceLayer} */
+  const layer = new PresenceLayer('cursors', element, STYLE, (everybody) =>
     draw(layer, element, everybody, options),
   )
   layer.element.ariaHidden = 'true'

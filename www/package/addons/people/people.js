@@ -107,7 +107,7 @@ export const sourceOf = (name, options) => {
 }
 
 /** An element with its own styles, which is drawn at most once a frame when presence changes. */
-export class PresenceView {
+export class PresenceLayer {
   #parent
   #css
   #draw

@@ -1,4 +1,4 @@
-// Compares two texts, and moves an edit from one to the other. This places an edit whose view the
+// Compares two texts, and moves an edit from one to the other. This places an edit whose baseline the
 // history no longer has.
 import { diffArrays } from 'diff'
 

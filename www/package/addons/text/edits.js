@@ -5,10 +5,10 @@ import { align, carryOver, splitsPair } from './align.js'
 import { applyStep, revise, splice } from './spans.js'
 
 /** @import { SharedText, TextChange, TextEdit } from '../../types/text.js' */
-/** @import { Step, TextHistory, View } from './spans.js' */
+/** @import { Step, TextHistory, Baseline } from './spans.js' */
 /** @typedef {TextEdit['steps'][number]} EditStep */
 
-/** How many characters on each side locate a step whose view is lost. */
+/** How many characters on each side locate a step whose baseline is lost. */
 const CONTEXT = 24
 /** Stands for both ends of a text in a context. */
 const EDGE = '\n\n\n\n'
@@ -114,10 +114,10 @@ const isStep = (step) =>
 /**
  * An inverse refers to the text right after the edit that it undoes, whose id has the previous
  * number (`id`, `id.1`, `id.2`). Later edits that were undone leave the same characters, but as new
- * spans. So the view includes those edits, together with their inverses.
- * @type {(shared: TextHistory, inverse: string) => View | undefined}
+ * spans. So the baseline includes those edits, together with their inverses.
+ * @type {(shared: TextHistory, inverse: string) => Baseline | undefined}
  */
-const viewOfInverse = ({ revision, edits }, inverse) => {
+const baselineOfInverse = ({ revision, edits }, inverse) => {
   const index = edits.lastIndexOf(previousId(inverse))
   if (!inverse.split('.')[1] || index < 0) return undefined
   /** @type {Map<string, string>} */
@@ -222,7 +222,7 @@ export const transformEdit = (text, edit) => {
 export const placeEdit = (text, edit) => {
   const conflict = () => fail('TEXT_CONFLICT', 'Somebody else has changed this text.')
   let shared = revise(text, edit.id)
-  const undone = viewOfInverse(shared, edit.id)
+  const undone = baselineOfInverse(shared, edit.id)
   const [first] = edit.steps
   let isApproximate =
     typeof edit.base === 'string' &&
@@ -235,8 +235,15 @@ export const placeEdit = (text, edit) => {
   const steps = rest.map((given) => {
     // What a user has typed is always kept. Other edits must find the text that they replace.
     const { view: typed, length, at, remove, insert } = given
-    const view = typed ?? undone
-    let step = view && { revision: view.revision, seen: view.seen, length, at, remove, insert }
+    const baseline = typed ?? undone
+    let step = baseline && {
+      revision: baseline.revision,
+      seen: baseline.seen,
+      length,
+      at,
+      remove,
+      insert,
+    }
     const result = step && splice(shared, step)?.[0]
     if (!step || !result) {
       const [at, isFound] = match(shared.text, given)
@@ -291,11 +298,11 @@ export const combineEdits = (earlier, { steps: [b] }) => {
   // Where `b` starts and ends, from the start of what `a` has inserted.
   const [start, end] = [b.at - a.at, b.at + b.remove.length - a.at]
   const { length } = a.insert
-  const isSameView =
+  const isSameBaseline =
     a.view?.revision === b.view.revision &&
     b.view.seen.every((other) => other === id || a.view?.seen.includes(other)) &&
     a.length + length - a.remove.length === b.length
-  if (!isSameView || start > length || end < 0) return { ...earlier, steps: [...steps, b] }
+  if (!isSameBaseline || start > length || end < 0) return { ...earlier, steps: [...steps, b] }
   return {
     ...earlier,
     steps: [

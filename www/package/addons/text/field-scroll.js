@@ -12,14 +12,14 @@ const AXES = /** @type {const} */ ({
     key: 'top',
     scroll: 'scrollTop',
     size: 'scrollHeight',
-    view: 'clientHeight',
+    viewport: 'clientHeight',
     unit: '\n',
   },
   characters: {
     key: 'left',
     scroll: 'scrollLeft',
     size: 'scrollWidth',
-    view: 'clientWidth',
+    viewport: 'clientWidth',
     unit: 'x',
   },
 })
@@ -31,15 +31,15 @@ const AXES = /** @type {const} */ ({
 const rulerOf = (field) => {
   const isInput = field.tagName === 'INPUT'
   const axis = isInput ? AXES.characters : AXES.lines
-  const [scroll, size, view] = [field[axis.scroll], field[axis.size], field[axis.view]]
-  if (!(size > view)) return undefined
+  const [scroll, size, viewport] = [field[axis.scroll], field[axis.size], field[axis.viewport]]
+  if (!(size > viewport)) return undefined
   /** @param {string} text */
   const sizeOf = (text) => {
     field.value = text
     return field[axis.size]
   }
   // The scroll size of a text that fits would be the size of the field.
-  const filler = axis.unit.repeat(view)
+  const filler = axis.unit.repeat(viewport)
   const fillerSize = sizeOf(filler)
   /**
    * Where the line or character after `prefix` starts.
@@ -49,7 +49,7 @@ const rulerOf = (field) => {
   const sign = isInput && getComputedStyle(field).direction === 'rtl' ? -1 : 1
   return {
     scroll: Math.abs(scroll),
-    view,
+    viewport,
     sizeOf,
     startOf,
     /** @param {string} prefix */
@@ -83,7 +83,7 @@ export const scrollToKeep = (field, next) => {
   const ruler = (field.scrollTop || field.scrollLeft) && rulerOf(field)
   if (!ruler) return undefined
   const changes = changesBetween(old, next)
-  // Find the last change that follows a character before the view. Each probe costs a layout, so
+  // Find the last change that follows a character before the viewport. Each probe costs a layout, so
   // this is a binary search.
   let [low, high] = [0, changes.length]
   while (low < high) {
@@ -95,7 +95,7 @@ export const scrollToKeep = (field, next) => {
   if (low === 0) return undefined
   const { at, end, newEnd } = changes[low - 1]
   const head = next.slice(0, newEnd)
-  // If the text in view is deleted too, the view goes to where it was.
+  // If the text in view is deleted too, the viewport goes to where it was.
   const earliest = at < end ? ruler.startOf(head) : 0
   // Measured again, because WebKit may wrap a line that the user has edited differently.
   const oldSize = ruler.sizeOf(old)
@@ -112,6 +112,6 @@ export const scrollToShow = (field, at) => {
   const ruler = rulerOf(field)
   if (!ruler) return undefined
   const start = ruler.startOf(prefix)
-  const isInView = start >= ruler.scroll && ruler.endOf(prefix) <= ruler.scroll + ruler.view
-  return isInView ? undefined : ruler.scrollTo(Math.max(0, start - ruler.view / 2))
+  const isInView = start >= ruler.scroll && ruler.endOf(prefix) <= ruler.scroll + ruler.viewport
+  return isInView ? undefined : ruler.scrollTo(Math.max(0, start - ruler.viewport / 2))
 }

@@ -50,11 +50,11 @@ export class NodeText {
     const { text, revision, edits } = withHistory(shared)
     // The revision numbers of pending edits can still change, so they are named by id.
     const seen = edits.slice(edits.indexOf(this.#editsIn(node.getState()).at(-1) ?? '') + 1)
-    return { shared, text, edits, view: { revision: revision - seen.length, seen } }
+    return { shared, text, edits, baseline: { revision: revision - seen.length, seen } }
   }
 
   /** @type {TextSource['edit']} */
-  edit({ at, end, insert }, text, view) {
+  edit({ at, end, insert }, text, baseline) {
     const { node, method, args = [], undo = node, onError = console.warn } = this.#options
     const next = text.slice(0, at) + insert + text.slice(end)
     // Offline, others may edit more than the history keeps. A character takes up to three bytes.
@@ -70,7 +70,7 @@ export class NodeText {
           combine,
         })
         .catch(onError)
-    const edit = complete(editOf({ ...stepIn(text, at, end, insert), view }))
+    const edit = complete(editOf({ ...stepIn(text, at, end, insert), view: baseline }))
     /** @type {TextEdit | undefined} */
     let earlier
     perform(edit, (list) => {

@@ -3,7 +3,7 @@ import { align } from './align.js'
 import { diff } from './edits.js'
 
 /** @import { Run } from './align.js' */
-/** @import { Span, TextHistory, View } from './spans.js' */
+/** @import { Span, TextHistory, Baseline } from './spans.js' */
 /**
  * @typedef {{ at: number, end: number, length: number }} Range The text from `at` to `end` is replaced
  *   by `length` characters. Ranges are listed from left to right, each in the result of the previous.
@@ -21,9 +21,9 @@ export const editAt = (history, revision) => history.edits[revision - oldestRevi
 /**
  * Describes the text that a page shows. Pending edits are named by id, because their revisions can
  * still change.
- * @type {(shown: TextHistory, committed: TextHistory) => View}
+ * @type {(shown: TextHistory, committed: TextHistory) => Baseline}
  */
-export const viewOf = (shown, committed) => {
+export const baselineOf = (shown, committed) => {
   const oldest = oldestRevision(shown)
   let revision = Math.min(Math.max(oldest, oldestRevision(committed)), shown.revision)
   /** @param {number} next */
@@ -36,8 +36,8 @@ export const viewOf = (shown, committed) => {
 const isVisible = ([, added, ...removed], sees) => sees(added) && !removed.some(sees)
 
 /**
- * Compares a view that the history still has with a later revision.
- * @type {(history: TextHistory, view: View, until?: number) => Run[]}
+ * Compares a baseline that the history still has with a later revision.
+ * @type {(history: TextHistory, baseline: Baseline, until?: number) => Run[]}
  */
 export const runsSince = (history, { revision, seen }, until = history.revision) =>
   history.spans.flatMap((span) => {
@@ -48,11 +48,11 @@ export const runsSince = (history, { revision, seen }, until = history.revision)
   })
 
 /**
- * Compares an earlier text with the current one. That is exact if the history still has its view.
- * @type {(history: TextHistory, view: View, text: string) => Run[]}
+ * Compares an earlier text with the current one. That is exact if the history still has its baseline.
+ * @type {(history: TextHistory, baseline: Baseline, text: string) => Run[]}
  */
-export const runsFrom = (history, view, text) => {
-  const runs = runsSince(history, view)
+export const runsFrom = (history, baseline, text) => {
+  const runs = runsSince(history, baseline)
   let [from, to] = [0, 0]
   const fits = runs.every(({ length, side }) => {
     if (side !== 'to') from += length

@@ -13,12 +13,12 @@ import { fail } from '../../common/errors.js'
  *   are the latest ids, oldest first.
  */
 /**
- * @typedef {{ revision: number, seen: string[] }} View What an author saw: a revision, and pending
+ * @typedef {{ revision: number, seen: string[] }} Baseline What an author saw: a revision, and pending
  *   edits by id.
  */
 /**
- * @typedef {View & { length: number, at: number, remove: string, insert: string }} Step One
- *   replacement in its view, which has this length.
+ * @typedef {Baseline & { length: number, at: number, remove: string, insert: string }} Step One
+ *   replacement in its baseline, which has this length.
  */
 
 /** How many edits a text remembers. */
@@ -106,7 +106,7 @@ export const revise = (shared, id) => {
 
 /**
  * Applies a step as part of the newest revision. Returns the result and the offset of the insertion
- * in it, or nothing if the history does not have the step's view.
+ * in it, or nothing if the history does not have the step's baseline.
  * @type {(shared: TextHistory, step: Step) => [TextHistory, number] | undefined}
  */
 export const splice = (shared, { revision: base, seen, length: total, at, remove, insert }) => {
@@ -119,7 +119,7 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
   const end = at + remove.length
   /** @type {Span[]} */
   const spans = []
-  // `position` counts in the view, and `offset` in the current text, which `text` has taken over
+  // `position` counts in the baseline, and `offset` in the current text, which `text` has taken over
   // until `copied`.
   let [text, position, offset, copied, caret] = ['', 0, 0, 0, -1]
   const catchUp = () => {

@@ -17,13 +17,13 @@ import { revise, splice } from './spans.js'
 /** @import { Field } from './field-events.js' */
 /** @import { Location } from './field-focus.js' */
 /** @import { Place } from './field-place.js' */
-/** @import { View } from './spans.js' */
-/** @typedef {{ shared: SharedText, text: string, edits: string[], view: View }} Snapshot */
+/** @import { Baseline } from './spans.js' */
+/** @typedef {{ shared: SharedText, text: string, edits: string[], baseline: Baseline }} Snapshot */
 /**
  * @typedef {object} TextSource Where a field reads its text and sends its edits.
  * @property {() => Snapshot} read
  * @property {(callback: () => void) => () => void} subscribe
- * @property {(replacement: Replacement, text: string, view: View) => string} edit Sends a replacement in
+ * @property {(replacement: Replacement, text: string, baseline: Baseline) => string} edit Sends a replacement in
  *   the text that the field shows. Returns the id of the edit that has it.
  * @property {(previous: TextSource) => boolean} continues Takes over from the field's previous source, if
  *   that has the same text.
@@ -32,8 +32,8 @@ import { revise, splice } from './spans.js'
  * @property {Location} [location]
  */
 
-/** @type {View} */
-const NO_VIEW = { revision: 0, seen: [] }
+/** @type {Baseline} */
+const NO_BASELINE = { revision: 0, seen: [] }
 
 /**
  * What a field shows. It outlives a binding, because frameworks bind again on every render, also
@@ -44,7 +44,7 @@ class BoundField {
   #source
   /** The shared text as the field shows it, and what that is made of. */
   #text
-  #view = NO_VIEW
+  #baseline = NO_BASELINE
   /** The field's value and the user's place when they were last known to be right. */
   #value
   /** @type {Place | undefined} */
@@ -128,7 +128,7 @@ class BoundField {
     const place = { top: 0, left: 0, ...(old.#place ?? selectionOf(old.#field)) }
     this.#isComposing = false
     this.#text = old.#text
-    this.#view = old.#view
+    this.#baseline = old.#baseline
     this.#history = old.#history
     this.#reversals = old.#reversals
     const wasFocused = this.#hasFocus
@@ -181,8 +181,8 @@ class BoundField {
   #render() {
     // Setting the value would cancel the input method's composition.
     if (this.#isComposing || this.#isPerforming) return
-    const { shared, text, edits, view } = this.#source.read()
-    if (view === this.#view && text === this.#text) return
+    const { shared, text, edits, baseline } = this.#source.read()
+    if (baseline === this.#baseline && text === this.#text) return
     const old = this.#text
     const reversed = this.#reversals.take(edits)
     if (text !== old) {
@@ -191,10 +191,11 @@ class BoundField {
       const follow = (at) => {
         const step = at !== null && stepIn(old, at, at, '')
         return step
-          ? (splice(revise(shared, ''), { ...this.#view, ...step })?.[1] ?? match(text, step)[0])
+          ? (splice(revise(shared, ''), { ...this.#baseline, ...step })?.[1] ??
+              match(text, step)[0])
           : null
       }
-      const place = this.#view === NO_VIEW ? undefined : placeOf(this.#field)
+      const place = this.#baseline === NO_BASELINE ? undefined : placeOf(this.#field)
       this.#history?.follow(old, text)
       this.#text = text
       if (reversed) this.#writeReversed(reversed)
@@ -204,7 +205,7 @@ class BoundField {
         this.#write({ ...place, ...scroll, start: follow(place.start), end: follow(place.end) })
       }
     }
-    this.#view = view
+    this.#baseline = baseline
   }
 
   /** @param {string} type */
@@ -256,12 +257,12 @@ class BoundField {
    */
   #perform(replacement) {
     const { at, end, insert } = replacement
-    const [text, view] = [this.#text, this.#view]
+    const [text, baseline] = [this.#text, this.#baseline]
     this.#isPerforming = true
     try {
-      const id = this.#source.edit(replacement, text, view)
+      const id = this.#source.edit(replacement, text, baseline)
       this.#text = text.slice(0, at) + insert + text.slice(end)
-      this.#view = { ...view, seen: [...new Set(view.seen).add(id)] }
+      this.#baseline = { ...baseline, seen: [...new Set(baseline.seen).add(id)] }
       return id
     } finally {
       this.#isPerforming = false

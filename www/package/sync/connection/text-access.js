@@ -2,7 +2,7 @@
 // `conflux-wasm/text` is bundled without the merge engine.
 import { idOf, kindOf } from '../data/scope.js'
 import { sharedTextOf } from '../merge/text-history.js'
-import { viewAt } from '../merge/text-writer.js'
+import { baselineAt } from '../merge/text-writer.js'
 
 /** @import { Id } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -78,8 +78,8 @@ export class TextAccess {
       )
     }
     const { path } = cell
-    const view = viewAt(cell, this.#connection.committed())
-    return { shared: sharedTextOf(cell), view, path }
+    const baseline = baselineAt(cell, this.#connection.committed())
+    return { shared: sharedTextOf(cell), baseline, path }
   }
 
   /**

@@ -100,9 +100,9 @@ export const createHandle = (options, loadEngine) => {
     options,
     document,
     first: { state: options.initial ?? {}, status: FIRST_STATUS },
-    set(keyOrChanges, value, view) {
+    set(keyOrChanges, value, firstView) {
       if (isOnServer) throw onServer()
-      document.edit((state) => changesOf(document, state, keyOrChanges, value), view)
+      document.edit((state) => changesOf(document, state, keyOrChanges, value), firstView)
     },
     own() {
       opensItself = false

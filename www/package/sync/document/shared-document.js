@@ -18,7 +18,7 @@ import { EarlyWork } from './early-work.js'
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Presence } from '../../types/index.js' */
 /** @import { HeldGesture, RejectedChange, SharedOptions, SharedStatus } from '../../types/shared.js' */
-/** @import { EditedView } from '../../common/source.js' */
+/** @import { EditedFirstView } from '../../common/source.js' */
 /** @import { Defaults } from '../data/defaults.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Attachment } from './attachment.js' */
@@ -374,20 +374,20 @@ export class SharedDocument {
 
   /**
    * @param {(state: Slices) => Slices} getChanges Returns top-level keys.
-   * @param {EditedView} [view] A first view that the user has edited. Only the difference is sent.
+   * @param {EditedFirstView} [firstView] A first view that the user has edited. Only the difference is sent.
    */
-  edit(getChanges, view) {
+  edit(getChanges, firstView) {
     this.#prepare()
-    const shown = /** @type {Slices | undefined} */ (view?.state)
+    const shown = /** @type {Slices | undefined} */ (firstView?.state)
     const changes = getChanges(shown ?? this.state)
     const before = shown ?? this.state
     this.link?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
     if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
-    // Edits are sent together as one difference, which would include all that the view shows.
-    if (view) this.link?.flush()
-    view?.end()
-    if (view) this.placeholder = 'first view'
+    // Edits are sent together as one difference, which would include all that the first view shows.
+    if (firstView) this.link?.flush()
+    firstView?.end()
+    if (firstView) this.placeholder = 'first view'
     this.state = withDefaults({ ...before, ...changes }, this.defaults)
     if (this.#held) this.#held.base = shown ?? this.#held.base
     else this.#send(before, changes)

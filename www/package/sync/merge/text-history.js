@@ -6,7 +6,7 @@
 import { revise, splice, toSharedText, withHistory } from '../../addons/text/spans.js'
 import { isPlain, map, own } from '../data/values.js'
 
-/** @import { TextHistory, View } from '../../addons/text/spans.js' */
+/** @import { TextHistory, Baseline } from '../../addons/text/spans.js' */
 /** @import { SharedText } from '../../types/text.js' */
 /** @import { Rules } from '../data/scope.js' */
 /** @import { Cell, Ids } from './cell.js' */
@@ -30,7 +30,7 @@ import { isPlain, map, own } from '../data/values.js'
  * @property {string} [after]
  */
 /**
- * @typedef {View & {
+ * @typedef {Baseline & {
  *   op: 'text',
  *   path: Path,
  *   id: string,
@@ -70,7 +70,7 @@ export const sharedTextOf = (cell) => {
 export const historyOf = (cell) => withHistory(sharedTextOf(cell))
 
 /**
- * The text after an edit, or nothing if the history lacks the edit's view.
+ * The text after an edit, or nothing if the history lacks the edit's baseline.
  * @type {(cell: Cell, edit: TextEdit) => TextHistory | undefined}
  */
 export const textAfter = (cell, { id, revision, seen, steps }) => {

@@ -44,7 +44,7 @@ const withContext = (step) => ({ ...step, before: step.before ?? '', after: step
  * of another text, such as a default or a card that was created again.
  * @type {(cell: Cell, edit: TextEdit) => boolean}
  */
-const hasView = (cell, edit) => {
+const hasBaseline = (cell, edit) => {
   if (!textAfter(cell, edit)) return false
   if (edit.steps.length === 0) return true
   const history = historyOf(cell)
@@ -97,7 +97,7 @@ export const fitText = ({ expects, base, unless, ...edit }, cell, isUndo) => {
   /** @param {TextStep[]} steps */
   const placed = (steps) => editOfCurrent(cell, { ...edit, steps })
   if (unless && fingerprint(text) === unless) return [placed([])]
-  if (!isUndo && hasView(cell, edit)) return [stored]
+  if (!isUndo && hasBaseline(cell, edit)) return [stored]
   if (fingerprint(text) === expects) return [placed(edit.steps)]
   return isUndo ? [stored] : [placed(estimate(text, { ...edit, base })), true]
 }

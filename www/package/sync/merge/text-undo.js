@@ -7,7 +7,7 @@ import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
 import { insertedBy, stepsOf, textEditsIn, withoutContext } from './text-edits.js'
 import { historyOf, textAfter } from './text-history.js'
-import { viewAt } from './text-writer.js'
+import { baselineAt } from './text-writer.js'
 
 /** @import { Id } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -97,6 +97,12 @@ export class TextUndo {
     const id = `${other.split('.')[0]}.${last.id.split('.')[1]}`
     log.reversed.set(id, new Set(edits.keys()))
     const steps = stepsOf(history.text, ...result).map(withoutContext)
-    return { ...last, id, ...viewAt(cell, committed), steps, expects: fingerprint(history.text) }
+    return {
+      ...last,
+      id,
+      ...baselineAt(cell, committed),
+      steps,
+      expects: fingerprint(history.text),
+    }
   }
 }

@@ -1,6 +1,6 @@
 // Turns a page's new value for a text into an edit that merges.
 import { newId } from '../../addons/text/edits.js'
-import { rangesBetween, rangesOf, runsFrom, viewOf } from '../../addons/text/ranges.js'
+import { rangesBetween, rangesOf, runsFrom, baselineOf } from '../../addons/text/ranges.js'
 import { jsonBytes } from '../data/change.js'
 import { META } from '../data/values.js'
 import { Draft } from './draft.js'
@@ -9,7 +9,7 @@ import { setsText, stepsOf, textEditsIn } from './text-edits.js'
 import { historyOf } from './text-history.js'
 
 /** @import { Range } from '../../addons/text/ranges.js' */
-/** @import { View } from '../../addons/text/spans.js' */
+/** @import { Baseline } from '../../addons/text/spans.js' */
 /** @import { Link } from '../data/change.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
@@ -20,10 +20,10 @@ import { historyOf } from './text-history.js'
  *   Two strings alone do not tell which of two equal characters is new.
  */
 
-/** @type {(cell: Cell, committed?: Slices) => View} */
-export const viewAt = (cell, committed) => {
+/** @type {(cell: Cell, committed?: Slices) => Baseline} */
+export const baselineAt = (cell, committed) => {
   const stored = committed?.[META]?.merge && new Draft(committed).find(cell.path)
-  return viewOf(historyOf(cell), historyOf(stored))
+  return baselineOf(historyOf(cell), historyOf(stored))
 }
 
 /** @type {(input?: Input) => Describe} */
@@ -61,17 +61,17 @@ export const withTextEdits = (edits, draft, link, describe) => {
   return edits.map((edit) => {
     const cell = edit.op === 'set' && draft.find(edit.path)
     if (!cell || !setsText(edit, cell)) return edit
-    const [from, view] = [cell.value ?? '', viewAt(cell, committed)]
+    const [from, baseline] = [cell.value ?? '', baselineAt(cell, committed)]
     const { id, ranges } = describe(cell, edit.value)
     const [steps, expects] = [stepsOf(from, edit.value, ranges), fingerprint(from)]
     // The steps have the deleted text too, so the new value alone may still fit.
     if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, expects }
-    room -= from.length * (view.seen.length + 1)
+    room -= from.length * (baseline.seen.length + 1)
     return {
       op: 'text',
       path: edit.path,
       id,
-      ...view,
+      ...baseline,
       steps,
       expects,
       // An app may set the same value whenever a page opens.

@@ -13,7 +13,7 @@ import { findText, withText } from './text-path.js'
 /** @import { Found } from './text-path.js' */
 /** @import { Snapshot, TextSource } from '../../addons/text/text-field.js' */
 
-/** The view of a text whose history the page does not have, as before the engine has loaded. */
+/** The baseline of a text whose history the page does not have, as before the engine has loaded. */
 const UNKNOWN = { revision: -1, seen: [] }
 
 /** @param {Found | undefined} found */
@@ -110,9 +110,9 @@ export class StoreText {
     const sent = found && engine && this.#find(engine.state, found.ids)
     const stored = sent && engine.describe(sent.keys)
     if (stored) this.#last.stored = stored
-    const { shared, view } =
-      stored && textOf(sent) === text ? stored : { shared: text, view: UNKNOWN }
-    return (this.#last.snapshot = { shared, view, ...withHistory(shared) })
+    const { shared, baseline } =
+      stored && textOf(sent) === text ? stored : { shared: text, baseline: UNKNOWN }
+    return (this.#last.snapshot = { shared, baseline, ...withHistory(shared) })
   }
 
   read() {
@@ -122,12 +122,12 @@ export class StoreText {
       queueMicrotask(() => this.#onChange?.())
       return snapshot
     }
-    const isCurrent = snapshot?.text === textOf(found) && snapshot.view !== UNKNOWN
+    const isCurrent = snapshot?.text === textOf(found) && snapshot.baseline !== UNKNOWN
     return isCurrent ? snapshot : this.#refresh(found)
   }
 
   /** @type {TextSource['edit']} */
-  edit(replacement, shown, view) {
+  edit(replacement, shown, baseline) {
     const found = this.#locate()
     if (!found) return ''
     const { shared, text: from } = this.#refresh(found)
@@ -135,7 +135,7 @@ export class StoreText {
     const replacements =
       shown === from
         ? [replacement]
-        : carryOver(runsFrom(withHistory(shared), view, shown), replacement)[1]
+        : carryOver(runsFrom(withHistory(shared), baseline, shown), replacement)[1]
     let to = from
     for (const { at, end, insert } of replacements) to = to.slice(0, at) + insert + to.slice(end)
     const ranges = replacements.map(({ at, end, insert }) => ({ at, end, length: insert.length }))
