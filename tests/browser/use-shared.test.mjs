@@ -303,7 +303,7 @@ describe('Svelte', () => {
   })
 
   it("the guide's store shares what a component binds", async (t) => {
-    const recipe = (await block('shared-state', 'fromWritables', 'js')).replace(
+    const recipe = (await block('stores', 'fromWritables', 'js')).replace(
       /export |import \{ createShared.*/g,
       '',
     )

@@ -1,4 +1,4 @@
-// The recipes of docs/shared-state.md for existing stores, and Vue's mutable refs.
+// The recipes of docs/stores.md for existing stores, and Vue's mutable refs.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import * as jotai from 'jotai'
@@ -10,7 +10,7 @@ import { concurrently, entry, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 import { snippets } from './support.mjs'
 
-const recipes = await snippets('docs/shared-state.md')
+const recipes = await snippets('docs/stores.md')
 const { fromPinia, useShared } = await entry('vue')
 
 /** Runs the recipe that has this text with these imports, and returns its export. */

@@ -1,16 +1,99 @@
-// The examples of docs/sync.md, as options of real stores.
+// The examples of docs/sync.md and docs/stores.md, as options of real documents and stores.
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
 import { legacy_createStore } from 'redux'
+import { concurrently, openDocuments } from './documents.mjs'
 import { edit, openRoom, openStore, race, redux, settle, undoEntry } from './stores.mjs'
 import { imported as conflux, snippets } from './support.mjs'
 
-const [kinds, types, drags, table, copies, indexes, references, saved, unshared, ...more] =
-  await Promise.all(
-    (await snippets('docs/sync.md', 'js')).map(
-      ({ code }) => import(`data:text/javascript,${encodeURIComponent(code)}`),
-    ),
-  )
+const load = ({ code }) => import(`data:text/javascript,${encodeURIComponent(code)}`)
+const [first, ...rules] = await snippets('docs/sync.md', 'js')
+const [kinds, types, drags, limit, table, ...more] = await Promise.all(rules.map(load))
+// document-stores.test.mjs runs the examples of `attach`.
+const ofStores = (await snippets('docs/stores.md', 'js')).filter(
+  ({ name }) => !name.startsWith('Attaching stores'),
+)
+const [copies, saved, unshared] = await Promise.all(ofStores.map(load))
+
+const indexes = {
+  derive({ chats, chatIndex }, previous) {
+    const index = chats.findIndex(({ id }) => id === previous.chats[previous.chatIndex]?.id)
+    return { chatIndex: index >= 0 ? index : Math.min(chatIndex, chats.length - 1) }
+  },
+}
+const references = {
+  derive({ shapes, arrows }) {
+    const ids = new Set(shapes.map(({ id }) => id))
+    return { visibleArrows: arrows.filter(({ from, to }) => ids.has(from) && ids.has(to)) }
+  },
+}
+
+it('a document merges typing and clicks, and keeps a selection in its page', async (t) => {
+  const body = first.code.replace(/^import .*/, '').replace('export const board =', 'return')
+  const { initial, merge, local } = new Function('createShared', body)((options) => options)
+  const { ann, bob } = await openDocuments(t, { initial, merge, local })
+  ann.set('cards', [{ id: 'a', text: 'fox', likes: 0, selected: true }])
+  await settle(ann, bob)
+  const write = (page, text) => page.set('cards', ([card]) => [{ ...card, text, likes: 1 }])
+  await concurrently(ann, bob, () => {
+    write(ann, 'the fox')
+    write(bob, 'fox runs')
+  })
+  const card = { id: 'a', text: 'the fox runs', likes: 2 }
+  assert.deepEqual(ann.get().cards, [{ ...card, selected: true }])
+  assert.deepEqual(bob.get().cards, [{ ...card, selected: false }])
+})
+
+it('a document rolls back the 101st card', async (t) => {
+  const { ann } = await openDocuments(t, { initial: { cards: [] }, ...limit })
+  for (const length of [100, 101]) {
+    ann.set({ cards: Array.from({ length }, (_, id) => ({ id })) })
+    await ann.settled()
+  }
+  assert.deepEqual([ann.get().cards.length, ann.messages], [100, ['The board is full']])
+})
+
+it('a document rejects a column that a new row lacks', async (t) => {
+  const { ann, bob } = await openDocuments(t, { initial: { columns: [], rows: [] }, ...table })
+  ann.set({ columns: ['A'], rows: [['a']] })
+  await settle(ann, bob)
+  await concurrently(ann, bob, () => {
+    ann.set('rows', (rows) => [...rows, ['b']])
+    bob.set({ columns: ['A', 'B'], rows: [['a', '']] })
+  })
+  assert.deepEqual(bob.get(), { columns: ['A'], rows: [['a'], ['b']] })
+  assert.deepEqual(bob.rejected, ['REJECTED'])
+})
+
+it('a document reports the edit of a replaced object, and applies the rest', async (t) => {
+  const { ann, bob } = await openDocuments(t, { initial: { customer: null, note: '' } })
+  ann.set('customer', { id: 1, street: 'A' })
+  await settle(ann, bob)
+  await concurrently(ann, bob, () => {
+    ann.set('customer', { id: 2, street: 'B' })
+    bob.set({ customer: { id: 1, street: 'C' }, note: 'kept' })
+  })
+  assert.deepEqual(bob.get(), { customer: { id: 2, street: 'B' }, note: 'kept' })
+  assert.deepEqual(bob.rejected, [
+    ['SYNC_CONFLICT', [{ path: ['customer', 'street'], value: 'C' }]],
+  ])
+})
+
+it("a document's drag is one undo step", async (t) => {
+  const { ann } = await openDocuments(t, { initial: { x: 0 } })
+  const page = (globalThis.window = new EventTarget())
+  drags.markDrags(page, ann)
+  delete globalThis.window
+  for (const type of ['pointerdown', 'pointermove', 'pointermove', 'pointerup']) {
+    page.dispatchEvent(new Event(type))
+    ann.set('x', (x) => x + 1)
+    await ann.settled()
+  }
+  for (const x of [3, 0]) {
+    await ann.undo()
+    assert.equal(ann.get().x, x)
+  }
+})
 
 /** The states of a Redux and a Zustand store after a third one has run `recipe`. */
 const afterRemote = async (t, data, sync, { derive }, recipe) => {
