@@ -1,5 +1,5 @@
 // The project's targets, for docs/internals/benchmarks.md. None depends on another build of
-// Conflux, because recorded runs hold only the current one.
+// Conflux, because recorded runs hold only the current one. xtask/size.mjs has the size limits.
 import {
   COLLECTIONS,
   DISK,
@@ -7,12 +7,10 @@ import {
   IMPORT,
   ISOLATED_CPU,
   LEADER,
-  LIST,
   OWN,
   SERVED_DOCUMENT,
   SLOW,
   STREAM_CPU,
-  VISIT_CPU,
   YJS,
   paintIn,
 } from './summary.mjs'
@@ -71,12 +69,6 @@ const localBudgets = (find) => {
       find('edits', 'one field, list of 20,000 vs. 100', 'Conflux').p50,
       2,
     ),
-    ofApp(
-      `Another tab paints a ${LIST} with \`useShared\`, vs. ${YJS}`,
-      paintIn(LIST, 'other'),
-      ', `useShared`',
-      1.5,
-    ),
     ...COLLECTIONS.map((workload) =>
       ofApp(`Another tab paints a ${workload}, vs. ${YJS}`, paintIn(workload, 'other'), '', 1.2),
     ),
@@ -128,7 +120,6 @@ const localBudgets = (find) => {
       50,
       'ms',
     ),
-    budget('Browser download, gzipped', 'size', find('size', 'gzipped', OWN).p50, 200, 'KB'),
   ]
 }
 
@@ -138,20 +129,16 @@ const UPLOADS = [
   ['3 MB image as a guest', '5/50 Mbit/s'],
   ['Burst of 2,000', SLOW],
   ['Offline queue of 2,000', SLOW],
-].flatMap(([label, network]) => {
-  const name = `${label[0].toLowerCase()}${label.slice(1)}, ${network}, Node.js`
-  return [
-    [`${label}, ${network}: upload vs. its JSON`, `${name}: upload`, 1.2],
-    [`${label}, ${network}: worst delay afterwards`, `${name}: worst above idle`, 0.5],
-  ]
-})
-
-const PHOTO = `5 MB file, ${SLOW}, Chromium`
-const MANY_FILES = '20 files of 25 MB at once, loopback'
+].map(([label, network]) => [
+  `${label}, ${network}: upload vs. its JSON`,
+  `${label[0].toLowerCase()}${label.slice(1)}, ${network}, Node.js: upload`,
+  1.2,
+])
 
 /** Label, scenario and limit, in the scenario's unit. */
 const NETWORK_LIMITS = /** @type {[string, string, number][]} */ ([
   ...UPLOADS,
+  [`A 5 MB photo, ${SLOW}: upload vs. its size`, `5 MB file, ${SLOW}, Chromium: upload`, 1.2],
   [
     `Two users drag on 1 MB, ${SLOW}: worst delay`,
     `two users drag on 1 MB, ${SLOW}, Node.js: worst above idle`,
@@ -167,46 +154,17 @@ const NETWORK_LIMITS = /** @type {[string, string, number][]} */ ([
     `open 2 MB, ${state}: ${SLOW}: download`,
     1.5,
   ]),
-  ['Open a small room', 'open a small room: time', 3],
-  ['Open a new room', 'open a new room: time', 3],
-  // A tenth of what a server needs if it forwards each move to each user.
-  ['100 cursors: messages per move', '100 cursors, loopback: messages per move', 10],
-  [`A 5 MB photo, ${SLOW}: upload vs. its size`, `${PHOTO}: upload`, 1.2],
-  [`A 5 MB photo, ${SLOW}: time vs. the link’s floor`, `${PHOTO}: time vs. the link’s floor`, 1.3],
-  [`A 5 MB photo, ${SLOW}: worst delay meanwhile`, `${PHOTO}: worst above idle`, 1],
-  ['20 uploads of 25 MB: the relay’s memory', `${MANY_FILES}: relay’s peak memory`, 150],
-  [
-    '20 uploads of 25 MB: worst perform in another room',
-    `${MANY_FILES}: worst perform in another room`,
-    100,
-  ],
-])
-
-/** Label, scenario and limit, as a multiple of the figure of Hocuspocus in the same run. */
-const NETWORK_RATIOS = /** @type {[string, string, number][]} */ ([
-  ...['as built', 'after drags'].map((state) => [
-    `Open 2 MB ${state}, ${SLOW}: time`,
-    `open 2 MB, ${state}: ${SLOW}: time`,
-    1 / 2,
-  ]),
-  ['100 cursors: server CPU per move', '100 cursors, loopback: server CPU per move', 1 / 6],
 ])
 
 /** @type {(find: Find) => Budget[]} */
 const networkBudgets = (find) => {
   // On a busy machine the 40 cursors move too rarely to fill the link, and any build passes.
   const lacksLoad = find('network', '40 cursors: moves per cursor', 'Conflux').p50 < 20
-  const limits = NETWORK_LIMITS.map(([label, what, limit]) => {
+  return NETWORK_LIMITS.map(([label, what, limit]) => {
     const { p50, unit, over } = find('network', what, 'Conflux')
     const inconclusive = lacksLoad && what.startsWith('40 cursors')
     return { ...budget(label, 'network', p50, limit, unit), over, inconclusive }
   })
-  const ratios = NETWORK_RATIOS.map(([label, what, limit]) => {
-    const { p50, over } = find('network', what, 'Conflux')
-    const ratio = p50 / find('network', what, 'Hocuspocus').p50
-    return { ...budget(`${label}, vs. Hocuspocus`, 'network', ratio, limit), over }
-  })
-  return [...limits, ...ratios]
 }
 
 /** @param {Find} find */
@@ -216,12 +174,18 @@ const serverBudgets = (find) => {
     const { ratio = NaN } = find('server', what, SERVED_DOCUMENT)
     return budget(`A document’s server: CPU per ${label}, vs. Hocuspocus`, 'server', ratio, limit)
   }
-  const commits = find('server', 'SQLite, isolated edits: commits per edit', SERVED_DOCUMENT)
+  return [cpu('edit in a stream', STREAM_CPU, 1.7), cpu('isolated edit', ISOLATED_CPU, 2.5)]
+}
+
+/** @param {Find} find */
+const firstPageBudgets = (find) => {
+  const [requests, time] = ['requests', 'load time'].map((what) =>
+    find('first-page', what, 'first page with preload link'),
+  )
+  const label = 'A page with a preload link and no bundler, until its first action'
   return [
-    cpu('edit in a stream', STREAM_CPU, 1.7),
-    cpu('isolated edit', ISOLATED_CPU, 2.5),
-    cpu('visit', VISIT_CPU, 3),
-    budget('A document’s server: commits per isolated edit', 'server', commits.p50, 2, 'commits'),
+    budget(`${label}: requests`, 'first-page', requests.p50, 6, 'requests'),
+    budget(`${label}: time vs. the \`.wasm\` file`, 'first-page', time.ratio ?? NaN, 1.7),
   ]
 }
 
@@ -240,5 +204,7 @@ const cells = ({ label, contest, value, limit, unit, over, inconclusive }) => {
 export const budgets = (find) =>
   table(
     ['Scenario', 'Budget', 'Used', 'Result'],
-    [...localBudgets(find), ...networkBudgets(find), ...serverBudgets(find)].map(cells),
+    [localBudgets, networkBudgets, serverBudgets, firstPageBudgets]
+      .flatMap((of) => of(find))
+      .map(cells),
   )

@@ -1,4 +1,4 @@
-// The README's first page on a slow connection, without a bundler.
+// A counter page on a slow connection, without a bundler.
 import { once } from 'node:events'
 import { readFileSync, readdirSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -8,11 +8,11 @@ import { launch } from '../browser/support.mjs'
 import { packageDir } from '../node/support.mjs'
 
 export const compares =
-  'The README’s first page, from navigation until its first action is committed, against downloading only the `.wasm` file. ' +
+  'A page with a shared counter and no bundler, from navigation until its first action is committed, against downloading only the `.wasm` file. ' +
   'Chromium with an empty cache, throttled to 1.6 Mbit/s and 150 ms, gzip. Requests include the page itself. Without a ' +
   'preload link, the page, `browser.js`, `conflux.js` and the `.wasm` file load in sequence: “downloads only” is that floor.'
 
-export const NETWORK = {
+const NETWORK = {
   offline: false,
   latency: 150,
   downloadThroughput: 200_000,
@@ -26,18 +26,14 @@ const CLICK = 'button.onclick().then(() => console.log("committed", performance.
 
 /** Serves the page, which clicks its own button, and the package. */
 const serve = async () => {
-  const [, page] = /```html\n([^]*?)```/.exec(
-    readFileSync(new URL('../../README.md', import.meta.url), 'utf8'),
-  )
+  const page = readFileSync(new URL('page/counter.html', import.meta.url), 'utf8')
   const files = new Map(
     readdirSync(packageDir).map((name) => [
       PACKAGE + name,
       gzipSync(readFileSync(path.join(packageDir, name))),
     ]),
   )
-  const plain = page
-    .replace(/<link rel="preload".*?>/, '')
-    .replace('</script>', `${CLICK}</script>`)
+  const plain = page.replace('</script>', `${CLICK}</script>`)
   files.set('/plain.html', gzipSync(plain))
   files.set('/preload.html', gzipSync(plain.replace('<script', `${PRELOAD}<script`)))
   const server = createServer(({ url }, response) => {

@@ -21,7 +21,7 @@ export const compares =
   'update. Cases that are bound by the link run once, for all subjects at the same time, so the ' +
   'time until an upload is confirmed includes waiting for the CPU. For files, the relay stores in ' +
   'SQLite, and the link’s connections share a queue of 3 s, as in a modem. The link’s floor is the ' +
-  'file’s size at its bandwidth. The 20 files are one request each.'
+  'file’s size at its bandwidth.'
 
 const SUBJECTS = [...BUILDS, { name: 'Hocuspocus' }]
 const ONLY = new RegExp(process.env.CONFLUX_ONLY ?? '')

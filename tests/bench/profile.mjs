@@ -28,7 +28,6 @@ export const openProfile = async () => {
     )
   return {
     cpuSeconds,
-    origin: site.origin,
     /**
      * Opens a window with a module of page/apps. The result calls that module's functions in the
      * tab.

@@ -24,18 +24,12 @@ const CONTESTS = {
   tabs: [120, 25],
   failover: [45, 10],
   relay: [30, 6],
-  rooms: [30, 10],
   server: [700, 200],
   services: [100, 10],
   wakeups: [300, 60],
-  saving: [480, 240],
-  gestures: [900, 300],
-  history: [90, 30],
-  gallery: [400, 130],
   redux: [180, 40],
   editor: [900, 120],
   'first-page': [25, 8],
-  website: [25, 8],
   size: [20, 20],
 }
 

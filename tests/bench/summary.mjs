@@ -22,9 +22,7 @@ export const DISK = '3 tabs, IndexedDB, 1 in flight'
 export const YJS = 'Yjs with y-indexeddb'
 export const IMPORT = 'import, 5,000 rows'
 export const SLOW = '1/5 Mbit/s'
-const TOOLKIT = 'Conflux, Toolkit'
-const MERGE = 'Conflux, `merge`, Toolkit'
-export const DOCUMENT = 'Conflux, `useShared`'
+const DOCUMENT = 'Conflux, `useShared`'
 export const LIST = 'drag, list of 10,000'
 export const WORKLOADS = [
   'drag, 1,000 shapes',
@@ -74,43 +72,39 @@ const comparison = (contest, subjects, lines) => (find) =>
 
 const BESIDE_HOCUSPOCUS = { Conflux: 'Conflux', Hocuspocus: 'Hocuspocus' }
 
-/** @param {Find} find */
-const workloads = (find) => {
-  /** @type {(workload: string, tab: string, who: string) => string} */
-  const paint = (workload, tab, who) => rounded(find('apps', paintIn(workload, tab), who))
-  /** @type {(workload: string, who: string) => string} */
-  const both = (workload, who) =>
-    `${paint(workload, 'own', who)} / ${paint(workload, 'other', who)}`
-  return table(
-    [
-      'Workload',
-      '`useShared`',
-      'Reducer',
-      'Redux, `shared`',
-      'Redux, `merge`',
-      YJS,
-      'Redux, not shared',
-    ],
-    [
-      ['Send a chat message, 5,000 in the list', WORKLOADS[3]],
-      ['Type in a text of 10,000 characters', WORKLOADS[2]],
-      ['Drag one of 10,000 shapes in a list', LIST],
-      ['Drag one of 1,000 in a map', WORKLOADS[0]],
-      ['Drag one of 10,000 in a map', WORKLOADS[1]],
-      ['Drag one of 10,000 in a collection', COLLECTIONS[0]],
-      ['Drag one of 100,000 in a collection', COLLECTIONS[1]],
-      ['Import 5,000 rows, one action each', IMPORT],
-    ].map(([label, workload]) => [
+/** The subjects of `apps`, by the titles of their columns. */
+const APPS = { Document: DOCUMENT, Reducer: 'Conflux', [YJS]: YJS }
+
+/**
+ * A table of app workloads. A document cannot hold a collection, so those cells are empty.
+ * @param {string[][]} lines Each has a label and a workload.
+ * @param {(workload: string, who: string) => string} cell
+ */
+const appTable = (lines, cell) =>
+  table(
+    ['Workload', ...Object.keys(APPS)],
+    lines.map(([label, workload]) => [
       label,
-      COLLECTIONS.includes(workload) ? '' : both(workload, DOCUMENT),
-      both(workload, 'Conflux'),
-      both(workload, TOOLKIT),
-      COLLECTIONS.includes(workload) ? '' : both(workload, MERGE),
-      both(workload, YJS),
-      COLLECTIONS.includes(workload) ? '' : paint(workload, 'own', 'Redux'),
+      ...Object.values(APPS).map((who) =>
+        who === DOCUMENT && COLLECTIONS.includes(workload) ? '' : cell(workload, who),
+      ),
     ]),
   )
-}
+
+/** @param {Find} find */
+const workloads = (find) =>
+  appTable(
+    [
+      ['Type in a text of 10,000 characters', WORKLOADS[2]],
+      ['Drag one of 10,000 shapes in a list', LIST],
+      ['Drag one of 1,000 in an object by id', WORKLOADS[0]],
+      ['Drag one of 10,000 in an object by id', WORKLOADS[1]],
+      ['Drag one of 100,000 in a collection', COLLECTIONS[1]],
+      ['Import 5,000 rows, one at a time', IMPORT],
+    ],
+    (workload, who) =>
+      ['own', 'other'].map((tab) => rounded(find('apps', paintIn(workload, tab), who))).join(' / '),
+  )
 
 /** @param {Find} find */
 const commits = (find) =>
@@ -125,22 +119,8 @@ const commits = (find) =>
         FOLLOWER,
         'Redux in a SharedWorker',
       ],
-      [
-        'Three tabs, in memory, a burst of 2,000',
-        'tabs',
-        '3 tabs, memory, 2,000 in flight',
-        FOLLOWER,
-        'Redux in a SharedWorker',
-      ],
       ['The leader’s tab is killed', 'failover', 'the leader’s tab is killed', 'another tab'],
       ['A room on `createServer`, stored in SQLite', 'server', '1 in flight', 'createServer'],
-      [
-        'A room on a relay, in memory',
-        'network',
-        'loopback: perform as a guest',
-        'Conflux',
-        'Hocuspocus',
-      ],
       ['Three Node.js nodes', 'process', '3 nodes, leader, 1 in flight', OWN, 'conflux 1.1.8'],
     ].map(([label, contest, what, who, peer]) => [
       `[${label}](internals/benchmarks.md#${contest})`,
@@ -157,22 +137,13 @@ const redux = comparison(
     'Conflux, `sync` with `merge`': `${OWN}, \`merge\``,
     'Conflux, `shared`': OWN,
   },
-  [
-    ['An action that is not shared', 'a local dispatch'],
-    ['Update one of 10,000 shared entities', 'a shared dispatch, 10,000 entities'],
-  ],
+  [['Update one of 10,000 shared entities', 'a shared dispatch, 10,000 entities']],
 )
 
 const network = comparison('network', BESIDE_HOCUSPOCUS, [
   ['Open a small room', 'open a small room: time'],
   ['Open a board of 2 MB', `open 2 MB, as built: ${SLOW}: time`],
-  ['Open that board after many drags', `open 2 MB, after drags: ${SLOW}: time`],
   ['Save a change of 400 KB', `400 KB as a guest, ${SLOW}, Chromium: confirmed`],
-  ['Save 2,000 changes made offline', `offline queue of 2,000, ${SLOW}, Chromium: confirmed`],
-  [
-    'Two users drag on a board of 1 MB: median delay',
-    `two users drag on 1 MB, ${SLOW}, Chromium: median above idle`,
-  ],
   [
     'Two users drag on a board of 1 MB: worst delay',
     `two users drag on 1 MB, ${SLOW}, Chromium: worst above idle`,
@@ -182,27 +153,6 @@ const network = comparison('network', BESIDE_HOCUSPOCUS, [
     '40 cursors: 0.5/0.75 Mbit/s, Chromium: worst above idle',
   ],
 ])
-
-const files = comparison('network', { Conflux: 'Conflux' }, [
-  ['Upload a photo of 5 MB', `5 MB file, ${SLOW}, Chromium: time`],
-  ['Worst delay of an edit during that upload', `5 MB file, ${SLOW}, Chromium: worst above idle`],
-  [
-    'Open a room with 100 images, without loading them',
-    `open 100 references, ${SLOW}: with files: time`,
-  ],
-])
-
-const gallery = comparison(
-  'gallery',
-  { '`files.show`': 'Conflux', 'Plain `<img>`': 'plain elements' },
-  [
-    ['HTTP/2', 'first visit, HTTP/2'],
-    ['HTTP/1.1', 'first visit, HTTP/1.1'],
-    ['HTTP/2, the server on another origin', 'first visit, HTTP/2, another origin'],
-    ['HTTP/1.1, the server on another origin', 'first visit, HTTP/1.1, another origin'],
-    ['Cached', 'cached, HTTP/1.1'],
-  ],
-)
 
 /** @param {Find} find */
 const actions = (find) =>
@@ -221,11 +171,16 @@ const actions = (find) =>
     }),
   )
 
-const memory = comparison('apps', { Conflux: 'Conflux', [YJS]: YJS }, [
-  ['A text of 10,000 characters', `${WORKLOADS[2]}: memory`],
-  ['A collection of 10,000 shapes', `${COLLECTIONS[0]}: memory`],
-  ['A collection of 100,000 shapes', `${COLLECTIONS[1]}: memory`],
-])
+/** @param {Find} find */
+const memory = (find) =>
+  appTable(
+    [
+      ['A text of 10,000 characters', WORKLOADS[2]],
+      ['A list of 10,000 shapes', LIST],
+      ['A collection of 100,000 shapes', COLLECTIONS[1]],
+    ],
+    (workload, who) => amount(find('apps', `${workload}: memory`, who)),
+  )
 
 /** @param {Find} find */
 const large = (find) => {
@@ -235,9 +190,7 @@ const large = (find) => {
     [
       ['Commit one change', 'a single perform'],
       ['Of that, the reducer', 'a single perform', 'the reducer'],
-      ['Commit each of many changes in a row', 'performs in a row'],
       ['Open another tab', 'a new tab, at rest'],
-      ['Open another tab right after changes', 'a new tab, right after performs'],
       ['Longest task while the state is checked and stored', 'longest task'],
     ].map(([label, what, who = 'Conflux']) => [
       label,
@@ -251,21 +204,33 @@ const large = (find) => {
 }
 
 const cursors = comparison('network', BESIDE_HOCUSPOCUS, [
-  ['40 users: updates seen of each cursor', '40 cursors: updates seen per cursor'],
   ['100 users: updates seen of each cursor', '100 cursors, loopback: updates seen per cursor'],
   ['100 users: server CPU time per move', '100 cursors, loopback: server CPU per move'],
 ])
 
-const services = comparison('services', { Conflux: OWN, Hocuspocus: 'Hocuspocus' }, [
-  ['Server memory per active room', 'resident memory per active room'],
-  ['Open a room that nobody is using', 'sleeping room, state shown'],
-  ['Open it and get the first change acknowledged', 'sleeping room, first change acknowledged'],
-])
+/** @param {Find} find */
+const rooms = (find) =>
+  table(
+    ['Scenario', 'Conflux', 'Hocuspocus'],
+    [
+      ['Server memory per active room', 'services', 'resident memory per active room', OWN],
+      ['Open a room that nobody is using', 'services', 'sleeping room, state shown', OWN],
+      ['Open it and save a change', 'services', 'sleeping room, first change acknowledged', OWN],
+      [
+        'Changes at full speed in 1,000 rooms, on SQLite',
+        'server',
+        '1,000 rooms, 50 at full speed: changes',
+        'Conflux',
+      ],
+    ].map(([label, contest, what, own]) => [
+      label,
+      ...[own, 'Hocuspocus'].map((who) => amount(find(contest, what, who))),
+    ]),
+  )
 
 export const SERVED_DOCUMENT = 'Conflux, document'
 export const STREAM_CPU = 'SQLite, a stream: Node.js CPU per edit'
 export const ISOLATED_CPU = 'SQLite, isolated edits: Node.js CPU per edit'
-export const VISIT_CPU = 'SQLite, idle rooms: Node.js CPU per visit'
 
 const serverCpu = comparison(
   'server',
@@ -278,21 +243,15 @@ const serverCpu = comparison(
   [
     ['An edit in a steady stream', STREAM_CPU],
     ['An edit 1.5 s after the last one', ISOLATED_CPU],
-    ['Open an idle room, edit it and leave', VISIT_CPU],
+    ['Open an idle room, edit it and leave', 'SQLite, idle rooms: Node.js CPU per visit'],
   ],
 )
-
-const server = comparison('server', BESIDE_HOCUSPOCUS, [
-  ['1,000 rooms, 50 writing at a time: changes', '1,000 rooms, 50 at full speed: changes'],
-  ['1,000 rooms, overloaded: changes', '1,000 rooms, all at full speed: changes'],
-])
 
 const editor = comparison(
   'editor',
   { Conflux: 'Conflux', 'y-websocket with y-indexeddb': 'y-websocket + y-indexeddb' },
   [
-    ['CPU time per key, at the start', 'CPU per key, after 500 keys'],
-    ['CPU time per key, at the end', 'CPU per key, last 500 keys'],
+    ['CPU time per key', 'CPU per key, last 500 keys'],
     ['Upload per key', 'upload per key'],
   ],
 )
@@ -305,11 +264,11 @@ const size = (find) =>
   table(
     ['Library', 'Minified and gzipped'],
     [
-      ['Yjs with y-webrtc', 'yjs and y-webrtc'],
-      ['Conflux with `useShared`, before the first paint', 'a document, before its first paint'],
+      ['A document, before the first paint', 'a document, before its first paint'],
       ['The same with `textRef`', 'a text field, before its first paint'],
-      ['Conflux with `useShared`, in total', 'a document'],
+      ['A document, in total', 'a document'],
       ['Conflux with a reducer', OWN],
+      ['Yjs with y-webrtc', 'yjs and y-webrtc'],
       ['Automerge', 'automerge'],
     ].map(([label, who]) => [label, `${measured(find('size', 'gzipped', who))} KB`]),
   )
@@ -330,46 +289,34 @@ const edits = (find) => {
     [
       ofList('Change a field in a list', 'one field', '20,000'),
       ['The same with Yjs', small, `${large} (20,000 records)`],
-      ofList('Change a field and a `local` one', 'one field with `local`'),
-      ofList('Append a record', 'append'),
-      ofList('Remove a record', 'remove'),
-      ofList('Move a record within its list', 'move within a list'),
       ofList('Move a record to another list', 'move between lists'),
       ['Change a field in an object by id', '', ms('one field, map of 10,000')],
-      [
-        'Only copy that object, in each process',
-        '',
-        ms('one field, map of 10,000', 'Plain copies'),
-      ],
     ],
   )
 }
 
 /** The page's tables, by the names of their markers. */
 export const TABLES = {
-  workloads,
-  commits,
-  redux,
-  network,
-  files,
-  gallery,
-  edits,
-  actions,
-  memory,
-  large,
-  cursors,
-  services,
-  serverCpu,
-  server,
-  editor,
   size,
+  workloads,
+  edits,
+  memory,
+  serverCpu,
+  rooms,
+  network,
+  cursors,
+  editor,
+  commits,
+  actions,
+  large,
+  redux,
 }
 
 /** @param {Find} find */
 export const panels = (find) =>
   [
     ['Drag, list of 10,000', LIST],
-    ['Drag, map of 10,000', WORKLOADS[1]],
+    ['Drag, 10,000 in an object by id', WORKLOADS[1]],
     ['Import, 5,000 rows', IMPORT],
   ].map(([label, workload]) => ({
     title: `${label}: ms until another tab paints it (lower is better)`,
@@ -377,7 +324,7 @@ export const panels = (find) =>
       const row = find('apps', paintIn(workload, 'other'), who)
       return {
         label:
-          { [DOCUMENT]: 'Conflux with useShared', Conflux: 'Conflux with a reducer' }[who] ?? who,
+          { [DOCUMENT]: 'Conflux with a document', Conflux: 'Conflux with a reducer' }[who] ?? who,
         value: row.p50,
         text: rounded(row),
         highlight: who !== YJS,

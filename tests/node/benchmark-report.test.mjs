@@ -38,15 +38,15 @@ it('a figure ends at the first digit that varies between its rounds', () => {
 
 it('a budget is met at its limit and missed beyond it', async () => {
   for (const [p50, result] of [
-    [200, 'met'],
-    [201, '**missed**'],
+    [50, 'met'],
+    [51, '**missed**'],
   ]) {
     const run = await recorded()
     for (const row of run.contests.flatMap(({ rows }) => rows)) row.p50 = p50
     const lines = (await renderReport(run))['internals/benchmarks.md'].split('\n')
     assert.equal(
       lines
-        .find((line) => line.includes('≤ 200 KB'))
+        .find((line) => line.includes('≤ 50 ms'))
         .split('|')[4]
         .trim(),
       result,
@@ -92,22 +92,16 @@ it('the performance page says who is ahead as the recorded run does', async () =
   const [yjs, socket] = ['Yjs with y-indexeddb', 'y-websocket + y-indexeddb']
   // The scenario, the subject with the lower figure, and the other one.
   for (const [what, lower, higher] of [
-    ['drag, collection of 100,000: memory', 'Conflux', yjs],
-    ['import, 5,000 rows: paint in the own tab', 'Conflux', yjs],
+    ['drag, list of 10,000: memory', 'Conflux, `useShared`', yjs],
     ['open 2 MB, as built: 1/5 Mbit/s: time', 'Conflux', 'Hocuspocus'],
-    ['40 cursors: 0.5/0.75 Mbit/s, Chromium: worst above idle', 'Conflux', 'Hocuspocus'],
-    ['100 cursors, loopback: server CPU per move', 'Conflux', 'Hocuspocus'],
+    ['100 cursors, loopback: updates seen per cursor', 'Hocuspocus', 'Conflux'],
     ['gzipped', 'yjs and y-webrtc', 'conflux-wasm'],
-    ['CPU per move, 10,000 shapes', 'Yjs', 'conflux-wasm, collection'],
-    ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux'],
-    ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `merge`, Toolkit'],
-    ['CPU per key, last 500 keys', socket, 'Conflux'],
+    ['one field, list of 100', 'Yjs', 'Conflux'],
+    ['drag, 10,000 shapes: paint in the other tab', yjs, 'Conflux, `useShared`'],
     ['upload per key', socket, 'Conflux'],
     ['open a small room: time', 'Hocuspocus', 'Conflux'],
-    ['two users drag on 1 MB, 1/5 Mbit/s, Chromium: worst above idle', 'Hocuspocus', 'Conflux'],
     ['resident memory per active room', 'Hocuspocus', 'conflux-wasm'],
-    ['a shared dispatch, 10,000 entities', 'redux-state-sync', 'conflux-wasm, `merge`'],
-    ['3 tabs, memory, 1 in flight', 'Redux in a SharedWorker', 'conflux-wasm, follower'],
+    ['SQLite, a stream: Node.js CPU per edit', 'Hocuspocus', 'Conflux, document'],
   ])
     assert.ok(find(what, lower) < find(what, higher), `update docs/performance.md: ${what}`)
 })

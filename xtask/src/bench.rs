@@ -9,7 +9,7 @@ use anyhow::{Context as _, Result, ensure};
 use crate::build::{self, Build};
 use crate::options::Bench;
 use crate::tools::{self, cargo, command, output, run, step};
-use crate::{files, lab, programs, releases, test, website};
+use crate::{files, programs, releases, test};
 
 /// Runs the benchmarks.
 pub(crate) fn bench(options: &Bench) -> Result<()> {
@@ -37,18 +37,12 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         }
         contests.env("CONFLUX_RELAYS", relays.join("\n"));
     }
-    if needs(options, "gallery") {
-        programs::require(&["openssl"])?;
-    }
     if needs(options, "services") || needs(options, "wakeups") {
         programs::require(&["postgres", "redis", "openssl"])?;
     }
-    if [
-        "editor", "edits", "gallery", "gestures", "history", "network", "relay", "rooms", "saving",
-        "server", "services", "wakeups",
-    ]
-    .iter()
-    .any(|contest| needs(options, contest))
+    if ["editor", "edits", "network", "relay", "server", "services", "wakeups"]
+        .iter()
+        .any(|contest| needs(options, contest))
     {
         // Optimized, because its own speed is measured as well.
         step("building the relay");
@@ -58,9 +52,6 @@ pub(crate) fn bench(options: &Bench) -> Result<()> {
         Some(package) => package.canonicalize().with_context(|| package.display().to_string())?,
         None => build::package(Build::Small)?,
     };
-    if needs(options, "website") {
-        website::build(&package, &lab::build()?)?;
-    }
     step("measuring: the machine should have nothing else to do");
     contests.args(options.quick.then_some("--quick"));
     contests.args(options.write.then_some("--write")).args(&options.contests);

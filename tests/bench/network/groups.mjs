@@ -1,6 +1,6 @@
 // Which cases run, and which of them at the same time.
 import { amongCursors, manyCursors } from './cursors.mjs'
-import { manyUploads, openGallery, uploadPhoto } from './files.mjs'
+import { uploadPhoto } from './files.mjs'
 import { loopback } from './loopback.mjs'
 import { openBoard, openSmallRoom } from './opening.mjs'
 import { CHROMIUM, FAST, NGINX, NODE, SLOW } from './testbed.mjs'
@@ -50,9 +50,7 @@ export const groups = (quick) => {
           : networks.flatMap((network) =>
               [NODE, CHROMIUM, NGINX].map((platform) => uploadPhoto(network, platform, times)),
             ),
-        [openGallery(SLOW)],
       ],
-      alone: process.platform === 'linux' ? [manyUploads(times)] : [],
     },
     chromium: inTabs(CHROMIUM),
     nginx: inTabs(NGINX),

@@ -12,7 +12,7 @@ const time = async (action, cap = 60_000) => {
 
 /** `connect` is one of clients.js. `loadFiles` returns `conflux-wasm/files`. */
 export const createUser = (connect, WebSocket, loadFiles) => {
-  let client, socket, repeating, references, uploadTime
+  let client, socket, repeating, uploadTime
   let [keys, moves] = [0, 0]
   class Tracked extends WebSocket {
     constructor(...args) {
@@ -78,15 +78,12 @@ export const createUser = (connect, WebSocket, loadFiles) => {
       const blobs = times(count, () => new Blob([new Uint32Array(size / 4).map(random)]))
       const begin = performance.now()
       const note = () => files.uploads().length === 0 && (uploadTime ??= performance.now() - begin)
-      Promise.all(blobs.map((blob) => files.add(blob))).then((added) => {
-        references = added
+      Promise.all(blobs.map((blob) => files.add(blob))).then(() => {
         files.subscribe(note)
         note()
       })
     },
     uploadTime: () => uploadTime,
-    references: () => references,
-    place: (images) => client.edit(['images', { ...images }]),
 
     /** Times an image, or `count` new shapes. `size` is the length of the edits' JSON. */
     async upload({ imageBytes, count, offline }, cap) {
