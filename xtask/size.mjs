@@ -1,57 +1,112 @@
-// `node xtask/size.mjs FOLDER [--check]`: prints what a browser downloads of the package in this
-// folder, and compares it with size.txt, which records how large that may be. With --check, fails
-// if it has grown by more than two percent.
-import { readFile } from 'node:fs/promises'
+// The limits for what browsers download of the package.
+//
+// `node xtask/size.mjs FOLDER [--check]` prints each size beside its limit. With --check, it fails
+// if one is exceeded.
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { build } from 'esbuild'
+import { buildSync } from 'esbuild'
 
-/** What pages load: the module, the entry with all that it imports, and two workers. */
-const FILES = ['conflux_bg.wasm', 'browser.js', 'timer.js', 'ports.js']
+const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
+const NODE_HOOKS =
+  'useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo'
+const ENHANCER = 'confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync'
 
 /**
- * The files that a browser downloads, bundled and minified.
+ * The limits, in bytes after minifying and gzip -9. `code` is what an app imports. The row without
+ * it measures `downloads`.
+ * @type {{ name: string, limit: number, code?: string }[]}
+ */
+const LIMITS = [
+  { name: 'the main entry with its .wasm', limit: 230_000 },
+  ...FRAMEWORKS.map((entry) => {
+    const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
+    return {
+      name: `${entry}: a document before its first paint`,
+      limit: 12_000,
+      code: `export { createShared } from './shared.js'
+        export { ${people}, useDocument, useShared, useStatus } from './${entry}.js'`,
+    }
+  }),
+  ...FRAMEWORKS.map((entry) => ({
+    name: `${entry}: the hooks for nodes`,
+    limit: 3_000,
+    code: `export { ${NODE_HOOKS} } from './${entry}.js'`,
+  })),
+  { name: 'undo', limit: 3_000, code: "export * from './undo.js'" },
+  { name: 'text', limit: 12_500, code: "export * from './text.js'" },
+  { name: 'history', limit: 11_500, code: "export * from './history.js'" },
+  { name: 'files', limit: 15_000, code: "export * from './files.js'" },
+  { name: 'redux: the enhancer', limit: 51_000, code: `export { ${ENHANCER} } from './redux.js'` },
+  {
+    name: 'redux: createStore',
+    limit: 10_000,
+    code: "export { createStore, reduxOptions } from './redux.js'",
+  },
+  { name: 'zustand', limit: 48_000, code: "export { shared } from './zustand.js'" },
+]
+
+/** @param {import('esbuild').BuildOptions} options */
+const minified = (options) =>
+  buildSync({
+    ...options,
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    write: false,
+    logLevel: 'error',
+  }).outputFiles[0].contents
+
+/**
+ * What a page with the main entry downloads: the module, the entry with its imports, and two
+ * workers. Only pages with the `offline` option load offline.js.
  * @param {string} folder The package.
  */
-export const downloads = (folder) =>
-  Promise.all(
-    FILES.map(async (name) => {
-      const file = path.join(folder, name)
-      if (name.endsWith('.wasm')) return { name, bytes: await readFile(file) }
-      // What few programs need is loaded by those.
-      const external = ['./offline.js']
-      const { outputFiles } = await build({
-        entryPoints: [file],
-        external,
-        bundle: true,
-        minify: true,
-        format: 'esm',
-        write: false,
-        logLevel: 'error',
-      })
-      return { name, bytes: Buffer.from(outputFiles[0].contents) }
-    }),
-  )
+export const downloads = (folder) => [
+  readFileSync(path.join(folder, 'conflux_bg.wasm')),
+  ...['browser.js', 'timer.js', 'ports.js'].map((name) =>
+    minified({ entryPoints: [path.join(folder, name)], external: ['./offline.js'] }),
+  ),
+]
+
+/**
+ * What `code` adds to an app's bundle, without what it imports on demand.
+ * @param {string} folder The package.
+ * @param {string} code
+ */
+const bundle = (folder, code) =>
+  minified({
+    stdin: { contents: code, resolveDir: folder },
+    packages: 'external',
+    // The entries for Vue and Svelte import bindings.js only on demand.
+    external: ['./sharedengine.js', ...(/vue|svelte/.test(code) ? ['./bindings.js'] : [])],
+  })
 
 /** @param {Uint8Array} bytes */
 export const gzipped = (bytes) => gzipSync(bytes, { level: 9 }).length
 
-/** @param {string} folder */
-const report = async (folder) => {
-  let total = 0
-  console.log('what a browser downloads, minified, gzip -9:')
-  for (const { name, bytes } of await downloads(folder)) {
-    total += gzipped(bytes)
-    console.log(
-      `  ${name.padEnd(16)}${String(bytes.length).padStart(8)} bytes, ${String(gzipped(bytes)).padStart(7)} gzipped`,
-    )
+/**
+ * Prints each size, and returns the names of those that exceed their limit.
+ * @param {string} folder The package.
+ * @param {object} options
+ * @param {(line: string) => void} options.print
+ * @param {boolean} options.wasm False leaves out the limit that only an optimized build can meet.
+ */
+export const checkSizes = (folder, { print, wasm }) => {
+  const exceeded = []
+  for (const { name, limit, code } of LIMITS.filter(({ code }) => code || wasm)) {
+    const files = code ? [bundle(folder, code)] : downloads(folder)
+    const bytes = files.reduce((sum, file) => sum + gzipped(file), 0)
+    print(`${String(bytes).padStart(8)} of ${String(limit).padStart(6)} bytes  ${name}`)
+    if (bytes > limit) exceeded.push(name)
   }
-  console.log(`  ${'total'.padEnd(16)}${' '.repeat(16)}${String(total).padStart(7)} gzipped`)
-  const recorded = Number(await readFile(new URL('size.txt', import.meta.url), 'utf8'))
-  if (total <= recorded * 1.02) return
-  console.log(`xtask/size.txt says ${recorded}: find out why it has grown, or write ${total} there`)
-  if (process.argv.includes('--check')) process.exitCode = 1
+  return exceeded
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) await report(process.argv[2])
+if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+  console.log('what a browser downloads, minified, gzip -9:')
+  const exceeded = checkSizes(path.resolve(process.argv[2]), { print: console.log, wasm: true })
+  for (const name of exceeded) console.log(`over its limit in xtask/size.mjs: ${name}`)
+  if (exceeded.length > 0 && process.argv.includes('--check')) process.exitCode = 1
+}

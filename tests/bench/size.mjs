@@ -57,7 +57,7 @@ const ofDocument = async () => {
 
 export default async ({ results, rounds }) => {
   for (const _ of rounds(1)) {
-    const core = (await downloads(packageDir)).map(({ bytes }) => bytes)
+    const core = downloads(packageDir)
     const [first, withField, engine] = await ofDocument()
     results.add('gzipped', OWN, 'KB', kilobytes(core), OWN)
     results.add('gzipped', 'a document', 'KB', kilobytes([first, engine, ...core]), OWN)

@@ -101,22 +101,6 @@ const BEFORE_802B3C9 = [
     ],
   },
   {
-    reason: 'a list has grown',
-    why: 'It measures all exports of a binding. Its limit stays, for the exports that it knew.',
-    patch: [
-      [
-        'node/bundles',
-        'entryPoints,',
-        `stdin: {
-          resolveDir: packageDir,
-          contents: 'export ' + (/react|vue|svelte|solid/.test(name)
-            ? '{ useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo }'
-            : '*') + ' from ' + JSON.stringify(entryPoints[0]),
-        },`,
-      ],
-    ],
-  },
-  {
     reason: 'corrected result',
     why: 'They expect a new version to replay old actions after `close()`. It now gets their state, and replays only after a crash.',
     patch: [
@@ -183,6 +167,15 @@ const BEFORE_802B3C9 = [
 
 /** `version` is the one that the release reports. */
 const inAll = (version) => [
+  {
+    reason: 'size',
+    why: 'Only the limits in xtask/size.mjs apply to the current build.',
+    patch: ['node/bundles', 'node/redux-page'].map((file) => [
+      file,
+      'assert.ok(bytes <',
+      '// assert.ok(bytes <',
+    ]),
+  },
   {
     reason: 'wording',
     why: "It compares the version in the release's docs with the package's.",
@@ -301,34 +294,6 @@ export const EXCEPTIONS = {
         ],
       ],
     },
-    {
-      reason: 'size',
-      why: 'The entries for stores now convert unsent changes, visit only what has changed, fold undos and merge texts, and a document has methods.',
-      patch: [
-        ['node/redux-page', '34_000', '51_000'],
-        ['node/redux-page', '33_000', '48_000'],
-        ['node/bundles', 'bytes <= 10_000', 'bytes <= 12_000'],
-      ],
-    },
-    {
-      reason: 'size',
-      why: 'It leaves out what is imported on demand, which in Vue and Svelte now includes cursors and avatars.',
-      patch: [
-        [
-          'node/bundles',
-          "'./sharedengine.js']",
-          "'./sharedengine.js', ...(/vue|svelte/.test(contents) ? ['./bindings.js'] : [])]",
-        ],
-      ],
-    },
-    {
-      reason: 'size',
-      why: 'The entries for history and text now take a document.',
-      patch: [
-        ['node/bundles', 'history: 11_100', 'history: 11_500'],
-        ['node/bundles', 'text: 11_000', 'text: 12_500'],
-      ],
-    },
   ],
   '4dcc88e': [
     ...inAll('0.2.0'),
@@ -372,22 +337,6 @@ export const EXCEPTIONS = {
           'counted }, ...member',
           'counted }, productionGuards: false, ...member',
         ],
-      ],
-    },
-    {
-      reason: 'size',
-      why: 'The entry for history was 10 bytes below its limit, and has more methods. The one for text takes a document.',
-      patch: [
-        ['node/bundles', 'history: 11_000', 'history: 11_500'],
-        ['node/bundles', 'text: 11_000', 'text: 12_500'],
-      ],
-    },
-    {
-      reason: 'size',
-      why: 'The entries for stores now include kinds of lists, gestures, and dates, maps and sets.',
-      patch: [
-        ['node/redux-page', '27_000', '51_000'],
-        ['node/redux-page', '26_000', '48_000'],
       ],
     },
   ],
@@ -469,14 +418,6 @@ export const EXCEPTIONS = {
         [file, 'const { put } = IDB', 'const { add: put } = IDB'],
         [file, 'prototype.put =', 'prototype.add ='],
       ]),
-    },
-    {
-      reason: 'size',
-      why: 'The entries for stores now include the merge engine, and the one for history has grown.',
-      patch: [
-        ['node/redux-page', 'bytes < 10_000', 'bytes < 51_000'],
-        ['node/bundles', '? 10_000', '? 12_500'],
-      ],
     },
     {
       reason: 'internals',
