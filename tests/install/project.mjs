@@ -80,8 +80,37 @@ const alertOf = async (page, act) => {
 }
 
 /**
- * In the template with a server, under `npm run dev`: two windows of one browser are two users, and
- * an edited method applies to the same list. Leaves "milk" and "TEA" on it.
+ * In the template with a document, under `npm run dev`: the method rejects a duplicate, and an edited
+ * method applies to the same list.
+ */
+export const followsRules = async (browser, address, cwd) => {
+  const context = await browser.newContext()
+  const [one, two] = [await openPage(context, address), await openPage(context, address)]
+  await addTodo(one, 'milk')
+  await two.waitForSelector('main li:has-text("milk")')
+  assert.equal(await alertOf(two, () => addTodo(two, 'milk')), '"milk" is already on the list.')
+
+  // Vite reloads a page without a framework, and replaces the modules of the others.
+  const pages = [one, two]
+  const panel = "document.querySelector('conflux-devtools')"
+  for (const page of pages) await page.evaluate(`${panel}.id = 'old'`)
+  const file = path.join(cwd, 'src/rules.ts')
+  const code = await readFile(file, 'utf8')
+  await writeFile(file, code.replace('{ id, text,', '{ id, text: text.toUpperCase(),'))
+  for (const page of pages) await page.waitForFunction(`${panel}?.id === ''`)
+  await two.reload()
+  await addTodo(two, 'tea')
+  await one.waitForSelector('[aria-label="Remove TEA"]')
+  assert.deepEqual(
+    (await one.locator('li label').allTextContents()).map((text) => text.trim()),
+    ['milk', 'TEA'],
+  )
+  await context.close()
+}
+
+/**
+ * In the template with a reducer and a server, under `npm run dev`: two windows of one browser are
+ * two users, and an edited method applies to the same list. Leaves "milk" and "TEA" on it.
  */
 export const hasTwoUsers = async (browser, address, cwd) => {
   const context = await browser.newContext()

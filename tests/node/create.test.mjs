@@ -3,12 +3,14 @@ import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
   readdirSync,
   realpathSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
@@ -63,8 +65,47 @@ it(
       'ws',
       'zod',
     ])
+    assert.match(read('shop/src/store.ts'), /reduce/)
   },
 )
+
+it('creates a document with --document, and a reducer without it', (t) => {
+  const { at, read, create } = sandbox(t)
+  const textOf = (folder) =>
+    readdirSync(at(folder), { recursive: true })
+      .filter((name) => statSync(at(`${folder}/${name}`)).isFile())
+      .map((name) => `${name}\n${read(`${folder}/${name}`)}`)
+      .join('\n')
+  for (const framework of ['react', 'vue', 'svelte', 'solid', 'none']) {
+    for (const share of ['tabs', 'devices']) {
+      const [name, flags] = [`${framework}-${share}`, ['--framework', framework, '--share', share]]
+      create(`a/${name}`, ...flags)
+      assert.match(read(`a/${name}/src/reducer.ts`), /function reduce/)
+      assert.doesNotMatch(textOf(`a/${name}`), /createShared|useShared|board/)
+      create('--document', `b/${name}`, ...flags)
+      const address = `${share === 'tabs' ? 'name' : 'room'}: '${name}'`
+      assert.ok(read(`b/${name}/src/board.ts`).includes(address), name)
+      assert.doesNotMatch(textOf(`b/${name}`), /reduce|store\.ts|\.\/store|__[A-Z]+__/)
+    }
+  }
+})
+
+it('finds --document in the environment, where npm puts it when the separator is missing', (t) => {
+  const { cwd, at } = sandbox(t)
+  for (const [value, expected] of [
+    ['true', true],
+    ['false', false],
+    ['', false],
+  ]) {
+    const env = { ...process.env, npm_config_document: value }
+    const name = `app-${value}`
+    assert.equal(
+      spawnSync(process.execPath, [program, name, 'vue', 'tabs'], { cwd, env }).status,
+      0,
+    )
+    assert.equal(existsSync(at(`${name}/src/board.ts`)), expected, value)
+  }
+})
 
 it('derives a safe name from any folder, and writes beside other files', (t) => {
   const { at, read, create } = sandbox(t)
@@ -136,6 +177,8 @@ it('explains bad arguments', (t) => {
     ],
     [['my', 'app'], /^INVALID_ARGUMENT: Expected one name/],
     [['app', '--template', 'react'], /^INVALID_ARGUMENT: .*--template/],
+    [['app', '--document', '--framework', 'next'], /^INVALID_ARGUMENT: .*remove --document/],
+    [['app', '--document=no'], /^INVALID_ARGUMENT: .*--document/],
     [['app', '--framework', 'react'], /^MISSING_ARGUMENT: --share/],
   ])
     assert.match(create(...args).stderr, message)

@@ -2,26 +2,30 @@
 // also installs each one.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { rmSync } from 'node:fs'
 import { cp, mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { after, it } from 'node:test'
 import { launcher, packageOf } from '../../xtask/pack-relay.mjs'
 import { launch } from '../browser/support.mjs'
-import { FRAMEWORKS, hasTwoUsers, npm, serving, sharesTodos } from '../install/project.mjs'
+import {
+  FRAMEWORKS,
+  followsRules,
+  hasTwoUsers,
+  npm,
+  serving,
+  sharesTodos,
+} from '../install/project.mjs'
 
 const browser = await launch()
 after(() => browser.close())
 
-const create = (framework, share) => {
-  const cwd = path.join(process.env.CONFLUX_PACKAGING, `created-${framework}-${share}`)
-  execFileSync(process.execPath, [
-    'www/create/index.js',
-    cwd,
-    '--framework',
-    framework,
-    '--share',
-    share,
-  ])
+const create = (framework, share, ...flags) => {
+  const name = ['created', framework, share, ...flags].join('-')
+  const cwd = path.join(process.env.CONFLUX_PACKAGING, name)
+  rmSync(cwd, { recursive: true, force: true })
+  const args = [cwd, '--framework', framework, '--share', share, ...flags]
+  execFileSync(process.execPath, ['www/create/index.js', ...args])
   return { cwd }
 }
 // Vite serves only files in the workspace, and this file marks the folder as one.
@@ -33,11 +37,19 @@ for (const framework of FRAMEWORKS) {
     await npm(['run', 'check'], options)
     await serving('dev', options, (address) => sharesTodos(browser, address, 'tabs'))
   })
+
+  it(`${framework} with a document has correct types, and shares its list between tabs`, async () => {
+    const options = create(framework, 'tabs', '--document')
+    await npm(['run', 'check'], options)
+    await serving('dev', options, async (address) => {
+      await sharesTodos(browser, address, 'tabs')
+      await followsRules(browser, address, options.cwd)
+    })
+  })
 }
 
-it('the template for devices starts its server, serves no private files, and passes its test', async () => {
-  const options = create('svelte', 'devices')
-  const at = (name) => path.join(options.cwd, name)
+/** Installs the relay as npm would. Returns an environment that does not name its binary. */
+const installRelay = async () => {
   // The package looks for its peers beside itself.
   const modules = path.join(process.env.CONFLUX_PACKAGING, 'node_modules')
   const binaries = path.join(modules, packageOf(`${process.platform}-${process.arch}`))
@@ -48,7 +60,13 @@ it('the template for devices starts its server, serves no private files, and pas
   )
   await mkdir(binaries, { recursive: true })
   await cp(process.env.CONFLUX_RELAY, path.join(binaries, 'conflux-relay'))
-  options.env = { ...process.env, CONFLUX_RELAY: undefined }
+  return { ...process.env, CONFLUX_RELAY: undefined }
+}
+
+it('the template for devices starts its server, serves no private files, and passes its test', async () => {
+  const options = create('svelte', 'devices')
+  const at = (name) => path.join(options.cwd, name)
+  options.env = await installRelay()
   await writeFile(at('.npmrc'), '')
   for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
   await serving('start', options, (address) => sharesTodos(browser, address, 'devices'))
@@ -57,4 +75,11 @@ it('the template for devices starts its server, serves no private files, and pas
     for (const name of ['conflux-data/rooms.sqlite', 'conflux-data/relay.key', '.npmrc'])
       assert.equal((await fetch(address + name)).status, 403, name)
   })
+})
+
+it('the template with a document for devices passes its test, and works in production', async () => {
+  const options = { ...create('react', 'devices', '--document'), env: await installRelay() }
+  for (const script of ['check', 'test', 'build']) await npm(['run', script], options)
+  await serving('start', options, (address) => sharesTodos(browser, address, 'devices'))
+  await serving('dev', options, (address) => followsRules(browser, address, options.cwd))
 })

@@ -1,5 +1,5 @@
 // The app of `npm create conflux -- --share devices`, with the files that the docs add to it.
-import { readFileSync, readdirSync } from 'node:fs'
+import { projectFiles } from '../../www/create/project.js'
 import { snippets } from '../node/support.mjs'
 import { project } from './app-server.mjs'
 
@@ -10,16 +10,10 @@ export const filesOf = async (page) => {
   return Object.fromEntries(named.filter(([name]) => name))
 }
 
-export const templateFiles = (share = 'devices') => {
-  const files = {}
-  for (const layer of ['shared', 'none', share]) {
-    const folder = `www/create/templates/${layer}`
-    for (const name of readdirSync(folder, { recursive: true })) {
-      if (!/\.(ts|css|html)$/.test(name) || name.endsWith('.test.ts')) continue
-      files[name] = readFileSync(`${folder}/${name}`, 'utf8').replace('__ENTRY__', 'main.ts')
-    }
-  }
-  return files
+/** The source files of a project without a framework. */
+export const templateFiles = (share = 'devices', api = 'reducer') => {
+  const files = projectFiles({ folder: 'app', framework: 'none', share, api, version: '0.0.0' })
+  return Object.fromEntries([...files].filter(([name]) => /(?<!\.test)\.(ts|css|html)$/.test(name)))
 }
 
 /** A project folder with the template, the files of docs/production.md, and then these files. */

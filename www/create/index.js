@@ -26,11 +26,12 @@ const QUESTIONS = {
 }
 const valuesOf = (/** @type {keyof typeof QUESTIONS} */ flag) =>
   QUESTIONS[flag].options.map(({ value }) => value)
-const USAGE = `Usage: npm create conflux@latest [NAME] -- [--framework ${valuesOf('framework').join('|')}] [--share ${valuesOf('share').join('|')}]`
+const USAGE = `Usage: npm create conflux@latest [NAME] -- [--document] [--framework ${valuesOf('framework').join('|')}] [--share ${valuesOf('share').join('|')}]`
 
 const readArguments = () => {
   try {
     const options = /** @type {const} */ ({
+      document: { type: 'boolean' },
       framework: { type: 'string' },
       share: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
@@ -49,7 +50,9 @@ const readArguments = () => {
     )
     if (rest.some((value) => value !== framework && value !== share))
       throw new Error(`Expected one name, but got: ${positionals.join(', ')}`)
-    return { framework, share, ...values, name }
+    // A flag that has no value is then only in the environment.
+    const document = process.env.npm_config_document === 'true'
+    return { document, framework, share, ...values, name }
   } catch (/** @type {any} */ error) {
     throw fail('INVALID_ARGUMENT', `${error.message}\n${USAGE}`)
   }
@@ -103,11 +106,17 @@ const main = async () => {
       prompts.text({ message: 'Project name', placeholder: 'my-app', defaultValue: 'my-app' }),
     ))
   const framework = await choose('framework', given.framework)
+  if (framework === 'next' && given.document)
+    throw fail(
+      'INVALID_ARGUMENT',
+      'The Next.js template uses a reducer: remove --document, or choose another framework.',
+    )
+  const api = given.document ? 'document' : 'reducer'
   const share = await choose('share', given.share ?? (framework === 'next' ? 'devices' : undefined))
   if (framework === 'next' && share !== 'devices')
     throw fail('INVALID_ARGUMENT', 'The Next.js template shares between devices: remove --share.')
   const { version } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'))
-  writeProject(folder, projectFiles({ folder, framework, share, version }))
+  writeProject(folder, projectFiles({ folder, framework, share, api, version }))
   const manager = /^(pnpm|yarn|bun)\//.exec(process.env.npm_config_user_agent ?? '')?.[1] ?? 'npm'
   const cd = folder === '.' ? '' : `  cd ${forShell(folder.replace(/^-/, './-'))}\n`
   console.log(

@@ -1,6 +1,15 @@
-// A project is three templates on top of each other: the shared files, a framework, and a way to
-// share the state. The one for Next.js stands alone, because it does not use Vite.
-import { lstatSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs'
+// A project is three layers on top of each other: the shared files, a framework, and a way to share
+// the state. The files of a layer that depend on the API are in `document/` and `reducer/`. The
+// template for Next.js stands alone, because it does not use Vite.
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -55,16 +64,26 @@ const combine = (name, base, more) => {
   return base && name.endsWith('.md') ? `${base}\n${more}` : more
 }
 
+/** @typedef {{ framework: string, share: string, api: 'document' | 'reducer' }} Choices */
+
+/**
+ * The folders that make up a project, from the bottom to the top.
+ * @param {Choices} choices
+ */
+const templatesFor = ({ framework, share, api }) =>
+  (framework === 'next' ? [framework] : ['shared', framework, share])
+    .flatMap((layer) => [path.join(templates, layer), path.join(templates, api, layer)])
+    .filter((folder) => existsSync(folder))
+
 /**
  * Returns the text of each file by its path.
- * @param {{ folder: string, framework: string, share: string, version: string }} choices
+ * @param {Choices & { folder: string, version: string }} choices
  */
-export const projectFiles = ({ folder, framework, share, version }) => {
+export const projectFiles = ({ folder, framework, share, api, version }) => {
   /** @type {Map<string, string>} */
   const files = new Map()
   const entry = `main.${['react', 'solid'].includes(framework) ? 'tsx' : 'ts'}`
-  const layers = framework === 'next' ? [framework] : ['shared', framework, share]
-  for (const template of layers.map((name) => path.join(templates, name))) {
+  for (const template of templatesFor({ framework, share, api })) {
     for (const file of readdirSync(template, { recursive: true, encoding: 'utf8' })) {
       if (statSync(path.join(template, file)).isDirectory()) continue
       // npm leaves .gitignore out of packages.
