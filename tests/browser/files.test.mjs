@@ -1,15 +1,11 @@
 // Files in real pages. `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
-import path from 'node:path'
 import { describe, it } from 'node:test'
-import { build } from 'esbuild'
-import { packageDir, snippets } from '../node/support.mjs'
 import { call, judgeToken } from '../relay/backend.mjs'
 import { FILES } from '../relay/files.mjs'
-import { eventually as until, folderWith, relay } from '../relay/support.mjs'
+import { eventually as until, relay } from '../relay/support.mjs'
 import {
   add,
-  browser,
   device,
   goOffline,
   goOnline,
@@ -19,9 +15,7 @@ import {
   sizeOf,
   startRelay,
 } from './files.mjs'
-import { pasteImage } from './paste.mjs'
-import { serve } from './static.mjs'
-import { closePage, eventually, openContext, openInsecure, openPage } from './support.mjs'
+import { closePage, eventually, openInsecure } from './support.mjs'
 
 const stores = (page, kinds) => eventually(page, `stored().then((it) => String(it) === '${kinds}')`)
 /** Ann's page has been in the room, and has added a file without a connection. */
@@ -328,57 +322,4 @@ it('on plain HTTP, `add` waits for the upload', async (t) => {
     [await page.evaluate('isSecureContext'), await statusOf(server, file)],
     [false, 200],
   )
-})
-
-it('the recipes of the docs paste an image, and show it and its upload in React', async (t) => {
-  const blocks = await snippets('docs/files.md', 'jsx?|tsx')
-  const [paste, photo, , uploads] = blocks.map(({ code }) => code)
-  const room = "channel: { name: 'websocket', url: location.hash.slice(1), room: 'r' }"
-  const cwd = folderWith({
-    'files.js': paste.replace(/cluster:[^}]*}/, room),
-    'photo.tsx': photo,
-    'uploads.jsx': uploads,
-    'main.jsx': `import { useProvisional } from 'conflux-wasm/react'
-      import { StrictMode } from 'react'
-      import { createRoot } from 'react-dom/client'
-      import { Photo } from './photo.tsx'
-      import { files, node } from './files.js'
-      import { Uploads } from './uploads.jsx'
-      const App = () => useProvisional(node).map((image, at) => <Photo key={at} files={files} image={image} alt="" />)
-      createRoot(document.querySelector('main')).render(<StrictMode><App /><Uploads /></StrictMode>)
-      globalThis.node = node`,
-  })
-  const entry = (name) => path.join(packageDir, `${name}.js`)
-  const { outputFiles } = await build({
-    entryPoints: [path.join(cwd, 'main.jsx')],
-    alias: {
-      'conflux-wasm': entry('browser'),
-      'conflux-wasm/files': entry('files'),
-      'conflux-wasm/react': entry('react'),
-    },
-    nodePaths: [path.resolve('node_modules')],
-    bundle: true,
-    format: 'esm',
-    jsx: 'automatic',
-    write: false,
-  })
-  const site = await serve(t, packageDir, {
-    '/': '<!doctype html><main></main><script type="module" src="/app.js"></script>',
-    '/app.js': outputFiles[0].text,
-  })
-  const server = await relay(t, [...FILES, '--allow-origin', site])
-  const open = async () => {
-    const page = await openPage(await openContext(t, browser), `${site}/#${server.url}`)
-    await eventually(page, 'globalThis.node?.status().hasState')
-    return page
-  }
-  const [ann, bob] = [await open(), await open()]
-  await ann.evaluate('node.simulate({ isolated: true })')
-  await ann.evaluate(pasteImage, ['body', 33])
-  const shows = (page) => eventually(page, "document.querySelector('img')?.naturalWidth === 33")
-  await shows(ann)
-  assert.equal(await ann.evaluate("document.querySelector('progress').value"), 0)
-  await ann.evaluate('node.simulate({ isolated: false })')
-  await shows(bob)
-  await eventually(ann, "!document.querySelector('progress')")
 })

@@ -1,36 +1,72 @@
-// Pages of an app with `createServer`: the chat of docs/effects.md, and other ways to connect.
+// Pages of an app with `createServer`: the recipes of the guides, and other ways to connect.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
 import { after, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
 import { buildSync } from 'esbuild'
 import express from 'express'
 import { freePort, packageDir } from '../node/support.mjs'
-import { appServer, block, project, siteOf, toJs } from '../relay/app-server.mjs'
+import { appServer, block, project, siteOf } from '../relay/app-server.mjs'
+import { load, recipeFiles } from '../relay/document-recipes.mjs'
 import { eventually, relay, start } from '../relay/support.mjs'
+import { pasteImage } from './paste.mjs'
 import { serve } from './static.mjs'
 import { launch, openContext, openPage } from './support.mjs'
 
 const browser = await launch()
 after(() => browser.close())
 
-const recipe = async (text) => toJs(await block('effects', text))
+const HTML = '<!doctype html><body><main></main><script type="module" src="page.js"></script>'
+/** A page's query string is its user. */
+const PERMISSIONS =
+  "export const authorize = ({ headers }) => ({ sub: new URL(headers.referer).search, role: 'write' })"
 
-/** Bundles a project's `page.js` into `dist`. */
-const buildPage = (cwd) => {
+/** A project whose `page.jsx` is bundled into `dist`. The page keeps its last `alert` in `alerted`. */
+const buildProject = (files) => {
+  const cwd = project({ 'permissions.js': PERMISSIONS, 'dist/index.html': HTML, ...files })
   buildSync({
     absWorkingDir: cwd,
-    entryPoints: ['page.js'],
+    entryPoints: ['page.jsx'],
     outdir: 'dist',
+    nodePaths: [path.resolve('node_modules')],
+    banner: { js: 'globalThis.alert = (text) => (globalThis.alerted = text);' },
     bundle: true,
     format: 'esm',
+    jsx: 'automatic',
   })
   for (const name of ['conflux_bg.wasm', 'timer.js', 'ports.js'])
     copyFileSync(path.join(packageDir, name), path.join(cwd, 'dist', name))
+  return cwd
 }
+
+/** Serves a project's page with a server. Returns a function that opens it on a user's own device. */
+const serveProject = async (t, cwd, options) => {
+  const server = await appServer(t, { methods: undefined, reduce: undefined, ...options })
+  const httpServer = http.createServer(express().use(express.static(path.join(cwd, 'dist'))))
+  server.attach(httpServer)
+  await once(httpServer.listen(0, '127.0.0.1'), 'listening')
+  t.after(() => httpServer.close().closeAllConnections())
+  return async (user) => {
+    const page = await openPage(await openContext(t, browser), `${siteOf(httpServer)}/?${user}`)
+    await page.waitForFunction('globalThis.board?.status().hasState')
+    return page
+  }
+}
+
+/** A `page.jsx` that renders its `App`, and makes `board` global. */
+const reactPage = (code) => `${code}
+  import { StrictMode } from 'react'
+  import { createRoot } from 'react-dom/client'
+  createRoot(document.querySelector('main')).render(<StrictMode><App /></StrictMode>)
+  globalThis.board = board`
+
+const shows = (page, text) =>
+  eventually(
+    async () => (await page.evaluate('document.body.textContent')).includes(text),
+    () => text,
+  )
 
 /** Writes a word every 20 ms, and after the third waits until the file `go` has its question. */
 const MODEL = `
@@ -49,19 +85,24 @@ const MODEL = `
 
 it('the chat of docs/effects.md streams, stops, gives up, and survives a killed server', async (t) => {
   const port = await freePort()
-  const listen = `import express from 'express'
-    server.attach(express().use(express.static('dist')).listen(${port}, '127.0.0.1', () => console.log('ready')))`
-  const cwd = project({
-    'chat.js': await recipe('chat.ts'),
-    'start.js': (await recipe('createServer')).replace(/await server\.listen.*/, listen),
-    'page.js': `${await recipe("'Stop'")}; Object.assign(globalThis, { node, alert: (text) => (globalThis.alerted = text) })`,
+  const cwd = buildProject({
+    ...(await recipeFiles('effects', ['chat'])),
+    'start.js': `import { runEffects } from 'conflux-wasm/effects'
+      import { createServer } from 'conflux-wasm/server'
+      import express from 'express'
+      import { board } from './chat.js'
+      import { generate } from './model.js'
+      import { authorize } from './permissions.js'
+      const onOpen = ({ document }) => { ${await block('effects', 'generate(')} }
+      const server = await createServer({ shared: board, authorize, onOpen })
+      server.attach(express().use(express.static('dist')).listen(${port}, '127.0.0.1', () => console.log('ready')))`,
+    'page.jsx': reactPage(`import { useShared } from 'conflux-wasm/react'
+      import { board } from './chat.js'
+      const App = () => useShared(board, 'messages')[0].map((it) =>
+        <p key={it.id}>{it.question} {it.answer} ({it.status})</p>)`),
     'model.js': MODEL,
-    'permissions.js':
-      "export const authorize = ({ headers }) => ({ sub: new URL(headers.referer).search, role: 'write' })",
-    'dist/index.html': '<!doctype html><body><script type="module" src="page.js"></script>',
     go: '',
   })
-  buildPage(cwd)
   const startServer = async () => {
     const server = start(t, process.execPath, ['start.js'], { cwd })
     await server.logged(/ready/)
@@ -71,28 +112,22 @@ it('the chat of docs/effects.md streams, stops, gives up, and survives a killed 
   const context = await openContext(t, browser)
   const open = async (user) => {
     const page = await openPage(context, `http://127.0.0.1:${port}/?${user}`)
-    await page.waitForFunction('globalThis.node?.status().connected')
+    await page.waitForFunction('globalThis.board?.status().connected')
     return page
   }
-  const shows = (page, text) =>
-    eventually(
-      async () => (await page.evaluate('document.body.textContent')).includes(text),
-      () => text,
-    )
   const [ann, bob] = [await open('ann'), await open('bob')]
   const ask = (question) =>
-    ann.evaluate(`node.perform('ask', ['${question}']).then(({ id }) => id)`)
-  const stop = (page) => page.evaluate("document.querySelector('button').click()")
+    ann.evaluate(`board.perform('ask', ['${question}']).then(() => board.get().messages.at(-1).id)`)
 
   const id = await ask('long')
+  const errorOf = (page, method) =>
+    page.evaluate(
+      `board.perform('${method}', ['${id}']).then(() => '', (it) => it.code + it.message)`,
+    )
   await shows(bob, 'long 1.2.3. (writing)')
-  await stop(bob)
-  await eventually(async () => /Only its author/.test(await bob.evaluate('globalThis.alerted')))
-  assert.equal(
-    await bob.evaluate(`node.perform('finish', ['${id}']).catch(({ code }) => code)`),
-    'FORBIDDEN',
-  )
-  await stop(ann)
+  assert.match(await errorOf(bob, 'stop'), /Only its author/)
+  assert.match(await errorOf(bob, 'finish'), /^FORBIDDEN/)
+  assert.equal(await errorOf(ann, 'stop'), '')
   await Promise.all([shows(bob, 'long 1.2.3. (stopped)'), server.logged(/aborted long/)])
 
   await ask('broken')
@@ -111,33 +146,92 @@ it('the chat of docs/effects.md streams, stops, gives up, and survives a killed 
   assert.equal(readFileSync(path.join(cwd, 'conflux-data/.gitignore'), 'utf8'), '*\n')
 })
 
-it('the page of docs/files.md drops an image that the server refuses', async (t) => {
-  const cwd = project({
-    'photos.js': toJs(await block('files', '// photos.ts')),
-    'page.js': `${toJs(await block('files', "'drop'"))}
-      import { openFiles } from 'conflux-wasm/files'
-      Object.assign(globalThis, { node, files: openFiles(node), alert: (text) => (globalThis.alerted = text) })`,
-    'dist/index.html': '<!doctype html><body><script type="module" src="page.js"></script>',
+it('the gallery of docs/files.md shows a pasted image and its upload, and drops a refused one', async (t) => {
+  const files = await recipeFiles('files', ['photos', 'paste', 'photos-server'])
+  const cwd = buildProject({
+    ...files,
+    'photos.js': files['photos.js'].replace('name:', 'room:'),
+    'Photo.tsx': await block('files', '// Photo.tsx', 'tsx'),
+    'Uploads.jsx': await block('files', 'const Uploads', 'jsx'),
+    'page.jsx': reactPage(`import { useShared } from 'conflux-wasm/react'
+      import { Photo } from './Photo.tsx'
+      import { Uploads } from './Uploads.jsx'
+      import { board } from './photos.js'
+      const App = () => <>
+        {useShared(board, 'photos')[0].map(({ id, image }) => <Photo key={id} image={image} alt="" />)}
+        <Uploads />
+      </>`),
   })
-  buildPage(cwd)
-  const { methods, reduce } = await import(pathToFileURL(path.join(cwd, 'photos.js')).href)
-  // This server stores no files.
-  const authorize = () => ({ sub: 'ann', role: 'write' })
-  const server = await appServer(t, { methods, reduce, authorize })
-  const httpServer = http.createServer(express().use(express.static(path.join(cwd, 'dist'))))
-  server.attach(httpServer)
-  await once(httpServer.listen(0, '127.0.0.1'), 'listening')
-  t.after(() => httpServer.close().closeAllConnections())
-  const page = await openPage(await openContext(t, browser), `${siteOf(httpServer)}/`)
-  await page.waitForFunction('globalThis.node?.status().hasState')
-  const placed = await page.evaluate(async () => {
-    const { node, files } = globalThis
-    const image = await files.add(new Blob(['pixels'], { type: 'image/png' }))
-    return (await node.perform('place', [image])).type
+  const { default: options } = await load(cwd, 'photos-server.js')
+  const open = await serveProject(t, cwd, options)
+  const [ann, bob] = [await open('ann'), await open('bob')]
+  const showsImage = (page) =>
+    page.waitForFunction("document.querySelector('img')?.naturalWidth === 33")
+  const pasteOffline = async (page) => {
+    await page.evaluate('board.node.simulate({ isolated: true })')
+    await page.evaluate(pasteImage, ['body', 33])
+    await showsImage(page)
+    assert.equal(await page.evaluate("document.querySelector('progress').value"), 0)
+    assert.equal(await page.evaluate('board.status().pending'), 2, 'the edit and the upload')
+    await page.evaluate('board.node.simulate({ isolated: false })')
+  }
+  await pasteOffline(ann)
+  await showsImage(bob)
+  await ann.waitForFunction("!document.querySelector('progress')")
+
+  const openWithoutFiles = await serveProject(t, cwd, { ...options, files: undefined })
+  const cat = await openWithoutFiles('cat')
+  await pasteOffline(cat)
+  await cat.waitForFunction('globalThis.alerted && board.status().pending === 0')
+  assert.match(await cat.evaluate('alerted'), /^a file was not uploaded/)
+  assert.deepEqual(await cat.evaluate('board.getState().photos'), [])
+})
+
+it('the component of docs/private-values.md shows each user their own vote', async (t) => {
+  const cwd = buildProject({
+    ...(await recipeFiles('private-values', ['poker', 'poker-server'])),
+    'MyVote.tsx': await block('private-values', '// MyVote.tsx', 'tsx'),
+    'page.jsx': reactPage(`import { MyVote as App } from './MyVote.tsx'
+      import { board } from './poker.js'`),
   })
-  assert.equal(placed, 'PLACE')
-  await page.waitForFunction('globalThis.alerted && node.getState().length === 0')
-  assert.match(await page.evaluate('alerted'), /^a file was not uploaded/)
+  const open = await serveProject(t, cwd, (await load(cwd, 'poker-server.js')).default)
+  const [ann, bob] = [await open('ann'), await open('bob')]
+  await shows(ann, 'You have not voted')
+  await ann.evaluate("board.perform('vote', [8]).then(() => {})")
+  await shows(ann, 'Your vote: 8')
+  await shows(bob, 'You have not voted')
+  await bob.evaluate("board.perform('next').then(() => {})")
+  await shows(ann, 'You have not voted')
+})
+
+it('the timeline of docs/history.md restores a version, which the user can undo', async (t) => {
+  const cwd = buildProject({
+    ...(await recipeFiles('history', ['planner', 'versions'])),
+    'page.jsx': `import { board } from './planner.js'
+      import { showVersions } from './versions.js'
+      Object.assign(globalThis, { board, showVersions })`,
+  })
+  const page = await (await serveProject(t, cwd, { shared: {} }))('ann')
+  const first = [
+    { id: 'a', text: 'Kept' },
+    { id: 'b', text: 'Deleted' },
+  ]
+  const second = [{ id: 'c' }, { id: 'a', text: 'Edited' }]
+  for (const cards of [first, second])
+    await page.evaluate(`board.set('cards', ${JSON.stringify(cards)}), board.settled()`)
+  await page.evaluate('showVersions()')
+  const has = (cards) => `JSON.stringify(board.getState().cards) === '${JSON.stringify(cards)}'`
+  const timeline = "document.querySelector('conflux-timeline').shadowRoot"
+  await page.waitForFunction(`${timeline}.querySelector('li')`)
+  await page.evaluate(`{
+    const slider = ${timeline}.querySelector('input')
+    slider.stepDown()
+    slider.dispatchEvent(new Event('input'))
+  }`)
+  // The button restores whichever version the slider has reached.
+  await page.waitForFunction(`${timeline}.querySelector('.now button').click(), ${has(first)}`)
+  await page.evaluate('board.settled().then(board.undo)')
+  await page.waitForFunction(has(second))
 })
 
 /** Performs in a new node with this channel. Resolves with the action, or with why there is none. */

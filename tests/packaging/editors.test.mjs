@@ -3,7 +3,7 @@
 // `CONFLUX_ENGINE` selects the browser.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import http from 'node:http'
 import { createRequire } from 'node:module'
 import { connect, createServer } from 'node:net'
@@ -447,9 +447,6 @@ it('workspace', async (t) => {
   })
 
   await t.test('an image that is pasted offline reaches everybody, and the history', async () => {
-    const [, recipe] = await snippets('docs/files.md')
-    const example = await readFile('www/examples/workspace/src/picture.js', 'utf8')
-    assert.ok(example.endsWith(recipe.code), 'the docs have the code of the example')
     ann.link.isDown = true
     ann.link.cut()
     await status(ann, 'Offline')

@@ -4,11 +4,11 @@ import { once } from 'node:events'
 import http from 'node:http'
 import path from 'node:path'
 import { describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
 import { Window } from 'happy-dom'
 import { needs } from '../needs.mjs'
 import { closeAll, imported as conflux, methods, reduce } from '../node/support.mjs'
 import { appServer, block, entry, project, siteOf, toJs, visitor } from './app-server.mjs'
+import { importRecipe, load, openRecipe, recipeFiles } from './document-recipes.mjs'
 import { content, hashOf, idOf, openFiles, passDays, photo, sqlite } from './files.mjs'
 import { postgres } from './servers.mjs'
 import { eventually, folderWith, secret as key } from './support.mjs'
@@ -174,21 +174,25 @@ describe('files that are late', { concurrency: 2 }, () => {
   })
 })
 
-describe('a backend', () => {
-  const load = (cwd, name) => import(pathToFileURL(path.join(cwd, name)).href)
-  const recipes = async (page, names) => {
-    const code = (name) => block(page, `${name}.ts\n`).then(toJs)
-    return Object.fromEntries(
-      await Promise.all(names.map(async (it) => [`${it}.js`, await code(it)])),
-    )
+describe('a backend', async () => {
+  const recipes = await recipeFiles('files', ['photos', 'cleanup', 'duplicate'])
+  const { board: shared } = await importRecipe(recipes, 'photos.js')
+  const gallery = { shared, methods: undefined, reduce: undefined }
+  const open = async (t, { site }, user, room) =>
+    (await openRecipe(t, recipes, 'photos.js', { site, user, room })).board
+  const place = (board, image) => {
+    board.set('photos', (photos) => [...photos, { id: crypto.randomUUID(), image }])
+    return board.settled()
   }
   /** Ann places three photos, and drops the second. */
-  const fillAlbum = async (server, app) => {
-    const { node, files } = await server.open('ann', 'doc-1', {}, app)
+  const fillAlbum = async (t, server) => {
+    const board = await open(t, server, 'ann', 'doc-1')
+    const files = openFiles(board)
     const images = await Promise.all([1, 2, 3].map((seed) => files.add(photo(seed, 300_000))))
-    for (const image of images) await node.perform('place', [image])
-    await node.perform('drop', [images[1]])
-    return { node, images }
+    for (const image of images) await place(board, image)
+    board.set('photos', (photos) => photos.toSpliced(1, 1))
+    await board.settled()
+    return { board, images }
   }
 
   for (const name of ['Server', 'connectServer'])
@@ -196,13 +200,11 @@ describe('a backend', () => {
       `lists and cleans up as in docs/files.md, with ${name}`,
       { skip: needs('sqlite3') },
       async (t) => {
-        const cwd = project(await recipes('files', ['photos', 'cleanup']))
-        const { methods, reduce } = await load(cwd, 'photos.js')
-        const { cleanUp } = await load(cwd, 'cleanup.js')
-        const server = await start(t, { methods, reduce, allowBackend: name !== 'Server' })
-        const rooms =
-          name === 'Server' ? server : connectServer({ url: `${server.site}/conflux`, key })
-        const { images } = await fillAlbum(server, { methods, reduce })
+        const { cleanUp } = await importRecipe(recipes, 'cleanup.js')
+        const server = await start(t, { ...gallery, allowBackend: name !== 'Server' })
+        const url = `${server.site}/conflux`
+        const rooms = name === 'Server' ? server : connectServer({ url, key, shared })
+        const { images } = await fillAlbum(t, server)
         const idsOf = (files) => files.map(({ id }) => id).sort()
         const outcome = async (dryRun) =>
           Object.values(await cleanUp(rooms, 'doc-1', dryRun)).map(idsOf)
@@ -243,26 +245,25 @@ describe('a backend', () => {
       await stored.sql(await block('backend', 'CREATE TABLE', 'sql'))
       process.env.DATABASE_URL = stored.url
       const cwd = project({
-        ...(await recipes('files', ['photos', 'duplicate'])),
-        ...(await recipes('backend', ['database'])),
+        ...recipes,
+        'database.js': toJs(await block('backend', 'database.ts\n')),
       })
-      const [{ methods, reduce }, { duplicate }, { database, hooks }] = await Promise.all(
-        ['photos', 'duplicate', 'database'].map((name) => load(cwd, `${name}.js`)),
-      )
-      const server = await start(t, { methods, reduce, ...hooks, history: '30d' })
-      const { node, images } = await fillAlbum(server, { methods, reduce })
-      await node.perform('place', [referenceTo('unsent')])
+      const { duplicate } = await load(cwd, 'duplicate.js')
+      const { database, hooks } = await load(cwd, 'database.js')
+      const server = await start(t, { ...gallery, ...hooks, history: '30d' })
+      const { board, images } = await fillAlbum(t, server)
+      await place(board, referenceTo('unsent'))
 
       const { room, missing } = await duplicate(server, 'doc-1')
       assert.deepEqual(missing, [referenceTo('unsent').id])
       await server.fetch('/api/rooms/doc-1', { method: 'DELETE' })
-      const bob = await server.open('bob', room, {}, { methods, reduce })
+      const bob = await open(t, server, 'bob', room)
       assert.deepEqual(
-        bob.node.getState().map(({ image }) => image),
+        bob.get().photos.map(({ image }) => image),
         [images[0], images[2], referenceTo('unsent')],
       )
       for (const image of [images[0], images[2]])
-        assert.equal(await hashOf(await bob.files.get(image)), image.id)
+        assert.equal(await hashOf(await openFiles(bob).get(image)), image.id)
       for (const route of ['', '/files', '/history/actions']) {
         const response = await server.fetch(`/api/rooms/${room}${route}`)
         assert.deepEqual(

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { freePort, imported, until } from '../node/support.mjs'
 import { answers, block, entry, listening, project, toJs, visitor } from './app-server.mjs'
-import { eventually, start } from './support.mjs'
+import { eventually } from './support.mjs'
 
 const recipe = async (page, text) => toJs(await block(page, text))
 const load = (cwd, name) => import(pathToFileURL(path.join(cwd, name)).href)
@@ -24,58 +24,38 @@ const runPage = async (t, site, [page, text], variables) => {
   return node
 }
 
-it('docs/effects.md counts down, ends the round and announces it, also without users', async (t) => {
-  const port = await freePort()
-  const site = `http://127.0.0.1:${port}`
-  const cwd = project({
-    'round.js': await recipe('effects', '// round.ts'),
-    'start.js': toJs((await block('effects', "done: 'timeUp'")).replace('3000', port)),
-    'announce.js': 'export const announce = async (text) => console.log(`announced ${text}`)',
-    'permissions.js':
-      "export const authorize = ({ headers }) => ({ sub: headers.cookie, role: 'write' })",
+it("a reducer's timer adds to a second outbox, also without users", async (t) => {
+  const [{ runEffects }, { serverOnly }] = await Promise.all(
+    ['effects.js', 'methods.js'].map(entry),
+  )
+  const methods = {
+    start() {
+      return { timers: [{ id: this.performId, endsAt: this.now + 1000 }] }
+    },
+    timeUp: serverOnly((id) => ({ timers: [], announcements: [{ id }] })),
+    announced: serverOnly(() => ({ announcements: [] })),
+  }
+  const reduce = (state = { timers: [], announcements: [] }, action) => ({ ...state, ...action })
+  const announced = []
+  const { site } = await listening(t, {
+    methods,
+    reduce,
+    onOpen({ node }) {
+      const due = (timer) => timer.endsAt
+      runEffects(node, { outbox: (state) => state.timers, due, run() {}, done: 'timeUp' })
+      const run = ({ id }) => announced.push(id)
+      runEffects(node, { outbox: (state) => state.announcements, run, done: 'announced' })
+    },
   })
-  const server = start(t, process.execPath, ['start.js'], { cwd })
-  await answers(site)
-  const [round, elements, alerts] = [await load(cwd, 'round.js'), {}, []]
-  let tick
-  const node = await runPage(t, site, ['effects', 'countdown'], {
-    ...round,
-    document: { body: { appendChild: (it) => it }, createElement: (tag) => (elements[tag] = {}) },
-    setInterval: (callback) => (tick = callback),
-    alert: (message) => alerts.push(message),
-  })
-  const countdown = () => (tick(), elements.output.textContent)
-
-  const { timer } = await elements.button.onclick()
-  assert.match(countdown(), /^(30[01]|2\d\d) s$/)
-  await assert.rejects(node.perform('timeUp', [timer.id]), { code: 'FORBIDDEN' })
-  await assert.rejects(node.perform('start', [-1]), { code: 'INVALID_ARGUMENT' })
-  await eventually(() => alerts.length === 2)
-  await node.perform('cancel')
-  assert.equal(countdown(), 'No timer')
-
-  await node.perform('start', [1])
-  await node.close()
-  await server.logged(/announced Time is up/)
-  const bob = visitor(t, site, 'bob', { room: 'round' }, round)
+  const ann = visitor(t, site, 'ann', {}, { reduce })
+  await assert.rejects(ann.perform('timeUp', ['a']), { code: 'FORBIDDEN' })
+  const { timers } = await ann.perform('start')
+  await ann.close()
+  await eventually(() => announced.length > 0)
+  const bob = visitor(t, site, 'bob', {}, { reduce })
   await bob.ready
   await until([bob], () => bob.getState().announcements.length === 0)
-  assert.equal(bob.getState().timer, null)
-  assert.equal(server.log.match(/announced/g).length, 1)
-})
-
-it('docs/files.md accepts the reference of an image, and nothing else', async (t) => {
-  const cwd = project({ 'a.js': await recipe('files', '// photos.ts') })
-  const { methods, reduce } = await load(cwd, 'a.js')
-  const photos = { methods, reduce }
-  const { site } = await listening(t, { ...photos, relayArgs: ['--files', '5000000000'] })
-  const { openFiles } = await entry('files.js')
-  const node = visitor(t, site, 'ann', {}, photos)
-  const image = await openFiles(node).add(new Blob(['pixels'], { type: 'image/png' }))
-  const { photo } = await node.perform('place', [image])
-  assert.deepEqual(node.getState(), [{ id: photo.id, author: 'ann', image }])
-  for (const wrong of [null, { ...image, id: 'a' }, { ...image, type: 'text/html' }])
-    await assert.rejects(node.perform('place', [wrong]), { code: 'INVALID_ARGUMENT' })
+  assert.deepEqual([bob.getState().timers, announced], [[], [timers[0].id]])
 })
 
 for (const page of ['rooms', 'frameworks']) {

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { describe, it } from 'node:test'
-import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { readFlow } from '../browser/wiretap.mjs'
-import { freePort, snippets } from '../node/support.mjs'
+import { freePort, imported as conflux } from '../node/support.mjs'
 import { methods, recordView, reduce, view } from '../private-app.mjs'
-import { appServer, block, entry, listening, project, toJs, visitor } from './app-server.mjs'
+import { appServer, entry, listening, visitor } from './app-server.mjs'
+import { importRecipe, openRecipe, recipeFiles, serveDocument } from './document-recipes.mjs'
 import { eventually, folderWith, join, program, relay, run, secret as key } from './support.mjs'
 
 const { connectServer } = await entry('backend.js')
@@ -351,25 +351,40 @@ describe('a view', () => {
   })
 })
 
-it('docs/private-values.md plays planning poker, on a server and in a memory room', async (t) => {
-  const recipe = async (text) => toJs(await block('private-values', text))
-  const [{ code: test }] = await snippets('docs/private-values.md', 'js')
-  const cwd = project({
-    'poker.js': await recipe('// poker.ts'),
-    'poker-server.js': await recipe('// poker-server.ts'),
-    'permissions.js':
-      "export const authorize = (it) => ({ sub: it.headers.cookie, role: 'write' })",
-    'test.js': test,
+describe('docs/private-values.md', async () => {
+  const files = await recipeFiles('private-values', ['poker', 'poker-server'])
+  const { default: options } = await importRecipe(files, 'poker-server.js')
+
+  it('plays planning poker', async (t) => {
+    const { site } = await serveDocument(t, { ...options, sealKeys: [OLD] })
+    const open = async (user) => (await openRecipe(t, files, 'poker.js', { site, user })).board
+    const [ann, bob] = [await open('ann'), await open('bob')]
+    const { shows } = recordView(watchView, ann, (state, { sub }) => state.votes[sub])
+    await Promise.all([ann.perform('vote', [8]), bob.perform('vote', [3])])
+    await shows(8)
+    await bob.perform('reveal')
+    assert.deepEqual(bob.get().result, { ann: 8, bob: 3 })
+    await assert.rejects(ann.perform('vote', [3]), /before the reveal/)
+    await bob.perform('next')
+    await shows(null)
+    assert.deepEqual(bob.get(), { round: 2, votes: {}, result: null })
   })
-  await run(process.execPath, ['test.js'], { cwd })
-  const { default: options } = await import(pathToFileURL(path.join(cwd, 'poker-server.js')).href)
-  const { site } = await listening(t, { ...options, sealKeys: [OLD] })
-  const [ann, bob] = ['ann', 'bob'].map((sub) => user(t, site, sub, { reduce: options.reduce }))
-  const { shows } = recordView(watchView, ann, (state, { sub }) => state.votes[sub])
-  await Promise.all([ann.perform('vote', [8]), bob.perform('vote', [3])])
-  await shows(8)
-  assert.deepEqual((await bob.perform('reveal')).result, { ann: 8, bob: 3 })
-  await assert.rejects(ann.perform('vote', [3]), /before the reveal/)
-  await bob.perform('next')
-  await shows(null)
+
+  it('seals and views in a memory room, with a document and with a reducer', async (t) => {
+    const { createShared } = await entry('sharednode.js')
+    const openDocument = (channel) =>
+      createShared({ conflux, room: 'poker', channel, ...options.shared, view: options.view })
+    const openNode = (channel) =>
+      conflux({ methods, reduce, view, channel: { room: 'notes', ...channel } })
+    for (const [open, method] of [
+      [openDocument, 'vote'],
+      [openNode, 'hide'],
+    ]) {
+      const server = open({ name: 'memory', role: 'judge' })
+      const ann = open({ name: 'memory', claims: { sub: 'ann' } })
+      t.after(() => Promise.all([server.close(), ann.close()]))
+      await ann.perform(method, [8])
+      await recordView(watchView, ann, (state) => state).shows(8)
+    }
+  })
 })

@@ -1,2 +1,5 @@
 // The team chat of docs/effects.md.
-export declare const announce: (text: string, signal: AbortSignal) => Promise<void>
+export declare const postToChat: (
+  text: string,
+  options: { idempotencyKey: string; signal: AbortSignal },
+) => Promise<void>

@@ -1,2 +1,0 @@
-// The language model of docs/effects.md.
-export declare const generate: (question: string, signal: AbortSignal) => AsyncIterable<string>
