@@ -1,5 +1,5 @@
-// What the bindings for all frameworks share: what of a node they show, and how a selection stays
-// the same value.
+// The code that the bindings for all frameworks share: the values that hooks read from a node or
+// document, and the memoizing of selections.
 import { hostOf } from '../common/host-of.js'
 import { badArgument } from '../common/options.js'
 import { internalsOf, isShared, nodeOf, watchPresence } from '../common/source.js'
@@ -18,10 +18,9 @@ export { cursors } from '../addons/people/cursors.js'
 /** @typedef {(state: any) => unknown} Selector */
 /** @typedef {(a: any, b: any) => boolean} Equality */
 /**
- * Something that a node has and a component shows: how to hear of changes, how to read it, and what
- * a page shows first. If a server has rendered the page, that must be the same, or the framework
- * would find two different pages: on servers, nodes of elastic clusters have only a first state,
- * and nobody is there.
+ * A value of a node or document that a component shows. `watch` subscribes to it, and `read`
+ * returns it. `first` returns the value for hydration, which must match the server's HTML: on a
+ * server, the node of an elastic cluster has only its first state, and presence is empty.
  *
  * `watch` passes `true` if the state is unchanged but bound fields must be rewritten, because their
  * input was rejected.
@@ -62,8 +61,8 @@ const provisional = rendered(
 )
 
 /**
- * Each node's status as of its last `status` event. Counters change without an event, and React
- * abandons a transition for a blocking render when it sees that.
+ * Each node's status as of its last `status` event. The counters in `status()` change without an
+ * event, and React would abandon a transition for a blocking render if it saw such a change.
  * @type {WeakMap<AnyNode, Status>}
  */
 const statuses = new WeakMap()
@@ -140,8 +139,8 @@ export const ownDocument = (create) => {
 }
 
 /**
- * Makes a function that returns the value that it gets, or the one before if that is equal: so a
- * component does not render for nothing.
+ * Returns a function that returns its argument, or the previous result if the two are equal. This
+ * keeps a component from rendering without need.
  * @param {Equality} [isEqual]
  * @param {[unknown]} [last] The value to compare with first.
  */

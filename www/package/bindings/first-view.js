@@ -1,5 +1,5 @@
-// Shows a state that a server has rendered, until the page's own node has a better one. The node
-// never sees that state, so it cannot store or send it.
+// Shows a state that a server has rendered, until the page's own node has a usable one. The node
+// never sees the rendered state, so it cannot store or send it.
 import { CONNECTING } from '../common/connecting.js'
 import { globalMap } from '../common/global-map.js'
 import { badArgument } from '../common/options.js'
@@ -10,12 +10,13 @@ import { INTERNALS, internalsOf, isShared, nodeOf } from '../common/source.js'
 /** @import { AnyNode, Internals } from '../common/source.js' */
 
 /**
- * The nodes and documents that have shown their own state. They never go back.
+ * The nodes and documents that have shown their own state. They never return to a rendered one.
  * @type {WeakMap<object, true>}
  */
 const live = /* @__PURE__ */ globalMap('liveSources')
 /**
- * Hooks subscribe again whenever they get another object.
+ * Caches the results of `withFirstView`, because hooks subscribe again whenever they get another
+ * object.
  * @type {WeakMap<FirstView<unknown>, WeakMap<object, object>>}
  */
 const standIns = /* @__PURE__ */ globalMap('firstViews')
@@ -73,7 +74,8 @@ const ofDocument = (shared, first) => {
     getState: () => (isLive(shared, first) ? shared.getState() : state),
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
-      // The edit is pending work, although the status says so only after this turn.
+      // A pending edit ends the first view. The status counts the edit only after this turn, so
+      // `end` switches to the live state at once.
       const edited = { state, end: () => live.set(shared, true) }
       internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : edited)
     },

@@ -1,4 +1,4 @@
-// What `useShared` shows.
+// The source that `useShared` reads.
 import { badArgument } from '../common/options.js'
 import { internalsOf, isShared } from '../common/source.js'
 

@@ -1,5 +1,6 @@
-// Cursors and avatars that load their code after the first paint. They have nothing to show until the
-// much larger engine has loaded. The code comes from bindings.js, which deployed servers know by name.
+// Cursors and avatars that load their code after the first paint. They have nothing to show until
+// the much larger engine has loaded. The code is in bindings.js instead of a file of its own,
+// because deployed servers may serve only the file names of earlier releases.
 import { report } from '../common/errors.js'
 import { checkElement, sourceOf } from '../addons/people/people.js'
 

@@ -1,4 +1,5 @@
-// What `useView` shows: a node's private view, or until that arrives, one that a server has rendered.
+// What `useView` shows: a node's private view, or until that arrives, one that a server has
+// rendered.
 import { globalMap } from '../common/global-map.js'
 import { hostOf } from '../common/host-of.js'
 import { loginStamp } from '../common/login.js'
@@ -9,8 +10,9 @@ import { privateViewOf, selectorFor } from './private-view.js'
 /** @import { Select } from './private-view.js' */
 
 /**
- * The login in which each rendered view was first shown, or `null` once a node has replaced it. It
- * must not come back with the next node, which may be another user's.
+ * For each server-rendered view, the login during which it was first shown, or `null` once a node's
+ * own view has replaced it. The rendered view must not reappear with the next node, which may
+ * belong to another user.
  * @type {WeakMap<object, string | null>}
  */
 const logins = /* @__PURE__ */ globalMap('viewLogins')

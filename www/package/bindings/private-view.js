@@ -1,8 +1,9 @@
-// Keeps a user's private view current. The rule: a view is requested with the token that has let the
-// node into its room, and lasts until that token is refused or its user logs out.
+// Keeps a user's private view current. A view is requested with the token that admitted the node to
+// its room, and is shown until that token is refused or its user logs out.
 //
-// The page cannot tell what the server's `view` has read, so each watcher names it with a selector.
-// A list from the server would give away what the view did with its secrets.
+// The page cannot tell which data the server's `view` has read, so each watcher names that data
+// with a selector. If the server listed it instead, the list could reveal the secrets that the view
+// depends on.
 import { backoff } from '../common/backoff.js'
 import { call, fail } from '../common/errors.js'
 import { jobs } from '../common/finishing.js'
@@ -24,7 +25,7 @@ import { isEqual } from '../sync/data/scope.js'
 /** @typedef {{ select: Select, callback: () => void, selected?: unknown }} Watcher */
 
 const RETRIES = { first: 250, longest: 30_000 }
-/** The app is told when so many requests in a row have failed, which takes about 8 s. */
+/** The error is reported after this many requests in a row have failed, which takes about 8 s. */
 const REPORT_AFTER = 6
 
 /** The view of one node. All its watchers share one request at a time. */
@@ -35,7 +36,7 @@ class PrivateView {
   /** @type {(() => void) | undefined} */ #unlisten
   /** @type {unknown} */ #value
   #hasShown = false
-  /** Counts until the node is admitted. */
+  /** The login when this view was created. It is used until the node's admission has its own. */
   #login = loginStamp()
   /**
    * The admission that `#value` belongs to, and its user.
@@ -68,7 +69,7 @@ class PrivateView {
     const watcher = { select, callback }
     this.#watchers.add(watcher)
     this.#unlisten ??= this.#listen()
-    // What this one selects may have changed before anybody watched it.
+    // The data that this watcher selects may have changed while nobody was watching it.
     this.#isStale = true
     queueMicrotask(() => this.#update())
     return () => {
@@ -208,8 +209,9 @@ class PrivateView {
 }
 
 /**
- * Gives a document's selector the state that the server's `view` gets. The selector of its bare node
- * gets the stored form, and so cannot tell what `view` has read: there, every change counts.
+ * Gives a document's selector the same state that the server's `view` gets. If the app passes the
+ * document's node instead, the selector gets the stored form and cannot name what `view` has read,
+ * so every change refreshes the view.
  * @type {(source: unknown, select: Select) => Select}
  */
 export const selectorFor = (source, select) => {

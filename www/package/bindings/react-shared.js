@@ -28,13 +28,14 @@ import {
 /**
  * @typedef {object} Snapshot
  * @property {any} value
- * @property {Snapshot} [base] Of an edit: the external value before it.
- * @property {ReturnType<typeof setTimeout>} [timer] Of an edit that has not rendered yet.
+ * @property {Snapshot} [base] For a local edit: the external store's snapshot before it.
+ * @property {ReturnType<typeof setTimeout>} [timer] For a local edit: the timer that sets it again
+ *   if it has not rendered yet.
  */
 
 /**
- * This page's own edits are React state, so they render together with the other state of their handler
- * or effect. Loads and remote changes are an external store, and render at once.
+ * This page's own edits are React state, so they render together with the other state of their
+ * handler or effect. Loads and remote changes are an external store, and render at once.
  * @type {(shared: unknown, source: Source, onEdit: (edit: Snapshot) => void) => Parameters<typeof useSyncExternalStore<Snapshot>>}
  */
 const externalStore = (shared, { watch, read, first }, onEdit) => {
@@ -46,13 +47,14 @@ const externalStore = (shared, { watch, read, first }, onEdit) => {
   /** @param {Snapshot} snapshot */
   const edit = (snapshot) => {
     onEdit(snapshot)
-    // A transition must not hide what is shared already, or the user's next edit would overwrite it.
+    // Inside a transition, React may delay rendering the edit, although it is already shared. The
+    // user's next edit would then overwrite it, so a timer sets it again outside the transition.
     clearTimeout(timer)
     timer = snapshot.timer = setTimeout(onEdit, 0, snapshot)
   }
   /** @param {() => void} onChange */
   const subscribe = (onChange) => {
-    // A hidden Activity has missed changes.
+    // A component in a hidden Activity was unsubscribed, and may have missed changes.
     onChange()
     return watch(shared, () => {
       if (!internalsOf(shared)?.document.isEditing) onChange()
@@ -101,7 +103,7 @@ export const useDocument = (create, keys = []) => {
  * Returns the ref for the widget's element.
  * @param {(element: any, options: any) => Widget<any>} create
  * @param {object} options
- * @param {import('react').Ref<any>} ref The app's own.
+ * @param {import('react').Ref<any>} ref The ref that the app has passed to the component.
  */
 const useWidget = (create, options, ref) => {
   const element = useRef(null)

@@ -1,4 +1,5 @@
-// Finds the records of a list or object by id. It follows a new version by its difference.
+// Finds the records of a list or object by id. The index is updated from the difference between two
+// versions.
 import { differenceOf, keysOf } from '../sync/data/difference.js'
 import { isPlain, isSameKind } from '../sync/data/values.js'
 
@@ -15,7 +16,8 @@ export class RecordIndex {
   /** @type {unknown[]} */ #ids = []
   #hasOldIds = false
   /**
-   * The ids whose records have changed, as strings, while somebody collects them.
+   * The ids of the records that have changed, as strings. They are collected only while a caller
+   * has put a set here.
    * @type {Set<string> | undefined}
    */
   changed
@@ -25,7 +27,7 @@ export class RecordIndex {
     this.#idName = idName
   }
 
-  /** The same array until an id comes, goes or moves. */
+  /** Returns the same array until an id is added, removed or moved. */
   get ids() {
     if (this.#hasOldIds) {
       const entries = this.#entries(this.#value)

@@ -27,7 +27,7 @@ class Records {
    * @param {Source} source The key's whole value.
    */
   constructor(shared, key, source) {
-    // A history has the document that it was opened for.
+    // A history has no options, so use the rules of the document that it was opened for.
     const rules = internalsOf(Reflect.get(shared, DOCUMENT) ?? shared)?.options.merge
     const [, rule] = Object.entries(Object(rules)).find(([path]) => [key, '*'].includes(path)) ?? []
     const idName = typeof rule === 'string' ? rule : 'id'
@@ -96,7 +96,7 @@ const recordsOf = (shared, key) => {
   const known = all.get(shared)?.get(key)
   if (known) return known
   const source = keyOf(key)
-  // It throws for anything but a document.
+  // Throws unless `shared` is a document or a history.
   source.first(shared)
   const records = new Records(shared, key, source)
   all.set(shared, (all.get(shared) ?? new Map()).set(key, records))

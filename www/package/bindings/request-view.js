@@ -11,10 +11,14 @@ import { VIEW_ROUTE } from '../common/viewer.js'
  * @property {unknown} [view]
  * @property {{ code: string, message: string }} [error]
  * @property {boolean} [isTransient] The error is an outage, during which the last view stays.
- * @property {boolean} [isOtherVersion] This page may not understand the view.
+ * @property {boolean} [isOtherVersion] The server runs another version of the app, so this page may
+ *   not understand the view.
  */
 
-/** The server answers within its own limits. After this long the request is lost, in ms. */
+/**
+ * A request counts as lost after this many ms. The server normally answers sooner, within its own
+ * time limits.
+ */
 const TIMEOUT = 60_000
 
 /** @type {(why: string) => Answer} */

@@ -42,12 +42,14 @@ const useSource = (node, source, selector, isEqual, without) => {
   const [trackRepeats, repeat] = createSignal(undefined, { equals: false })
   const current = createMemo(() => now(node))
   const state = createMemo(on([current, trackChanges], ([one]) => one && read(one)))
-  // Effects wait for hydration, and do not run on a server. Otherwise it follows from the start.
+  // During hydration and on a server, subscribe in an effect, which waits for hydration and never
+  // runs on a server. Otherwise subscribe at once.
   const createWatcher = sharedConfig.context ? createEffect : createComputed
   createWatcher(
     on(current, (one) => {
       read = source.read
-      // Or an effect would see one hook's new value beside another one's old value.
+      // Update all hooks of a document in one batch. Otherwise an effect would see one hook's new
+      // value beside another hook's old value.
       const document = internalsOf(one)?.document
       if (document) Object.assign(document, { batch })
       if (one) onCleanup(source.watch(one, (isRepeat) => (isRepeat === true ? repeat() : change())))

@@ -14,8 +14,9 @@ import { isTracking, repairAfterHydration, track, trigger } from './svelte-signa
 /** @import { MutableState, Reactivity } from './mutable/mutable-state.js' */
 
 /**
- * A component in Svelte's legacy mode tracks nothing of `{#each cards.current as card}` but the list's
- * length. So after an untracked read of `current`, such a read follows the whole key, with this function.
+ * In Svelte's legacy mode, `{#each cards.current as card}` tracks only the list's length. So an
+ * untracked read of `current` sets this function, and a tracked read of `length` that follows calls
+ * it to subscribe to the whole key.
  * @type {(() => void) | undefined}
  */
 let followKey

@@ -4,8 +4,9 @@ import { SvelteMap, createSubscriber } from 'svelte/reactivity'
 /** @import { Branch } from './mutable/branch.js' */
 
 /**
- * Each entry is a signal. `createSubscriber` would create an effect for each read, which makes a loop
- * over a list quadratic. There is only one map, because an effect cannot depend on a map that it creates.
+ * Each entry is a signal. `createSubscriber` would create an effect for each read, which makes a
+ * loop over a list quadratic. There is only one map, because an effect cannot depend on a map that
+ * it creates.
  * @type {Map<symbol, unknown>}
  */
 const signals = /* @__PURE__ */ new SvelteMap()
@@ -18,7 +19,7 @@ let cleanup
 const notify = (signal) => signals.set(signal, {})
 
 /**
- * The signals that are read in this turn, if it may be a hydration.
+ * The signals that are read in this turn, if Svelte may be hydrating.
  * @type {Set<symbol> | false | undefined}
  */
 let hydrated
@@ -49,7 +50,7 @@ export const track = (branch, key) => {
   let signal = byKey.get(key)
   if (!signal) {
     byKey.set(key, (signal = Symbol()))
-    // Unlike the map's own `set`, this is no state change during a render.
+    // `SvelteMap`'s own `set` would count as a state change during a render.
     Map.prototype.set.call(signals, signal, 0)
   }
   signals.get(signal)

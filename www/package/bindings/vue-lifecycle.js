@@ -1,5 +1,5 @@
-// When Vue's composables start. They may run in `setup()`, or in a store that is first used during a
-// render, in a lifecycle hook or outside of components.
+// When Vue's composables start. They may run in `setup()`, or in a store that is first used during
+// a render, in a lifecycle hook or outside of components.
 import {
   getCurrentInstance,
   getCurrentScope,
@@ -16,8 +16,9 @@ export const isHydrating = () => {
 }
 
 /**
- * Calls back once the component has rendered, which on a server is never; outside of components, at
- * once. It also calls back if the component is discarded before that, because a store outlives it.
+ * Calls `start` once the component has mounted, which never happens on a server. Outside a
+ * component, it calls `start` at once. It also calls `start` if the component is discarded before
+ * mounting, because a store outlives its component.
  * @param {() => void} start
  */
 export const afterMount = (start) => {
@@ -34,7 +35,8 @@ export const afterMount = (start) => {
 }
 
 /**
- * Calls back at once, except on a server. An async `setup()` may wait for the result.
+ * Calls `start` at once, except on a server. It does not wait for the mount, because an async
+ * `setup()` may await something that `start` begins.
  * @param {() => void} start
  */
 export const inPage = (start) => {

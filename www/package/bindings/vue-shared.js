@@ -34,7 +34,7 @@ const batch = (run) => {
     try {
       run()
     } catch (error) {
-      // Vue would never end its batch.
+      // Throw later. If the error passed through `push`, Vue would never end its batch.
       errors.push(error)
     }
   }
@@ -55,14 +55,15 @@ const vue = {
 }
 
 /**
- * For each document's state, another one for the components that hydrate after it has changed.
+ * A second tree for each document's mutable state. It shows the server's values to the components
+ * that hydrate after the first tree has moved on.
  * @type {WeakMap<MutableState, MutableState>}
  */
 const lateStates = /* @__PURE__ */ new WeakMap()
 
 /**
- * Like Pinia's `skipHydrate`, which marks a ref with a private symbol. Without that, Pinia assigns the
- * server's value to the ref, which would overwrite the document.
+ * Like Pinia's `skipHydrate`, which marks a ref with a private symbol. Without that, Pinia assigns
+ * the server's value to the ref, which would overwrite the document.
  * @type {<T extends object>(ref: T) => T}
  */
 const skipHydrate = (ref) =>

@@ -1,4 +1,4 @@
-// Vue composables for nodes. They take a node, or a ref or a function that has one.
+// Vue composables for nodes. They take a node, a ref to a node, or a function that returns one.
 import {
   computed,
   h,

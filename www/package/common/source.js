@@ -8,18 +8,20 @@
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
- * @property {{ reject(error: ConfluxError, change: {}): void, isEditing?: boolean }} document The same
- *   for all handles.
+ * @property {{ reject(error: ConfluxError, change: {}): void, isEditing?: boolean }} document The
+ *   document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
- * @property {(keyOrChanges: unknown, value: unknown, firstView?: EditedFirstView) => void} set Like the handle's,
- *   for an edit of a state that is shown in place of the document's.
- * @property {() => () => () => unknown} own Keeps a new handle from opening its document. Returns a
- *   function that opens it, which returns one that releases it.
+ * @property {(keyOrChanges: unknown, value: unknown, firstView?: EditedFirstView) => void} set Like
+ *   the handle's `set`. With `firstView`, the edit is based on that server-rendered state instead
+ *   of the document's.
+ * @property {() => () => () => unknown} own Keeps a new handle from opening its document by itself.
+ *   Returns a function that opens the document, and that in turn returns a function that releases
+ *   it.
  */
 
 export const INTERNALS = Symbol.for('conflux.shared')
-/** Under this key, a history has its source. */
+/** Under this key, a history stores the node or document that it was opened for. */
 export const DOCUMENT = /* @__PURE__ */ Symbol.for('conflux.document')
 
 /** @type {(value: any) => Internals | undefined} */
@@ -36,8 +38,8 @@ export const nodeOf = (source) =>
   isShared(source) ? source.node : /** @type {AnyNode | undefined} */ (source ?? undefined)
 
 /**
- * Calls `start` with each node that a source has, now or later. What it returns is called when that
- * node goes. Returns a function that stops following.
+ * Calls `start` with each node that a source has, now or later. If `start` returns a function, that
+ * function is called when the source loses the node. Returns a function that stops following.
  * @type {(source: unknown, start: (node: AnyNode) => (() => void) | void) => () => void}
  */
 export const followNode = (source, start) => {
@@ -61,8 +63,8 @@ export const followNode = (source, start) => {
 }
 
 /**
- * Like `followNode`, for something that a component shows. `callback` also runs when a document has
- * got or lost its node.
+ * Like `followNode`, for something that a component shows. `callback` also runs when a document
+ * gets or loses its node.
  * @type {(source: unknown, watch: (node: AnyNode) => () => void, callback: () => void) => () => void}
  */
 export const watchNode = (source, watch, callback) => {

@@ -1,5 +1,5 @@
-// Compares two texts, and moves an edit from one to the other. This places an edit whose baseline the
-// history no longer has.
+// Compares two texts, and moves an edit from one to the other. This places an edit whose baseline
+// the history no longer has.
 import { diffArrays } from 'diff'
 
 /**

@@ -7,8 +7,8 @@ import { editAt, oldestRevision, rangesOf, runsSince } from './ranges.js'
 /** @import { TextHistory } from './spans.js' */
 /** @typedef {{ id: string, ranges: Range[] }} Entry */
 /**
- * @typedef {{ length: number, addedBy: string[], removedBy?: string }} Piece Some characters, which may
- *   be deleted. `addedBy` has the edit that typed them, and each undo that brought them back.
+ * @typedef {{ length: number, addedBy: string[], removedBy?: string }} Piece Some characters, which
+ *   may be deleted. `addedBy` has the edit that typed them, and each undo that brought them back.
  */
 
 const MAX_ENTRIES = 10_000
@@ -122,7 +122,8 @@ export class EditLog {
   }
 
   /**
-   * The text without some edits, and where it differs. Returns nothing if the log lacks one of them.
+   * The text without some edits, and where it differs. Returns nothing if the log lacks one of
+   * them.
    * @param {Map<string, string>} edits The characters that each has deleted, by its id.
    * @returns {[string, Range[]] | undefined}
    */

@@ -1,5 +1,5 @@
-// Keeps the user typing while somebody moves their card. A framework then moves the field's element or
-// creates a new one, and both take the focus away.
+// Keeps the user typing while somebody moves their card. A framework then moves the field's element
+// or creates a new one, and both take the focus away.
 
 /** @import { Field } from './field-events.js' */
 /**
@@ -12,7 +12,8 @@
  * @typedef {object} Binding
  * @property {Field} field
  * @property {() => Location | undefined} locate
- * @property {(old: any) => void} takeFocus Continues where the user was in `old`, which may be itself.
+ * @property {(old: any) => void} takeFocus Continues where the user was in `old`, which may be
+ *   itself.
  */
 
 /**
@@ -23,15 +24,16 @@ export const bindings = new Set()
 let stopWatching = () => {}
 
 /**
- * During an exit animation, a field is still in the page. Vue has unbound it, and Svelte made it inert.
+ * During an exit animation, a field is still in the page. Vue has unbound it, and Svelte made it
+ * inert.
  * @param {Binding} binding
  */
 const isUsable = (binding) =>
   bindings.has(binding) && binding.field.isConnected && !binding.field.closest('[inert]')
 
 /**
- * The new field for the same text, unless it only replaces another one, such as the card's own field
- * behind a dialog.
+ * The new field for the same text, unless it only replaces another one, such as the card's own
+ * field behind a dialog.
  * @type {(binding: Binding, older: Set<Binding>) => Binding | undefined}
  */
 const findSuccessor = (binding, older) => {

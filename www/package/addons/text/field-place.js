@@ -69,8 +69,8 @@ const pinScroll = (field, place) => {
 }
 
 /**
- * After a `focus()` without `preventScroll`, as React's, WebKit scrolls to the selection late in the
- * next frame. This scrolls back.
+ * After a `focus()` without `preventScroll`, as React's, WebKit scrolls to the selection late in
+ * the next frame. This scrolls back.
  * @param {Field} field
  */
 export const revertFocusScroll = (field) => {

@@ -83,8 +83,8 @@ export const scrollToKeep = (field, next) => {
   const ruler = (field.scrollTop || field.scrollLeft) && rulerOf(field)
   if (!ruler) return undefined
   const changes = changesBetween(old, next)
-  // Find the last change that follows a character before the viewport. Each probe costs a layout, so
-  // this is a binary search.
+  // Find the last change that follows a character before the viewport. Each probe costs a layout,
+  // so this is a binary search.
   let [low, high] = [0, changes.length]
   while (low < high) {
     const middle = (low + high) >> 1

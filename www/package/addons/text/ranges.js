@@ -5,8 +5,9 @@ import { diff } from './edits.js'
 /** @import { Run } from './align.js' */
 /** @import { Span, TextHistory, Baseline } from './spans.js' */
 /**
- * @typedef {{ at: number, end: number, length: number }} Range The text from `at` to `end` is replaced
- *   by `length` characters. Ranges are listed from left to right, each in the result of the previous.
+ * @typedef {{ at: number, end: number, length: number }} Range The text from `at` to `end` is
+ *   replaced by `length` characters. Ranges are listed from left to right, each in the result of
+ *   the previous.
  */
 
 /** A rewrite with more differences than this counts as one replacement. */
@@ -48,7 +49,8 @@ export const runsSince = (history, { revision, seen }, until = history.revision)
   })
 
 /**
- * Compares an earlier text with the current one. That is exact if the history still has its baseline.
+ * Compares an earlier text with the current one. That is exact if the history still has its
+ * baseline.
  * @type {(history: TextHistory, baseline: Baseline, text: string) => Run[]}
  */
 export const runsFrom = (history, baseline, text) => {

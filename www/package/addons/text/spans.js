@@ -13,8 +13,8 @@ import { fail } from '../../common/errors.js'
  *   are the latest ids, oldest first.
  */
 /**
- * @typedef {{ revision: number, seen: string[] }} Baseline What an author saw: a revision, and pending
- *   edits by id.
+ * @typedef {{ revision: number, seen: string[] }} Baseline What an author saw: a revision, and
+ *   pending edits by id.
  */
 /**
  * @typedef {Baseline & { length: number, at: number, remove: string, insert: string }} Step One
@@ -119,8 +119,8 @@ export const splice = (shared, { revision: base, seen, length: total, at, remove
   const end = at + remove.length
   /** @type {Span[]} */
   const spans = []
-  // `position` counts in the baseline, and `offset` in the current text, which `text` has taken over
-  // until `copied`.
+  // `position` counts in the baseline, and `offset` in the current text, which `text` has taken
+  // over until `copied`.
   let [text, position, offset, copied, caret] = ['', 0, 0, 0, -1]
   const catchUp = () => {
     text += shared.text.slice(copied, offset)

@@ -23,10 +23,10 @@ import { revise, splice } from './spans.js'
  * @typedef {object} TextSource Where a field reads its text and sends its edits.
  * @property {() => Snapshot} read
  * @property {(callback: () => void) => () => void} subscribe
- * @property {(replacement: Replacement, text: string, baseline: Baseline) => string} edit Sends a replacement in
- *   the text that the field shows. Returns the id of the edit that has it.
- * @property {(previous: TextSource) => boolean} continues Takes over from the field's previous source, if
- *   that has the same text.
+ * @property {(replacement: Replacement, text: string, baseline: Baseline) => string} edit Sends a
+ *   replacement in the text that the field shows. Returns the id of the edit that has it.
+ * @property {(previous: TextSource) => boolean} continues Takes over from the field's previous
+ *   source, if that has the same text.
  * @property {{ undo(): Promise<unknown>, redo(): Promise<unknown> }} [undo]
  * @property {(error: any) => void} [onError]
  * @property {Location} [location]

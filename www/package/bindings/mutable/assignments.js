@@ -1,5 +1,6 @@
-// Turns what the app assigns into branches. Each branch has one place: assigning an object that has a
-// place in the document copies it, and assigning one that has none moves it.
+// Turns the values that the app assigns into branches. A branch has only one position in the
+// document. So assigning an object that is already in the document copies it, and assigning one
+// that was removed moves it back in.
 import { MAX_DEPTH, groupBy, isContainer, map } from '../../sync/data/values.js'
 import { Branch } from './branch.js'
 import { forward } from './traps.js'
@@ -16,17 +17,19 @@ const isInList = ({ parent }) => Array.isArray(parent?.data)
 export class Assignments {
   #state
   /**
-   * The copies of the app's own objects that the running handler has made, and what those had then.
+   * The branches that the running handler has copied from the app's own objects, each with the
+   * object's contents at that time.
    * @type {Map<Branch, any>}
    */
   #drafts = new Map()
   /**
-   * Its copies of other branches. Each turns into a move if the original loses its place.
+   * The running handler's copies of other branches. A copy becomes a move if the original is then
+   * removed from the document.
    * @type {Set<{ original: Branch, copy: Branch, data: object }>}
    */
   #copies = new Set()
   /**
-   * The branches that it has moved.
+   * The branches that the running handler has moved.
    * @type {Set<Branch>}
    */
   #moved = new Set()
@@ -37,8 +40,9 @@ export class Assignments {
   }
 
   /**
-   * Takes over the values that were assigned to these keys. It goes level by level, so that in
-   * `[{ ...card }, card]`, the card keeps its own parts.
+   * Turns the values that were assigned to these keys into branches. It works level by level, so
+   * that in `[{ ...card }, card]`, the original card keeps its nested objects and the copy gets new
+   * ones.
    * @type {(branch: Branch, keys: string[]) => void}
    */
   adopt(branch, keys) {
@@ -56,7 +60,7 @@ export class Assignments {
   }
 
   /**
-   * Returns the branch that has got this place, if any.
+   * Copies or moves the value at `key` into `parent`. Returns the resulting branch, if any.
    * @type {(parent: Branch, key: string) => Branch | undefined}
    */
   #place(parent, key) {
@@ -95,7 +99,7 @@ export class Assignments {
   #copyDraft(value, { path }) {
     const origin = this.#state.reactivity.wrap(value)
     const isCycle = path.some((outer) => outer.origin === origin && this.#drafts.has(outer))
-    // The engine reports both.
+    // The engine reports a cycle, and data that is too deep.
     if (isCycle || path.length > MAX_DEPTH) return value
     const contents = shallowCopy(origin)
     const copy = new Branch(contents, shallowCopy(contents))
@@ -113,7 +117,10 @@ export class Assignments {
     })
   }
 
-  /** For `done.push(card)` before `todo.splice(index, 1)`, and for swaps. */
+  /**
+   * Turns a copy into a move once its original has left the document, as after `done.push(card)`
+   * and then `todo.splice(index, 1)`, or after a swap.
+   */
   finishMoves() {
     const state = this.#state
     // An item that the handler has put both into a property and into a list belongs in the list.
@@ -138,8 +145,8 @@ export class Assignments {
   }
 
   /**
-   * Takes over what the handler has added to an object after assigning it, as in
-   * `(card.tags ??= []).push(tag)`. From then on, the copy is independent.
+   * Applies what the handler has changed in its own object after assigning it, as in
+   * `(card.tags ??= []).push(tag)`. From then on, the branch is independent of that object.
    * @param {Branch} branch
    */
   complete(branch) {

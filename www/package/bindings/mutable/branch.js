@@ -17,16 +17,20 @@ export class Branch {
   /** @type {any} */ proxy
   /** @type {Record<string, (...args: any[]) => unknown> | undefined} */ traps
   /**
-   * What the app has assigned, of which this is a copy.
+   * The object that the app has assigned, if this branch is a copy of one.
    * @type {any}
    */
   origin
   /**
-   * It does not own all its parts, and must adopt them when it gets a place in the document. A new
-   * copy still has the app's objects, and a replaced list has items that are in the new list too.
+   * True if the branch does not own all its parts, and must adopt them when it enters the document.
+   * For example, a new copy still contains the app's own objects, and a replaced list shares items
+   * with the list that replaced it.
    */
   hasForeignParts = false
-  /** Something other than the app's own mutation has removed it. */
+  /**
+   * True if the branch was removed by something other than a mutation of its proxies, such as a
+   * remote change.
+   */
   isGone = false
 
   /**
@@ -75,7 +79,10 @@ export class Branch {
     for (const branch of this.path) branch.hasForeignParts = true
   }
 
-  /** Frees it for another place. Its parent has left the document, and still refers to it. */
+  /**
+   * Detaches this branch so that it can be placed elsewhere. Its old parent, which has left the
+   * document, still refers to it.
+   */
   takeOut() {
     this.parent?.markForeignParts()
     this.parent = undefined
@@ -83,7 +90,8 @@ export class Branch {
   }
 
   /**
-   * Makes a new version of `data`, if these parts have changed. Returns whether they have.
+   * Makes a new version of `data` if the parts at these keys have changed. Returns whether it has
+   * made one.
    * @param {any[]} keys
    */
   rebuild(keys) {

@@ -1,5 +1,6 @@
-// Updates branches to a state that something other than their own mutations has made. Components
-// hold on to items, so each branch follows its object through edits and moves.
+// Updates the branches to a new state that did not come from their own mutations, for example after
+// a remote change. Components hold on to items, so each branch follows its object through edits and
+// moves.
 import { isSameKind, own } from '../../sync/data/values.js'
 import { Branch, KEYS, dataOf, partOf } from './branch.js'
 

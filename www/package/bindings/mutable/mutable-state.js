@@ -13,14 +13,15 @@ import { DATA } from '../../sync/data/without-proxies.js'
 /** @import { SharedSource } from '../../types/shared.js' */
 /**
  * @typedef {object} Reactivity What the tree needs of a framework.
- * @property {(branch: Branch, traps: Record<string, Function>) => ProxyHandler<any>} [traps]
- *   Tracks reads, if `wrap` does not. Then `trigger` also gets the app's own writes.
+ * @property {(branch: Branch, traps: Record<string, Function>) => ProxyHandler<any>} [traps] Proxy
+ *   traps that track reads, for a framework whose `wrap` does not. With them, `trigger` is also
+ *   called for the app's own writes.
  * @property {(value: any) => any} wrap Returns an object as the app sees it.
- * @property {(value: object) => void} [markRaw] Excludes a `Map` or `Set` from `wrap`, which would
- *   render mutations that are not shared.
+ * @property {(value: object) => void} [markRaw] Excludes a `Map` or `Set` from `wrap`. Otherwise
+ *   the framework would render mutations of it, although they are not shared.
  * @property {(branch: Branch, key: PropertyKey) => void} trigger Reruns whatever has read a key.
  * @property {(run: () => void) => void} batch Tracks no reads, and runs no watcher, during `run`.
- * @property {WeakMap<object, MutableState>} states By document.
+ * @property {WeakMap<object, MutableState>} states The mutable state of each document.
  */
 
 /** @type {(source: SharedSource<any>, reactivity: Reactivity) => MutableState} */
@@ -53,7 +54,7 @@ export class MutableState {
   #pinned
   /** @type {Set<string>} */ #usedKeys = new Set()
   /**
-   * By proxy.
+   * The branch behind each proxy.
    * @type {WeakMap<object, Branch>}
    */
   branches = new WeakMap()
@@ -190,7 +191,7 @@ export class MutableState {
   #save(key) {
     const data = this.root.data[key]
     try {
-      // As a proxy, so that `set` does not search it for proxies.
+      // Pass the data in the form of a proxy, so that `set` does not search it for proxies.
       this.source.set(key, { [DATA]: () => data })
     } finally {
       // The source may have ignored the edit.

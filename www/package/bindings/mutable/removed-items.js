@@ -1,12 +1,13 @@
-// The items that have left a document, and that the app may still hold. One that comes back, by a move
-// or an undo, gets its branch back.
+// The items that have left a document, and that the app may still hold. An item that returns, by a
+// move or an undo, gets its old branch again.
 import { groupBy, isContainer } from '../../sync/data/values.js'
 import { Branch } from './branch.js'
 
 /** @typedef {(data: any) => unknown} IdOf */
 
 /**
- * Whether two objects with the same id may be one record, and not, for example, a card and a column.
+ * Whether two objects with the same id may be one record, and not, for example, a card and a
+ * column.
  * @type {(a: any, b: any) => boolean}
  */
 const isAlike = (a, b) => hasKeysOf(a, b) || hasKeysOf(b, a)
@@ -32,7 +33,7 @@ export class RemovedItems {
   #cleanup = new FinalizationRegistry((id) => this.#byId.get(id)?.deref() ?? this.#byId.delete(id))
 
   /**
-   * Notes a branch that has lost its place, with the records in it.
+   * Remembers a branch that was removed from the document, and the records inside it.
    * @type {(branch: Branch, idOf: IdOf) => void}
    */
   add(branch, idOf) {
@@ -46,14 +47,14 @@ export class RemovedItems {
   }
 
   /**
-   * Calls `replace` for each record in these new parts that has been here before.
+   * Calls `replace` for each record in the added parts that was removed from the document earlier.
    * @type {(added: unknown[], root: Branch, idOf: IdOf, replace: (fresh: Branch, old: Branch) => void) => void}
    */
   restore(added, root, idOf, replace) {
     /** @type {Map<unknown, object[]> | undefined} */
     let records
     /**
-     * Some apps number the items of each list from 1.
+     * Whether no similar record has the same id. Some apps number the items of each list from 1.
      * @param {object} data
      */
     const isUnique = (data) =>

@@ -1,5 +1,5 @@
-// Converts between a store's mutable objects and the immutable data that `attach` needs. Whatever has
-// not changed keeps its identity, on both sides.
+// Converts between a store's mutable objects and the immutable data that `attach` needs. Whatever
+// has not changed keeps its identity, on both sides.
 import { MAX_DEPTH, isContainer, isSameKind, map } from '../../sync/data/values.js'
 import { recordsById } from './removed-items.js'
 
@@ -82,8 +82,8 @@ export class StoreCopies {
   }
 
   /**
-   * Returns a function like `toValue` for the change between two states. It updates objects in place,
-   * because components hold on to them.
+   * Returns a function like `toValue` for the change between two states. It updates objects in
+   * place, because components hold on to them.
    * @type {(before: object, after: object) => (old: any, data: any, isFixed?: boolean) => any}
    */
   patcher(before, after) {
@@ -93,7 +93,10 @@ export class StoreCopies {
       const [old = [], next = []] = records.map((byId) => byId.get(id))
       return id !== undefined && old.length === 1 && next.length === 1 && this.#valueOf.get(old[0])
     }
-    /** An object may be in two places, whose values differ now. */
+    /**
+     * The store may have one object in two places whose data now differs, so each object is reused
+     * only once.
+     */
     const used = new Set()
     /** @type {(old: any, data: any, isFixed?: boolean) => any} */
     const patch = (old, data, isFixed) => {

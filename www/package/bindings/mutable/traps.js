@@ -12,8 +12,8 @@ const MUTATORS = /^(copyWithin|fill|pop|push|reverse|shift|sort|splice|unshift)$
 const SEARCHES = /^(includes|indexOf|lastIndexOf)$/
 
 /**
- * The item of a list that is this object, or else its copy. With an index of -1, `splice` would remove
- * the last item.
+ * Finds the list item that is this object, or a copy of it, for `indexOf` and similar methods. If
+ * `indexOf` missed the copy, `splice(-1, 1)` would remove the last item instead.
  * @type {(state: MutableState, parts: unknown[], item: any) => unknown}
  */
 const findItem = (state, parts, item) => {

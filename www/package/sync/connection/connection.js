@@ -4,7 +4,7 @@
 // The invariants:
 // - Between comparisons (scheduler.js), the store differs from the node's provisional state only by
 //   what it has sent, or will send at the end of the running handler.
-// - Whatever is taken back from the store is reported: as a rejection, or with a warning.
+// - Every edit that is rolled back in the store is reported, as a rejection or with a warning.
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
@@ -35,17 +35,18 @@ import { UnsharedData } from './unshared.js'
 /** @import { Source } from './unshared.js' */
 /**
  * @typedef {object} Host
- * @property {() => Slices} read The store's shared parts, by name. Those of a slice that is not
- *   injected yet are absent.
+ * @property {() => Slices} read The store's shared parts, by name. The parts of a Redux slice that
+ *   is not injected yet are absent.
  * @property {() => Slices} defaults The store's whole state before any action.
- * @property {(commits: unknown[]) => void} changed The store should take over `take()`.
- * @property {(action: Action, error: any) => void} rejected The same, because this action was
+ * @property {(commits: unknown[]) => void} changed Tells the store to call `take()` and show the
+ *   result.
+ * @property {(action: Action, error: any) => void} rejected Like `changed`, after this action was
  *   rejected.
  * @property {() => void} [received] `freshness` may have changed.
  * @property {(message: string, topic?: string) => void} warn
  */
 /**
- * @typedef {object} Session What exists once the connection has a node.
+ * @typedef {object} Session The node, and the objects that are created with it.
  * @property {StoreNode<any>} node
  * @property {Undo<any> | undefined} undo
  * @property {Scheduler} scheduler
@@ -61,7 +62,7 @@ const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], 
 
 export class Connection {
   #host
-  /** The store may have dates, maps and sets. Everything behind this class has JSON. */
+  /** The store may contain dates, maps and sets. The classes that this one calls get only JSON. */
   #converter
   #outbox
   #slices
@@ -81,7 +82,9 @@ export class Connection {
   closed
   /** @type {Freshness} */
   #freshness = 'early'
-  /** The store may show preloaded slices, which stay until the cluster's state arrives. */
+  /**
+   * True while the store may show preloaded slices. They stay until the cluster's state arrives.
+   */
   #isPreloaded
   /**
    * The remote actions since the last comparison.
@@ -89,12 +92,13 @@ export class Connection {
    */
   #commits = []
   /**
-   * The store's newest committed action since then; `null` if anything else has happened.
+   * The store's newest action that has committed since the last comparison. It is `null` if
+   * anything else has happened too, such as a remote commit or a rejection.
    * @type {Action | null | undefined}
    */
   #onlyOwn = null
   /**
-   * The comparison of `update`, while the store takes over its result.
+   * The comparison that `update` has just made, so that `take` need not repeat it.
    * @type {{ shown: Slices, provisional: unknown, result: [Slices, Slices?] } | undefined}
    */
   #offered
@@ -144,7 +148,7 @@ export class Connection {
     return this.#session?.node
   }
 
-  /** What the store shows. */
+  /** How current the data in the store is. */
   get freshness() {
     return this.#unshared.isHolding ? 'early' : (this.#held ?? this.#freshness)
   }
@@ -181,13 +185,13 @@ export class Connection {
       texts:
         writer instanceof MergeWriter ? new TextAccess(this.model, writer, forFields) : undefined,
       changeMigrator,
-      // So that the store has the state when the app's `await node.ready` continues.
+      // Updates the store before the app's `await node.ready` continues.
       ready: () => this.#unshared.settle(() => receive('live')),
     }
     /** @type {StoreNode<any>} */
     const node = conflux(nodeOptions(this.model, options, page))
     const history = undo?.(node)
-    // An app's test may have a mock, which calls no hooks.
+    // An app's test may use a mock node, which never calls the `ready` hook above.
     node.ready.then(
       () => hostOf(node) ?? receive('live'),
       () => {},
@@ -214,7 +218,7 @@ export class Connection {
   }
 
   /**
-   * An undo history that knows the changes of the running handler.
+   * Wraps an undo history so that each call first sends the changes of the running handler.
    * @param {Undo<any>} undo
    * @returns {Undo<any>}
    */
@@ -245,7 +249,7 @@ export class Connection {
     this.#held = this.freshness
   }
 
-  /** The caller must then `diverge()`. */
+  /** Ends `hold`. The caller must then call `diverge()` to update the store. */
   resume() {
     this.flush()
     this.#held = undefined
@@ -265,7 +269,8 @@ export class Connection {
   }
 
   /**
-   * What the store should show instead of these parts, and the node's state if that is its source.
+   * Returns the values that the store should show instead of `shown`. If they come from the node,
+   * it also returns the node's state.
    * @type {(shown: Slices) => [Slices, Slices?]}
    */
   #compare(shown) {
@@ -292,7 +297,10 @@ export class Connection {
     return this.#converter.fromJson(values, shown)
   }
 
-  /** The values for all parts, which the store must take over now. */
+  /**
+   * Returns the values of all shared parts. The store must show them at once, because the writer
+   * bases its next change on them.
+   */
   take() {
     this.flush()
     const shown = this.#host.read()
@@ -321,7 +329,8 @@ export class Connection {
   update() {
     this.flush()
     this.#session?.scheduler.reset()
-    // The node lacks the queued actions, so they would disappear for a moment.
+    // The node does not have the outbox's queued actions yet, so an update would briefly remove
+    // them from the store.
     if (this.closed || this.#held || !this.#outbox.isEmpty) return
     const shown = this.#converter.toJson(this.#host.read())
     this.#isPreloaded &&= !isEqual(pick(shown, this.model.keys), this.model.initial)
@@ -342,8 +351,9 @@ export class Connection {
   }
 
   /**
-   * Warns if nothing but the store's own action can have caused a difference. Class instances
-   * always differ, and equal rows may only have swapped places.
+   * Warns if only the store's own action can have made the store differ from the node. It compares
+   * by content, because equal rows may only have swapped places. It is skipped with `deserialize`,
+   * because class instances always differ.
    * @type {(shown: Slices, values: Slices) => void}
    */
   #explainDifference(shown, values) {
@@ -359,7 +369,8 @@ export class Connection {
   }
 
   /**
-   * The store has changed in a way that is not shared. With `isTakenBack`, it is corrected at once.
+   * Notes that the store may differ from the node for a reason other than a shared action. With
+   * `isTakenBack`, the store is updated at once.
    */
   diverge(isTakenBack = true) {
     this.#onlyOwn = null
@@ -371,7 +382,7 @@ export class Connection {
    * has written them.
    * @param {Slices} loaded
    * @param {Source} source
-   * @param {string[]} fills Those that are sent without waiting for an edit.
+   * @param {string[]} fills The parts that are sent without waiting for an edit.
    */
   load(loaded, source, fills = Object.keys(loaded)) {
     const values = this.#converter.toJson(loaded)
@@ -382,14 +393,14 @@ export class Connection {
       if (isSynced) this.#unshared.note({ name, source, value: values[name] })
     }
     if (this.closed) for (const { first } of [this.#slices, this.#paths]) first.sendLoaded(true)
-    // Until then there is nothing to correct, and a server that only renders keeps what it has
-    // loaded.
+    // Until the node has a state, there is nothing to correct the store with. So a server that only
+    // renders keeps what it has loaded.
     this.diverge(this.#hasState)
   }
 
   /**
-   * A source that covers the whole store has been read. `values` are what it had, unless `load` has
-   * got that already.
+   * Notes that the app has read a source for the whole store, such as its preloaded or persisted
+   * state. `values` are the source's data. Omit them if they go through `load`.
    * @param {Source} source
    * @param {Slices} [values]
    */
@@ -405,8 +416,9 @@ export class Connection {
   }
 
   /**
-   * The store starts with these parts. Without `merge`, a room does not know what it has started
-   * from, so defaults cannot be told from a user's data.
+   * Notes the store's initial values, which may be data from the user's storage. This needs
+   * `merge`: without it, a room does not record its first values, so defaults cannot be told from a
+   * user's data.
    * @param {Slices} values
    */
   startsWith(values) {
@@ -431,7 +443,7 @@ export class Connection {
    * @param {Slices} before The store's parts.
    * @param {Slices} after
    * @param {string} label
-   * @param {Action} [action] What has changed the slices that are shared by actions.
+   * @param {Action} [action] The action, if it has changed a slice that is shared by actions.
    */
   edit(before, after, label, action) {
     if (action) this.#paths.afterChanges(() => this.#slices.edit(before, after, action))
@@ -443,7 +455,7 @@ export class Connection {
   }
 
   /**
-   * Changes synced data beside the store, which then takes the result over.
+   * Changes synced data directly in the node, and then updates the store with the result.
    * @param {(shared: Slices) => [Slices, Dropped[]]} change
    */
   async editShared(change) {
@@ -495,12 +507,12 @@ export class Connection {
 
   /** @type {(action: Action, error: any, isStored: boolean) => void} */
   #handleFailure(action, error, isStored) {
-    // A logout keeps what is pending for its user's next login.
+    // After a logout, pending actions stay stored until the same user logs in again.
     const isKeptForOwner =
       error.code === 'OUTCOME_UNKNOWN' && this.closed && !this.node?.status().connected
     if (isStored && (INTERRUPTIONS.includes(error.code) || isKeptForOwner))
       this.#session?.scheduler.cancel()
-    // A node on a server only renders.
+    // A node on a server only renders, so its `UNSUPPORTED` errors are not rejections.
     else if (this.#hasState || error.code !== 'UNSUPPORTED') this.#reject(action, error)
   }
 
@@ -519,7 +531,7 @@ export class Connection {
     return this.#slices.import(loading)
   }
 
-  /** @param {Promise<void>} [cleanup] What else `closed` waits for. */
+  /** @param {Promise<void>} [cleanup] Other work that `closed` must wait for. */
   close(cleanup) {
     this.flush()
     this.#isPreloaded = false
@@ -530,8 +542,8 @@ export class Connection {
   }
 
   /**
-   * Cancels `close()` while the node has pending actions and is not closing yet. Returns whether the
-   * connection is open again. The caller must then `diverge()`.
+   * Cancels `close()` while the node has pending actions and is not closing yet. Returns whether
+   * the connection is open again. The caller must then `diverge()`.
    */
   reopen() {
     if (!this.node?.status().pending || !resume(this.node)) return false

@@ -1,6 +1,6 @@
 // A part that nobody has written shows the page's own value. That value is sent before the page's
-// first edit of the part, and the node ignores it if another page was first. So loading never
-// overwrites.
+// first edit of the part, and the node ignores it if another page has sent a value first. So
+// loading never overwrites shared data.
 import { META } from '../data/values.js'
 
 /** @import { Slices } from '../data/values.js' */
@@ -13,7 +13,7 @@ export class FirstValues {
    */
   own = new Map()
   /**
-   * Those of them that are sent as soon as the cluster turns out to have none.
+   * The loaded parts whose value is sent as soon as the cluster turns out to have none.
    * @type {Set<string>}
    */
   #loaded = new Set()
@@ -47,7 +47,7 @@ export class FirstValues {
   /**
    * @param {string} name
    * @param {unknown} value What the app has loaded.
-   * @param {boolean} fills It is sent without waiting for an edit.
+   * @param {boolean} fills Whether the value is sent without waiting for an edit.
    */
   load(name, value, fills) {
     this.own.set(name, value)
@@ -56,7 +56,8 @@ export class FirstValues {
 
   /**
    * Sends what the app has loaded.
-   * @param {boolean} isClosed There is no node, so it must be rejected, written or not.
+   * @param {boolean} isClosed The connection is closed. Then even the values of written parts are
+   *   sent, so that the app gets a rejection for them.
    */
   sendLoaded(isClosed) {
     if (isClosed) for (const name of this.#loaded) this.#written.delete(name)

@@ -1,14 +1,16 @@
 // Folds the changes of a gesture, such as a drag or typing in one text, while they wait to be sent.
 //
-// The node decides whether that is possible: it calls `combine` only for its newest pending
-// perform, and only if nobody can have sent that (src/client/latest.rs).
+// The node decides whether two changes can be folded into one: it calls `combine` only for its
+// newest pending perform, and only if that perform cannot have been sent yet
+// (src/client/latest.rs).
 
 /** @import { Action } from '../data/values.js' */
 /**
  * @typedef {object} PendingChange
  * @property {Action} change
  * @property {(committed?: Action) => void} [settle] Removed once it has been called.
- * @property {PendingChange} [foldedInto] The first change of its fold, which gets the verdict.
+ * @property {PendingChange} [foldedInto] The earlier change that this one was folded into. That
+ *   change is settled for both.
  */
 /**
  * @typedef {object} Folding How a change of a gesture is performed.
@@ -21,20 +23,21 @@ export class Gesture {
   /** @type {PendingChange | undefined} */
   #newest
   /**
-   * The change that is being performed. It is kept here, because the node keeps each `combine` until
-   * the gesture is committed, and that must not retain the data of every move.
+   * The change that is being performed. It is kept here, because the node keeps each `combine`
+   * until the gesture is committed, and that must not retain the data of every move.
    * @type {{ pending: PendingChange, fold: (earlier: Action) => PendingChange | undefined } | undefined}
    */
   #current
 
-  /** @param {string} latest The option of its performs. */
+  /** @param {string} latest The option `latest` for the gesture's performs. */
   constructor(latest) {
     this.latest = latest
   }
 
   /**
    * @param {PendingChange} pending
-   * @param {(earlier: Action) => PendingChange | undefined} fold Makes one change of both.
+   * @param {(earlier: Action) => PendingChange | undefined} fold Combines the earlier change and
+   *   this one into a single change.
    * @param {(folding: Folding) => Promise<unknown>} perform
    */
   send(pending, fold, perform) {
@@ -63,7 +66,7 @@ export class Gesture {
   }
 }
 
-/** So many changes of the same item, each at most so many ms after the last, look like a drag. */
+/** This many changes of the same data, each within this many ms of the last, look like a drag. */
 const [DRAG_CHANGES, DRAG_PAUSE] = [30, 100]
 
 /**

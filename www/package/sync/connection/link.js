@@ -31,7 +31,8 @@ export const warnOnce = () => {
 }
 
 /**
- * Links a store to a cluster or room, and to others later. Call `start` once the store exists.
+ * Links a store to a cluster or room. `connect` can switch to another one later. Call `start` once
+ * the store exists.
  * @param {Conflux} conflux
  * @param {StoreOptions & { autoConnect?: boolean }} options
  * @param {(options: StoreOptions) => [Model, StoreOptions]} split Returns the model
@@ -65,7 +66,8 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
   let defaults
 
   /**
-   * Looks for a load or a logout that the app has not named.
+   * Warns if an edit looks like a load or a logout that the app has not declared in the option
+   * `load` or `logout`.
    * @type {(before: Slices, after: Slices, label: string) => void}
    */
   const checkEdit = (before, after, label) => {
@@ -110,8 +112,8 @@ export const createLink = (conflux, { autoConnect = true, ...options }, split, s
       host.changed([])
     },
     /**
-     * What the app gets on its store. Enhancers copy these properties, so `node` and `undo` cannot
-     * be getters.
+     * The members that are added to the app's store. Enhancers copy these properties, so `node` and
+     * `undo` cannot be getters.
      */
     controls: {
       node: undefined,

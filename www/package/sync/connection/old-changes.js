@@ -1,5 +1,6 @@
-// Converts the changes that an older version of the app has stored and not sent. Each is applied to
-// a state of that version, and what that does to the migrated state becomes the new change.
+// Converts the changes that an older version of the app has stored and not sent. Each change is
+// applied to a state of that version. The states before and after it are migrated, and their
+// difference becomes the new change.
 import { afterOthers } from '../../common/schedule.js'
 import { CHANGE, UNDO } from '../data/change.js'
 import { Converter } from '../data/converter.js'
@@ -45,8 +46,8 @@ const tryChange = (state, change) => {
 }
 
 /**
- * The values that a change brings for the paths that have none: a document's defaults, or a store's
- * first values.
+ * Adds to a state the values that a change carries for unwritten paths: a document's defaults, or a
+ * store's first values.
  * @type {(state: Slices, change: any) => Slices}
  */
 const withFirstValues = (state, change) => {
@@ -57,7 +58,8 @@ const withFirstValues = (state, change) => {
 }
 
 /**
- * Gives the converted change the guards of the original, so that it overwrites no more than that.
+ * Infers from a change's guards how fresh the page's data was. The converted change is written with
+ * the same freshness, so that it overwrites no more than the original would.
  * @type {(change: Action, edits: Edit[]) => Freshness}
  */
 const freshnessOf = (change, edits) => {
@@ -70,7 +72,8 @@ const freshnessOf = (change, edits) => {
 }
 
 /**
- * New items keep their keys, because the next change may need them and may not be converted.
+ * Returns a key source that reuses the keys of the items that `edits` add. The next change may
+ * refer to those keys, and may be sent unconverted.
  * @param {Edit[]} edits
  */
 const reuseKeys = (edits) => {
@@ -97,10 +100,12 @@ class Conversion {
   #migration
   /** The older version's state as it is stored. */
   #stored
-  /** That state with the changes so far. */
+  /** The stored state with the original changes so far. */
   #old
   #runs
-  /** The runs on that state before any change, from which the migrated state is made. */
+  /**
+   * The runs of `migrate` on the old state before any change. `#state` starts from their result.
+   */
   #firstRuns
   /** The migrated state with the converted changes so far. It has keys even without `merge`. */
   #state
@@ -141,8 +146,8 @@ class Conversion {
   }
 
   /**
-   * Takes the changes in their order. Throws if one cannot be converted, and then leaves it out of
-   * the states.
+   * Converts the next change. Call it with the changes in order. If a change cannot be converted,
+   * this throws, and later changes are converted without it.
    * @param {Action} change
    * @returns {Action}
    */
@@ -166,7 +171,7 @@ class Conversion {
     const unchanged = this.#tryUnchanged(change)
     /** @param {Slices} values */
     const staysRight = (values) => unchanged && isEqual(readParts(parts, unchanged), values)
-    // Most edits are not affected, and then need no further runs of `migrate`.
+    // The migration does not affect most edits, and those need no further runs of `migrate`.
     if (unchanged && staysRight(after.first)) return [change, unchanged]
     if (!this.#firstRuns.isRepeated) this.#firstRuns.repeat()
     const { values, ids } = valuesAfter(this.#state, parts, { before: this.#runs, after, original })
@@ -175,7 +180,8 @@ class Conversion {
     const { randomIds, derivedIds } = this.#firstRuns
     if (ids.some((id) => randomIds.has(id)))
       throw new Error('the edit would refer to an id that `migrate` generates')
-    // If the room had other items than this browser's copy, such an id may name another one there.
+    // An id that `migrate` derives may depend on the item's position. If the room had other items
+    // than this browser's copy, the same id may name a different item there.
     const isBlind = ids.some((id) => derivedIds.has(id))
     const freshness = isBlind ? 'early' : freshnessOf(change, original)
     const fields = this.#write(values, freshness, reuseKeys(original))
@@ -188,7 +194,7 @@ class Conversion {
    * @param {Action} change
    */
   #tryUnchanged(change) {
-    // A patch knows nothing of the keys beside the data, which later changes need.
+    // A patch does not update the stored item keys, which later changes need.
     if (!change.edits || !this.#model.merge) return undefined
     return tryChange(this.#state, change)
   }
@@ -205,13 +211,14 @@ class Conversion {
     const written = /** @type {Written} */ (writer.write(parts, dispatch, options))
     /** @type {{ edits?: Edit[] }} */
     const { edits = [] } = written.fields
-    // `migrate` may number items, and then another page's new item has the same id. Without `bases`,
-    // the judge reports every edit whose item it does not find.
+    // If `migrate` numbers the items, another page's new item may have the same id, so each `add`
+    // is guarded. `bases` is left out, so that the judge reports every edit whose item it does not
+    // find.
     return { edits: edits.map((edit) => (edit.op === 'add' ? { ...edit, isGuarded: true } : edit)) }
   }
 
   /**
-   * What `migrate` has made of a document's defaults, as far as a change needs it.
+   * The migrated defaults of a document, limited to those that a change needs.
    * @param {Action} change
    */
   #defaultsFor({ edits }) {
@@ -235,14 +242,14 @@ class Conversion {
 
 /**
  * @param {Model} model
- * @param {(slices: any, from: number) => any} migrate The app's.
+ * @param {(slices: any, from: number) => any} migrate The app's option `migrate`.
  * @param {(state: Slices, change: Action) => Slices} reduce
  * @returns {MigrateChanges}
  */
 export const changeMigrator =
   (model, migrate, reduce) =>
   async ({ version, json, actions }, changes) => {
-    // The other actions cannot change a synced path.
+    // Only changes can alter a synced path, so other actions are skipped.
     const stored = actions.filter((it) => it?.type === CHANGE).reduce(reduce, JSON.parse(json))
     /** @param {Slices} slices */
     const run = (slices) => migrate(slices, version) ?? slices

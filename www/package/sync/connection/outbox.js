@@ -1,4 +1,5 @@
-// Performs a store's actions and changes in order, also those from before it had a node.
+// Performs a store's actions and changes in order, including those that were dispatched before the
+// store had a node.
 import { fail } from '../../common/errors.js'
 import { CHANGE } from '../data/change.js'
 
@@ -9,7 +10,8 @@ import { CHANGE } from '../data/change.js'
  * @typedef {object} Target
  * @property {(encoded: Action, isShown: boolean, folding?: Folding) => Promise<any>} start Performs
  *   on the node.
- * @property {() => boolean} isStoring Whether a perform that starts now outlives the node.
+ * @property {() => boolean} isStoring Whether a perform that starts now is stored, so that it
+ *   outlives the node.
  * @property {(action: Action, error: any, isStored: boolean) => void} failed
  */
 
@@ -19,7 +21,8 @@ export class Outbox {
   /** @type {'waiting' | 'open' | 'closed'} */
   #phase = 'waiting'
   /**
-   * Sends what was dispatched while there was no node, or while an import was loading.
+   * Each function sends one action that was dispatched while there was no node, or while an import
+   * was loading.
    * @type {(() => void)[]}
    */
   #queue = []
@@ -66,7 +69,8 @@ export class Outbox {
     const isStored = !this.isClosed && this.#target.isStoring()
     const sending = this.#perform(action, true, onStart, folding)
     sending.catch((error) => {
-      // All changes of a fold fail with the same error, and the first has reported it.
+      // Changes that were folded together fail with the same error, and the first of them has
+      // reported it.
       if (folding?.isFolded() && error === this.#lastError) return
       this.#lastError = error
       this.#target.failed(action, error, isStored)
@@ -75,7 +79,8 @@ export class Outbox {
   }
 
   /**
-   * Sends the action that `loading` resolves with, if any, before all that are dispatched meanwhile.
+   * Sends the action that `loading` resolves with, if any, before all that are dispatched
+   * meanwhile.
    * @param {Promise<Action | undefined>} loading
    */
   async sendFirst(loading) {
@@ -91,7 +96,8 @@ export class Outbox {
 
   /**
    * @param {Action} action
-   * @param {boolean} isShown Otherwise it is an import, which goes first.
+   * @param {boolean} isShown Whether the store already shows the action. If not, the action is an
+   *   import, and goes to the front of the queue.
    * @param {(perform: Promise<unknown>) => void} [onStart]
    * @param {Folding} [folding]
    * @returns {Promise<any>}
@@ -100,8 +106,8 @@ export class Outbox {
     const encoded = action.type === CHANGE ? action : this.#model.encode(action)
     return new Promise((resolve, reject) => {
       this.#queue[isShown ? 'push' : 'unshift'](() => {
-        // From a timer, or a subscriber that dispatches again after each rollback would freeze the
-        // page.
+        // Reject from a timer. Otherwise a subscriber that dispatches again after each rollback
+        // would freeze the page.
         if (this.isClosed)
           return void setTimeout(reject, 0, fail('CLOSED', 'the store is disconnected'))
         const perform = this.#target.start(encoded, isShown, folding)

@@ -5,8 +5,8 @@
 // - shares only frozen objects with the node, so that an app that mutates its store cannot change
 //   the node.
 //
-// Given the node's previous value, it visits only the parts of a large list or object that the node or
-// the store has replaced since.
+// Given the node's previous value, it visits only the parts of a large list or object that the node
+// or the store has replaced since.
 import { patchList, patchObject } from '../data/copies.js'
 import {
   LARGE,
@@ -25,8 +25,9 @@ import { clone, isContainer, isSameKind, own } from '../data/values.js'
  * @typedef {object} Pass
  * @property {WeakMap<object, any>} cache The last result for each object of the node. Only new
  *   objects need comparing.
- * @property {WeakMap<object, any>} [copies] For the node's large values, shallow copies of those
- *   results, which the app cannot sort or change in place. Without it, everything is compared.
+ * @property {WeakMap<object, any>} [copies] For each large value of the node, a private shallow
+ *   copy of its result, which the app cannot sort or change in place. Without `copies`, every part
+ *   is compared.
  * @property {number} rechecks How many more values are compared despite a cached result, in case a
  *   reducer has mutated them.
  * @property {boolean} isOrdered Whether the order of keys counts. A field that was cleared and set
@@ -38,7 +39,7 @@ import { clone, isContainer, isSameKind, own } from '../data/values.js'
  */
 
 /**
- * Whether the store may have the node's own object.
+ * Whether the store may use the node's object itself, instead of a copy.
  * @type {(next: object, scope: Scope, pass: Pass) => boolean}
  */
 const isShareable = (next, scope, pass) =>
@@ -62,7 +63,8 @@ export const reconcile = (shown, next, scope, pass, previous) => {
 }
 
 /**
- * Takes the private copy of the result for the node's previous value, to turn it into the next one.
+ * Removes and returns the private copy for the node's previous value. The caller updates it in
+ * place to match the next value.
  * @type {(pass: Pass, previous: any) => any}
  */
 const takeCopy = ({ copies }, previous) => {
@@ -79,7 +81,8 @@ const byKey = (items, list) =>
   new Map([...(items?.values() ?? [])].map((item) => [keyOf(item, list) ?? item, item]))
 
 /**
- * The store's version of the node's item. Items move when another one is inserted before them.
+ * Finds the store's version of one of the node's items. That is not always `here`, the item at the
+ * same index, because an insertion shifts the items after it.
  * @type {(item: any, here: unknown, unmatched: Map<unknown, unknown>, list: Scope, pass: Pass) => unknown}
  */
 const counterpart = (item, here, unmatched, list, pass) => {
@@ -97,7 +100,8 @@ const reconcileList = (old, next, scope, pass, previous) => {
   pass.rechecks -= next.length
   const copy = takeCopy(pass, previous)
   const inNode = copy && differenceOf(previous, next)
-  // What the store should have, with the node's own item wherever that is not known yet.
+  // The list that the store should show. Where an item's result is not known yet, it has the node's
+  // own item for now.
   const items = inNode
     ? patchList(copy, inNode, true)
     : next.map((item) => (pass.rechecks <= 0 && pass.cache.get(item)) || item)
@@ -128,7 +132,8 @@ const reconcileList = (old, next, scope, pass, previous) => {
 }
 
 /**
- * Returns nothing unless the node's previous value was a large object.
+ * Reconciles only the changed keys of a large object. Returns nothing unless the node's previous
+ * value was a large object too.
  * @type {(old: any, next: any, scope: Scope, pass: Pass, previous?: object) => object | undefined}
  */
 const reconcileLarge = (old, next, scope, pass, previous) => {
@@ -200,7 +205,8 @@ const reconcileObject = (old, next, scope, pass, previous) => {
 }
 
 /**
- * An object that is new in this page gets the defaults.
+ * The local properties for the result. They keep the store's values, and an object that is new in
+ * this page gets the defaults of `local`.
  * @type {(old: object | undefined, next: object, scope: Scope) => [string, unknown][]}
  */
 const localEntries = (old, next, scope) => {

@@ -1,5 +1,5 @@
-// Decides when a store is compared with its node. It affects only when a change is shown, never
-// whether.
+// Decides when a store is compared with its node. The timing can delay a change, but never keeps it
+// from being shown.
 //
 // Reading the node's provisional state reduces the pending actions again. So while the app keeps
 // dispatching, as in a drag, its own actions cause no comparison until the newest one commits, or
@@ -10,8 +10,8 @@ import { withoutCopy } from '../../common/listeners.js'
 /** @import { AnyNode } from '../../api/context.js' */
 
 /**
- * How long a remote action that is not committed yet waits for its commit, which names its author,
- * in ms.
+ * How long to wait for a remote action to commit before showing it anyway, in ms. Only the commit
+ * tells the store who performed the action.
  */
 const COMMIT_DELAY = 50
 
@@ -26,13 +26,14 @@ export class Scheduler {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer
   /**
-   * Removes the `provisional` listener, which would itself read the state.
+   * Removes the `provisional` listener. While that listener exists, the node computes its
+   * provisional state after each action.
    * @type {(() => void) | undefined}
    */
   #unwatch
   /**
-   * The commit that subscribers are about to hear of is the store's own, and newer ones are
-   * pending.
+   * True if the latest commit is the store's own action, and newer ones are still pending. Such a
+   * commit causes no comparison.
    */
   #isSuperseded = false
   #isQueued = false
@@ -81,7 +82,8 @@ export class Scheduler {
 
   /**
    * @param {Promise<unknown>} perform An action that the store already shows.
-   * @param {boolean} [isFolded] It has replaced the previous one.
+   * @param {boolean} [isFolded] Whether the action was folded into the previous one, and replaces
+   *   it.
    */
   track(perform, isFolded) {
     if (isFolded && this.#newest) this.pending.delete(this.#newest)
@@ -94,14 +96,14 @@ export class Scheduler {
     perform.then(settle, settle)
   }
 
-  /** A comparison is running. The next change of the node starts the timer again. */
+  /** Called at the start of a comparison. Stops the timer until the node's state changes again. */
   reset() {
     this.cancel()
     this.#unwatch ??= this.#node.on(
       'provisional',
       withoutCopy(() => {
-        // This page has performed beside the store, as an undo does, and expects to see that at
-        // once.
+        // The node has more pending performs than the store has sent, for example after an undo.
+        // The user expects to see the result of such a perform at once.
         const isLocal = progressOf(this.#node).pending > this.pending.size
         if (!this.#timer) this.#postpone(isLocal ? 0 : undefined)
       }),

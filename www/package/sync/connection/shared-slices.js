@@ -9,8 +9,7 @@ import { reconcile } from './reconcile.js'
 /** @import { Outbox } from './outbox.js' */
 
 /**
- * So many values of a slice are compared on each update, even if the reducer should not have
- * changed them.
+ * How many values of a slice are compared again on each update, in case a reducer has mutated them.
  */
 const RECHECKS = 10_000
 
@@ -18,7 +17,7 @@ export class SharedSlices {
   #model
   #outbox
   /**
-   * For each slice: see reconcile.js.
+   * The `cache` of reconcile.js for each slice.
    * @type {Record<string, WeakMap<object, unknown>>}
    */
   #cache = Object.create(null)
@@ -60,14 +59,16 @@ export class SharedSlices {
   edit(before, after, action) {
     if (!this.#outbox.isClosed)
       this.first.send(this.#model.keys.filter((key) => !Object.is(before[key], after[key])))
-    // First, because a listener of `provisional` makes the node reduce the action at once.
+    // Remember the result before sending, because with a `provisional` listener the node reduces
+    // the action at once.
     const forget = this.#model.reducer?.remember({ action, before, after })
     const sending = this.#outbox.send(action)
     if (forget) sending.then(forget, forget)
   }
 
   /**
-   * Actions wait meanwhile, because a slice that has changed cannot be imported.
+   * Imports the slices that `loading` resolves with. Actions are queued until then, because a slice
+   * that has changed can no longer be imported.
    * @param {Slices | Promise<Slices> | undefined} loading
    */
   async import(loading) {

@@ -11,13 +11,15 @@ import { forgetUser, readLogin } from '../../common/login.js'
 /**
  * @typedef {object} Stored
  * @property {string[]} parts The names of the store's shared parts.
- * @property {{ url: string, room: string, offline?: unknown }} [room] Set for a room with a copy.
+ * @property {{ url: string, room: string, offline?: unknown }} [room] Set if the browser keeps a
+ *   cached copy of the room.
  * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
- *   has loaded on this device. The app's storage has followed the shared data since.
+ *   has loaded on this device. Since that load, the app's own storage has only mirrored the shared
+ *   data.
  * @property {{ owner: Partial<Stamp>, values: Slices, initial?: string[] }[]} copies See
  *   unshared.js. `initial` names the values that were the store's initial state.
- * @property {boolean} [tracksInitial] Absent if the device has joined with a release that did not
- *   list the initial state in `loads`.
+ * @property {boolean} [tracksInitial] Absent if the record was created by an earlier release, which
+ *   did not list the initial state in `loads`.
  */
 
 const DATABASE = 'conflux:stores'
@@ -76,7 +78,8 @@ export class StoreRecord {
   isMine = ({ owner }) => this.#host?.journals?.user.owns(owner) ?? owner.login === undefined
 
   /**
-   * Changes the record here at once, and atomically in storage, where other tabs change it too.
+   * Changes the record in memory at once, and in IndexedDB atomically, because other tabs change it
+   * too.
    * @param {(stored: Stored) => Stored} change
    * @returns {Promise<void> | undefined} Nothing if there is no storage.
    */
@@ -85,7 +88,7 @@ export class StoreRecord {
     this.stored = change(known)
     if (!database || !this.#host) return undefined
     const key = keyOf(this.#host)
-    // An edit reads before it writes, and must not miss the last one's write.
+    // An edit reads before it writes, so it must wait for the previous edit's write.
     const editing = this.#lastEdit.then(() =>
       database.edit([key], (all) => (all[key] = change(all[key] ?? known))),
     )
@@ -101,8 +104,8 @@ export class StoreRecord {
 }
 
 /**
- * The storage's side of a store's logout: its nodes finish as the old user, and its rooms, also
- * those of earlier visits, lose their copies. Never rejects.
+ * Cleans up storage when a store logs out. The store's nodes finish as the old user, and the cached
+ * copies of its rooms are removed, including the rooms of earlier visits. Never rejects.
  * @type {(conflux: Conflux, nodes: AnyNode[], model: Model) => Promise<void>}
  */
 export const leaveRooms = async (conflux, nodes, model) => {

@@ -1,5 +1,5 @@
-// Sharing by changes: sends what the store has changed under its `sync` paths, and reports what the
-// judge has dropped of that.
+// Sharing by changes: sends what the store has changed under its `sync` paths, and reports the
+// parts that the judge has dropped.
 import { TYPING } from '../../common/builtin.js'
 import { isDevelopment } from '../../common/development.js'
 import { fail } from '../../common/errors.js'
@@ -27,11 +27,15 @@ import { reconcile } from './reconcile.js'
  * @property {(message: string, topic?: string) => void} warn
  * @property {(change: Action, error: Error) => void} reject
  * @property {() => Link & { maxBytes: number }} status
- * @property {() => (() => void) | undefined} group Starts an undo step, and returns its end.
- * @property {(values: Slices) => void} accepted These have become the first values of their paths.
+ * @property {() => (() => void) | undefined} group Starts an undo step, and returns a function that
+ *   ends it.
+ * @property {(values: Slices) => void} accepted Called with the values that the judge has accepted
+ *   as the first values of their paths.
  */
 
-/** How many dropped parts, and how many characters of each value, an error's message has. */
+/**
+ * How many dropped parts an error message names, and how many characters of each value it quotes.
+ */
 const [MAX_NAMED, MAX_QUOTED] = [3, 100]
 
 /** @param {Dropped[]} dropped */
@@ -77,7 +81,7 @@ export class SyncedPaths {
   /** @type {Writer} */
   writer
   /**
-   * For each path, what its earlier comparisons have left, and the node's value in the last one.
+   * For each path, the caches of reconcile.js, and the node's value at the last comparison.
    * @type {Record<string, Pick<Pass, 'cache' | 'copies'> & { previous?: unknown }>}
    */
   #compared = Object.create(null)
@@ -126,7 +130,8 @@ export class SyncedPaths {
     const { name, path, scope } = part
     let wanted = getIn(state ?? this.#page.defaults(), path)
     if (state) {
-      // Also if the path is written: after a reset of the room, `shown` would be the room's old data.
+      // Remember the page's own value even if the path is written. After a reset of the room,
+      // `shown` would be the room's old data.
       if (!this.first.own.has(name)) this.first.own.set(name, shown)
       wanted = this.first.choose(name, state, wanted)
     }
@@ -154,7 +159,8 @@ export class SyncedPaths {
     if (this.#partsOf(dispatch).every(({ name }) => Object.is(before[name], after[name]))) return
     if (!this.#isMerging) return void this.write(dispatch)
     const last = this.#batch?.dispatches.at(-1)
-    // A slice has been injected.
+    // If a slice was injected since the last dispatch, the two have different parts, and cannot be
+    // sent as one change.
     if (last && Object.keys(last.after).length !== Object.keys(before).length) this.flush()
     if (!this.#batch) queueMicrotask(() => this.flush())
     this.#batch ??= { dispatches: [], later: [] }
@@ -165,7 +171,7 @@ export class SyncedPaths {
     return this.#batch !== undefined
   }
 
-  /** Starts a gesture, and returns its end. */
+  /** Starts a gesture, and returns a function that ends it. */
   gesture() {
     this.flush()
     const gesture = (this.#gesture = new Gesture('@@conflux/gesture'))
@@ -219,7 +225,8 @@ export class SyncedPaths {
   }
 
   /**
-   * Sends one change. Returns when it has settled, or nothing if it `isLimited` and too large.
+   * Sends one change, and returns a promise that settles with it. With `isLimited`, a change that
+   * is too large is not sent, and the result is `undefined`.
    * @param {Dispatch} dispatch
    * @param {boolean} [isLimited]
    * @returns {Promise<unknown> | undefined}
@@ -260,7 +267,8 @@ export class SyncedPaths {
   }
 
   /**
-   * In one change, or `ids` could come from one page and `entities` from another.
+   * Sends the first values of all paths in one change. Otherwise `ids` could come from one page and
+   * `entities` from another.
    * @param {Slices} values
    */
   #sendFirstValues(values) {
@@ -309,7 +317,7 @@ export class SyncedPaths {
   }
 
   /**
-   * Consecutive keys in one text are folded like a gesture.
+   * Returns the gesture for typing in the text `name`, so that consecutive keystrokes are folded.
    * @param {string} [name]
    */
   #typingIn(name) {
@@ -334,7 +342,8 @@ export class SyncedPaths {
   }
 
   /**
-   * One of this user's changes is committed. Without `perform`, an earlier page has stored it.
+   * Handles the commit of one of this user's changes. `perform` is absent if an earlier page stored
+   * the change.
    * @type {(change: Action, perform?: Promise<unknown>) => void}
    */
   committed(change, perform) {
@@ -365,7 +374,7 @@ export class SyncedPaths {
   /** @type {(change: Action, lost: Dropped[]) => void} */
   report(change, lost) {
     const dropped = lost.map(({ path, value }) => ({ path, value }))
-    // After the other commits of this turn, which the store takes over with it.
+    // A rejection updates the store, so wait until the other commits of this turn have arrived too.
     if (dropped.length > 0)
       queueMicrotask(() => this.#page.reject({ ...change, dropped }, conflictError(dropped)))
   }

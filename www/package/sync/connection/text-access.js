@@ -1,5 +1,5 @@
-// What a bound text field needs of a store's connection. The field gets it from the node, because
-// `conflux-wasm/text` is bundled without the merge engine.
+// The part of a store's connection that a bound text field uses. The field gets this object from
+// the node, because `conflux-wasm/text` is bundled without the merge engine.
 import { idOf, kindOf } from '../data/scope.js'
 import { sharedTextOf } from '../merge/text-history.js'
 import { baselineAt } from '../merge/text-writer.js'
@@ -48,7 +48,7 @@ export class TextAccess {
     return this.#model.merge
   }
 
-  /** Whether the running handler has changed the store. That is sent in a microtask. */
+  /** Whether the running handler has changed the store. Such a change is sent in a microtask. */
   get hasUnsent() {
     return this.#connection.hasUnsent()
   }

@@ -1,8 +1,10 @@
-// Keeps what a device has loaded if the shared data replaces it, because it may be the only copy.
+// Keeps the data that a device has loaded when the shared data replaces it, because the device may
+// have the only copy.
 //
-// The rule: the first load of a path on a device is stored before the store shows anything else for
-// that path, because the app's own storage follows the store. It stays stored until it turns out to
-// be shared, or the app has decided. Later loads only bring back what the store has shown.
+// The app's own storage mirrors the store, so it loses the loaded data as soon as the store shows
+// something else. The first load of each path on a device is therefore saved as a "copy" before
+// that happens. The copy stays until the shared data turns out to contain it, or the app adds or
+// discards it. Later loads need no copy, because they only return what the store has shown before.
 //
 // The initial state counts as a load too, because many apps read their storage into it.
 import { call } from '../../common/errors.js'
@@ -24,12 +26,15 @@ import { StoreRecord } from './store-record.js'
 /** @import { Model } from '../node/node-options.js' */
 /** @import { Stored } from './store-record.js' */
 /** @typedef {Stored['copies'][number]} Copy */
-/** @typedef {'initial' | 'preload' | 'hydration' | 'load'} Source Each may read another storage. */
+/**
+ * @typedef {'initial' | 'preload' | 'hydration' | 'load'} Source Where loaded data came from. Each
+ *   source may read a different storage.
+ */
 /** @typedef {{ name: string, source: Source, value?: unknown, isShared?: boolean }} Load */
 /**
  * @typedef {object} Page
  * @property {() => Slices} defaults
- * @property {(json: Slices) => Slices} toState Gives data the types that the store has.
+ * @property {(json: Slices) => Slices} toState Converts JSON to the store's dates, maps and sets.
  * @property {() => void} update The store may take over the shared data now.
  * @property {(change: (shown: Slices) => [Slices, Dropped[]]) => Promise<unknown>} edit Changes the
  *   shared data, and reports what is left out.
@@ -39,7 +44,7 @@ import { StoreRecord } from './store-record.js'
 const isWritten = (state, name) => !state[META].unused.includes(name)
 
 /**
- * Another tab may have stored the same.
+ * Appends an entry unless the list has an equal one, which another tab may have stored.
  * @type {<T>(list: T[], entry: T) => T[]}
  */
 const including = (list, entry) =>
@@ -68,7 +73,8 @@ export class UnsharedData {
    */
   #earlier = []
   /**
-   * The node's first state. After a reload it is as old as what the app has stored.
+   * The node's first state. After a reload it is the cached state, which is as old as the data in
+   * the app's own storage.
    * @type {Slices | undefined}
    */
   #firstState
@@ -78,7 +84,7 @@ export class UnsharedData {
    */
   #holds = new Map()
   /**
-   * The copies that are being decided, or that the app has been told of.
+   * The copies that `#review` is checking, or has reported to the app.
    * @type {WeakSet<object>}
    */
   #reviewed = new WeakSet()
@@ -116,7 +122,10 @@ export class UnsharedData {
     this.#loads.push(load)
   }
 
-  /** @param {Part[]} parts They start with nothing but defaults: a middleware reads their storage. */
+  /**
+   * @param {Part[]} parts Parts whose initial values are only defaults, because a persistence
+   *   middleware loads their saved data separately.
+   */
   ignoreInitial(parts) {
     const names = parts.map(({ name }) => name)
     this.#loads = this.#loads.filter(
@@ -124,7 +133,10 @@ export class UnsharedData {
     )
   }
 
-  /** @param {Slices} values They have become the first values of their paths. */
+  /**
+   * @param {Slices} values The values that the judge has accepted as the first values of their
+   *   paths.
+   */
   accept(values) {
     for (const load of this.#loads) {
       if (load.value !== undefined && load.value === values[load.name])
@@ -166,7 +178,8 @@ export class UnsharedData {
         isWritten(committed, name) ||
         (isWritten(state, name) && !isEqual(getIn(state, path), shown[name], scope))
       const loaded = this.#loads.filter(({ value }) => value !== undefined).map(({ name }) => name)
-      // If this page closes first, the next one must check these.
+      // The loaded paths that shared data has not replaced yet. They are not recorded as loaded, so
+      // that the next page checks them if this one closes first.
       const unchecked = this.#model.parts
         .filter((part) => loaded.includes(part.name) && !isReplaced(part))
         .map(({ name }) => name)
@@ -194,7 +207,8 @@ export class UnsharedData {
   }
 
   /**
-   * Whether this is true of each path of a copy. An older version of the app may have synced others.
+   * Whether `test` passes for every path of a copy. A path that only an older version of the app
+   * has synced counts as a failure.
    * @type {(copy: Copy, test: (part: Part) => boolean) => boolean}
    */
   #all({ values }, test) {
@@ -239,7 +253,8 @@ export class UnsharedData {
     }
     for (const { name, scope } of this.#partsOf(values))
       values[name] = toStorable(values[name], scope)
-    // Known defaults are no part of the copy, or `add()` would bring back deleted examples.
+    // Leave known defaults out of the copy, or `add()` would bring back example data that users
+    // have deleted.
     const { merge } = committed[META]
     for (const name of initial)
       if (merge && isOrigin(merge, name, values[name])) delete values[name]
@@ -247,8 +262,8 @@ export class UnsharedData {
     const isShared = [committed, this.#firstState ?? committed].some((state) =>
       parts.every((part) => this.#isShared(part, { values, initial }, state)),
     )
-    // With the edits that the user has made to it meanwhile, unless it may still turn out to be the
-    // defaults that the path has started from.
+    // The copy includes the user's edits since the load. An initial value of an unwritten path is
+    // kept unedited, because it may still turn out to equal the path's first value.
     /** @param {string} name */
     const isUndecided = (name) => initial.includes(name) && !isWritten(committed, name)
     const edited = parts.map(({ name, scope }) => [
@@ -295,8 +310,8 @@ export class UnsharedData {
   }
 
   /**
-   * Tells the app of a copy, unless the shared data has all of it once this page's own load is
-   * through.
+   * Reports a copy to the app, unless the shared data contains all of it once this page's pending
+   * changes have settled.
    * @param {Copy} copy
    */
   async #review(copy) {

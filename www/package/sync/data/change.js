@@ -5,8 +5,8 @@
 /**
  * @typedef {object} Written
  * @property {string[]} names The paths that a change touches.
- * @property {object} fields Its contents.
- * @property {string} [typing] Names the texts in which it types.
+ * @property {object} fields The properties of the change's action, apart from `type` and `label`.
+ * @property {string} [typing] Identifies the edited texts, if the change is typing.
  * @property {() => void} [onSettled]
  * @property {(earlier: Action, maxBytes: number) => Written | undefined} [fold] In a gesture, makes
  *   one change of the previous one and this one. Call it before anything else is written or shown.
@@ -17,27 +17,31 @@
  * @property {boolean} isConnected
  * @property {Slices} [committed]
  * @property {number} [maxBytes] The limit for one change.
- * @property {boolean} [showsPrediction] It shows a pending method, whose items may get other keys.
+ * @property {boolean} [showsPrediction] The page shows the predicted result of a pending method,
+ *   whose new items may get other keys when it commits.
  */
 /** @typedef {Link & { unwritten: string[], isGesture: boolean, maxLength?: number }} WriteOptions */
 /**
- * @typedef {object} Writer Makes changes in one of the two formats.
+ * @typedef {object} Writer Creates changes in one of the two formats.
  * @property {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined} write
  *   Returns nothing if the JSON exceeds `maxLength`. May throw.
- * @property {(state: Slices, shown: Slices) => void} [show] The store takes over this state.
+ * @property {(state: Slices, shown: Slices) => void} [show] Tells the writer that the store now
+ *   shows this state of the node.
  * @property {(state: Slices, part: Part) => Map<unknown, unknown>} [counterparts] See reconcile.js.
- * @property {(change: any, state: Slices) => any} [predict] Judges a pending change in its own page.
- * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends again
- *   what it can of the dropped parts, and returns the others.
+ * @property {(change: any, state: Slices) => any} [predict] Predicts the judge's result for one of
+ *   this page's pending changes.
+ * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends the
+ *   dropped parts again where that is possible, and returns the rest.
  */
 /**
- * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[] }} Dispatch With
- *   `between`, it is several.
+ * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[] }} Dispatch The
+ *   store's parts before and after a dispatch. If it stands for several dispatches, `between` has
+ *   the intermediate states.
  */
 /**
- * @typedef {{ path: string[], value?: unknown, string?: any[] }} Dropped
- *   A part of a change that no longer fits. `string` is set to the path of a long
- *   value if only its difference was sent.
+ * @typedef {{ path: string[], value?: unknown, string?: any[] }} Dropped A part of a change that no
+ *   longer fits. If the part was the difference of a long string or a `whole` value, `string` is
+ *   the path of that value.
  */
 /**
  * @typedef {'early' | 'cached' | 'live'} Freshness What a page showed when it made a change: its
@@ -55,13 +59,13 @@ export const UNDO = '@@conflux/undo'
 export const jsonBytes = (value) => new TextEncoder().encode(JSON.stringify(value)).length
 
 /**
- * A document's app writes paths without the name of the synced path.
+ * Removes the prefix `doc.` from the paths in a message, because the app does not use it.
  * @param {string} message
  */
 export const withAppPaths = (message) => message.replace(/(['`])doc\./g, '$1')
 
 /**
- * Runs a step whose errors name a document's paths.
+ * Runs a step, and removes the prefix `doc.` from the paths in any error that it throws.
  * @type {<T>(step: () => T) => T}
  */
 export const inAppTerms = (step) => {

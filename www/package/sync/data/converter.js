@@ -7,8 +7,8 @@
 // | `set`  | a list                                                                               |
 // | `map`  | an object. The number 5 is the key `#5`, and the string `#5` gets another `#` first. |
 //
-// A value that does not fit its rule stays as it is. If that is not JSON, sending it fails with its
-// path.
+// A value that does not fit its rule stays as it is. If such a value is not JSON, sending it fails
+// with an error that names its path.
 import { patchList, patchObject } from './copies.js'
 import { LARGE, differenceOf, keysOf } from './difference.js'
 import { readParts, writeParts } from './parts.js'
@@ -57,7 +57,8 @@ const wrap = (json, kind) => {
 }
 
 /**
- * Like `map`, for the parts that a large value does not share with an earlier one.
+ * Like `map`, but converts only the parts of a large value that have changed since an earlier
+ * version. Returns nothing if the value is small, or is not the same kind of container.
  * @type {(value: any, last: [any, any], convert: (part: unknown, key: Id) => unknown) => unknown}
  */
 const remap = (value, [old, oldResult], convert) => {
@@ -82,7 +83,7 @@ class PathConverter {
   /** @type {WeakMap<object, unknown>} */
   #valueOf = new WeakMap()
   /**
-   * For the JSON of a long list, its items in an array that the app cannot sort in place.
+   * Maps the JSON of a long list to a private copy of the list, which the app cannot sort in place.
    * @type {WeakMap<object, unknown[]>}
    */
   #itemsOf = new WeakMap()
@@ -169,7 +170,8 @@ export class Converter {
 
   /**
    * @param {Slices} values Parts of a store, by name.
-   * @param {Slices} [previous] Their last version, whose unchanged parts are not visited again.
+   * @param {Slices} [previous] The previous version of `values`. Unchanged parts are not converted
+   *   again.
    */
   toJson(values, previous) {
     const result = { ...values }

@@ -1,13 +1,13 @@
-// Makes the shallow copy that an edit needs of a list or object.
+// Makes a shallow copy of a list or object, with some of its parts changed.
 import { LARGE, keysOf, remember, rememberKeys } from './difference.js'
 
 /** @import { Difference } from './difference.js' */
 
-/** Up to so many native splices are quicker than one loop over a list. */
+/** Up to this many native splices are quicker than one loop over the list. */
 const MAX_SPLICES = 100
 
 /**
- * A list with a difference applied. Of `removed`, only the indexes count.
+ * A list with a difference applied. The values in `removed` are ignored: only its indexes are used.
  * @param {any[]} list
  * @param {Difference<number>} difference
  * @param {boolean} [isSpare] Nobody needs `list` any more, so it may become the result.
@@ -31,7 +31,8 @@ export const patchList = (list, { removed, added }, isSpare) => {
 }
 
 /**
- * V8 stores a large object as a hash table, and spreading that takes twice as long as this.
+ * V8 stores a large object as a hash table, and spreading such an object takes twice as long as
+ * this loop.
  * @type {(object: Record<string, any>, keys: string[]) => Record<string, any>}
  */
 const copyProperties = (object, keys) => {
@@ -41,10 +42,12 @@ const copyProperties = (object, keys) => {
 }
 
 /**
- * A copy of an object with these values, whose difference is remembered. `undefined` deletes a key.
+ * Returns a copy of an object with `changes` applied, and remembers the difference (difference.js).
+ * `undefined` deletes a key.
  * @param {Record<string, any>} object
  * @param {Iterable<[string, unknown]>} changes
- * @param {string[]} [keys] The order of a large copy's keys. `changes` has those that are new.
+ * @param {string[]} [keys] The order of the keys in a large copy. Any key that `object` lacks must
+ *   be in `changes`.
  */
 export const patchObject = (object, changes, keys = keysOf(object)) => {
   const copy = keys.length < LARGE ? { ...object } : copyProperties(object, keys)

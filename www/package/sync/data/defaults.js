@@ -1,7 +1,10 @@
 // Values that a page shows where the shared data has none.
 import { getIn, setIn } from './values.js'
 
-/** @typedef {{ path: string[], value: unknown }[]} Defaults An object comes before its keys. */
+/**
+ * @typedef {{ path: string[], value: unknown }[]} Defaults The entry for an object comes before the
+ *   entries for its keys.
+ */
 
 /** @type {(initial: object, parent?: string[]) => Defaults} */
 export const defaultsOf = (initial, parent = []) =>

@@ -5,8 +5,8 @@
 
 /**
  * The parts that only the old version has, and those that only the new one has, by index or key. A
- * part that has changed or moved is in both. A list's indexes ascend, and its other items are the
- * same, in the same order.
+ * part that has changed or moved is in both. For lists, the indexes ascend, and the items in
+ * neither map are identical and in the same order in both versions.
  * @template [Key=any]
  * @typedef {{ removed: Map<Key, any>, added: Map<Key, any> }} Difference
  */
@@ -43,7 +43,7 @@ export const rememberKeys = (object, keys) =>
   keys.length < LARGE ? keys : (versionOf(object).keys = keys)
 
 /**
- * `Object.keys`, which has to sort the keys of a large object, and so runs only once for that.
+ * `Object.keys`, cached for large objects, where the call is slow because it has to sort the keys.
  * @type {(object: object) => string[]}
  */
 export const keysOf = (object) =>
@@ -59,7 +59,8 @@ export const remember = (before, after, difference) => {
 }
 
 /**
- * How many items are the same from these indexes on, or with a `step` of -1 backwards.
+ * Counts the identical items from indexes `i` and `j` on, up to `most`. A `step` of -1 goes
+ * backwards.
  * @type {(a: readonly unknown[], i: number, b: readonly unknown[], j: number, most: number, step: number) => number}
  */
 const countSame = (a, i, b, j, most, step) => {
@@ -72,8 +73,9 @@ const countSame = (a, i, b, j, most, step) => {
 }
 
 /**
- * Like `differenceOf`, but always scans. Use it wherever shared data would suffer from an app that
- * has changed a list in place, for example by sorting it.
+ * Like `differenceOf`, but always scans. A remembered difference is wrong if the app has changed a
+ * list in place, for example by sorting it. Use this function wherever that could corrupt shared
+ * data.
  * @type {(before: readonly unknown[], after: readonly unknown[]) => Difference<number>}
  */
 export const scanLists = (before, after) => {
@@ -83,7 +85,8 @@ export const scanLists = (before, after) => {
   const back = countSame(before, before.length - 1, after, after.length - 1, shorter - front, -1)
   const [oldEnd, end] = [before.length - back, after.length - back]
   for (let i = front, j = front; i < oldEnd || j < end;) {
-    // How many items to skip on each side. The nearest match wins, and without one both are replaced.
+    // How many items to skip on each side. The nearest match wins. Without a match, one item on
+    // each side counts as replaced.
     let [gone, come] = [1, 1]
     for (let away = LOOKAHEAD; away > 0; away--) {
       if (i + away < oldEnd && before[i + away] === after[j]) [gone, come] = [away, 0]
@@ -100,7 +103,7 @@ export const scanLists = (before, after) => {
 }
 
 /**
- * The same for objects. Their keys may be remembered, but not their values.
+ * Like `scanLists`, for objects. It always compares the values, but may use remembered keys.
  * @type {(before: Record<string, any>, after: Record<string, any>) => Difference<string>}
  */
 export const scanObjects = (before, after) => {

@@ -58,7 +58,8 @@ export const placesOf = (before, after) => {
 }
 
 /**
- * Items that were put first or last stay so. Others go beside a neighbor, or last if both are gone.
+ * Applies moves to a list of ids. Items that were moved to the start or the end go there. Other
+ * items go next to one of their neighbors, or to the end if both neighbors are gone.
  * @type {(ids: Id[], places: Place[]) => Id[]}
  */
 export const reorder = (ids, places) => {

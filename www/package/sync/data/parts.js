@@ -104,7 +104,8 @@ export const readParts = (parts, state) =>
   )
 
 /**
- * Puts those of the parts into a state that `values` has.
+ * Writes `values` into a state, each at the path of its part. Parts that `values` lacks stay
+ * unchanged.
  * @type {(parts: Pick<Part, 'name' | 'path'>[], state: any, values: Record<string, any>) => any}
  */
 export const writeParts = (parts, state, values) =>

@@ -23,8 +23,8 @@ import { MAX_DEPTH, isPlain, isSameKind, own } from './values.js'
 /** No synced path may have these keys. */
 export const RESERVED = ['__proto__', '@@conflux']
 /**
- * Arrays of ids under these keys merge like arrays of items: those of `createEntityAdapter`, and of
- * Redux's guide to normalized state.
+ * Arrays of ids under these keys merge like arrays of items. The names come from
+ * `createEntityAdapter`, and from Redux's guide to normalized state.
  */
 const ID_LISTS = ['ids', 'allIds']
 
@@ -68,7 +68,7 @@ export const isLocal = ({ local }, key) =>
   local.length > 0 && local.some(({ path }) => path.length === 1 && path[0] === key)
 
 /**
- * The keys of an object that count: neither local nor `undefined`.
+ * The keys of an object that are neither local nor `undefined`.
  * @type {(object: Record<string, any>, scope: Scope) => string[]}
  */
 export const sharedKeys = (object, scope) =>
@@ -81,7 +81,7 @@ export const sharedKeys = (object, scope) =>
 export const isId = (value) => typeof value === 'string' || Number.isFinite(value)
 
 /**
- * The name of the id of the object at `scope`, or of the items of the array there.
+ * The name of the id property for the object at `scope`, or for the items of the array there.
  * @param {Scope} scope
  */
 export const idName = ({ rule }) => (typeof rule === 'string' ? rule : 'id')
@@ -110,7 +110,7 @@ export const idOf = (item, scope) => {
 
 /**
  * Whether the option `merge` treats this as one value: a scalar, a list of numbers such as
- * `[x, y]`, or what the app has named.
+ * `[x, y]`, or a value with the rule `false` or the kind `whole`.
  * @type {(value: unknown, scope: Scope) => boolean}
  */
 export const isWhole = (value, scope) => {
@@ -191,7 +191,8 @@ export const toShared = (value, scope) => {
 }
 
 /**
- * Like `toShared`, but what is not JSON becomes what the app's storage would make of it.
+ * Like `toShared`, but a value that is not JSON goes through `JSON.stringify`, as it would in the
+ * app's own storage.
  * @type {(value: unknown, scope: Scope) => unknown}
  */
 export const toStorable = (value, scope) => {

@@ -7,7 +7,7 @@
 export const META = '@@conflux'
 /** The action that gives slices which are shared by actions their first value. */
 export const IMPORT = '@@conflux/import'
-/** Shared data has at most so many levels, which also ends a cycle. */
+/** The maximum depth of shared data. The limit also stops the recursion into a cycle. */
 export const MAX_DEPTH = 500
 
 /**
@@ -30,7 +30,7 @@ export const isContainer = (value) => Array.isArray(value) || isPlain(value)
 export const isSameKind = (a, b) => (Array.isArray(a) ? Array.isArray(b) : isPlain(a) && isPlain(b))
 
 /**
- * An own property. Keys come from users, and `constructor` is a valid one.
+ * Reads an own property of a plain object. Keys come from users, and `constructor` is a valid key.
  * @type {(object: any, key: string) => any}
  */
 export const own = (object, key) =>
@@ -91,14 +91,14 @@ export const clone = (value, above = []) =>
     : value
 
 /**
- * Stands for `undefined`, which JSON would drop. A string that starts like this gets one more
- * character.
+ * Stands for `undefined`, which JSON would drop. A real string with this prefix is escaped by
+ * appending `_`.
  */
 const UNDEFINED = '@@conflux/undefined'
 
 /**
- * Prepares an action for JSON. What JSON cannot carry stays, so that the node reports its path,
- * unless `leaf` replaces it.
+ * Prepares an action for JSON. Other values that JSON cannot represent are passed to `leaf`. By
+ * default they stay, so that the node reports their path.
  * @type {(value: any, leaf?: (value: unknown) => unknown, above?: unknown[]) => any}
  */
 export const encode = (value, leaf = (value) => value, above = []) => {

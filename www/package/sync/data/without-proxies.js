@@ -3,7 +3,10 @@ import { MAX_DEPTH, isContainer, isSameKind, map } from './values.js'
 
 /** @import { differenceOf } from './difference.js' */
 
-/** A proxy has a function under this key that returns its data. Vue would wrap the data itself. */
+/**
+ * Under this key, our proxies have a function that returns their plain data. It is a function
+ * because Vue would make an object there reactive.
+ */
 export const DATA = /* @__PURE__ */ Symbol.for('conflux.data')
 
 /**
@@ -27,8 +30,8 @@ export const toData = (value, above = []) => {
 }
 
 /**
- * Replaces our proxies, and Vue's reactive objects, with their current data. With `compare`, it skips
- * the parts that `current`, the value that is being replaced, has too.
+ * Replaces our proxies, and Vue's reactive objects, with their current data. `current` is the value
+ * that is being replaced. With `compare`, the parts that `value` shares with `current` are skipped.
  * @type {(value: any, current?: any, compare?: typeof differenceOf, depth?: number) => any}
  */
 export const withoutProxies = (value, current, compare, depth = 0) => {

@@ -77,7 +77,8 @@ export class Attachment {
   }
 
   /**
-   * Returns what one side has changed, which the caller gives to the other side.
+   * Returns the shared keys of `state` that have changed since the store and the document last
+   * agreed. `state` comes from one of the two, and the caller must write the result to the other.
    * @param {Slices} state
    */
   #takeChanges(state) {
@@ -104,11 +105,14 @@ export class Attachment {
     } finally {
       this.#isWriting = false
     }
-    // The store's own subscribers may have edited it.
+    // The store's own subscribers may have changed the store during `setState`.
     this.share()
   }
 
-  /** Also resets the store, or this document's data would be the defaults of the next one. */
+  /**
+   * Also resets the store. Otherwise this document's data would become the defaults of the next
+   * document that the store is attached to.
+   */
   detach() {
     if (this.#document.attachments.get(this.#name) !== this) return
     this.share()

@@ -1,5 +1,6 @@
-// `createShared`: the app's handle on a document. A page has one document for each name, room and
-// user, however many handles there are. Elsewhere, calls share one only if they are the same user.
+// `createShared` returns a handle to a document. A page has one document for each name, room and
+// user, however many handles there are. Outside a page, two calls share a document only if their
+// options show that they are for the same user.
 import { call, fail } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
 import { badArgument, checkFunction, describe, invalid } from '../../common/options.js'
@@ -15,7 +16,8 @@ import { FIRST_STATUS, SharedDocument } from './shared-document.js'
 /** @import { LoadEngine } from './shared-document.js' */
 
 /**
- * Weak, because a render that React discards never releases its document.
+ * The documents by key. The references are weak, because a render that React discards never
+ * releases its document.
  * @type {Map<string, WeakRef<SharedDocument>>}
  */
 const documents = new Map()
@@ -115,7 +117,7 @@ export const createHandle = (options, loadEngine) => {
   }
   const loaded = () => (isOnServer ? Promise.reject(onServer()) : document.loaded())
   return {
-    // `__v_skip` keeps Vue from wrapping this in a `ref`.
+    // `__v_skip` keeps Vue from making the handle reactive when the app puts it into a `ref`.
     ...{ [INTERNALS]: internals, __v_skip: true },
     get: () => document.state,
     getProvisionalState: () => document.state,
@@ -149,7 +151,7 @@ export const createHandle = (options, loadEngine) => {
     subscribe(callback) {
       if (typeof callback !== 'function') throw badArgument('subscribe', 'a function', callback)
       const listener = () => callback()
-      // Nothing changes there, and the requests of a server would each leave a listener behind.
+      // On a server the document never changes, and each request would leave a listener behind.
       if (!isOnServer) document.listeners.add(listener)
       return () => void document.listeners.delete(listener)
     },
@@ -182,7 +184,8 @@ export const createHandle = (options, loadEngine) => {
     async close() {
       handle.isClosed = true
       for (const attachment of attachments) attachment.detach()
-      // Edits of this turn must still be sent.
+      // The handle opens in a microtask, which may not have run yet. Open it now, so that the edits
+      // made before `close()` are still sent.
       open()
       await release?.()
       document.forget()

@@ -1,4 +1,5 @@
-// Warns in development of code that works with local state, but loses data once that is shared.
+// In development, warns about code that works with local state, but loses data once the state is
+// shared.
 import { enter, isEqual, isLocal } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
 import { valueChecker } from '../node/document-warnings.js'
@@ -73,7 +74,7 @@ export class DevelopmentChecks {
    * @param {() => void} show Shows a load or a remote change.
    */
   watchReactions(show) {
-    // What attached stores have changed so far is no reaction.
+    // Send the attached stores' earlier edits first, so that they do not count as reactions.
     this.#document.collect()
     this.#reactions++
     try {
@@ -83,7 +84,10 @@ export class DevelopmentChecks {
     }
   }
 
-  /** Looks for mutations when the running handler has ended. Until then, it may fill what it sets. */
+  /**
+   * Looks for mutations after the running event handler has ended. Until then, the handler may
+   * still fill in an object that it has passed to `set`.
+   */
   afterHandler() {
     if (this.#isQueued) return
     this.#isQueued = true

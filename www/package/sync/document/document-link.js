@@ -25,13 +25,14 @@ import { DocumentLoad } from './document-load.js'
 /** @import { StoreOptions } from '../node/node-options.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /**
- * @typedef {object} Call A perform.
+ * @typedef {object} Call One call of the document's `perform`.
  * @property {string} method
  * @property {any} args
  * @property {any} options
  * @property {(change: unknown) => void} resolve
  * @property {(error: unknown) => void} reject
- * @property {boolean} [isStored] It has failed here, but a later page will send it.
+ * @property {boolean} [isStored] The call has failed in this page, but it stays in storage, and a
+ *   later page will send it.
  */
 
 const DIFFERENT_DEFAULTS =
@@ -48,14 +49,18 @@ const nodeOptionsOf = (given) => {
   return { ...options, cluster: name, channel: channel ?? { name: 'broadcast' } }
 }
 
-/** After so many ms, the app has probably forgotten to end a held gesture. */
+/** After this many ms, the app has probably forgotten to end a held gesture. */
 const LONG_HOLD = 30_000
 
-/** A node whose token cannot change stops with one of these when the room refuses it. */
+/**
+ * The error codes with which a node stops when the room refuses its token and it cannot get
+ * another.
+ */
 const DENIALS = ['UNAUTHORIZED', 'FORBIDDEN']
 
 /**
- * What decides who a connection's user is, apart from the values in the document's key.
+ * The values that identify the user, but are not part of the document's key in create-shared.js:
+ * the functions `token` and `headers`, and the current login.
  * @param {SharedOptions<any>} options
  */
 const credentialsOf = ({ channel }) => {
@@ -76,7 +81,7 @@ export class DocumentLink {
   #warn = (message, topic) => this.#warnOnce(withAppPaths(message), topic)
   /** @type {DevelopmentChecks | undefined} */ checks
   /** @type {ReturnType<typeof setTimeout> | undefined} */ #holdTimer
-  /** The page is showing the result of its own call, such as an undo. */
+  /** True during `refresh`, which shows the result of the page's own call, such as an undo. */
   #isRefreshing = false
   /** The number of pending performs of methods, whose results may differ from their predictions. */
   #performs = 0
@@ -84,13 +89,19 @@ export class DocumentLink {
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
   /**
-   * The last result of `committed`, and what it was made from.
+   * The last result of `committed`, and the inputs that it was computed from.
    * @type {{ stored: unknown, initial: Slices, state: Slices } | undefined}
    */
   #committed
-  /** Changes when the node has caught up or is offline, which ends a first view. */
+  /**
+   * The node's phase and reason. A change notifies the document's listeners, so that
+   * `withFirstView` can switch to the live state once the node has caught up or is offline.
+   */
   progress = ''
-  /** For `set`, which is loaded before the first paint, when there is little data to compare. */
+  /**
+   * Lets `set` skip unchanged data when it looks for proxies. `set` gets the function here to keep
+   * it out of the code that loads before the first paint, when there is little data to skip.
+   */
   compare = differenceOf
 
   /**
@@ -144,7 +155,8 @@ export class DocumentLink {
     this.node.ready.catch(stop)
     this.node.on('status', ({ phase, reason }) => {
       this.progress = `${phase} ${reason}`
-      // A read rejects with the reason. An `error` listener would silence the node's warnings.
+      // `read()` rejects with the error that explains the refusal. Listening for `error` instead
+      // would silence the node's own warnings.
       if (phase === 'refused' && !this.#error) this.node.read().catch(stop)
       notify()
     })
@@ -169,7 +181,7 @@ export class DocumentLink {
   }
 
   /**
-   * The page shows the result after `refresh`.
+   * Starts a perform. The caller must then call `refresh` to show its predicted result.
    * @param {Call} call
    */
   perform(call) {
@@ -192,7 +204,7 @@ export class DocumentLink {
     this.#isRefreshing = false
   }
 
-  /** The committed state, as the app knows it. */
+  /** The committed state in the app's form: with defaults, and without bookkeeping. */
   committed() {
     const [stored, { initial }] = [this.node.getState(), this.#document]
     if (this.#committed?.stored === stored && this.#committed?.initial === initial)
@@ -277,13 +289,16 @@ export class DocumentLink {
     return credentialsOf(this.#document.options).at(-1) === this.#credentials.at(-1)
   }
 
-  /** Cancels `close()` if the node is still finishing this user's changes, and says whether it is. */
+  /**
+   * Cancels `close()` if the user is the same and the node is still finishing its pending changes.
+   * Returns whether the link is open again.
+   */
   reopen() {
     const credentials = credentialsOf(this.#document.options)
     return credentials.every((it, i) => it === this.#credentials[i]) && this.#connection.reopen()
   }
 
-  /** @param {boolean} isRemote A load or another user has caused it. */
+  /** @param {boolean} isRemote Whether a load or another user has caused the update. */
   #show(isRemote) {
     const [document, connection] = [this.#document, this.#connection]
     if (connection.closed || connection.isHeld) return

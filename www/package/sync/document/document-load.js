@@ -1,8 +1,9 @@
-// Takes over the data that a device has saved before its app was shared.
+// Imports the data that a device saved locally before the app began to share it.
 //
-// The rule: a value fills its key if nobody has written that. Whatever the document then lacks stays
-// stored in the browser, and is offered on every visit, until the app adds or discards it. The same
-// value is taken over only once, so that it cannot bring back what users have deleted since.
+// A loaded value is written to its key only if nobody has written that key. Data that the document
+// still lacks after that stays in the browser as a "copy". `onUnshared` offers the copy on every
+// visit, until the app adds or discards it. Each value is imported only once, so that it cannot
+// bring back what users have deleted since.
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { StoreRecord } from '../connection/store-record.js'
 import { warnOfUnshared } from '../connection/unshared.js'
@@ -23,7 +24,7 @@ import { provisionalOf } from '../node/judge.js'
 /** @import { SharedDocument } from './shared-document.js' */
 /** @typedef {Stored['copies'][number]} Copy */
 
-/** So many loaded values are remembered, by their fingerprints. */
+/** How many loaded values are remembered, by their fingerprints. */
 const MAX_LOADS = 1000
 
 export class DocumentLoad {
@@ -62,14 +63,14 @@ export class DocumentLoad {
   async #reviewEarlier() {
     await this.#record.reading
     const earlier = this.#record.stored.copies
-    // Then the user is known.
+    // `isMine` needs the user, who is known once the node is ready.
     await this.#node.ready
     for (const copy of earlier.filter(this.#record.isMine)) await this.#review(copy)
   }
 
   /**
-   * Changes the record, and takes over what other tabs have stored in it. If storage fails, the app
-   * still has its own copy, because `load` has not resolved with `true`.
+   * Changes the stored record, and picks up what other tabs have written to it. A storage failure
+   * is ignored: the app keeps its own copy of the data until `load` resolves with `true`.
    * @param {(stored: Stored) => Stored} change
    */
   async #edit(change) {
@@ -127,7 +128,8 @@ export class DocumentLoad {
   }
 
   /**
-   * Shares what it can of a copy, and offers the rest. Resolves with whether there is a rest.
+   * Shares the values of a copy whose keys are unwritten, and offers the rest to `onUnshared`.
+   * Resolves with whether it has offered anything.
    * @param {Copy} copy
    */
   async #review(copy) {
@@ -142,7 +144,8 @@ export class DocumentLoad {
       union(own(shared, key), mine[key], own(defaults, key), enter(this.#scope, key)).isContained
     const keys = Object.keys(mine).filter((key) => !isShared(key))
     const values = pick(mine, keys)
-    // What is shared leaves the copy, or a later visit would offer what users have deleted of it.
+    // Remove the shared keys from the copy. Otherwise a later visit would offer the items that
+    // users have deleted from them since.
     const rest = keys.length > 0 ? { ...copy, values: { doc: values } } : undefined
     await this.#replace(copy, rest)
     if (!rest) return false
@@ -162,8 +165,9 @@ export class DocumentLoad {
   }
 
   /**
-   * Resolves with the keys that have got these values. The judge stores a change's defaults only where
-   * there is no value, so two devices cannot overwrite each other.
+   * Writes each value to its key if that key is unwritten, and resolves with the keys that it has
+   * written. The values are sent as a change's defaults, which the judge stores only where there is
+   * no value, so two devices cannot overwrite each other.
    * @type {(values: Slices) => Promise<string[]>}
    */
   async #fill(values) {

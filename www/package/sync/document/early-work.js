@@ -1,4 +1,4 @@
-// The edits and performs of a document that wait for its engine, in their order.
+// Queues a document's edits and performs, in order, until its engine has loaded.
 import { withApplied } from '../../common/errors.js'
 import { jobs } from '../../common/finishing.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
@@ -24,7 +24,7 @@ export class EarlyWork {
     return { ...base, ...values }
   }
 
-  /** What is lost if this is never sent. */
+  /** The edited values, which are reported as dropped if they are never sent. */
   get values() {
     return this.#groups.flatMap(({ values }) => defaultsOf(values))
   }
@@ -42,7 +42,7 @@ export class EarlyWork {
 
   /**
    * @param {Slices} changes
-   * @param {Slices} [shown] A placeholder state, if that is what the user has edited.
+   * @param {Slices} [shown] The placeholder state that the user has edited, if the page shows one.
    */
   edit(changes, shown) {
     const last = this.#groups.at(-1)

@@ -1,5 +1,5 @@
-// Finds where an app has mutated immutable state, by keeping a shallow copy of each object. Freezing
-// would throw in apps that sort the result of `get()`.
+// Finds where an app has mutated immutable state, by keeping a shallow copy of each object.
+// Freezing would throw in apps that sort the result of `get()`.
 import { isPlain } from '../data/values.js'
 
 /**
@@ -19,7 +19,7 @@ const contentsOf = (value) => {
  * @typedef {object} Snapshot
  * @property {unknown[]} contents
  * @property {Snapshot} [parent]
- * @property {unknown} [key] In the parent.
+ * @property {unknown} [key] The object's key in its parent.
  */
 
 /** @type {(snapshot: Snapshot) => string[]} */
@@ -30,8 +30,8 @@ export class MutationFinder {
   #snapshots = new Map()
 
   /**
-   * Returns the paths that were mutated since the last call, also in objects that have been replaced
-   * since, and remembers this state for the next call.
+   * Returns the paths that were mutated since the last call, also in objects that have been
+   * replaced since, and remembers this state for the next call.
    * @param {object} state
    */
   check(state) {

@@ -29,7 +29,7 @@ import { EarlyWork } from './early-work.js'
 /**
  * @typedef {object} Handle One call of `createShared`.
  * @property {SharedOptions<any>} options
- * @property {number} number Later calls have higher ones.
+ * @property {number} number Increases with each call.
  * @property {boolean} isClosed The app has called its `close()`.
  */
 
@@ -47,7 +47,8 @@ export const FIRST_STATUS = {
 }
 
 /**
- * The options that a node cannot change.
+ * Serializes the options that are fixed for a node's lifetime. If they change, the document needs a
+ * new node.
  * @param {SharedOptions<any>} options
  */
 const formatOf = ({ merge, local, version, validate, methods }) =>
@@ -64,7 +65,8 @@ export class SharedDocument {
   /** @type {Set<{ handle: Handle }>} */
   #users = new Set()
   /**
-   * Whose `onRejected` is called: the latest handle that is open, or else the last one that was.
+   * The handle whose `onRejected` is called: the newest open handle, or else the last one that was
+   * open.
    * @type {Handle | undefined}
    */
   #handle
@@ -72,41 +74,46 @@ export class SharedDocument {
   /** @type {Promise<void> | undefined} */ #loading
   /** @type {Connect | undefined} */ #connect
   /** @type {DocumentLink | undefined} */ link
-  /** The format that the current or last link was opened with. */
+  /** The result of `formatOf` for the options that the current or last link was opened with. */
   #format = ''
   /**
-   * The link that this handle was the last to release.
+   * A link that is closing, and the handle that released it last. `#reopen` may take the link back.
    * @type {{ link: DocumentLink, handle: Handle } | undefined}
    */
   #released
   /** @type {SharedStatus['error']} */ #error = null
   /** @type {EarlyWork | undefined} */ #early
   /**
-   * The presence that waits for the engine.
+   * The presence that the app has set before the engine has loaded.
    * @type {any}
    */
   #earlyPresence
-  /** The link has not seen the latest options or defaults. */
+  /**
+   * True if the options or defaults have changed, and `#applyDefinition` has not passed them to the
+   * link yet.
+   */
   #isRedefined = false
   /** @type {Defaults} */ defaults = []
   /** @type {Slices} */ state = {}
   /**
-   * The defaults as a state.
+   * The state that consists of only the defaults.
    * @type {Slices}
    */
   initial = {}
   /**
-   * What the page shows until the node has a state: a first view that the user has edited, or the
-   * last state from before a component released the document.
+   * Set while `state` is a placeholder, which the page shows until the node has a state. The
+   * placeholder is either a server-rendered first view that the user has edited, or the last state
+   * from before a component released the document.
    * @type {'first view' | 'last state' | undefined}
    */
   placeholder
   /**
-   * A gesture with `hold`, and the state at its start. The link does not see the edits since.
+   * The running `hold` gesture, with the state at its start. Edits during the gesture reach the
+   * link only when it ends.
    * @type {{ base: Slices, end: HeldGesture } | undefined}
    */
   #held
-  /** Listeners are being told of this page's own `set`. */
+  /** True while the listeners run because of this page's own `set`. */
   isEditing = false
   status = FIRST_STATUS
   /** @type {Map<string, Attachment>} */ attachments = new Map()
@@ -117,7 +124,7 @@ export class SharedDocument {
    */
   batch = (run) => run()
   /**
-   * What the listeners have last heard of.
+   * The values at the last notification. `notify` skips the listeners if none has changed.
    * @type {unknown[]}
    */
   #notified = []
@@ -132,8 +139,8 @@ export class SharedDocument {
   }
 
   /**
-   * Takes the options of the latest `createShared`. That may run during a render, so listeners hear
-   * of it later.
+   * Adopts the options of the latest `createShared` call. That call may run during a render, so the
+   * listeners are notified in a microtask.
    * @param {Handle} handle
    */
   define(handle) {
@@ -194,7 +201,7 @@ export class SharedDocument {
 
   /**
    * Takes the released link back, if its node still has pending changes of the same user. Returns
-   * whether it has.
+   * whether the document is open again.
    */
   #reopen() {
     const released = this.#released
@@ -238,7 +245,8 @@ export class SharedDocument {
   async #release(user) {
     this.#users.delete(user)
     this.#chooseHandle()
-    // Also lets unmount handlers edit, and lets a component mount again with the same node.
+    // Even after loading, this `await` gives unmount handlers time to edit, and lets a component
+    // that mounts again at once keep the same node.
     await this.#loading
     if (this.#users.size > 0) return
     this.#phase = 'closed'
@@ -247,7 +255,8 @@ export class SharedDocument {
     const { link, state, status } = this
     if (link || user.handle.isClosed) this.#released = link && { link, handle: user.handle }
     const closing = this.#unlink()
-    // React's Activity releases the document of a hidden component, and later shows that again.
+    // React's Activity releases the document while a component is hidden. Keep the state for when
+    // the component is shown again.
     if (link?.isSameLogin() && status.hasState && !user.handle.isClosed) {
       this.state = state
       this.placeholder = 'last state'
@@ -282,7 +291,8 @@ export class SharedDocument {
   }
 
   /**
-   * Runs what throws for invalid options, where no caller could catch that.
+   * Runs a step that throws if the options are invalid. No caller could catch the error, so it is
+   * reported and becomes `status.error`.
    * @param {() => void} step
    */
   #attempt(step) {
@@ -334,7 +344,8 @@ export class SharedDocument {
 
   /** Call this before an edit or a perform. */
   #prepare() {
-    // A component's children can edit before it opens the document, which it may also never do.
+    // A component's children can edit before the component opens the document, and a discarded
+    // component never opens it. So take a released link back now, and release it in a timer.
     if (this.#phase === 'idle' && this.#handle && this.#reopen())
       setTimeout(this.retain(this.#handle))
     this.#applyDefinition()
@@ -347,7 +358,7 @@ export class SharedDocument {
     /** @type {Call} */
     const request = { method, args: clone(args), options, resolve() {}, reject() {} }
     const performing = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }))
-    // As with a node's `rejected` listener, the promise then needs no `catch`.
+    // With `onRejected`, the app need not catch the promise, as with a node's `rejected` listener.
     if (this.#handle?.options.onRejected)
       performing.catch(
         (error) => request.isStored || this.reject(error, { method, args: args ?? [] }),
@@ -373,8 +384,10 @@ export class SharedDocument {
   }
 
   /**
-   * @param {(state: Slices) => Slices} getChanges Returns top-level keys.
-   * @param {EditedFirstView} [firstView] A first view that the user has edited. Only the difference is sent.
+   * @param {(state: Slices) => Slices} getChanges Returns the top-level keys that change, with
+   *   their new values.
+   * @param {EditedFirstView} [firstView] Set if the user has edited a server-rendered first view.
+   *   Only the difference from that view is sent.
    */
   edit(getChanges, firstView) {
     this.#prepare()
@@ -384,7 +397,8 @@ export class SharedDocument {
     this.link?.checks?.afterHandler()
     if (Object.keys(changes).every((key) => Object.is(changes[key], before[key]))) return
     if (this.#phase === 'closed') return this.reject(closed(), { dropped: defaultsOf(changes) })
-    // Edits are sent together as one difference, which would include all that the first view shows.
+    // A handler's edits are sent as one difference. Send the earlier ones now, or that difference
+    // would include all the data of the first view.
     if (firstView) this.link?.flush()
     firstView?.end()
     if (firstView) this.placeholder = 'first view'
@@ -415,7 +429,7 @@ export class SharedDocument {
   }
 
   /**
-   * Returns the keys that the gesture has changed, if any.
+   * Commits or cancels the held gesture. Returns the keys that it has changed, if any.
    * @param {boolean} isCommit
    */
   #endHeld(isCommit) {
@@ -432,13 +446,19 @@ export class SharedDocument {
     return changes
   }
 
-  /** Only the app may commit a held gesture, because its lists may contain a placeholder item. */
+  /**
+   * Cancels a held gesture, and reports its edits as dropped. Only the app may commit one, because
+   * during a drag a list may contain a temporary item.
+   */
   #dropHeld() {
     const changes = this.#held && this.#endHeld(false)
     if (changes) this.reject(closed(), { dropped: defaultsOf(changes) })
   }
 
-  /** Takes the edits that attached stores have not announced yet. */
+  /**
+   * Copies the edits of attached stores into the document, even if the stores have not notified
+   * their subscribers yet.
+   */
   collect() {
     for (const attachment of this.attachments.values()) attachment.share()
   }
@@ -446,7 +466,7 @@ export class SharedDocument {
   /** @param {() => Slices} take Returns the node's data. */
   show(take) {
     this.collect()
-    // The node has its keys in the order of their first edits, and the app expects that of `initial`.
+    // The node orders the keys by their first edit, but the app expects the order of `initial`.
     this.state = withDefaults({ ...this.initial, ...take() }, this.defaults)
     this.link?.checks?.findMutations()
     this.notify()

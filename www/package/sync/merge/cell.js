@@ -1,7 +1,7 @@
 // One value of the synced data, with the keys of its list items, while a change is applied to it.
 //
-// A cell gets cells for its children when they are asked for, and makes a new immutable value only
-// when that is read. So a change copies each list that it touches once, however many edits it has,
+// A cell creates the cells of its children on demand, and builds a new immutable value only when
+// the value is read. So a change copies each list that it touches once, however many edits it has,
 // and visits only the items that it names.
 import { patchObject } from '../data/copies.js'
 import { keysOf } from '../data/difference.js'
@@ -15,10 +15,10 @@ import { Members } from './members.js'
 /** @import { Path } from './identity.js' */
 /** @import { KeyedList } from './keyed-list.js' */
 /**
- * @typedef {Record<string, any> | null | undefined} Ids The keys that do not follow from the data,
- *   in a tree beside it. An object's has those of its properties. A list's has `keys`, and in
- *   `items` those of each item. A text has its history here (text-history.js). Whatever would be
- *   empty is absent.
+ * @typedef {Record<string, any> | null | undefined} Ids The item keys that cannot be derived from
+ *   the data, stored in a tree that mirrors it. The entry for an object has an entry for each
+ *   property. The entry for a list has `keys`, and in `items` an entry for each item. The entry for
+ *   a text is its history (text-history.js). Empty entries are omitted.
  */
 
 export class Cell {
@@ -30,17 +30,18 @@ export class Cell {
   /** @type {Map<string, Cell> | undefined} */ #fields
   /** @type {ItemList<Cell> | undefined} */ #items
   /**
-   * What `#items` began with.
+   * The version of the list that `#items` was opened on.
    * @type {KeyedList | undefined}
    */
   #list
   /** @type {Members<Cell> | undefined} */ #members
-  /** The list had a `null` when it was opened, so its items may be the occupants of slots. */
+  /** The list had a `null` when it was opened, so it may be a list of slots, such as seats. */
   #hasFreeSlot = false
   /** @type {Scope | undefined} */ #rootScope
 
   /**
-   * @param {Cell | Scope} parent A scope for a path of `sync`.
+   * @param {Cell | Scope} parent The parent cell, or a scope if this is the root of a path in
+   *   `sync`.
    * @param {Id} key
    * @param {unknown} value
    * @param {Ids} [ids]
@@ -53,7 +54,7 @@ export class Cell {
     this.#ids = ids
   }
 
-  /** A root with the current value of this one. */
+  /** A new root cell with this cell's current value. */
   copy() {
     return new Cell(this.scope, this.key, this.value, this.ids)
   }
@@ -178,14 +179,17 @@ export class Cell {
     return this.parent && this.parent.#items?.next(this)
   }
 
-  /** Applies the edits so far, and returns this list's items with what is known of their ids. */
+  /** Applies the edits so far, and returns this list's values and keys. */
   read() {
     this.#refresh()
     this.#openList()
     return /** @type {KeyedList} */ (this.#list)
   }
 
-  /** @param {number} index An index in the result of `read`, since which nothing has been edited. */
+  /**
+   * @param {number} index An index into the result of `read`. The list must not have been edited
+   *   since that call.
+   */
   at(index) {
     return /** @type {Cell} */ (this.#openList().at(index))
   }
@@ -214,8 +218,8 @@ export class Cell {
   }
 
   /**
-   * The item that is this string or number, in a list whose rule makes those ids. Its key differs
-   * if it has moved here, or is older than the rule.
+   * Finds an item by its value, in a list whose rule makes strings and numbers their own ids.
+   * `item` would miss it if its key differs, because it has moved here or is older than the rule.
    * @param {Id | undefined} scalar
    * @returns {Cell | undefined}
    */
@@ -227,7 +231,10 @@ export class Cell {
     return this.#members.find(scalar)
   }
 
-  /** Without a refresh, which could change the order of an item's properties. */
+  /**
+   * The list's scalars and keys. This avoids a refresh, which could change the order of an item's
+   * properties.
+   */
   #scalars() {
     if (!this.#isStale) return this.read()
     const { items } = this
@@ -284,7 +291,8 @@ export class Cell {
   }
 
   /**
-   * @param {Cell[]} items Some items in their new order, with the predecessor of each that moves.
+   * @param {Cell[]} items Some of the items in their new order, including the predecessor of each
+   *   item that moves.
    * @param {Set<Cell | undefined>} moving
    */
   reorder(items, moving) {

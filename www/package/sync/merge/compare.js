@@ -38,14 +38,17 @@ import { classifyChange } from './slots.js'
  * @property {Draft} draft
  * @property {() => string} newKey
  * @property {Slices[]} [between] The store's values after each dispatch but the last.
- * @property {() => Draft} [stepwise] The draft after the single steps of the change. Its keys
- *   tell an edited item from one that has taken its place.
+ * @property {() => Draft} [stepwise] Returns the draft after the change's dispatches have been
+ *   applied one by one. Its keys tell an edited item from a new one that has taken its place.
  * @property {(list: Path, previous?: Id) => Id | undefined} [keyAfter] The key of a new item, if
  *   it has one already.
  */
 /** @typedef {[value: unknown, index: number, cell: Cell]} Inner */
 
-/** So many of a handler's dispatches are compared on their own, to tell edits from replacements. */
+/**
+ * Up to this many of a handler's dispatches are compared one by one, to tell edits from
+ * replacements.
+ */
 const MAX_BETWEEN = 20
 
 /** @type {(list: Cell, stepwise: Draft, length: number) => ReturnType<Trace>} */
@@ -76,7 +79,8 @@ class Comparison {
   /** @type {Edit[]} */
   #edits = []
   /**
-   * What is deleted, or replaced by a scalar. That happens last, because items may move out first.
+   * The edits that delete a value, or replace a list or object with a scalar. They come last,
+   * because items may first move out of that value.
    * @type {Map<Cell, SetEdit>}
    */
   removals = new Map()
@@ -103,7 +107,8 @@ class Comparison {
   }
 
   /**
-   * @param {any} before The store's value, whose shared parts are those of `cell`.
+   * @param {any} before The store's value, which equals the value of `cell` apart from local
+   *   properties.
    * @param {any} after
    * @param {Cell} cell
    * @param {Scope} scope
@@ -122,7 +127,7 @@ class Comparison {
 
   /** @type {(before: any, after: any, cell: Cell, scope: Scope) => void} */
   #compareObjects(before, after, cell, scope) {
-    // An app may have added keys since it has passed the object to `set`.
+    // Refresh the remembered keys: the app may have added some after passing the object to `set`.
     rememberKeys(after, Object.keys(after))
     const { removed, added } = scanObjects(before, after)
     for (const key of new Set([...added.keys(), ...removed.keys()])) {
@@ -190,7 +195,7 @@ class Comparison {
   #compareItem(old, item, index, cell, list, isExchange) {
     if (old === item) return
     const scope = enterItem(list, item, index)
-    // A list has no gaps, so this throws.
+    // A list must not contain `undefined`, so `toShared` throws `NOT_JSON`.
     if (item === undefined) toShared(item, scope)
     const isSame = isSameKind(old, item) && [undefined, idOf(item, list)].includes(idOf(old, list))
     if (isSame) this.compare(old, item, cell, scope)
@@ -230,8 +235,8 @@ class Comparison {
   }
 
   /**
-   * Adds the new items of a list, or moves them there. Returns what remains to be compared once all
-   * are in place: a value, the index of what it must become, and its cell.
+   * Adds the new items of a list, or moves them there. Returns the items whose contents must still
+   * be compared after that, each as its old value, its index in `after`, and its cell.
    * @type {(excerpt: Excerpt, all: unknown[], list: Cell, scope: Scope) => Inner[]}
    */
   #insertItems({ after: items, cells, sources }, all, list, scope) {
@@ -273,7 +278,8 @@ class Comparison {
   }
 
   /**
-   * Returns what gives the new items of a list their keys: the id, unless that names another item.
+   * Returns a function that chooses the key of a new item: the item's id, or a generated key if it
+   * has no id or another item uses that id.
    * @type {(items: unknown[], all: unknown[], list: Cell, scope: Scope) => (item: unknown) => Id}
    */
   #keysFor(items, all, list, scope) {
@@ -282,7 +288,8 @@ class Comparison {
     let byId
     /** @param {Id} id */
     const isOnlyItemWith = (id) => {
-      // Outside the excerpt, the keys tell which ids are taken, unless an item has moved here.
+      // Outside the excerpt, `list.item(id)` finds a used id, unless an item's key differs from its
+      // id, as after a move. Only then must the whole list be searched.
       const mayHide = items !== all && list.read().withOtherKey > 0
       if (mayHide && this.#countId(id).after === 1) return true
       byId ??= groupBy(mayHide ? all : items, (item) => idKey(item, scope))
@@ -310,7 +317,8 @@ const walk = (parts, before, after, context, countId, moves) => {
 }
 
 /**
- * Applies the dispatches of a handler one by one to a copy of the draft, once that is needed.
+ * Returns a function that applies a handler's dispatches one by one to a copy of the draft. The
+ * work is done on the first call.
  * @type {(parts: Part[], before: Slices, after: Slices, context: Context) => () => Draft}
  */
 const stepwiseDraft = (parts, before, after, { draft: original, newKey, between = [] }) => {
@@ -320,7 +328,7 @@ const stepwiseDraft = (parts, before, after, { draft: original, newKey, between 
     if (draft) return draft
     draft = new Draft(original.state, parts)
     const editor = new Editor(draft)
-    // Only a part that differs in the end is known to be in the draft.
+    // The writer has aligned the draft only for the parts that differ between `before` and `after`.
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     const states = [before, ...between.slice(0, MAX_BETWEEN), after]
     for (let i = 1; i < states.length; i++)

@@ -1,14 +1,15 @@
-// Decides what the judge reports of an edit. A removal wins over an edit. But if the item had no id,
-// the page has inferred which item is which, and the "edit" may have been a new item, or the
+// Decides what the judge reports of an edit. A removal wins over an edit. But if the item had no
+// id, the page has inferred which item is which, and the "edit" may have been a new item, or the
 // "removal" a move. The judge lists such an edit in the change:
 // - under `dropped`, which rejects, if the list's rule has a kind;
 // - under `missed` otherwise, because apps without such a rule rely on getting no rejection.
 //
 // A page adds two hints to its edits, which the reducer and earlier releases ignore:
-// - `isInferred`: an item on the path has moved, and has no id. Its key does not tell. On a
-//   reorder, it also says that the item may be a new one.
-// - `seen`: the fingerprint of a value that the edit removes or overwrites, and that may live on
-//   elsewhere in the change. That copy lacks what others have done to the value since.
+// - `isInferred`: an item on the path has moved and has no id, which its key no longer shows after
+//   the move. On a reorder, the hint also says that the item may really be a new one.
+// - `seen`: the fingerprint of a value that the edit removes or overwrites, and that the same
+//   change may have copied elsewhere. If others have edited the value since, the copy lacks their
+//   edits.
 import { idName, idOf, isEqual, isId, kindOf } from '../data/scope.js'
 import { fingerprint, isHidden, isMoved, readable } from './identity.js'
 import { insertedBy } from './text-edits.js'
@@ -43,7 +44,7 @@ export const describe = (edit) => {
 }
 
 /**
- * The list at which a path ends early, if the removed item had no id.
+ * For a path that leads through a removed item without an id, returns the list that had the item.
  * @type {(path: Path, draft: Draft, isInferred?: boolean) => Cell | undefined}
  */
 const listOfInferredItem = (path, draft, isInferred) => {
@@ -56,7 +57,8 @@ const listOfInferredItem = (path, draft, isInferred) => {
 }
 
 /**
- * Where an edit of something that was removed is listed, if anywhere.
+ * The field of the change that lists an edit whose target was removed, or `undefined` if the edit
+ * is not reported.
  * @type {(edit: Edit, draft: Draft) => 'dropped' | 'missed' | undefined}
  */
 const reportOfMiss = (edit, draft) => {
@@ -77,8 +79,8 @@ const reportOfMiss = (edit, draft) => {
  * @param {Edit} edit
  * @param {Outcome} outcome
  * @param {{ before: Draft, after: Draft }} drafts Before the whole change, and after this edit.
- * @param {boolean} hasSameKeys The page has derived its keys from the same data. Otherwise a missing
- *   item may never have existed.
+ * @param {boolean} hasSameKeys Whether the page has derived its item keys from the same data as the
+ *   judge. If not, a missing item may never have existed here.
  * @returns {['dropped' | 'missed', Dropped] | undefined}
  */
 export const conflictOf = (edit, outcome, { before, after }, hasSameKeys) => {

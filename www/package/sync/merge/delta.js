@@ -10,7 +10,7 @@ import { isEqual } from '../data/scope.js'
 import { isContainer, isPlain, map, own } from '../data/values.js'
 
 /**
- * How many items or characters are equal at the start, and how many others at the end.
+ * Returns the lengths of the common prefix and the common suffix. The two do not overlap.
  * @type {(before: string | unknown[], after: string | unknown[]) => [number, number]}
  */
 export const equalEnds = (before, after) => {

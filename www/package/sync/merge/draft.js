@@ -1,4 +1,4 @@
-// The synced data of a state while it is edited, and how a path finds its value there.
+// A draft holds the synced data of a state while it is edited, and resolves paths in that data.
 import { idName, patternsOf, scopeAt } from '../data/scope.js'
 import { META, getIn, own, setIn } from '../data/values.js'
 import { Cell } from './cell.js'
@@ -18,12 +18,13 @@ import { isMoved, nameInside, nameOf } from './identity.js'
  * @property {Record<string, string>} bases By path, a hash of the value from which its keys were
  *   derived. A page with another base may have keys that never existed here.
  * @property {{ rules: Rules, bases: Record<string, string> }[]} [origins] The bases of earlier
- *   versions, and those of the server's `initialState`. A device that has one has no data of its own.
+ *   versions, and of the server's `initialState`. If a device's value matches one of them, the
+ *   device has no data of its own to share.
  * @property {import('./text-history.js').TextTotals} [texts]
  */
 /**
- * @typedef {'removed' | 'mismatch'} Miss Why a path leads nowhere: something on it is gone, or is
- *   another kind of value or another record.
+ * @typedef {'removed' | 'mismatch'} Miss Why a path cannot be resolved: a value on it was
+ *   `removed`, or is a `mismatch`, which means another type of value or a record with another id.
  */
 
 /** @type {(cell: Cell, step: Step) => Cell | Miss} */
@@ -52,7 +53,8 @@ export class Draft {
 
   /**
    * @param {Record<string, any>} state
-   * @param {Part[]} [parts] For scopes that know `local`. The reducer has no options.
+   * @param {Part[]} [parts] Adds the patterns of `local` to the scopes. The reducer omits this,
+   *   because it has no options.
    */
   constructor(state, parts = []) {
     this.#state = state
@@ -100,7 +102,7 @@ export class Draft {
   }
 
   /**
-   * The item that has taken the name of this path to another list.
+   * Finds the item that has moved from this path to another list. Its key is `nameOf(path)`.
    * @param {Path} path
    */
   findMoved(path) {
@@ -115,7 +117,7 @@ export class Draft {
   }
 
   /**
-   * Notes the global keys of a value that is new in its place.
+   * Registers the global keys in a value that was just inserted, moved or written.
    * @param {Cell} cell
    */
   register(cell) {
@@ -123,7 +125,8 @@ export class Draft {
   }
 
   /**
-   * The item that a page has moved, although that move was rejected. This reads all of the data.
+   * Finds an item by the key that a move would have given it. A page uses that key in later edits,
+   * even if the move was rejected. This reads all of the data.
    * @param {Id} key
    */
   #findUnmoved(key) {

@@ -10,10 +10,14 @@ import { idKey } from './identity.js'
  * @typedef {object} Excerpt
  * @property {unknown[]} before
  * @property {unknown[]} after
- * @property {readonly Cell[]} cells Those of `before`.
- * @property {Int32Array} sources For each item of `after`, its index in `before`, or -1 if it is new.
+ * @property {readonly Cell[]} cells The cells of the items in `before`.
+ * @property {Int32Array} sources For each item of `after`, its index in `before`, or -1 if it is
+ *   new.
  */
-/** @typedef {{ index: number, gap: number }} Site `gap` is the number of untouched items before it. */
+/**
+ * @typedef {{ index: number, gap: number }} Site The position of a touched item. `gap` is the
+ *   number of untouched items before it.
+ */
 
 /**
  * The touched items of one version by id, unless an id is missing or repeats.
@@ -41,7 +45,8 @@ const isReordered = (removed, added) => {
 }
 
 /**
- * The untouched items near these gaps, numbered without the touched ones.
+ * The positions of the untouched items within `radius` of these gaps, counting only untouched
+ * items.
  * @type {(gaps: number[], radius: number, count: number) => number[]}
  */
 const neighborsOf = (gaps, radius, count) => {
@@ -55,7 +60,7 @@ const neighborsOf = (gaps, radius, count) => {
 }
 
 /**
- * Where those neighbors are in one version.
+ * Converts the positions from `neighborsOf` to indexes in one version of the list.
  * @type {(neighbors: number[], sites: Site[]) => number[]}
  */
 const indexesOf = (neighbors, sites) => {
@@ -79,7 +84,8 @@ export const excerptOf = (before, after, list, scope) => {
   const gaps = [...oldSites, ...newSites].map(({ gap }) => gap)
   if (gaps.length > 0 && list.read().withoutId > 0) return
 
-  // The fewest moves are the same if a run of untouched items stays longer than all touched ones.
+  // After a reorder, keep more untouched neighbors than there are touched items. Then `placesOf`
+  // finds the same moves in the excerpt as in the whole list.
   const radius = isReordered(removed, added) ? gaps.length + 1 : 1
   const neighbors = neighborsOf(gaps, radius, before.length - removed.size)
   const [oldNeighbors, newNeighbors] = [oldSites, newSites].map((it) => indexesOf(neighbors, it))

@@ -1,8 +1,9 @@
-// Makes one change of the changes that undo a gesture.
+// Combines the changes that undo a gesture into a single change.
 //
-// The page runs them one by one on its state, as the judge would. The result is the state without the
-// gesture, but with the edits of others. The difference to it is the gesture as a single change, and
-// its inverse has the same guards as any undo. This needs no rules for combining edits.
+// The page applies them one by one to its state, as the judge would. The result is the state
+// without the gesture, but with the edits of others. The difference from that result to the current
+// state is the whole gesture as one change, and the inverse of that change has the same guards as
+// any undo. This needs no rules for combining edits.
 import { CHANGE, UNDO, jsonBytes } from '../data/change.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
@@ -56,7 +57,7 @@ const resultOf = (edits, state, parts) => {
 }
 
 /**
- * The edits that lead from one state to another, in which new items have their keys already.
+ * The edits that turn the state `from` into `to`. New items get the keys that they have in `to`.
  * @type {(from: Slices, to: Slices, parts: Part[]) => Edit[]}
  */
 const editsBetween = (from, to, parts) => {
@@ -69,14 +70,15 @@ const editsBetween = (from, to, parts) => {
       const list = result.find(path)
       if (!list?.isList) return undefined
       const item = previous === undefined ? list.items[0] : list.item(previous)?.next
-      // As a removal and an insertion, a move would duplicate an item that somebody edits meanwhile.
+      // As a removal and an insertion, a move would duplicate an item that somebody edits
+      // meanwhile.
       return item && !draft.findMoved(item.path) ? item.key : undefined
     },
   })
 }
 
 /**
- * Counts what `steps` count, instead of setting it.
+ * Turns each `set` back into a `count` if `steps` changed that path with a `count`.
  * @type {(edits: Edit[], before: Slices, steps: PackedEdit[]) => Edit[]}
  */
 const withCounts = (edits, before, steps) => {
@@ -104,25 +106,27 @@ const foldEdits = (undos, state, maxBytes, texts) => {
   if (accepted.length < 2) return accepted.flat()
 
   const steps = joinRuns(splitRuns(accepted.flat()))
-  // A comparison would overwrite a text.
+  // Comparing the states would yield a `set`, which overwrites a text instead of merging.
   if (steps.some(({ op }) => op === 'text')) return steps
   const gesture = withCounts(editsBetween(target, state, parts), target, steps)
-  // The judge takes an undo without edits for a conflict, so a drag that has ended where it began goes
-  // one step back and forth.
+  // The judge rejects an undo without edits as a conflict. So if a drag has ended where it began,
+  // its undo goes one step back and then forward again.
   const direct =
     gesture.length > 0
       ? inverseOf(gesture, target)
       : [...accepted[0], ...inverseOf(accepted[0], state)]
-  // The steps say more exactly what has moved, which matters if others edit the same list meanwhile.
+  // The steps say more exactly what has moved, which matters if others edit the same list
+  // meanwhile.
   const isWasteful = bytesOf(steps) > Math.min(2 * bytesOf(direct), maxBytes)
   const candidates = isWasteful ? [direct, steps] : [steps, direct]
-  // A comparison may take one item for another, so its result counts only if the keys are right too.
+  // A comparison may mistake one item for another, so a candidate is used only if it leads to
+  // `target`, including the item keys.
   return candidates.find((edits) => isEqual(resultOf(edits, state, parts), target)) ?? steps
 }
 
 /**
- * One change that does to `state` what these do in turn. Returns nothing if it exceeds `maxBytes`, or
- * if its own inverse does, which could not be split any more.
+ * Returns one change with the same effect on `state` as all of `undos` in turn. Returns nothing if
+ * that change exceeds `maxBytes`, or if its inverse does, because a redo could not be split.
  * @type {(undos: Change[], state: Slices, maxBytes: number, texts: TextUndo) => Change | undefined}
  */
 export const foldUndos = (undos, state, maxBytes, texts) => {

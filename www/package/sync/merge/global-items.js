@@ -1,6 +1,6 @@
 // Finds the item that has a global key (identity.js), wherever it is in a draft. A key can occur
-// twice, for example after an undo. The item that was added last then counts, or else the last one
-// in the data.
+// twice, for example after an undo. Then the item that an edit has added last is found, or else the
+// last one in the data.
 import { isGlobal } from './identity.js'
 import { MAX_SEARCHES } from './search.js'
 
@@ -8,20 +8,22 @@ import { MAX_SEARCHES } from './search.js'
 /** @import { Cell } from './cell.js' */
 
 /**
- * Whether stored keys have this one anywhere.
+ * Whether a tree of stored keys contains `key`.
  * @type {(ids: any, key: Id) => boolean}
  */
 const mentions = (ids, key) => {
   if (typeof ids !== 'object' || !ids) return false
   if (Array.isArray(ids) && typeof ids[0] !== 'object') return ids.includes(key)
   if (Array.isArray(ids)) return ids.some((part) => mentions(part, key))
-  // Without copies, because each item with an edited text has an entry.
+  // `for...in` avoids a copy of the values. There can be many, because each item with an edited
+  // text has an entry.
   for (const name in ids) if (mentions(ids[name], key)) return true
   return false
 }
 
 /**
- * Adds the items with a global key in a value, or with `only` at least those with that key.
+ * Adds the items in `cell` that have a global key to `found`. With `only`, it may skip the items
+ * with other keys.
  * @type {(cell: Cell, found: Map<Id, Cell>, only?: Id) => Map<Id, Cell>}
  */
 const collect = (cell, found, only) => {
@@ -35,16 +37,16 @@ const collect = (cell, found, only) => {
 }
 
 export class GlobalItems {
-  /** Each root of the draft, by a copy of it that later edits do not change. */
+  /** Maps a copy of each root, which later edits do not change, to the draft's own root. */
   #roots
   #searches = 0
   /**
-   * The items of those copies, once there have been many searches.
+   * An index of the items in the copied roots. It is built after many searches.
    * @type {Map<Id, Cell> | undefined}
    */
   #all
   /**
-   * The items that edits have put in place since.
+   * The items that edits have inserted, moved or written since the roots were copied.
    * @type {Map<Id, Cell>}
    */
   #added = new Map()
@@ -58,7 +60,7 @@ export class GlobalItems {
     return this.#roots.size + this.#added.size === 0
   }
 
-  /** @param {Cell} cell A value that is new in its place. */
+  /** @param {Cell} cell A value that was just inserted, moved or written. */
   add(cell) {
     collect(cell, this.#added)
   }

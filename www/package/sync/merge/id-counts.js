@@ -1,5 +1,6 @@
 // Counts how often each id occurs in the lists of the synced data, because only a unique id shows
-// that an item has moved. The counts follow from one state to the next by their difference.
+// that an item has moved. The counts are updated from the difference between one state and the
+// next.
 import { differenceOf } from '../data/difference.js'
 import { enter, enterItem, idOf, isLocal, isWhole, toShared } from '../data/scope.js'
 import { MAX_DEPTH, isContainer, isPlain, isSameKind, own } from '../data/values.js'
@@ -17,7 +18,7 @@ import { MAX_DEPTH, isContainer, isPlain, isSameKind, own } from '../data/values
 const counted = new WeakMap()
 
 /**
- * The id of an object in a list. A string in a list of ids only refers to one.
+ * The id of an object in a list. A string in a list of ids is only a reference, and does not count.
  * @type {(item: unknown, list: Scope) => Id | undefined}
  */
 export const objectId = (item, list) => (isPlain(item) ? idOf(item, list) : undefined)
@@ -36,7 +37,7 @@ const add = (counts, id, by) => {
  */
 const recount = (counts, before, after, scope) => {
   if (before === after || !(isContainer(before) || isContainer(after)) || isWhole({}, scope)) return
-  // This throws, which also ends a cycle.
+  // `toShared` throws for data that is too deep, which also stops the recursion into a cycle.
   if (scope.depth > MAX_DEPTH) toShared(after, scope)
   if (!isSameKind(before, after)) {
     /** @param {unknown} value */
@@ -66,7 +67,8 @@ const recount = (counts, before, after, scope) => {
 }
 
 /**
- * Brings the counts of a path up to a value. Returns them, and by how much they have changed.
+ * Updates the counts of a path to match `value`. Returns the counts, and by how much each has
+ * changed.
  * @type {(scope: Scope, value: unknown) => { counts: Counts, changes: Counts }}
  */
 const advance = (scope, value) => {
@@ -92,7 +94,8 @@ export const idCounter = (parts, before, after) => {
       advance(scope, before[name])
       return advance(scope, after[name]).changes
     })
-    // Again, because the single steps of the change may have been compared meanwhile.
+    // Advance again, because comparing the change's dispatches one by one may have moved the counts
+    // to another state.
     const counts = parts.map(({ name, scope }) => advance(scope, after[name]).counts)
     return { before: sum(counts, id) - sum(changes, id), after: sum(counts, id) }
   }

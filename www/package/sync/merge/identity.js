@@ -46,7 +46,8 @@ export const canonical = (value) =>
   ) ?? ''
 
 /**
- * A hash of 53 bits. It detects accidents, and is no defense: `validate` sees the real states.
+ * A hash of 53 bits. It detects accidental differences, and is not meant to resist an attacker:
+ * `validate` sees the real states.
  * @param {unknown} value
  */
 export const fingerprint = (value) => {
@@ -62,7 +63,7 @@ export const fingerprint = (value) => {
 }
 
 /**
- * The key of an item if that can be its id.
+ * An item's id, if it can serve as the item's key. An id that starts with `~` cannot.
  * @type {(item: unknown, scope: Scope) => Id | undefined}
  */
 export const idKey = (item, scope) => {
@@ -71,7 +72,7 @@ export const idKey = (item, scope) => {
 }
 
 /**
- * The keys of a list that stores none.
+ * Derives the item keys of a list that has no stored keys.
  * @type {(list: unknown[], scope: Scope) => Id[]}
  */
 export const deriveKeys = (list, scope) => {
@@ -89,7 +90,7 @@ export const deriveKeys = (list, scope) => {
 
 /**
  * Returns a source of keys for new items.
- * @param {unknown} seed What no other source has.
+ * @param {unknown} seed Must differ from the seed of every other source, or their keys collide.
  */
 export const keySource = (seed) => {
   const prefix = ADDED + fingerprint(seed)
@@ -98,8 +99,9 @@ export const keySource = (seed) => {
 }
 
 /**
- * The name of a value inside the one that is named `outer`. It never changes: an item that moves
- * takes its name as its key, so that a page that has not seen the move still finds it.
+ * The name of the value at `step` inside the value named `outer`. A name is a hash of the value's
+ * path, or an item's global key, and never changes: an item that moves takes its name as its key,
+ * so that a page that has not seen the move still finds it.
  * @type {(outer: Id, step: Step) => Id}
  */
 export const nameInside = (outer, step) => {
@@ -111,7 +113,7 @@ export const nameInside = (outer, step) => {
 export const nameOf = (path) => path.reduce(nameInside, '')
 
 /**
- * A path for people. An item without an id is a `*`.
+ * A path in the form that errors and reports show. An item without an id becomes `*`.
  * @type {(path: Path) => string[]}
  */
 export const readable = ([part, ...steps]) => [

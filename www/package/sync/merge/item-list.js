@@ -7,7 +7,8 @@ import { Search } from './search.js'
 /** @import { Id } from '../data/scope.js' */
 /**
  * @template Item
- * @typedef {object} Entry Without a link, its neighbor is the one at the next index.
+ * @typedef {object} Entry If `previous` or `next` is absent, that neighbor is the entry at the
+ *   adjacent index.
  * @property {Item} [item] The entries before the first item and after the last one have none.
  * @property {number} [index] Absent if the item has been inserted.
  * @property {Entry<Item>} [previous]
@@ -35,7 +36,10 @@ export class ItemList {
   #byKey = new Map()
   /** @type {Map<Item, Entry<Item>>} */
   #byItem = new Map()
-  /** Whether a move has repeated a key. Other insertions look for theirs first. */
+  /**
+   * Whether a move has inserted a key that the list already had. Other insertions check for their
+   * key first.
+   */
   hasRepeats = false
   /**
    * For inserted items, a number between the indexes of their neighbors.
@@ -92,7 +96,8 @@ export class ItemList {
   }
 
   /**
-   * These items and both ends of the list, with so many neighbors on each side, in their order.
+   * These items and both ends of the list, each with `radius` neighbors on both sides, in list
+   * order.
    * @type {(items: Item[], radius: number) => Item[]}
    */
   around(items, radius) {
@@ -152,7 +157,7 @@ export class ItemList {
   }
 
   /**
-   * Starts again from the result of the edits.
+   * Makes the result of the edits so far the base for further edits.
    * @type {(keys: readonly Id[], placements: Placement<Item>[]) => void}
    */
   rebase(keys, placements) {

@@ -1,5 +1,5 @@
-// One version of a list with the keys of its items, and how the next version follows from it
-// without a visit to each item.
+// One version of a list with the keys of its items, and the functions that derive the next version
+// without visiting every item.
 import { patchList } from '../data/copies.js'
 import { remember } from '../data/difference.js'
 import { idName, kindOf } from '../data/scope.js'
@@ -13,14 +13,15 @@ import { deriveKeys, idKey } from './identity.js'
  * @property {unknown[]} values
  * @property {Id[]} keys
  * @property {Id[] | undefined} stored The keys as the state has them.
- * @property {string} rule What decides an item's id.
+ * @property {string} rule Identifies the rule from which the items get their ids.
  * @property {number} withoutId How many items have no id.
  * @property {number} withOtherKey How many have a key that is not their id.
  */
 
 /**
- * Reading all ids again would be most of the cost of the next edit. An entry must not refer to its
- * key, or V8 keeps each version of the list until a full garbage collection.
+ * Caches the keys and counts of each list, because reading all ids again would be most of the cost
+ * of the next edit. An entry must not refer to the array that it is stored under, or V8 keeps each
+ * version of the list until a full garbage collection.
  * @type {WeakMap<unknown[], Omit<KeyedList, 'values'>>}
  */
 const lists = new WeakMap()
@@ -49,7 +50,7 @@ const countAll = (values, keys, stored, scope) => {
 }
 
 /**
- * A list as the state has it.
+ * Reads a list from the state, with its stored or derived keys.
  * @type {(values: unknown[], ids: Ids, scope: Scope) => KeyedList}
  */
 export const openList = (values, ids, scope) => {
@@ -65,7 +66,8 @@ export const openList = (values, ids, scope) => {
 }
 
 /**
- * A copy of an array that has one part for each item, or the same array if none has changed.
+ * Applies placements to an array with one element for each item, such as a list's values or keys.
+ * Returns a copy, or the same array if nothing has changed.
  * @type {<Item>(parts: any[], placements: Placement<Item>[], partOf: (item: Item) => unknown) => any[]}
  */
 export const withPlacements = (parts, placements, partOf) => {
@@ -83,7 +85,8 @@ export const withPlacements = (parts, placements, partOf) => {
 }
 
 /**
- * A list after its edits. Its scope differs from that of `old` if it is inside an item that has moved.
+ * Returns a list after its edits. `scope` differs from the old list's scope if the list is inside
+ * an item that has moved.
  * @type {(old: KeyedList, placements: Placement<{ key: Id, value: unknown }>[], scope: Scope, hasRepeats: boolean) => KeyedList}
  */
 export const editedList = (old, placements, scope, hasRepeats) => {
@@ -97,7 +100,8 @@ export const editedList = (old, placements, scope, hasRepeats) => {
   }
   const isKeyed = kindOf(scope) !== 'positional'
   list.stored = isKeyed && list.withOtherKey > 0 ? keys : undefined
-  // Otherwise a node that loads this state derives other keys.
+  // Repeated keys are not cached. A node that loads this state derives new keys for such a list,
+  // and this node must do the same.
   if (isKeyed && !hasRepeats) keep(list)
   return list
 }

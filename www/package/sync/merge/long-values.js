@@ -1,9 +1,9 @@
-// Sends only what has changed of a long string or of a value with the kind `whole`, although the
-// last writer of the whole value wins.
+// Sends only the changed part of a long string, or of a value with the kind `whole`. This only
+// saves bytes: the last writer still wins the whole value.
 //
 // Such a difference applies only to the value that it was made from. If another page has written
-// that value meanwhile, this page sends its own again, whole. A page without a connection may be
-// closed by then, so its first write is whole from the start.
+// that value meanwhile, this page sends its own again, whole. An offline page may be closed before
+// it learns of that, so it sends its first write whole.
 import { kindOf } from '../data/scope.js'
 import { isContainer } from '../data/values.js'
 import { deltaOf, equalEnds } from './delta.js'
@@ -56,7 +56,7 @@ export const shorten = (edit, cell) => {
 
 /**
  * @typedef {object} Writing A value that this page has pending writes of.
- * @property {SetEdit} latest The newest of them, whole.
+ * @property {SetEdit} latest The newest of those writes, with its whole value.
  * @property {number} pending
  * @property {number} wholes How many of them were sent whole.
  */
@@ -87,7 +87,7 @@ export class LongValues {
   }
 
   /**
-   * What this page knows of a value that it has sent a difference of.
+   * This page's pending writes of the value at `path`, if any.
    * @param {SetEdit['path']} path
    */
   find(path) {

@@ -10,8 +10,9 @@ import { longestOf, pairByUniqueValue, pairShifted, valuesOf } from './unique-va
 
 /** @import { Scope } from '../data/scope.js' */
 /**
- * @typedef {() => (number | undefined)[]} Trace What the single steps of a change say about each
- *   item: its index before, -1 if it is new, or nothing.
+ * @typedef {() => (number | undefined)[]} Trace For each item, what comparing the change's
+ *   dispatches one by one has found: its old index, -1 if it is new, or `undefined` if that is
+ *   unknown.
  */
 
 const NONE = -1
@@ -81,7 +82,10 @@ class Matching {
     )
   }
 
-  /** Pairs equal items from both ends. Those between may all have shifted by one place, or none. */
+  /**
+   * Pairs equal items from both ends. It then pairs the items in between if all have shifted by one
+   * place, or else those that are equal in place.
+   */
   equalEnds() {
     /** @type {(i: number, j: number) => boolean} */
     const isPair = (i, j) => isEqualItem(this.#before[i], this.#after[j], this.#scope)
@@ -137,7 +141,7 @@ class Matching {
     this.#byKey((item) => canonical(toSharedItem(item, this.#scope)))
   }
 
-  /** An item that is ticked off often moves as well. */
+  /** Ignores booleans and `null`, because an item that is ticked off often moves as well. */
   byContentWithoutFlags() {
     this.#byKey((item) => {
       const content = withoutFlags(toSharedItem(item, this.#scope))
@@ -155,7 +159,8 @@ class Matching {
     const read = (item) => valuesOf(toSharedItem(item, this.#scope), type)
     const oldValues = old.map((i) => read(this.#before[i]))
     const newValues = now.map((j) => read(this.#after[j]))
-    // If all may have been edited in place, most of them must say otherwise.
+    // If every item may have been edited in place, assume a reorder only if unique values pair more
+    // than half of the items.
     const isInPlace = old.length === now.length && old.every((i, k) => i === now[k])
     const candidates = pairByUniqueValue(oldValues, newValues, [])
     const isReordered = candidates.some(({ from, to }) => from !== to)
@@ -172,12 +177,14 @@ class Matching {
   }
 
   /**
-   * Tells which of several items between the same neighbors is which. An item can also move if its
-   * longest text stays, but not from one end to the other, which is how a capped feed changes.
+   * Uses unique values to pair the items between the same neighbors. An item is also paired across
+   * a move if its longest text is unchanged. A move from one end to the other does not count,
+   * because a capped feed changes that way.
    * @param {'string' | 'number'} type
    */
   byUniqueValue(type) {
-    // A gap is named after the paired item before it.
+    // A gap is a run of unpaired items. It is identified by the old index of the paired item before
+    // it.
     let [oldGap, newGap] = [NONE, NONE]
     const oldGaps = this.#before.map((_, i) => (oldGap = this.#isTaken[i] ? i : oldGap))
     const newGaps = this.sources.map((i) => (newGap = i === NONE ? newGap : i))
@@ -217,12 +224,14 @@ export const matchItems = (before, after, scope, trace) => {
   const matching = new Matching(before, after, scope)
   const passes = [
     () => matching.identicalEnds(),
-    // References tell which of two equal rows is gone. If none is, equal rows have not swapped.
+    // If the length has changed, references tell which of two equal rows was removed or added.
+    // Otherwise they come later, so that equal rows are not taken for a swap.
     () => before.length !== after.length && matching.byReference(),
     () => matching.byId(true),
     () => matching.equalEnds(),
     () => trace && matching.byTrace(trace()),
-    // The usual edit of one item. The next passes would serialize it, however large it is.
+    // The usual case: one item was edited. The later passes would serialize it, however large it
+    // is.
     () => matching.hasOnePairLeft && matching.byPosition(),
     () => matching.byReference(),
     () => matching.byContent(),

@@ -1,5 +1,5 @@
-// Finds the items of a list by their value, where strings and numbers are their own ids. It sees the
-// values as they were at the first lookup of a change, and later insertions and removals.
+// Finds the items of a list by their value, where strings and numbers are their own ids. It sees
+// the values as they were at the first lookup of a change, and later insertions and removals.
 import { Search } from './search.js'
 
 /** @import { Id } from '../data/scope.js' */
@@ -7,7 +7,7 @@ import { Search } from './search.js'
 /** @template {{ key: Id, scalar?: Id }} Item */
 export class Members {
   #keys
-  /** Of the reversed values, because the last of equal ones counts. */
+  /** Searches the values in reverse, because the last of several equal values must be found. */
   #search
   #itemOf
   /** @type {Map<Id | undefined, Item | undefined>} */

@@ -28,7 +28,8 @@ const isStep = (step) => {
 }
 
 /**
- * Whether stored keys, which an undo brings back, have the shape of their value.
+ * Whether the stored keys in an edit match the shape of its value. An undo sends such keys to
+ * restore them.
  * @type {(ids: any, value: unknown, rules: Rules) => boolean}
  */
 const isIds = (ids, value, rules) => {
@@ -76,7 +77,7 @@ const checkShape = (edit, parts, rules) => {
       [edit.start, edit.end].every(Number.isInteger) &&
       edit.start >= 0 &&
       edit.start <= edit.end,
-    // Without a kind in the rules, a node may run a release that cannot reduce these two.
+    // Unless a rule has a kind, some node may run a release that cannot reduce `delta` and `count`.
     delta: () => hasKinds() && isDelta(edit.delta),
     count: () =>
       hasKinds() && [edit.from, edit.to].every((n) => n === undefined || Number.isFinite(n)),
@@ -125,8 +126,8 @@ const checkValues = (edit, draft) => {
 }
 
 /**
- * Leaves out of an undo the removal of each id whose record stays, because somebody has edited it.
- * `ids` and `entities` would disagree otherwise.
+ * An undo does not remove a record that somebody else has edited. This also leaves out the removal
+ * of that record's id from a list, because `ids` and `entities` would disagree otherwise.
  * @type {(edits: Edit[], state: Slices) => Edit[]}
  */
 const keepReferences = (edits, state) => {
@@ -145,7 +146,7 @@ const keepReferences = (edits, state) => {
 }
 
 /**
- * The edits that store a page's defaults where the draft has no value. They are applied to it.
+ * Stores a page's defaults wherever the draft has no value, and returns those edits.
  * @type {(defaults: unknown, draft: Draft, parts: Part[]) => Edit[]}
  */
 const applyDefaults = (defaults, draft, parts) => {
@@ -167,8 +168,8 @@ const applyDefaults = (defaults, draft, parts) => {
  * @param {Change} change
  * @param {Slices} state
  * @param {Part[]} parts
- * @param {(edit: Edit) => Edit | undefined} [wholeOf] Replaces a difference that does not
- *   fit.
+ * @param {(edit: Edit) => Edit | undefined} [wholeOf] For a page's prediction: returns an edit with
+ *   the whole value, to replace a difference that does not fit.
  * @returns {[Change, Draft]}
  */
 export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, wholeOf) => {
@@ -181,7 +182,8 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   const draft = new Draft(state, parts)
   const editor = new Editor(draft)
   const first = applyDefaults(defaults, draft, parts)
-  // Otherwise the stored value may have begun as another page's default, with other items.
+  // If a default was skipped, the stored value may have begun as another page's default, with other
+  // items.
   const hasSameDefaults = first.length === defaults.length
   const drafts = { before: new Draft(state, parts), after: draft }
   /** @type {Pick<Change, 'dropped' | 'missed' | 'estimated'>} */
@@ -192,12 +194,14 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     const [edit, isEstimate] = fitText(given, cell, isUndo)
     if (isEstimate) (reports.estimated ??= []).push(describe(edit))
     if (hasTexts(rules)) return edit
-    // The edit is from before the rule was removed. A node may now run a release that lacks the kind.
+    // The edit was made before the last `text` rule was removed. Some node may now run a release
+    // without that kind, so the edit is committed as a `set`.
     const value = cell && textAfter(cell, edit)?.text
     if (value !== undefined) return { op: 'set', path: edit.path, value }
     return { op: 'set', path: edit.path, value: describe(edit).value, expects: '' }
   }
-  // Joined first, because that can reorder hand-written edits, and the reducer gets the joined ones.
+  // Join the edits before judging them. Joining can reorder hand-written edits, and the reducer
+  // gets the joined ones.
   const packed = joinRuns(isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits))
   const judged = splitRuns(packed).map((given) => {
     const edit = given.op === 'text' ? placeText(given) : given
@@ -206,7 +210,8 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     const whole = outcome === 'mismatch' && !isUndo && wholeOf?.(edit)
     if (whole) return editor.apply(whole) && whole
     const name = `${edit.path[0]}`
-    // A page sends a delta only once it has caught up, or behind a whole value that is reported.
+    // A delta needs no `bases`. A page sends one only when it has caught up, or after a whole value
+    // whose own conflict is reported.
     const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
     const conflict = !isUndo && conflictOf(edit, outcome, drafts, hasSameKeys && hasSameDefaults)
     if (conflict) (reports[conflict[0]] ??= []).push(conflict[1])

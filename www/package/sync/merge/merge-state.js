@@ -21,12 +21,13 @@ import { forgetTexts, hasTexts } from './text-history.js'
  * @property {string} type Always `CHANGE`.
  * @property {string} label The name of the page's first action in it.
  * @property {PackedEdit[]} edits
- * @property {Record<string, string>} [bases] Those of the state that the page has edited.
+ * @property {Record<string, string>} [bases] The `bases` (draft.js) of the state that the page has
+ *   edited.
  * @property {import('../data/defaults.js').Defaults} [defaults] The judge turns them into edits.
  * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
- * @property {import('../data/change.js').Dropped[]} [missed] Likewise: see conflicts.js.
- * @property {import('../data/change.js').Dropped[]} [estimated] Likewise: the text edits whose place it
- *   had to estimate.
+ * @property {import('../data/change.js').Dropped[]} [missed] Added by the judge: see conflicts.js.
+ * @property {import('../data/change.js').Dropped[]} [estimated] Added by the judge: the text edits
+ *   whose place it had to estimate.
  */
 
 /**
@@ -81,7 +82,7 @@ export const withOrigins = (meta, earlier, defaults) => {
 }
 
 /**
- * Notes that these paths have got their first value.
+ * Records the bases of the paths that have just received their first value.
  * @type {(state: Slices, names: string[]) => Slices}
  */
 export const withBases = (state, names) =>
@@ -102,8 +103,8 @@ export const editsTo = (state, parts, values, seed) =>
   })
 
 /**
- * The bookkeeping for the data of this version. Items keep the keys that they had in `old`, so that
- * pending edits of the older version still find them.
+ * Returns the data in its shared form, and its bookkeeping for this version. Items keep the keys
+ * that they had in `old`, so that pending edits of the older version still find them.
  * @type {(
  *   slices: Slices,
  *   parts: Part[],
@@ -147,7 +148,7 @@ export const invertEdits = ({ edits }, before) => {
     inverses.push(cell ? shorten(inverse, cell) : inverse),
   )
   for (const edit of splitRuns(edits)) {
-    // A stored default stays, because the pending edits of others may lead into it.
+    // An undo keeps a stored default, because the pending edits of others may point into it.
     if ('isDefault' in edit) new Editor(draft).apply(edit)
     else editor.apply(edit)
   }

@@ -31,7 +31,10 @@ import { foldedEdit, newEdit, withTextEdits } from './text-writer.js'
 /** @import { Describe, Input } from './text-writer.js' */
 /** @typedef {{ edits: PackedEdit[], state: Slices }} Applied A change, and the state before it. */
 
-/** Typing in more places than this is not folded further, because each key would apply them all. */
+/**
+ * A text edit with more steps than this is not folded further, because each keystroke would apply
+ * them all again.
+ */
 const MAX_FOLDED_STEPS = 50
 
 /** @param {Edit[]} edits */
@@ -48,7 +51,8 @@ const isCounting = ({ value }, cell) =>
   (cell.isMissing || typeof cell.value === 'number')
 
 /**
- * What was computed from old data must not overwrite a list or object that the page has not seen.
+ * Adds a guard to an edit that was made on outdated data, so that it cannot overwrite a list or
+ * object that the page has not seen.
  * @type {(edit: Edit, before: unknown, freshness: Freshness) => Edit}
  */
 const guarded = (edit, before, freshness) => {
@@ -61,8 +65,8 @@ const guarded = (edit, before, freshness) => {
 }
 
 /**
- * The defaults that these edits lead into. Each change brings them until they are committed, because
- * the one before it may be rejected.
+ * The uncommitted defaults of the keys that these edits touch. Every change carries them until they
+ * are committed, because an earlier change may be rejected.
  * @type {(defaults: Defaults, edits: PackedEdit[], committed?: Slices) => Defaults}
  */
 export const neededDefaults = (defaults, edits, committed) => {
@@ -92,7 +96,8 @@ export class MergeWriter {
    */
   #bases = {}
   /**
-   * The newest change of a gesture or of typing, while the draft is the result of that change alone.
+   * The newest change of a gesture or of typing, while the draft is the result of that change
+   * alone.
    * @type {Applied | undefined}
    */
   #newest
@@ -168,7 +173,8 @@ export class MergeWriter {
     for (const part of parts) {
       const { name, scope } = part
       const root = this.#draft.root(name)
-      // A document's early edits build on each other, with the keys that their items have got.
+      // A document's edits from before its first state build on each other, so keep the draft and
+      // the keys that its items already have.
       const continues = () =>
         this.#model.defaults && isEqual(this.#shown[name], before[name], scope)
       if ((unwritten.includes(name) && !continues()) || !Object.hasOwn(this.#bases, name)) {
@@ -251,7 +257,8 @@ export class MergeWriter {
       const [form, settle] = cell ? this.#prepare(edit, cell, link) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
-      // The page may have more pending edits of a text than its history keeps.
+      // Apply a text edit to the current revision, because the page may have more pending edits
+      // than the history keeps.
       editor.apply(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
       return { sent, settle }
     })
@@ -277,7 +284,8 @@ export class MergeWriter {
     if (isCounting(edit, cell)) return [countEdit(edit.path, cell.value, edit.value)]
     const suggestion = this.#warn && suggestRule(edit, cell)
     if (suggestion) this.#warn?.(suggestion)
-    // A user who types into a field that shows its default has not seen what is stored there.
+    // A user who edits a field while it still shows its default has not seen the stored value, and
+    // must not overwrite it.
     const isBlind = this.#model.defaults && freshness === 'early'
     const safe = isBlind
       ? { ...edit, expects: fingerprint(cell.value) }
@@ -286,7 +294,8 @@ export class MergeWriter {
   }
 
   /**
-   * A difference that no longer fits stands for its whole value, so that the page keeps showing it.
+   * Judges a pending change for the page's prediction. A difference that no longer fits is replaced
+   * by its whole value, so that the page keeps showing that value.
    * @type {(change: Change, state: Slices) => [Change, Draft]}
    */
   predict = (change, state) => {
@@ -309,7 +318,7 @@ export class MergeWriter {
       // A later write of the whole value is pending already.
       if (writing.wholes > 0) return []
       const { path, value } = writing.latest
-      // The user may have undone it, or replaced the object that has it.
+      // The user may have undone the write, or replaced the object that contains the value.
       if (!isEqual(this.#draft.find(path)?.value, value))
         return [typeof value === 'string' ? entry : { ...entry, value }]
       send(this.#apply([writing.latest], { freshness: 'live', isConnected: false }))

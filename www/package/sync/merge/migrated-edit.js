@@ -1,6 +1,6 @@
 // Finds what an edit of an older version means in this one, by comparing the migrated states before
-// and after it. Where `migrate` generates a value (migration-runs.js), existing data keeps its own,
-// and new data takes that of one run.
+// and after it. Where `migrate` generates a value, such as a timestamp (migration-runs.js),
+// existing data keeps its current value, and new data gets the value from the first run.
 import { isEqual } from '../data/scope.js'
 import { isContainer, isSameKind, map } from '../data/values.js'
 import { compareParts } from './compare.js'
@@ -17,7 +17,7 @@ import { Editor } from './operations.js'
 /** @typedef {{ before: MigrationRuns, after: MigrationRuns, original: Edit[] }} OldEdit */
 
 /**
- * What values with the shape of a cell's draft have in its place.
+ * The value at a cell's position in `values`, which must have the same shape as the cell's draft.
  * @type {(values: Slices, cell: Cell) => any}
  */
 const valueAt = (values, cell) => {
@@ -27,8 +27,10 @@ const valueAt = (values, cell) => {
 }
 
 /**
- * A property may be masked on one side only. That is chance if this side has also had the other's
- * value, as with a slow clock. Otherwise it is the edit's effect, as with `done ? Date.now() : null`.
+ * Whether a difference between the masked states comes from the user's edit. A property may be
+ * masked in only one of the two states. If the runs on that state have also produced the other
+ * state's value, the difference is chance, as with a slow clock. Otherwise the edit has caused it,
+ * as with `done ? Date.now() : null`.
  * @type {(edit: Edit, draft: Draft, old: OldEdit) => boolean}
  */
 const isCausedByUser = (edit, draft, { before, after, original }) => {
@@ -37,7 +39,8 @@ const isCausedByUser = (edit, draft, { before, after, original }) => {
   const [old, key] = [valueAt(before.masked, cell), `${cell.key}`]
   if (isSameKind(old, edit.value) && !isEqual(old, cell.value))
     throw new Error('the edit would overwrite a value that `migrate` generates')
-  // An item that has moved is compared with its real values.
+  // A moved item is compared with the draft's real values, so an unchanged mask can look like an
+  // edit.
   if (edit.value === old) return false
   if (edit.value === MASK) return !after.varied.get(key)?.has(old)
   const isChance = old === MASK && before.varied.get(key)?.has(edit.value)
@@ -56,7 +59,7 @@ const unmask = (values, { masked, first, randomIds, derivedIds }) => {
       return map(value, (part, key) => visit(part, masked?.[key], first?.[key]))
     if (masked !== MASK) return value
     if (value === MASK) written.add(first)
-    // The room has another id here than this run.
+    // Existing data has a different generated value here than this run has produced.
     else if (value !== first) existing.add(first).add(value)
     return value === MASK ? first : value
   }
@@ -80,15 +83,15 @@ const idsIn = (edit) => [
 
 /**
  * The values of the synced paths after an edit, and the ids of the items that it changes. Throws if
- * the values cannot be told.
- * @param {Slices} state What was migrated from the state before the edit.
+ * the edit cannot be separated from the values that `migrate` generates.
+ * @param {Slices} state The migrated state before the edit.
  * @param {Part[]} parts
  * @param {OldEdit} old
  */
 export const valuesAfter = (state, parts, old) => {
   const { before, after } = old
-  // `after` has run once already. In this order, a clock that stands still during its runs has the
-  // same time in a run of `before`.
+  // `after` has run once already, so this order puts the runs of `before` between its runs. If the
+  // clock does not tick during the runs of `after`, the runs of `before` see the same time.
   before.repeat()
   after.repeat()
   const draft = new Draft(state, parts)

@@ -8,18 +8,18 @@ import { isContainer, isPlain, isSameKind } from '../data/values.js'
  * @typedef {object} Migration What the runs on all states have in common.
  * @property {(json: string) => Slices} run Returns new values for the synced paths, by name.
  * @property {string[]} idNames
- * @property {number} sameRuns How many runs have repeated their first result. -Infinity once one
- *   has not.
+ * @property {number} sameRuns How many runs have given the same result as the first run on their
+ *   state. It is -Infinity once a run has differed.
  */
 
 export const MASK = '\0'
 /**
- * A state is migrated until so many runs in a row have found no further property that varies. A
- * coin toss is then taken for an edit's effect less than once in a million times.
+ * A state is migrated until this many runs in a row have found no new property that varies. A
+ * random boolean is then mistaken for an edit's effect less than once in a million times.
  */
 const QUIET_RUNS = 10
 const MAX_RUNS = 100
-/** After so many runs without any difference, `migrate` counts as deterministic. */
+/** After this many runs without any difference, `migrate` counts as deterministic. */
 const TRUSTED_RUNS = 50
 
 const unpredictable = () => new Error('`migrate` arranges the data differently each time')
@@ -43,18 +43,24 @@ export class MigrationRuns {
   #migration
   #oldNames
   #quietRuns = 0
-  /** The users' own text has changed places between two runs. */
+  /** Whether a string or id from the old state has been in different places in two runs. */
   #movesText = false
-  /** And every run has had the same text. */
+  /** Whether all runs have had the same strings and ids from the old state, wherever they were. */
   #keepsText = true
   /**
    * The values that have varied, by the name of their property.
    * @type {Map<string, Set<unknown>>}
    */
   varied = new Map()
-  /** The ids in `first` that differ in each run, so that the room has others. */
+  /**
+   * The ids in `first` that vary between runs. The room's own migration has generated different
+   * ones.
+   */
   randomIds = new Set()
-  /** The other ids that the old state lacks. They may depend on an item's position. */
+  /**
+   * The ids of the items in lists to which `migrate` has added ids. They may depend on an item's
+   * position.
+   */
   derivedIds = new Set()
 
   /**
@@ -66,7 +72,7 @@ export class MigrationRuns {
     this.#migration = migration
     this.#oldNames = namesIn(state, migration.idNames)
     this.first = migration.run(this.#json)
-    /** The same, with `MASK` in place of each generated value. */
+    /** A copy of `first`, with `MASK` in place of each generated value. */
     this.masked = JSON.parse(JSON.stringify(this.first))
     this.#maskNewIds(this.masked)
   }

@@ -19,8 +19,8 @@ import { longestOf, pairByUniqueValue, valuesOf } from './unique-values.js'
 /** @import { IdCounter } from './id-counts.js' */
 /** @import { SetEdit } from './operations.js' */
 /**
- * @typedef {{ value: unknown, scope: Scope, list?: Scope, target?: Cell }} Arrival A new value. If it is an item, `target`
- *   is its list, and `list` the scope of that.
+ * @typedef {{ value: unknown, scope: Scope, list?: Scope, target?: Cell }} Arrival A new value. If
+ *   it is a list item, `target` is the list's cell, and `list` is the list's scope.
  */
 
 /**
@@ -58,7 +58,8 @@ const haveSameId = ({ value: old, parent }, { value, scope, list = scope }) =>
   objectId(old, parent?.scope ?? list) === objectId(value, list)
 
 /**
- * An entry of a log that quotes a removed item has other properties.
+ * Whether a removed item may have become this new one. Both must have the same property names,
+ * which rules out a log entry that only quotes the removed item.
  * @type {(cell: Cell, arrival: Arrival) => boolean}
  */
 const mayBecome = ({ value: old }, { value, scope }) =>
@@ -83,7 +84,7 @@ export class Moves {
    */
   taken = new Set()
   /**
-   * The removed items that a new one has something in common with, but too little to be a move.
+   * The removed items that resemble a new item, but not enough to count as a move.
    * @type {Set<Cell>}
    */
   uncertain = new Set()
@@ -96,7 +97,8 @@ export class Moves {
    */
   constructor({ draft, stepwise }, removals, arrivals, countId) {
     const removed = [...removals.keys()]
-    // An item cannot move if an earlier one with its id has left the same list: it has its name.
+    // An item cannot move if an earlier item with the same id has moved out of the same list,
+    // because both would get the same key.
     /** @param {Cell} cell */
     const canMove = (cell) =>
       cell.parent?.isKeyed &&
@@ -169,7 +171,7 @@ export class Moves {
   }
 
   /**
-   * Where an item that is new in a list comes from.
+   * Returns the cell from which a list's new item has moved, if any, and marks that cell as taken.
    * @type {(item: unknown, list: Scope) => Cell | undefined}
    */
   take(item, list) {

@@ -1,8 +1,8 @@
 // Applies the edits of a change, in the order of the log. Edits are stored, so their results must
 // never change.
 //
-// With one order for all, the rules for moves are short: the last move of an item wins, and a move
-// into the item itself is skipped.
+// Because all nodes apply the edits in the same order, the rules for moves are short: the last move
+// of an item wins, and a move into the item itself is skipped.
 import { placesOf, reorder } from '../data/order.js'
 import { isEqual, isWhole, kindOf } from '../data/scope.js'
 import { Cell } from './cell.js'
@@ -17,8 +17,8 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
 /** @import { Path } from './identity.js' */
 /** @import { TextEdit } from './text-history.js' */
 /**
- * @typedef {{ after?: Id, before?: Id }} Place The neighbors of an item. Without `before` it goes
- *   last, and else without `after` first.
+ * @typedef {{ after?: Id, before?: Id }} Place The neighbors of an item. Without `before`, the item
+ *   goes last. With only `before`, it goes first.
  */
 /**
  * @typedef {{
@@ -33,7 +33,7 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  * }} SetEdit
  *   Without `value` it deletes. `expects` is the fingerprint of the value that it may overwrite.
  *   `isNew`: the page has created this list or object, and another page may have done so too.
- *   `isDefault`: it stores what the page has shown in place of a missing value.
+ *   `isDefault`: the edit stores a default that the page has shown in place of a missing value.
  *   `seen` is for the judge: see conflicts.js.
  */
 /**
@@ -51,9 +51,10 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  *   An item that exists already is merged. With `isGuarded`, none of its values is overwritten.
  */
 /**
- * @typedef {{ op: 'move', path: Path, to: Path, value?: Id, expects?: Place } & Place} Move
- *   With `expects`, the item must still be in its list and between those items. A string names its
- *   `value`, because the page may have meant to add another one like it.
+ * @typedef {{ op: 'move', path: Path, to: Path, value?: Id, expects?: Place } & Place} Move With
+ *   `expects`, the item must still be in its list and between those items. The move of a string or
+ *   number includes its `value`. The page may have meant to add an equal item, so the judge reports
+ *   the value if the original is gone.
  */
 /**
  * @typedef {{ op: 'order', path: Path, places: ({ ids: Id[], expects?: Place } & Place)[] }} Order
@@ -65,8 +66,9 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  *   value that has this fingerprint. See delta.js.
  */
 /**
- * @typedef {{ op: 'count', path: Path, from?: number, to?: number }} Count Adds the difference to a
- *   counter. It has both numbers, so that fractions are exact unless there is a race.
+ * @typedef {{ op: 'count', path: Path, from?: number, to?: number }} Count Adds `to - from` to a
+ *   counter. Both numbers are sent, so that the result is exactly `to`, without a rounding error,
+ *   unless somebody else has changed the counter.
  */
 /**
  * @typedef {(SetEdit | Splice | Delta | Count | TextEdit | Add | Move | Order) & { isInferred?: true }} Edit
@@ -88,14 +90,15 @@ const isMergeable = (a, b) =>
 const isText = (cell) => typeof cell.value === 'string' && kindOf(cell.scope) === 'text'
 
 /**
- * An item that has left its list and come back has its name as key.
+ * Finds a list's item by key. An item that has moved out of the list and back has its name
+ * (identity.js) as its key.
  * @type {(list: Cell, key: Id | undefined) => Cell | undefined}
  */
 const itemIn = (list, key) =>
   key === undefined ? undefined : (list.item(key) ?? list.item(nameOf([...list.path, [key]])))
 
 /**
- * The item after which another one goes. Without one, it goes first.
+ * The item after which a new or moved item is inserted, or `undefined` for the start of the list.
  * @type {(list: Cell, place: Place) => Cell | undefined}
  */
 const anchorFor = (list, { after, before }) => {
@@ -118,7 +121,8 @@ const isBetween = (list, item, { after, before }) => {
 }
 
 /**
- * What restores an order, unless the items are reordered again first.
+ * The moves that restore the `old` order. Each has `expects`, so it is skipped if its items have
+ * been reordered again.
  * @type {(list: Cell, items: Cell[], old: Id[]) => Order['places']}
  */
 const placesBack = (list, items, old) =>
@@ -146,8 +150,8 @@ export class Editor {
 
   /**
    * @param {Draft} draft
-   * @param {(inverse: Edit, cell?: Cell) => void} [inverses] Gets what reverts each effect,
-   *   unless somebody else changes the same value first.
+   * @param {(inverse: Edit, cell?: Cell) => void} [inverses] Called with the inverse of each
+   *   effect. An inverse does not overwrite a later change by somebody else.
    */
   constructor(draft, inverses) {
     this.#draft = draft
@@ -247,8 +251,9 @@ export class Editor {
     const fitting = places.flatMap(({ ids, after, before, expects }) => {
       const first = itemIn(list, ids[0])
       if (expects && first && !isBetween(list, first, expects)) return []
-      // If others have come between its neighbors, an item stays beside the one that it has passed.
-      // `reorder` looks at `before` if `after` is an item that moves.
+      // If other items have been inserted between its neighbors, an item stays next to the neighbor
+      // that it was moved past. For a move up, that is `before`. `reorder` uses `before` if `after`
+      // is itself moving, so `after` is set to the item's own key.
       const next = itemIn(list, before)
       const movesUp = first && next && list.isInOrder(next, first)
       const anchor = movesUp && after !== undefined ? first.key : current(after)
@@ -258,7 +263,7 @@ export class Editor {
     const itemsOf = (keys) => keys.flatMap((key) => (key !== undefined && list.item(key)) || [])
     const moving = itemsOf(fitting.flatMap(({ ids }) => ids))
     const anchors = itemsOf(fitting.flatMap(({ after, before }) => [after, before]))
-    // With more neighbors than items that move, this excerpt gives the results of the whole list.
+    // An excerpt with more neighbors than moving items gives the same result as the whole list.
     const old = list.around([...moving, ...anchors], moving.length + 1).map(({ key }) => key)
     const items = itemsOf(reorder(old, fitting))
     if (items.some(({ key }, i) => key !== old[i])) {
@@ -297,7 +302,7 @@ export class Editor {
   }
 
   /**
-   * A cell for a value that is meant for the place of `cell`.
+   * A detached cell for a value that is to be merged into `cell`. It has the same parent and key.
    * @type {(cell: Cell, value: unknown, ids: Ids) => Cell}
    */
   #standIn(cell, value, ids) {
@@ -305,7 +310,8 @@ export class Editor {
   }
 
   /**
-   * Keeps both of two values that pages have created in the same place.
+   * Merges two values that different pages have created at the same path, keeping the contents of
+   * both where possible.
    * @type {(cell: Cell, other: Cell, isGuarded: boolean) => Outcome}
    */
   #merge(cell, other, isGuarded) {
@@ -335,7 +341,8 @@ export class Editor {
   /** @type {(cell: Cell, value: unknown, ids?: Ids) => Outcome} */
   #write(cell, value, ids) {
     const { parent } = cell
-    // An empty text comes back as a new one, just as its first edit has created it.
+    // The inverse restores an empty text without its revision, as it was when its first edit
+    // created it.
     const needsIds = this.#inverses && cell.value !== ''
     const oldIds = needsIds && withoutHistories(cell.ids, cell.value)
     if (value === undefined && parent?.isList) {
@@ -355,7 +362,8 @@ export class Editor {
       ...(!cell.isMissing && { value: cell.value }),
       ...(oldIds && { ids: oldIds }),
     }
-    // No edit of the old text may take the new one for the revision that it has seen.
+    // Overwriting a text raises its revision, so that a late edit of the old text is not applied as
+    // if it were made in the new one.
     const isRevision = typeof value === 'string' && isText(cell)
     cell.set(value, isRevision ? { revision: (cell.ids?.revision ?? 0) + 1 } : ids)
     this.#changed(cell)

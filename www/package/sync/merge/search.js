@@ -1,7 +1,7 @@
 // Finds values in an array that does not change. Most changes look for a few items, and an index
 // takes longer to build than that many searches.
 
-/** After so many searches, an index pays off. */
+/** After this many searches, an index pays off. */
 export const MAX_SEARCHES = 24
 
 export class Search {

@@ -15,13 +15,13 @@ import { canonical } from './identity.js'
  * @typedef {'keyed' | 'slots' | 'exchange' | 'whole'} Comparing
  */
 
-/** A value that a list has so often fills its free slots. */
+/** A value that occurs this often in a list is taken for the filler of its free slots. */
 const MIN_REPEATS = 3
-/** A list of at least so many points is sent whole if this share of them has changed. */
+/** A list of at least this many points is sent whole if at least this share of them has changed. */
 const [MIN_POINTS, MIN_SHARE] = [8, 0.8]
 
 /**
- * Nobody keeps these in a list, except to hold a place.
+ * A `null` or boolean in a list is a sign of slots: its position is all that gives it meaning.
  * @param {unknown} item
  */
 export const isFlag = (item) => item === null || typeof item === 'boolean'
@@ -55,8 +55,9 @@ const isShift = (before, after, changed, scope) => {
 }
 
 /**
- * The items that equal a filler, such as `null`, `''` or `{ piece: null }`, if at least half of the
- * changed places now have it. Each move between two slots leaves one behind.
+ * Looks for a value that fills free slots, such as `null`, `''` or `{ piece: null }`, and returns
+ * the items that equal it. At least half of the changed slots must now have that value, because
+ * each move between two slots leaves one of them free.
  * @type {(after: unknown[], changed: number[], scope: Scope) => unknown[] | undefined}
  */
 const fillersOf = (after, changed, scope) => {

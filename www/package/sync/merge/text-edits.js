@@ -28,8 +28,8 @@ export const setsText = (edit, cell) =>
 export const textEditsIn = (edits = []) => edits.filter((edit) => edit.op === 'text')
 
 /**
- * Names the texts in which a change types, if it does. Such a change otherwise only sets values such as
- * `updatedAt`.
+ * If a change is typing, returns an id for the texts that it edits. Besides text edits, typing may
+ * only set scalars, such as `updatedAt`.
  * @type {(edits: PackedEdit[]) => string | undefined}
  */
 export const typingIn = (edits) => {
@@ -56,7 +56,7 @@ export const insertedBy = ({ steps }) => steps.map(({ insert }) => insert).join(
 export const withoutContext = ({ length, at, remove, insert }) => ({ length, at, remove, insert })
 
 /**
- * An edit of a text as it is now, in the form that is stored.
+ * An edit that is based on the text's current revision, in the form that is stored.
  * @type {(cell: Cell, edit: Pick<TextEdit, 'path' | 'id' | 'steps'>) => TextEdit}
  */
 export const editOfCurrent = (cell, { path, id, steps }) => ({
@@ -69,7 +69,7 @@ export const editOfCurrent = (cell, { path, id, steps }) => ({
 })
 
 /**
- * Reverts the edit that is about to give a cell this text. See also text-undo.js.
+ * The inverse of the edit that is about to change a cell's text to `next`. See also text-undo.js.
  * @type {(cell: Cell, id: string, next: TextHistory) => TextEdit}
  */
 export const invertText = (cell, id, next) => {

@@ -1,8 +1,8 @@
-// What a state keeps to merge the strings of the kind `text`. The reducer runs this file, so it is part
-// of a format.
+// What a state keeps to merge the strings of the kind `text`. The reducer runs this file, so it is
+// part of a format.
 //
-// A text's history (addons/text/spans.js) is in the tree of keys beside the data, so it moves and is
-// deleted with its item.
+// A text's history (addons/text/spans.js) is in the tree of keys beside the data, so it moves and
+// is deleted with its item.
 import { revise, splice, toSharedText, withHistory } from '../../addons/text/spans.js'
 import { isPlain, map, own } from '../data/values.js'
 
@@ -13,8 +13,8 @@ import { isPlain, map, own } from '../data/values.js'
 /** @import { Draft } from './draft.js' */
 /** @import { Path } from './identity.js' */
 /**
- * @typedef {{ revision: number, history?: string, clock?: number }} TextIds What a text has in the tree
- *   of keys. `clock` is that of its last edit.
+ * @typedef {{ revision: number, history?: string, clock?: number }} TextIds A text's entry in the
+ *   tree of keys. `clock` is the value of `TextTotals.clock` at the text's last edit.
  */
 /**
  * @typedef {{ clock: number, size: number }} TextTotals The number of text edits in a state, and an
@@ -26,7 +26,8 @@ import { isPlain, map, own } from '../data/values.js'
  * @property {number} at
  * @property {string} remove
  * @property {string} insert
- * @property {string} [before] With `after`, the text around it.
+ * @property {string} [before] The characters before the replaced range. `after` has the characters
+ *   after it.
  * @property {string} [after]
  */
 /**
@@ -38,14 +39,14 @@ import { isPlain, map, own } from '../data/values.js'
  *   expects?: string,
  *   base?: string,
  *   unless?: string,
- * }} TextEdit Changes a text as its author saw it. The optional fields, also those of its steps, are
- *   for the judge: `base` is the author's text, and `expects` its fingerprint. The edit does nothing
- *   to a text with the fingerprint `unless`.
+ * }} TextEdit Changes a text as its author saw it. The optional fields of the edit and of its steps
+ *   are for the judge: `base` is the author's text, and `expects` its fingerprint. The edit does
+ *   nothing to a text with the fingerprint `unless`.
  */
 
-/** All histories of a state have at most so many characters. */
+/** The maximum number of characters in all histories of a state together. */
 const MAX_SIZE = 128_000
-/** Stands for the JSON around each history. */
+/** An allowance for the JSON around each history, in characters. */
 const OVERHEAD = 30
 
 /** @param {Rules} rules */
@@ -87,8 +88,8 @@ const textsIn = (cell) =>
   cell.isList || cell.isObject ? cell.childrenWithIds.flatMap(textsIn) : [cell]
 
 /**
- * Keeps the histories that were edited last, and returns their size. It frees half of the limit, so
- * that few edits have to visit all texts.
+ * Keeps only the most recently edited histories, and returns their total size. It frees half of the
+ * limit, so that few edits have to visit all texts.
  * @param {Draft} draft
  */
 const evict = (draft) => {
@@ -111,8 +112,8 @@ export const storeText = (draft, cell, next) => {
 }
 
 /**
- * The keys of a value with only the revisions of its texts. An undo brings back no history, because a
- * page could forge one.
+ * A value's stored keys, with each text's history reduced to its revision. An undo does not restore
+ * histories, because a page could forge one.
  * @type {(ids: Ids, value: any) => Ids}
  */
 export const withoutHistories = (ids, value) => {
@@ -124,7 +125,8 @@ export const withoutHistories = (ids, value) => {
 }
 
 /**
- * Leaves nothing of the kind `text` in a value's keys, once no rule has that kind.
+ * Removes all text histories and revisions from a value's stored keys. Called once no rule has the
+ * kind `text`.
  * @param {Cell} root
  */
 export const forgetTexts = (root) => {

@@ -9,9 +9,9 @@ import { canBeText, historyOf, textAfter } from './text-history.js'
 /** @import { Cell } from './cell.js' */
 /** @import { TextEdit, TextStep } from './text-history.js' */
 
-/** Each step visits the whole history. */
+/** Limits the cost of an edit, because each step visits the whole history. */
 const MAX_STEPS = 2000
-/** An estimate deletes only where so many characters on each side are the same. */
+/** An estimated edit deletes text only if this many characters match on each side. */
 const MIN_CONTEXT = 8
 /** Stands for a character that has been deleted, which the history does not keep. */
 const DELETED = '\0'
@@ -40,8 +40,8 @@ export const isTextEdit = ({ id, revision, seen, steps, base = '' }) =>
 const withContext = (step) => ({ ...step, before: step.before ?? '', after: step.after ?? '' })
 
 /**
- * Whether the history has the text that an edit's author saw. The revision and length alone may be those
- * of another text, such as a default or a card that was created again.
+ * Whether the history has the text that an edit's author saw. The revision and length alone could
+ * also match a different text, such as a default or a card that was created again.
  * @type {(cell: Cell, edit: TextEdit) => boolean}
  */
 const hasBaseline = (cell, edit) => {
@@ -68,7 +68,8 @@ const placeByContext = (text, steps) =>
   steps.map((step) => {
     const [at, isFound] = match(text, step)
     const found = stepIn(text, at, at + step.remove.length, step.insert)
-    // The user may have deleted a character that was rejected, beside one that looks the same.
+    // The user may have deleted a character whose insertion was rejected. Check the context, so
+    // that an equal character beside it is not deleted instead.
     const isSure =
       isFound &&
       found.before.endsWith(step.before.slice(-MIN_CONTEXT)) &&

@@ -1,5 +1,5 @@
-// Rewrites the inverses of a user's text edits for the current text. An inverse as it was recorded fits
-// only while the state's history reaches back to it, or if nobody else has edited the text.
+// Rewrites the inverses of a user's text edits for the current text. An inverse as it was recorded
+// fits only while the state's history reaches back to it, or if nobody else has edited the text.
 import { EditLog } from '../../addons/text/edit-log.js'
 import { previousId } from '../../addons/text/edits.js'
 import { groupBy } from '../data/values.js'
@@ -14,7 +14,7 @@ import { baselineAt } from './text-writer.js'
 /** @import { PackedEdit } from './operations.js' */
 /** @import { TextEdit } from './text-history.js' */
 
-/** A page has logs for so many of the texts that it has edited last. */
+/** A page keeps logs for this many of the texts that it has edited most recently. */
 const MAX_LOGS = 200
 
 /** @param {PackedEdit[]} edits */
@@ -43,7 +43,7 @@ export class TextUndo {
       if (!cell) continue
       const log = this.#logs.get(name)?.until(historyOf(old)) ?? new EditLog(historyOf(old))
       if (isOwn) this.#logs.delete(name)
-      // An undo of the first key also removes the string, with its history.
+      // Undoing the first keystroke also removes the string, with its history.
       const next = typeof cell.value !== 'string' && old && textAfter(old, edit)
       this.#keep(name, log.until(next || historyOf(cell)))
     }
@@ -57,9 +57,10 @@ export class TextUndo {
   }
 
   /**
-   * Yields the edits of undos in turn, in which the first edit of a text stands for all of them.
+   * Yields the edits of each undo in turn. Where possible, all inverses for one text are joined
+   * into a single edit, which takes the place of the first.
    * @param {PackedEdit[][]} undos
-   * @param {() => Slices} state Returns the state after those that were yielded.
+   * @param {() => Slices} state Returns the state after the edits that have been yielded so far.
    */
   *rebase(undos, state) {
     const inverses = byText(undos.flat())
@@ -91,8 +92,8 @@ export class TextUndo {
     const result = log.until(history).without(edits)
     if (!result) return undefined
 
-    // An undo is named after its first key and a redo after its last, so that a field can restore the
-    // selection of that moment.
+    // An undo derives its id from the first keystroke that it reverts, and a redo from the last, so
+    // that a bound field can restore the selection of that moment.
     const [other = last.id] = log.reversed.get(previousId(last.id)) ?? []
     const id = `${other.split('.')[0]}.${last.id.split('.')[1]}`
     log.reversed.set(id, new Set(edits.keys()))

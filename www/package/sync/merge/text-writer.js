@@ -16,8 +16,8 @@ import { historyOf } from './text-history.js'
 /** @import { Edit, PackedEdit } from './operations.js' */
 /** @typedef {(cell: Cell, to: string) => { id: string, ranges: Range[] }} Describe */
 /**
- * @typedef {{ from: string, to: string, ranges: Range[] }} Input What a bound field knows of an edit.
- *   Two strings alone do not tell which of two equal characters is new.
+ * @typedef {{ from: string, to: string, ranges: Range[] }} Input What a bound field knows of an
+ *   edit. Two strings alone do not tell which of two equal characters is new.
  */
 
 /** @type {(cell: Cell, committed?: Slices) => Baseline} */
@@ -34,8 +34,8 @@ export const newEdit = (input) => (cell, to) => {
 }
 
 /**
- * A fold reads its ranges from the history in `result`. It keeps the id of the earlier edit, by which a
- * bound field knows it.
+ * Describes the text edit of a folded change. The ranges come from the history in `result`. The
+ * edit keeps the id of the earlier edit, because a bound field knows it by that id.
  * @type {(earlier: PackedEdit[], result: Draft) => Describe}
  */
 export const foldedEdit = (earlier, result) => (cell, to) => {
@@ -55,8 +55,8 @@ export const foldedEdit = (earlier, result) => (cell, to) => {
  */
 export const withTextEdits = (edits, draft, link, describe) => {
   const { committed, freshness, isConnected, maxBytes = Infinity } = link
-  // Offline, others may edit more than the history keeps, and the judge then needs the author's text.
-  // A character has up to three bytes, and each pending edit may have a copy.
+  // Offline, others may edit more than the history keeps, and the judge then needs the author's
+  // text. A character has up to three bytes, and each pending edit may have a copy.
   let room = isConnected ? 0 : (link.maxBytes ?? 0) / 4 / 3
   return edits.map((edit) => {
     const cell = edit.op === 'set' && draft.find(edit.path)
@@ -64,7 +64,8 @@ export const withTextEdits = (edits, draft, link, describe) => {
     const [from, baseline] = [cell.value ?? '', baselineAt(cell, committed)]
     const { id, ranges } = describe(cell, edit.value)
     const [steps, expects] = [stepsOf(from, edit.value, ranges), fingerprint(from)]
-    // The steps have the deleted text too, so the new value alone may still fit.
+    // The steps also contain the deleted text. If they are too large, send a guarded `set`, because
+    // the new value alone may still fit.
     if (jsonBytes(steps) > maxBytes * 0.7) return { ...edit, expects }
     room -= from.length * (baseline.seen.length + 1)
     return {
@@ -74,7 +75,8 @@ export const withTextEdits = (edits, draft, link, describe) => {
       ...baseline,
       steps,
       expects,
-      // An app may set the same value whenever a page opens.
+      // An app may set the same value whenever a page opens. `unless` keeps that text from being
+      // inserted twice.
       ...(freshness === 'early' && { unless: fingerprint(edit.value) }),
       ...(room > 0 && { base: from }),
     }

@@ -21,10 +21,13 @@ import { valuesOf } from './unique-values.js'
 /** @import { Id, Scope } from '../data/scope.js' */
 /**
  * @typedef {{ value: unknown, isContained: boolean, dropped: Dropped[] }} Union The combined value,
- *   and whether the shared one has everything of the device's already.
+ *   and whether the shared value already contains all of the device's data.
  */
 
-/** For a device whose initial state may be its data. Empty values then count as the defaults. */
+/**
+ * Passed in place of the defaults if the device's initial state may contain the user's data. Empty
+ * values then count as defaults.
+ */
 export const UNKNOWN_DEFAULTS = Symbol('unknown defaults')
 
 /** @type {(value: unknown, initial: unknown, scope: Scope) => boolean} */
@@ -57,12 +60,14 @@ const assemble = (shared, parts) => {
 }
 
 /**
- * Whether two versions of a row of the initial state are still one row. Each side may also have
- * replaced an example, or filled in a blank row, and then both must stay.
+ * Whether the shared version and the device's version of a row of the initial state should merge
+ * into one row. Each side may instead have replaced an example, or filled in a blank row, and then
+ * both rows must stay.
  * @param {unknown} initial
  * @param {unknown[]} versions
  * @param {Dropped[]} dropped What merging them would lose.
- * @param {boolean} isFixed Nobody has changed the length of their list, which has several rows.
+ * @param {boolean} isFixed Whether the list has several rows, and neither side has changed its
+ *   length.
  */
 const isOneRow = (initial, versions, dropped, isFixed) => {
   if (isFixed) return dropped.length === 0 || !isEmpty(initial)
@@ -137,8 +142,9 @@ const uniteLists = (shared, mine, initial, scope) => {
 }
 
 /**
- * A value that is still the default counts as missing on either side. If both have another, the
- * shared one stays, and mine is in `dropped`.
+ * Adds the device's value `mine` to the `shared` one. On either side, a value that still equals the
+ * default counts as missing. If the two sides conflict, the shared value stays, and the device's
+ * value is listed in `dropped`.
  * @type {(shared: any, mine: any, initial: any, scope: Scope) => Union}
  */
 export const union = (shared, mine, initial, scope) => {

@@ -40,8 +40,8 @@ const ownersOf = (items) => {
 }
 
 /**
- * The indexes of each old and new item that share unique values with each other, and with nothing
- * else. Each item is given as its `valuesOf`.
+ * Pairs an old and a new item if they share a unique value with each other, and with no other item.
+ * Each item is given as its `valuesOf`. Returns the indexes of the pairs.
  * @param {Set<string>[]} old
  * @param {Set<string>[]} now
  * @param {Set<string>[]} others The remaining items of the list.
@@ -62,8 +62,8 @@ export const pairByUniqueValue = (old, now, others) => {
 }
 
 /**
- * Like `pairByUniqueValue`, without the values that stay at their index, such as the label "Step 2".
- * Returns nothing unless that pairs all items of the shorter side.
+ * Like `pairByUniqueValue`, without the values that stay at their index, such as the label "Step
+ * 2". Returns nothing unless that pairs all items of the shorter side.
  * @type {(...items: Parameters<typeof pairByUniqueValue>) => ReturnType<typeof pairByUniqueValue> | undefined}
  */
 export const pairShifted = (old, now, others) => {

@@ -1,5 +1,6 @@
-// The methods of a document. A method sees the app's state and returns the keys that change. The judge
-// turns those into an ordinary change, so the reducer, the log and older pages need no method.
+// The methods of a document. A method sees the app's state and returns the keys that change. The
+// judge turns the result into an ordinary change, so the reducer, the log and older pages do not
+// need the method's code.
 import { rangesBetween } from '../../addons/text/ranges.js'
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
@@ -32,7 +33,8 @@ import { repairRoot } from './judge.js'
 const ANONYMOUS = 'anonymous'
 
 /**
- * The claims of each admission. A document's status reads them after every edit.
+ * Caches the decoded token claims of each admission, because a document's status reads them after
+ * every edit.
  * @type {WeakMap<Admission, Record<string, unknown>>}
  */
 const decoded = new WeakMap()
@@ -44,7 +46,8 @@ const admittedClaims = (admission) => {
 }
 
 /**
- * The user of a page. Until the room has let it in, that is the browser's last user, if any.
+ * The id of a page's user. Until the room has admitted the page, this is the browser's last user,
+ * if any.
  * @type {(node: AnyNode) => string | null}
  */
 export const userOf = (node) => {
@@ -65,7 +68,8 @@ export const withUser = (performer, presumed) => ({
 const frozen = (value) => (isContainer(value) ? Object.freeze(map(value, frozen)) : value)
 
 /**
- * The state with its defaults. Those are frozen like the rest, because all rooms share them.
+ * Adds the missing defaults to a state. They are frozen like the rest of the state, because all
+ * rooms share the same default objects.
  * @type {(model: Model, state: Slices) => Slices}
  */
 const complete = ({ defaults = [] }, state) =>
@@ -81,7 +85,8 @@ const complete = ({ defaults = [] }, state) =>
  * @type {(node: Judge, model: Model, provisional: Slices) => Judge}
  */
 const thisFor = (node, model, provisional) => {
-  // A new one, because a method may mutate a Map or Set that it has made.
+  // Each call gets a new converter. A converter caches the Maps and Sets that it creates, and a
+  // method may mutate them.
   const converter = new Converter(model.parts)
   /** @param {Slices} state */
   const read = ({ doc }) => converter.fromJson({ doc: Object.freeze({ ...doc }) }).doc
@@ -100,7 +105,9 @@ const thisFor = (node, model, provisional) => {
 }
 
 /**
- * The edit of a text has the same id in the page's prediction, on which the user may go on typing.
+ * Shortens an edit of a text or a long value to a difference. A text edit derives its id from
+ * `seed`, so that the page's prediction has the same id: the user may go on typing on top of that
+ * prediction.
  * @type {(edit: Edit, cell: Cell, seed: string) => Edit}
  */
 const asDifference = (edit, cell, seed) => {
@@ -111,8 +118,8 @@ const asDifference = (edit, cell, seed) => {
 }
 
 /**
- * The edits that give a state these values. Text that grows, such as a streamed answer, is not stored
- * again with each of them.
+ * Returns the edits that apply `changes` to `state`. They contain only differences, so a growing
+ * text, such as a streamed answer, is not stored whole each time.
  * @type {(model: Model, state: Slices, changes: Slices, seed: string) => Edit[]}
  */
 const editsFor = (model, state, changes, seed) => {
@@ -126,7 +133,8 @@ const editsFor = (model, state, changes, seed) => {
     editor.apply(edit)
     return short
   })
-  // A page can give existing items the keys that these edits would use. The result must still be exact.
+  // A page can give existing items the keys that these edits use for new ones, and then the edits
+  // have a wrong result. So any top-level key that still differs is set whole.
   const { scope } = draft.root('doc')
   const left = pathsOf(editsTo(draft.state, model.parts, after, seed))
   for (const key of new Set(left.map(([, key]) => `${key}`))) {
@@ -156,7 +164,7 @@ const judgeMethod = (node, model, name, run) => {
   if (edits.length === 0) return undefined
   const defaults = neededDefaults(model.defaults ?? [], edits, stored)
   const first = defaults.map((it) => ({ op: 'set', ...it, isDefault: true }))
-  // The judge copies no `method` from a page's change, so that field can be trusted.
+  // The judge never copies `method` from a page's change, so that field can be trusted.
   return {
     type: CHANGE,
     label: name,
@@ -166,9 +174,10 @@ const judgeMethod = (node, model, name, run) => {
 }
 
 /**
- * The node's methods for those of a document.
+ * Wraps a document's methods as methods of its node.
  * @param {Model} model
- * @param {() => Record<string, Callback> | undefined} current Hot reloading replaces them.
+ * @param {() => Record<string, Callback> | undefined} current Returns the latest methods, which hot
+ *   reloading may replace.
  * @returns {Record<string, Callback>}
  */
 export const nodeMethods = (model, current) => {
@@ -190,7 +199,7 @@ export const nodeMethods = (model, current) => {
 }
 
 /**
- * Keeps all changes but those of methods away from the keys in `methodsOnly`.
+ * Returns the guard for `methodsOnly`, which lets only methods change the listed keys.
  * @type {(model: Model, keys: () => readonly string[]) => NonNullable<Model['guard']>}
  */
 export const guardKeys = (model, keys) => ({
@@ -206,7 +215,7 @@ export const guardKeys = (model, keys) => ({
   check(state, after) {
     if (keys().length === 0) return
     const [old, next] = [state, after()].map((it) => withDefaults(it, model.defaults).doc)
-    // As JSON, because a method may rely on the order of an object's keys.
+    // Compared as JSON, because a method may rely on the order of an object's keys.
     /** @type {(a: unknown, b: unknown) => boolean} */
     const differ = (a, b) => a !== b && JSON.stringify(a) !== JSON.stringify(b)
     const key = keys().find((key) => differ(own(old, key), own(next, key)))

@@ -1,4 +1,5 @@
-// A document of `createShared` as a store with one synced path. The app sees only what is inside.
+// Models a document of `createShared` as a store with the single synced path `doc`. The app sees
+// only the contents of `doc`.
 import { describe, invalid } from '../../common/options.js'
 import { internalsOf } from '../../common/source.js'
 import { inAppTerms } from '../data/change.js'
@@ -17,7 +18,8 @@ import { nodeOptions } from './node-options.js'
 /** @import { Model, StoreOptions } from './node-options.js' */
 
 /**
- * Moves the paths of `local` or `merge` into the document. Anything invalid stays, and is reported.
+ * Prefixes the paths of `local` or `merge` with `doc.`. An invalid option is returned unchanged,
+ * and is reported later.
  * @type {(option: any) => any}
  */
 const inDocument = (option) => {
@@ -27,7 +29,8 @@ const inDocument = (option) => {
 }
 
 /**
- * A rule for a path inside a key would protect nothing.
+ * Returns the option `methodsOnly`. Throws for a nested path such as `cards.votes`, which would
+ * protect nothing: the guard checks only top-level keys.
  * @type {(rules: DocumentRules<any>) => readonly string[]}
  */
 const methodsOnlyOf = ({ methodsOnly = [], initial }) => {
@@ -52,13 +55,15 @@ export const storedDefaults = ({ parts }, defaults, converter = new Converter(pa
   })
 
 /**
- * @param {() => DocumentRules<any>} rules Read for each call, so that hot reloading replaces them.
+ * @param {() => DocumentRules<any>} rules Called on each use, so that hot reloading can replace the
+ *   rules.
  * @param {() => Defaults} defaults
  * @returns {[Model, Pick<StoreOptions, 'methods' | 'validate' | 'migrate'>]}
  */
 export const documentModel = (rules, defaults) => {
   const { merge, local, validate, migrate } = rules()
-  // No data has the key `META`, so an `id` at the top is a value like any other.
+  // The rule for `doc` names `META` as the document's id. No data has that key, so a top-level `id`
+  // is an ordinary value, and changing it does not replace the whole document.
   const all = { ...inDocument(rulesOf(merge)), doc: META }
   /** @type {Model} */
   const model = {
@@ -98,8 +103,8 @@ export const documentModel = (rules, defaults) => {
 }
 
 /**
- * Replaces a server's option `shared` with the methods and the reducer that it stands for. The server's
- * own methods are added, and replace those of the same name.
+ * Replaces a server's option `shared` with the methods and the reducer that it stands for. The
+ * server's own methods are added, and replace those of the same name.
  * @type {<Options>(options: Options, warn?: (message: string) => void) => Options}
  */
 export const expandShared = (options, warn) => {

@@ -1,5 +1,5 @@
-// Finds the likely mistakes in a document's options and values. They are only warnings, because apps
-// of earlier releases run with them.
+// Finds the likely mistakes in a document's options and values. They are only warnings, because
+// apps that were written for earlier releases must keep running.
 import { isCollection } from '../../common/is-collection.js'
 import { NODE_OPTIONS, describe } from '../../common/options.js'
 import { KINDS } from '../data/parts.js'
@@ -44,7 +44,7 @@ const distance = (a, b) => {
 }
 
 /**
- * The most similar name, apart from case, if it has at most so many differences.
+ * The name that is most similar to `word`, ignoring case, if its distance is at most `most`.
  * @type {(word: string, names: string[], most: number) => string | undefined}
  */
 const closest = (word, names, most) =>
@@ -79,8 +79,8 @@ const partsOf = (value) => {
 const toleranceFor = (key) => (key.length > 3 && !/\d/.test(key) ? 1 : 0)
 
 /**
- * Follows a path through `initial`, and corrects the steps that cannot be meant. A key that is only
- * missing is no mistake: it may have no default, or belong to an attached store.
+ * Follows a path through `initial`, and corrects mistyped keys and a missing `*` for a list. A key
+ * that is merely missing is not a mistake: it may have no default, or belong to an attached store.
  * @type {(steps: string[], value: any) => { steps: string[], value: unknown }}
  */
 const follow = ([step, ...rest], value) => {
@@ -104,14 +104,15 @@ const resolvePath = (name, initial) => {
 }
 
 /**
- * The kind that a rule in the form of a string was probably meant to be.
+ * The kind that the app probably meant by a string rule, such as `{ kind: 'counter' }` for
+ * `'counter'`. A string rule is read as the name of an id.
  * @type {(rule: string, value: unknown) => string | undefined}
  */
 const kindMeant = (rule, value) => {
   const records = Array.isArray(value) ? value : [value]
   if (records.some((record) => own(record, rule) !== undefined)) return undefined
   const kind = closest(rule, KINDS, value === undefined || isContainer(value) ? 0 : 2)
-  // The items of a list may well be identified by a `date`.
+  // In a list, `date`, `map` or `text` may really be the name of the items' id.
   const mayBeList = value === undefined || Array.isArray(value)
   return mayBeList && ['date', 'map', 'text'].includes(kind ?? '') ? undefined : kind
 }
@@ -157,7 +158,8 @@ const EXPECTED = {
 }
 
 /**
- * Returns a function that warns of values that their rules cannot merge. It visits each object once.
+ * Returns a function that warns of values that their rules cannot merge. It visits each object
+ * once.
  * @param {(message: string, topic: string) => void} warn
  */
 export const valueChecker = (warn) => {

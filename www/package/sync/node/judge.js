@@ -1,4 +1,5 @@
-// The `dispatch` method of a store's node. A page decides what it sends, so the judge checks again.
+// The `dispatch` method of a store's node. A page can send anything, so the judge checks each
+// action and change again.
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { CHANGE } from '../data/change.js'
@@ -21,8 +22,8 @@ import { convertChange } from './old-patches.js'
  */
 
 /**
- * The node's own objects. The public method would make a frozen copy first. A method on a server has
- * no host, but the state under a symbol.
+ * The node's provisional state, without the frozen copy that `getProvisionalState()` makes. On a
+ * server, a method's `this` has no host, and has the state under a symbol instead.
  * @param {AnyNode} node
  * @returns {any}
  */
@@ -33,7 +34,8 @@ export const provisionalOf = (node) => {
 }
 
 /**
- * Returns what a method returns to reject, if `validate` has refused.
+ * Converts the result of `validate` into the value that the method returns to reject the action.
+ * Returns `false` if `validate` has accepted the action.
  * @type {(verdict: any, name: string) => unknown}
  */
 const refusal = (verdict, name) => {
@@ -121,7 +123,7 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
     if (old && old.dropped) change.dropped = old.dropped
     /** @type {Slices | undefined} */
     let after
-    // What is checked must be the reducer's own result, and not that of the judge's draft.
+    // `validate` and the guard must see the reducer's own result, not the judge's draft.
     return { change, names: draft.names, after: () => (after ??= applyEdits(state, change.edits)) }
   }
 

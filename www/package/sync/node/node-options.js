@@ -3,12 +3,12 @@
 // The state has its bookkeeping under `META`:
 // - `keys` and `sync`: the slices and paths that this version of the app shares. `sync` is absent
 //   if it is empty.
-// - `merge`: replaces `sync` with the option `merge` (merge/draft.js). Releases that lack the
-//   option therefore refuse the state.
-// - `unused`: those that nobody has written yet. Only these can be loaded or imported. Such a path
-//   has no value.
+// - `merge`: the bookkeeping of the option `merge` (merge/draft.js). It replaces `sync`, so
+//   releases without that option refuse the state.
+// - `unused`: the slices and paths that nobody has written yet. Only these can be loaded or
+//   imported. Such a path has no value.
 // - `missed`: old actions that a migration could not reduce, because their slice is no longer
-//   shared. They wait for its return.
+//   shared. They are reduced if a later version shares the slice again.
 import { withTraits } from '../../common/builtin.js'
 import { withoutCopy } from '../../common/listeners.js'
 import { CHANGE } from '../data/change.js'
@@ -33,9 +33,9 @@ import { createJudge } from './judge.js'
 /**
  * @typedef {object} Model
  * @property {string[]} keys The slices that are shared by actions.
- * @property {import('../data/parts.js').Part[]} parts Those slices, and the paths that are shared by
- *   changes.
- * @property {Rules} [merge] The rules of that option, if it is on.
+ * @property {import('../data/parts.js').Part[]} parts Those slices, and the paths that are shared
+ *   by changes.
+ * @property {Rules} [merge] The rules of the option `merge`, if it is on.
  * @property {Slices} initial The first value of each slice.
  * @property {(slices: Slices, action: Action) => Slices} reduce Returns the slices that may have
  *   changed.
@@ -49,20 +49,23 @@ import { createJudge } from './judge.js'
  * @property {(state: Slices, action: Action, encoded: Action) => Action[]} [missed] The value of
  *   `missed` after an action.
  * @property {(action: Action) => Action} encode Prepares an action for JSON.
- * @property {import('../data/defaults.js').Defaults} [defaults] What the page shows for missing
- *   values. Such a page sends no first values.
- * @property {{ name: string, read(value: Slices): Slices }} [root] The app knows only what is inside
- *   this path, which starts as an empty object. `read` adds the defaults.
+ * @property {import('../data/defaults.js').Defaults} [defaults] A document's defaults, which the
+ *   page shows in place of missing values. A page with defaults sends no first values
+ *   (first-values.js).
+ * @property {{ name: string, read(value: Slices): Slices }} [root] Set for a document. The app sees
+ *   only the contents of the path `name`, which starts as an empty object. `read` adds the
+ *   defaults.
  * @property {{
  *   admit(change: Action): Action,
  *   check(state: Slices, after: () => Slices): void,
- * }} [guard] `admit` gives a page's change the judge's own defaults. `check` may throw to reject it.
+ * }} [guard] Enforces `methodsOnly`. For the guarded keys, `admit` replaces the defaults in a
+ *   page's change with the judge's own. `check` throws to reject a change.
  */
 
 /** @typedef {NodeOptions<any> & SharingOptions<any>} StoreOptions */
 
 /**
- * An action from the log, as the app knows it. A change is JSON already.
+ * Decodes an action from the log. A change is plain JSON, and needs no decoding.
  * @type {(encoded: any) => any}
  */
 export const decodeAction = (encoded) => (encoded?.type === CHANGE ? encoded : decode(encoded))
@@ -74,7 +77,8 @@ export const isChange = (action) => action?.type === CHANGE
 const hasEdits = (action) => isChange(action) && Array.isArray(action.edits)
 
 /**
- * Applies a change. The state has all the rules for that, so it needs no options of the app.
+ * Applies a change. The merge rules are stored in the state, so this needs none of the app's
+ * options.
  * @type {(state: Slices, change: any) => Slices}
  */
 export const reduceChange = (state, change) => {
@@ -126,8 +130,9 @@ export const invertSync = /* @__PURE__ */ withTraits(/* @__PURE__ */ withoutCopy
  *   texts?: unknown,
  *   ready?: () => Promise<void>,
  *   changeMigrator?: (model: Model, migrate: any, reduce: any) => unknown,
- * }} page What a store adds. `defaults` returns the app's whole state before any action. A
- *   server has that in `constants` too, because it cannot have come from a user's storage.
+ * }} page What the store provides. `defaults` returns the app's whole state before any action. Only
+ *   a server also passes that state as `constants`, because in a page it may have come from the
+ *   user's storage.
  * @returns {Options<any, any>}
  */
 export const nodeOptions = (model, { validate, allowImport, migrate, ...options }, page) => {
@@ -170,7 +175,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
   }
 
   /**
-   * A state of this version. `old` is the one that it was migrated from.
+   * Adds the missing slices and this version's bookkeeping to a first or migrated state. `old` is
+   * the state before the migration.
    * @type {(given: Slices, old?: Slices) => Slices}
    */
   const complete = (given, old) => {
@@ -227,7 +233,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
      */
     migrate(state, from) {
       const slices = setIn(state, [META], undefined)
-      // `migrate` may mutate, and the keys of items are found by comparing.
+      // `migrate` may mutate its argument, and `adopt` needs the old state intact to match list
+      // items with their keys.
       const given = migrate && state[META]?.merge ? clone(slices) : slices
       return complete(setIn(migrate?.(given, from) ?? given, [META], undefined), state)
     },
@@ -252,7 +259,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
         return complete(pick(slices, written), { [META]: { missed: meta?.missed } })
       },
       isChange,
-      // The core tries to migrate first only if an action between the changes needs that.
+      // Throws if an older version's change would be applied to a state that is already migrated.
+      // The core tries that order only if an action between the changes needs it.
       /**
        * @param {Action} action
        * @param {boolean} isMigrated
@@ -262,8 +270,8 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
         if (changesState && isMigrated && action.type === CHANGE)
           throw new Error('a change of an older version needs the state of that version')
       },
-      // With other reducers this node would replay the log to another state, and could make that
-      // the cluster's.
+      // Refuses a state that was stored with other shared parts or merge rules. This node would
+      // replay the log to a different state, which could then spread to the whole cluster.
       /** @param {Slices} state */
       load(state) {
         const { keys: storedKeys, sync: storedSync, merge } = state[META] ?? {}

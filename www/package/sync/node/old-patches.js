@@ -11,7 +11,7 @@ import { fitChange } from '../patches/patch-fit.js'
 /** @import { Patch } from '../patches/patch.js' */
 
 /**
- * Changes each list that a patch edits by id.
+ * Maps each list that a patch edits by id through `change`.
  * @type {(
  *   value: any,
  *   patch: Patch | undefined,
@@ -37,8 +37,8 @@ const mapLists = (value, patch, scope, change) => {
 }
 
 /**
- * A patch applies only to a list whose items all have their own id. Pages with `merge` may have
- * added others since, so each of those gets a stand-in.
+ * A patch applies only to a list whose items all have unique ids. Pages with `merge` may have added
+ * items without one, so each such item is wrapped in an object with a temporary id.
  * @type {(list: any[], scope: Scope) => any[]}
  */
 const wrapItems = (list, scope) => {
@@ -54,11 +54,13 @@ const unwrapItems = (list) =>
   list.map((item) => (isPlain(item) && META in item ? item[META] : item))
 
 /**
- * The edits that have the effect of a change with patches, and what of that no longer fits.
+ * Converts a change with patches into edits. `dropped` lists the parts that no longer fit the
+ * state.
  * @param {any} action
  * @param {Slices} state
  * @param {Part[]} parts
- * @param {string} seed The same for the page's prediction and for the judge.
+ * @param {string} seed Determines the keys of new items. It must be the same in the page's
+ *   prediction and in the judge.
  */
 export const convertChange = (action, state, parts, seed) => {
   const { label, changes } = checkChange(action, parts)

@@ -42,7 +42,8 @@ export const applyChange = (state, { changes, isLoad, isEarly }, unwritten) =>
   }, state)
 
 /**
- * A change as a judge may commit it. Throws if it reaches outside `sync`.
+ * Validates a page's change, and returns only the fields that the judge may commit. Throws if the
+ * change reaches outside `sync`.
  * @type {(action: any, parts: Part[]) => Change}
  */
 export const checkChange = ({ label, changes, isLoad, isEarly }, parts) => {
@@ -74,7 +75,8 @@ const patchesBetween = (names, from, to, observer) =>
   })
 
 /**
- * What a change to these paths has really changed, whatever the page claims.
+ * The paths that differ between two states. They are computed, because a page's change could claim
+ * anything.
  * @type {(names: string[], before: unknown, after: unknown) => string[][]}
  */
 export const pathsBetween = (names, before, after) =>
@@ -83,7 +85,7 @@ export const pathsBetween = (names, before, after) =>
   )
 
 /**
- * The change that reverts one. It is rejected if somebody else has changed one of the values since.
+ * The inverse of a change. It is rejected if somebody else has changed one of the values since.
  * @type {(change: Change, before: Record<string, any>) => Change | undefined}
  */
 export const invertChange = (change, before) => {

@@ -1,7 +1,8 @@
-// Takes out of a change with patches what no longer fits the judge's state, so that it is reported.
+// Removes the parts of a change with patches that no longer fit the judge's state, and lists them
+// as dropped.
 //
-// `applyPatch` would skip such parts silently or apply them to another record, and it cannot change:
-// older releases reduce the same log.
+// `applyPatch` would skip such parts silently or apply them to another record, and it cannot
+// change: older releases reduce the same log.
 import { fail } from '../../common/errors.js'
 import { UNDO } from '../data/change.js'
 import { enter, isEqual, pathOf, scopeAt } from '../data/scope.js'
@@ -61,7 +62,7 @@ class Fitting {
       const isOverwrite = expects && !isEqual(current, expects[0]) && !isEqual(current, value)
       return isOverwrite && !this.#isExact ? this.#drop(patch, scope) : patch
     }
-    // An edit of what somebody has removed does nothing.
+    // An edit of a value that somebody has removed does nothing, and is not reported.
     if (current === undefined) return patch
     if (patch.fields && isPlain(current)) return this.#fitObject(current, patch, scope)
     const items = patch.items && byId(current, scope)
@@ -103,7 +104,8 @@ class Fitting {
 }
 
 /**
- * A change as the judge may commit it. Throws if it reaches outside `sync`.
+ * Validates a page's change, and moves the parts that no longer fit to `dropped`. Throws if the
+ * change reaches outside `sync`.
  * @type {(action: any, state: unknown, parts: Part[]) => Change}
  */
 export const fitChange = (action, state, parts) => {

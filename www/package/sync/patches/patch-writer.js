@@ -10,7 +10,8 @@ import { byId, diff, replacement } from './patch.js'
 /** @import { Observer } from './patch.js' */
 
 /**
- * What was computed from old data must not overwrite a list or object that the page has not seen.
+ * Whether a replacement needs `expects`. A value that was computed from outdated data must not
+ * overwrite a list or object that the page has not seen.
  * @type {(freshness: Freshness, before: unknown, after: unknown, scope: Scope) => boolean}
  */
 const isGuarded = (freshness, before, after, scope) => {

@@ -22,9 +22,9 @@ import { isPlain, isSameKind, own } from '../data/values.js'
 /** @import { Place } from '../data/order.js' */
 /** @import { Id, Scope } from '../data/scope.js' */
 /**
- * One of three forms. `fields` changes an object. `items` and `places` change an array. Otherwise
- * it sets `value`, or without one deletes. With `expects`, which has the previous value or is
- * empty, it fails if that value has changed.
+ * A patch has one of three forms. `fields` changes an object. `items` and `places` change an array.
+ * Any other patch sets `value`, or deletes if it has no `value`. `expects` is `[previous value]`,
+ * or `[]` if there was none, and makes the patch fail if that value has changed.
  * @typedef {{
  *   fields?: Record<string, Patch>,
  *   items?: [Id, Patch][],
@@ -36,13 +36,13 @@ import { isPlain, isSameKind, own } from '../data/values.js'
 /**
  * @typedef {object} Observer
  * @property {(before: unknown, after: unknown, scope: Scope) => boolean} [guards] Called for each
- *   value that is replaced whole. Returns whether that gets `expects`.
+ *   value that is replaced whole. Returns whether its patch gets `expects`.
  * @property {(before: any, after: any, scope: Scope) => void} [changes] Called for each object that
  *   is changed by key, unless it is an item of an array.
  */
 
 /**
- * An array's items by id, if each has its own.
+ * An array's items by id, or `undefined` unless every item has a unique id.
  * @type {(list: unknown, scope: Scope) => Map<Id, any> | undefined}
  */
 export const byId = (list, scope) => {
@@ -148,8 +148,8 @@ const replace = (current, { value, expects }, scope) => {
       'has a different value in the shared state than this change expects, so it is not overwritten',
     )
   }
-  // `diff` would have descended into two such values, so another page has created this one
-  // meanwhile. Both are kept.
+  // If the page had seen a value of the same kind here, `diff` would have descended into it. So
+  // another page has created `current` meanwhile, and the contents of both are kept.
   const isMergeable =
     isSameKind(current, value) && (isPlain(value) || (byId(current, scope) && byId(value, scope)))
   if (!isMergeable) return value

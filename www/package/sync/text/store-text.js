@@ -1,4 +1,5 @@
-// A field's source for a string in a document, or in a Redux or Zustand store.
+// The `TextSource` that binds a text field to a string in a document, or in a Redux or Zustand
+// store.
 import { isId, patternsOf, scopeAt } from '../data/scope.js'
 import { hostOf } from '../../common/host-of.js'
 import { badArgument } from '../../common/options.js'
@@ -117,7 +118,8 @@ export class StoreText {
 
   read() {
     const [found, { snapshot }] = [this.#locate(), this.#last]
-    // Only when this page's change is sent does the engine know whether it has moved the item.
+    // The item is not at its path. The engine can tell a move from a removal only once the page's
+    // change is sent, so look again in a microtask.
     if (!found && snapshot && this.#engine?.hasUnsent) {
       queueMicrotask(() => this.#onChange?.())
       return snapshot
@@ -131,7 +133,8 @@ export class StoreText {
     const found = this.#locate()
     if (!found) return ''
     const { shared, text: from } = this.#refresh(found)
-    // During a composition, the field does not show the edits of others.
+    // During an IME composition, the field does not show the edits of others, so the replacement
+    // must be mapped onto the current text.
     const replacements =
       shown === from
         ? [replacement]

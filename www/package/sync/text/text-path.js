@@ -4,8 +4,8 @@ import { isPlain, own } from '../data/values.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
 /**
- * @typedef {{ value: unknown, keys: Id[], ids: Id[] }} Found `keys` is the path with the index of each
- *   list item, and `ids` with its id.
+ * @typedef {{ value: unknown, keys: Id[], ids: Id[] }} Found In `keys`, the path names each list
+ *   item by its index. In `ids`, it names each by its id.
  */
 
 /** @type {(value: any, key: Id) => unknown} */
