@@ -3,7 +3,8 @@ import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
 import { describe, it } from 'node:test'
 import WebSocket from 'ws'
-import { cluster, imported as conflux, methods, reduce, snippets, until } from './support.mjs'
+import { example, openBoard, optionsIn } from './deploy-pages.mjs'
+import { cluster, imported as conflux, methods, reduce, until } from './support.mjs'
 import { relayWithTokens, sign } from './tokens.mjs'
 
 const url = await relayWithTokens()
@@ -71,21 +72,22 @@ describe('reconnect()', { concurrency: true }, () => {
 })
 
 it('the documented listener tells an outage from a refusal', async (t) => {
-  const all = await snippets('docs/authentication.md')
-  const [joining, listening] = ["fetch('/token')", 'error.cause'].map(
-    (part) => all.find(({ code }) => code.includes(part)).code,
-  )
   let respond = () => Promise.reject(new TypeError('Failed to fetch'))
+  const page = await example('authentication', 'Connect the page')
+  const options = optionsIn(page, { fetch: () => respond() })
+  const channel = { ...options.channel, url, WebSocket }
+  const listening = await example('authentication', 'Show the access level')
   const shown = []
   const scope = {
-    conflux: ({ channel }) => join(t, channel.token),
-    reduce,
-    fetch: () => respond(),
+    board: openBoard(t, { ...options, room: t.name, channel }),
     showLogin: () => shown.push('login'),
     showOffline: () => shown.push('offline'),
   }
-  const run = new Function(...Object.keys(scope), `${joining}\n${listening}\nreturn node`)
-  const node = run(...Object.values(scope))
+  const run = new Function(
+    ...Object.keys(scope),
+    `return (async () => {${listening}return node})()`,
+  )
+  const node = await run(...Object.values(scope))
   for (const [body, status] of [
     ['', 401],
     ['', 503],

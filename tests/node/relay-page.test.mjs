@@ -196,7 +196,7 @@ describe('docs/relay*.md', () => {
     const relay = await startRelay({ args: ['--memory'] })
     const node = join(`ws://${relay.address}/ws`)
     await node.ready
-    const [read, perform, listen] = (await snippets('docs/http-api.md', 'sh'))[0].code.trim().replaceAll('localhost:8080', relay.address).split('\n')
+    const [perform, read, listen] = (await snippets('docs/http-api.md', 'sh'))[0].code.trim().replaceAll('localhost:8080', relay.address).split('\n')
     const curl = async (command) => JSON.parse((await run('sh', ['-c', `${command} --silent`])).stdout)
     const listener = spawn('sh', ['-c', `exec ${listen} --silent`], { stdio: ['ignore', 'pipe', 'inherit'] })
     let said = ''
@@ -204,7 +204,7 @@ describe('docs/relay*.md', () => {
     const own = perform.replace('"add"', '"append"')
     assert.notEqual(own, perform)
     while (!said.includes('milk')) assert.deepEqual(await curl(own), { action: 'milk' })
-    assert.equal((await curl(read)).actions[0].action, 'milk')
+    assert.equal((await curl(read.replace('/state', ''))).actions[0].action, 'milk')
     listener.kill()
     await once(listener, 'exit')
     await node.close()

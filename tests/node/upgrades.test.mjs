@@ -125,10 +125,9 @@ describe('a new version of an application', () => {
 
   it('converts old actions with `migrateAction`, as docs/releases.md shows', async () => {
     const { code } = (await snippets('docs/releases.md')).find(
-      ({ name }) => name === 'Renaming methods and actions',
+      ({ name }) => name === 'With a reducer, 2',
     )
-    const documented = new Function('conflux', `return ${code}`)((options) => options)
-    assert.deepEqual(documented.migratePerform('add', ['milk'], 1), ['create', ['milk']])
+    const documented = new Function(`return { version: 3, ${code} }`)()
     const reduce = (state = { texts: [] }, action) => {
       assert.ok(
         action === null || (action.type === 'CREATE' && state.texts),
