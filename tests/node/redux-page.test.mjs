@@ -15,7 +15,7 @@ import { eventually } from '../relay/support.mjs'
 import { disk, inDevelopment, members, openStore, settle, warnings, zustand } from './stores.mjs'
 import { imported as conflux, packageDir, snippets } from './support.mjs'
 
-const [syncing, server, enhancer, judge, addons, reduxUndo, importing, ...more] = await snippets(
+const [syncing, server, enhancer, judge, reduxUndo, importing, ...more] = await snippets(
   'docs/redux.md',
   'jsx?|ts',
 )
@@ -32,6 +32,37 @@ const APP = `
   export const notes = (state = { items: [] }, { type, payload }) => (['notes/fetch/fulfilled', 'notes/set'].includes(type) ? { items: payload } : state)
   const app = combineSlices(cartSlice, { notes, settings: (state = 'light') => state })
   export const reducer = (state, action) => app(action.type === 'auth/logout' ? undefined : state, action)`
+const ADD_ONS = `
+  import { configureStore } from '@reduxjs/toolkit'
+  import conflux from 'conflux-wasm'
+  import { confluxEnhancer, invertSync } from 'conflux-wasm/redux'
+  import { applyChange, transformEdit } from 'conflux-wasm/text'
+  import { createUndo } from 'conflux-wasm/undo'
+  import { notes } from './reducer.js'
+
+  const title = (text = '', { type, change }) => (type === 'title/written' ? applyChange(text, change) : text)
+
+  export const store = configureStore({
+    reducer: { notes, title },
+    enhancers: (defaults) =>
+      defaults().concat(confluxEnhancer(conflux, {
+        sync: ['notes.items'],
+        merge: true,
+        undo: (node) => createUndo(node, { invert: invertSync }),
+        shared: { title },
+        methods: {
+          write(edit) {
+            return { type: 'title/written', change: transformEdit(this.getProvisionalState().title, edit) }
+          },
+        },
+        cluster: 'notes',
+        channel: { name: 'broadcast' },
+      })),
+  })
+
+  export const undo = () => store.undo.undo()
+  export const select = (id) => store.node.presence.update({ selected: id })
+  export const titleField = { node: store.node, select: (state) => state.title, method: 'write' }`
 const PERMISSIONS = `export const authorize = ({ headers }) => ({ sub: headers.cookie, role: 'write' })`
 
 const load = async (t, { code }) => {
@@ -101,7 +132,7 @@ it('the enhancer syncs notes, loads them once, and keeps them over a logout', as
 })
 
 it('a store has undo, presence and shared text', async (t) => {
-  const { select, store, titleField, undo } = await load(t, addons)
+  const { select, store, titleField, undo } = await load(t, { code: ADD_ONS })
   const { createEdit, plainText } = await import(pathToFileURL(path.join(packageDir, 'text.js')))
   await settle(store)
   for (const id of 'ab') await store.dispatch({ type: 'notes/set', payload: [{ id }] })
