@@ -3,7 +3,6 @@
 /* global background, conflux, create, leave, line, read, reduce, url */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { snippets } from '../node/support.mjs'
 import { VISIBLE, openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
@@ -166,7 +165,7 @@ it('going back while offline takes over the stored queue', async () => {
   assert.deepEqual(await page.evaluate("read('takeover')"), ['a', 'b', 'c'])
 })
 
-it("the documented example lists and sends one user's queues, and nobody else's", async () => {
+it("listUnsent() and sendUnsent() take one user's queues, and nobody else's", async () => {
   const queues = [
     ['one', 'ann', 'a', 'b', 'bad'],
     ['doc:2', 'ann', 'c'],
@@ -175,18 +174,20 @@ it("the documented example lists and sends one user's queues, and nobody else's"
     ['one', 'org:ann', 'z'],
   ]
   for (const queue of queues) await page.evaluate((queue) => leave(...queue), queue)
-  const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
-    code.includes('sendUnsent'),
-  )
-  const onRelay = code
-    .replace('{ room }', "{ name: 'websocket', url, room }")
-    .replaceAll('Unsent(conflux, {', 'Unsent(conflux, { url,')
   assert.deepEqual(
-    await page.evaluate(`(async ({ listUnsent, sendUnsent }, user, alerts) => {
-    const alert = (text) => alerts.push(text)
-    ${onRelay.replace(/^import .*/gm, '')}
-    return [unsent, remaining, alerts, (await read('one')).toSorted(), await read('doc:2')]
-  })(background, 'ann', [])`),
+    await page.evaluate(async () => {
+      const [owner, alerts] = [{ url, user: 'ann' }, []]
+      const unsent = await background.listUnsent(conflux, owner)
+      const remaining = await background.sendUnsent(conflux, {
+        ...owner,
+        open(room) {
+          const node = create(room, { offline: 'ann', optimistic: false })
+          node.on('rejected', ({ error }) => alerts.push(`${room}: ${error.message}`))
+          return node
+        },
+      })
+      return [unsent, remaining, alerts, (await read('one')).toSorted(), await read('doc:2')]
+    }),
     [
       [
         { room: 'doc:2', pending: 1 },

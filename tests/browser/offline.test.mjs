@@ -2,7 +2,6 @@
 // in order and once.
 import assert from 'node:assert/strict'
 import { after, before, describe, it } from 'node:test'
-import { snippets } from '../node/support.mjs'
 import { startConnection } from './connection.mjs'
 import { untilStored } from './databases.mjs'
 import { ROUNDS, crash, launch, openContext, openPage, startSite, unlocked } from './support.mjs'
@@ -228,14 +227,20 @@ describe('performs that outlive their page', () => {
     assert.deepEqual(await state(last), ['a', 'b'])
   })
 
-  it('does so with the code of docs/saving.md', async (t) => {
-    const { code } = (await snippets('docs/saving.md')).find(({ code }) =>
-      code.startsWith('// offline.js'),
-    )
-    const content = `${code}\nglobalThis.node = node`
-      .replace("'conflux-wasm'", "'/conflux-wasm/browser.js'")
-      .replace("import { user } from './session.js'", "const user = 'me'")
-      .replace('{ room:', "{ name: 'websocket', url: '/ws', room:")
+  it('reports one that a method rejects, with its name and arguments', async (t) => {
+    const content = `import conflux from '/conflux-wasm/browser.js'
+      globalThis.node = conflux({
+        channel: { name: 'websocket', url: '/ws', room: 'seats' },
+        optimistic: true,
+        offline: 'me',
+        methods: {
+          book(seat) {
+            return this.getProvisionalState().includes(seat) ? new Error('Seat ' + seat + ' is taken') : seat
+          },
+        },
+        reduce: (seats = [], seat) => (seat ? [...seats, seat] : seats),
+      })
+      node.on('rejected', ({ name, args, error }) => alert(error.message + '. You wanted to ' + name + ': ' + args))`
     const open = async (context) => {
       const page = await openPage(context, `${site.origin}/blank.html`)
       await unlocked(page)

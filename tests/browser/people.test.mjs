@@ -38,6 +38,7 @@ const origin = await serve({ after }, packageDir, {
     const tabs = { cluster: 'c', channel: { name: 'broadcast' } }
     const place = url ? { channel: { url, room: 'r', headers: { user } } } : tabs
     export const node = (globalThis.node = conflux({ ...place, methods: {}, reduce: () => [] }))`,
+  '/board.js': "export { node as board } from './store.js'",
   '/app.js': recipe.code
     .replace('conflux-wasm/shared', './shared.js')
     .replace('\ncursors(', '\nglobalThis.widget = cursors('),

@@ -373,7 +373,8 @@ it('docs/saving.md: a logout resets the store, and empties the copies of all roo
 
   // Resolves when the recipe ends the session.
   await page.evaluate(`new Promise(async (fetch, reject) => {
-    const [useBoard, { logout }] = [store, await import('/conflux-wasm/background.js')]
+    const [location, { logout }] = [{ assign() {} }, await import('/conflux-wasm/background.js')]
+    store.logout(() => store.setState(store.getInitialState(), true))
     ${code.replace(/^import .*|^export /gm, '')}
     signOut().catch(reject)
   })`)

@@ -2,8 +2,8 @@
 /* global background, conflux, node, start, url */
 import assert from 'node:assert/strict'
 import { it } from 'node:test'
-import { buildSync, transformSync } from 'esbuild'
-import { packageDir, snippets } from '../node/support.mjs'
+import { buildSync } from 'esbuild'
+import { packageDir } from '../node/support.mjs'
 import {
   cache,
   change,
@@ -238,10 +238,7 @@ it("a Yjs document that has shown a deleted room's copy stops, and sends nothing
   assert.equal(await page.evaluate(fresh), 0)
 })
 
-it('creates a document offline with the code of docs/saving.md', async (t) => {
-  const [snippet] = await snippets('docs/saving.md', 'ts')
-  const onRelay = snippet.code.replace('{ room }', "{ name: 'websocket', url, room, token }")
-  const { code } = transformSync(onRelay, { loader: 'ts' })
+it('a room that was created offline shows its performs after a reload, and sends them', async (t) => {
   const context = await newContext(t)
   await logIn(context, 'ann')
   const load = async () => {
@@ -252,32 +249,26 @@ it('creates a document offline with the code of docs/saving.md', async (t) => {
       const cookie = (name) => new RegExp(name + '=([^;]+)').exec(document.cookie)?.[1]
       const token = async () => (cookie('down') ? Promise.reject(new Error('offline')) : cookie('token'))
       const user = cookie('user')
-      globalThis.field = document.createElement('input')
-      ${code.replace(/^import .*/gm, '').replace(/^export function (\w+)/gm, 'globalThis.$1 = function')}
+      globalThis.node = conflux({
+        channel: { name: 'websocket', url, room: 'created-offline', token },
+        offline: user,
+        optimistic: true,
+        methods,
+        reduce,
+      })
       void 0 }`)
     return page
   }
   await setNetwork(context, false)
   const page = await load()
-  const room = await page.evaluate('createNote()')
-  await page.evaluate(
-    `globalThis.node = openNote('${room}', field); void node.perform('add', ['a'], () => {})`,
-  )
-  assert.equal(await page.evaluate('field.disabled'), false)
+  await page.evaluate("void node.perform('add', ['a'], () => {})")
   await stored(page)
   await page.evaluate('node.close()')
 
   const next = await load()
-  assert.equal(
-    await next.evaluate("openNote('unknown', field).close().then(() => field.disabled)"),
-    true,
-  )
-  await next.evaluate(`void (globalThis.node = openNote('${room}', field))`)
-  await next.waitForFunction("node.getProvisionalState().join() === 'a' && !field.disabled")
+  await next.waitForFunction("node.getProvisionalState().join() === 'a'")
+  assert.equal(await next.evaluate('node.status().hasState'), false)
   await setNetwork(context, true)
   await next.evaluate(`${ONLINE}; node.ready.then(() => node.settled())`)
-  assert.deepEqual(
-    await next.evaluate(`[node.getState(), field.disabled, localStorage.getItem('new:${room}')]`),
-    [['a'], false, null],
-  )
+  assert.deepEqual(await next.evaluate('[node.getState(), node.status().hasState]'), [['a'], true])
 })

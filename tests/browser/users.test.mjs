@@ -64,10 +64,10 @@ for (const offline of [false, true, 'named']) {
 
 it("docs/saving.md: Bob does not send Ann's work", async (t) => {
   const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
-  const signOut = `(async ({ logout }, useBoard, fetch) => {
+  const signOut = `(async ({ logout }, fetch, location) => {
     ${code.replace(/^import .*|^export /gm, '')}
     await signOut()
-  })(background, { logout() {} }, () => {})`
+  })(background, () => {}, { assign() {} })`
   for (const offline of [true, 'named', false]) {
     const [context, room] = [await newContext(t), `signed-out-${offline}`]
     await closePage(await workOffline(context, offline, room))

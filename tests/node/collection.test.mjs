@@ -214,7 +214,7 @@ it('docs/collections.md draws what changes', async (t) => {
 })
 
 it('docs/collections.md migrates a map with numeric ids', async () => {
-  const [snippet] = await snippets('docs/collections.md', 'ts')
+  const [, snippet] = await snippets('docs/collections.md', 'ts')
   const { code } = await transform(snippet.code, { loader: 'ts' })
   const body = `${code.replace(/^import .*|^export /gm, '')}\nreturn migrate`
   const shapes = new Function('empty', 'setMany', body)(
