@@ -1,5 +1,4 @@
-// The examples of docs/releases.md with a document. upgrades.test.mjs runs `migrateAction`, and
-// browser/recipes.test.mjs the reducer.
+// The examples of docs/releases.md. upgrades.test.mjs runs the one with `migrateAction`.
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
 import { it } from 'node:test'
@@ -7,6 +6,7 @@ import WebSocket from 'ws'
 import { listening } from '../relay/app-server.mjs'
 import { folderWith } from '../relay/support.mjs'
 import { example, openBoard, optionsIn, when } from './deploy-pages.mjs'
+import { imported as conflux } from './support.mjs'
 
 const [second, rollback, renaming] = await Promise.all(
   ['Releasing a new version', 'Rolling back', 'Renaming a method'].map(async (name) =>
@@ -83,4 +83,27 @@ it('a server takes `version` and `migrate` from `shared`', async (t) => {
 it('`migratePerform` renames one method, and leaves edits alone', () => {
   assert.deepEqual(renaming.migratePerform('add', ['milk'], 2), ['create', ['milk']])
   assert.deepEqual(renaming.migratePerform('dispatch', [{}], 2), ['dispatch', [{}]])
+})
+
+it('a reducer gets its new shape, and an outdated page asks for a reload', async (t) => {
+  const channel = { name: 'memory', room: randomUUID() }
+  const join = ({ cluster: _, ...options }) => {
+    const node = conflux({ ...options, channel })
+    t.after(() => node.close())
+    return node
+  }
+  const code = (await example('releases', 'With a reducer')).replace(/^import .*|^export /gm, '')
+  const release = (conflux, prepend) =>
+    new Function('conflux', 'document', `${code}return node`)(conflux, { body: { prepend } })
+
+  const reduce = (state = [], action) => (action ? [...state, action.text] : state)
+  const old = join({ methods: { add: (text) => ({ type: 'ADD', text }) }, reduce })
+  await old.perform('add', ['milk'])
+  let show
+  const shown = new Promise((resolve) => (show = resolve))
+  const node = release(join, show)
+  await node.perform('add', ['eggs'])
+  assert.deepEqual(node.getState(), { title: 'My board', texts: ['milk', 'eggs'] })
+  release((options) => join({ ...options, version: 3 }))
+  assert.match(await shown, /Please reload/)
 })

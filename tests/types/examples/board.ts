@@ -1,5 +1,6 @@
-// The Zustand store that docs/saving.md logs out of.
+// The guides' document, and a Zustand store.
 import conflux from 'conflux-wasm'
+import { createShared } from 'conflux-wasm/shared'
 import { shared } from 'conflux-wasm/zustand'
 import { create } from 'zustand'
 
@@ -11,3 +12,5 @@ export const useBoard = create<{ cards: string[] }>()(
     channel: { room: 'board' },
   }),
 )
+
+export const board = createShared<any>({ room: 'board' })
