@@ -1,12 +1,12 @@
 // The login of docs/production.md in the template's app, under `vite dev` and in a production build.
 import assert from 'node:assert/strict'
-import { cpSync, unlinkSync } from 'node:fs'
+import { appendFileSync, cpSync, unlinkSync } from 'node:fs'
 import path from 'node:path'
 import { after, before, it } from 'node:test'
 import { freePort, packageDir } from '../node/support.mjs'
 import { answers } from '../relay/app-server.mjs'
 import { run, secret, start } from '../relay/support.mjs'
-import { filesOf, templateApp } from '../relay/template-app.mjs'
+import { reducerApp, templateApp } from '../relay/template-app.mjs'
 import { launch } from './support.mjs'
 
 const VITE = 'node_modules/vite/bin/vite.js'
@@ -17,13 +17,15 @@ before(async () => {
 })
 after(() => browser.close())
 
-const createApp = async () => {
-  const store = (await filesOf('production'))['src/store.ts']
-  const cwd = await templateApp({
-    'src/store.ts': `${store}
-      import { logOut } from './session'
-      Object.assign(window, { user, node, logOut })`,
-  })
+const createApp = async (api = 'document') => {
+  const cwd = await (api === 'document' ? templateApp() : reducerApp())
+  const [name, todos] =
+    api === 'document' ? ['board', 'board.getState().todos'] : ['node', 'node.getState()']
+  appendFileSync(
+    path.join(cwd, 'src/main.ts'),
+    `import { currentUser, logOut } from './session'
+    Object.assign(window, { source: ${name}, todos: () => ${todos}, currentUser, logOut })`,
+  )
   // Vite treats a linked package as source code.
   const installed = path.join(cwd, 'node_modules/conflux-wasm')
   unlinkSync(installed)
@@ -40,8 +42,8 @@ const logIn = async (t, site, user) => {
   await page.fill('[name=user]', user)
   await page.fill('[name=password]', `${user}-demo`)
   await page.click('button')
-  await page.waitForFunction('window.node?.status().hasState')
-  assert.equal(await page.evaluate('user'), user)
+  await page.waitForFunction('window.source?.status().hasState')
+  assert.equal(await page.evaluate('currentUser()'), user)
   return page
 }
 
@@ -51,18 +53,20 @@ const useApp = async (t, site) => {
   await ann.fill('form input', 'milk')
   await ann.click('form button')
   await bob.waitForSelector('li')
-  assert.equal(await bob.evaluate('node.getState()[0].author'), 'ann')
+  assert.equal(await bob.evaluate('todos()[0].author'), 'ann')
 
   await ann.evaluate('void logOut()')
   await ann.waitForURL('**/login.html')
   assert.equal(await ann.evaluate("fetch('/api/me').then(({ status }) => status)"), 401)
 }
 
-it('users log in and out under `vite dev`', { timeout: 180_000 }, async (t) => {
-  const [cwd, port] = [await createApp(), await freePort()]
-  start(t, process.execPath, [VITE, '--host', '127.0.0.1', '--port', port], { cwd })
-  await useApp(t, `http://127.0.0.1:${port}`)
-})
+for (const api of ['document', 'reducer']) {
+  it(`users of a ${api} log in and out under \`vite dev\``, { timeout: 180_000 }, async (t) => {
+    const [cwd, port] = [await createApp(api), await freePort()]
+    start(t, process.execPath, [VITE, '--host', '127.0.0.1', '--port', port], { cwd })
+    await useApp(t, `http://127.0.0.1:${port}`)
+  })
+}
 
 it('users log in and out in production, which needs a secret', { timeout: 180_000 }, async (t) => {
   const [cwd, PORT] = [await createApp(), await freePort()]

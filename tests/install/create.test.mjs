@@ -2,6 +2,7 @@
 // registry.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { cp, mkdir, mkdtemp, readFile, readdir, rm } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
@@ -38,11 +39,26 @@ const env = {
 }
 
 for (const framework of FRAMEWORKS) {
-  for (const share of ['tabs', 'devices']) {
-    it(`${framework}, ${share}: installs, runs, has correct types, passes its test and builds`, async (t) => {
-      const [name, began] = [`${framework}-${share}`, performance.now()]
+  for (const [share, ...more] of [
+    ['tabs'],
+    ['devices'],
+    ['tabs', '--document'],
+    ['devices', '--document'],
+  ]) {
+    it(`${[framework, share, ...more].join(', ')}: installs, runs, has correct types, passes its test and builds`, async (t) => {
+      const [name, began] = [[framework, share, ...more].join('-'), performance.now()]
       await npm(
-        ['create', 'conflux@latest', name, '--', '--framework', framework, '--share', share],
+        [
+          'create',
+          'conflux@latest',
+          name,
+          '--',
+          '--framework',
+          framework,
+          '--share',
+          share,
+          ...more,
+        ],
         { cwd: folder, env },
       )
       const options = { cwd: path.join(folder, name), env }
@@ -53,6 +69,7 @@ for (const framework of FRAMEWORKS) {
         version,
       )
       assert.match(await readFile(path.join(options.cwd, '.gitignore'), 'utf8'), /node_modules/)
+      assert.equal(existsSync(path.join(options.cwd, 'src/board.ts')), more.includes('--document'))
       await npm(['install'], options)
       await serving('dev', options, async (address) => {
         await sharesTodos(browser, address, share)
@@ -177,11 +194,12 @@ it("the steps of the template's Dockerfile give a server that needs only its vol
 it('the documented flags work with npm 12, which refuses those that it does not know', async () => {
   await npm(['install', '--prefix', 'tools', 'npm@12', 'node@24'], { cwd: folder })
   const PATH = [path.join(folder, 'tools/node_modules/.bin'), env.PATH].join(path.delimiter)
-  const [, command] = /`npm (create conflux@latest my-app -- .*?)`/.exec(
+  const [, command] = /`npm (create conflux@latest my-app -- .*?--framework .*?)`/.exec(
     await readFile('docs/quick-start.md', 'utf8'),
   )
   await npm(command.split(' '), { cwd: folder, env: { ...env, PATH } })
   assert.ok(
     JSON.parse(await readFile(path.join(folder, 'my-app/package.json'), 'utf8')).dependencies.vue,
   )
+  assert.ok(existsSync(path.join(folder, 'my-app/src/board.ts')))
 })

@@ -5,7 +5,7 @@ import { it } from 'node:test'
 import { freePort } from '../node/support.mjs'
 import { answers, block, visitor } from '../relay/app-server.mjs'
 import { numbers, run, secret } from '../relay/support.mjs'
-import { filesOf, templateApp } from '../relay/template-app.mjs'
+import { filesOf, reducerApp } from '../relay/template-app.mjs'
 
 const PM2 = `${process.env.CONFLUX_PACKAGING}/node_modules/pm2/bin/pm2`
 const BUILD = [
@@ -19,7 +19,7 @@ const BUILD = [
 
 it('pm2 reload deploys changed reducers while a user works', { timeout: 180_000 }, async (t) => {
   const start = (await filesOf('production'))['src/start.ts']
-  const cwd = await templateApp({
+  const cwd = await reducerApp({
     'src/start.ts': start.replace(/const server = .*/, await block('server', 'waitForData')),
     'ecosystem.config.cjs': await block('server', 'exec_mode'),
   })

@@ -1,4 +1,4 @@
-// The app of `npm create conflux -- --share devices`, with the files that the docs add to it.
+// The app of `npm create conflux -- --document --share devices`, with the files that the docs add.
 import { projectFiles } from '../../www/create/project.js'
 import { snippets } from '../node/support.mjs'
 import { project } from './app-server.mjs'
@@ -18,4 +18,29 @@ export const templateFiles = (share = 'devices', api = 'reducer') => {
 
 /** A project folder with the template, the files of docs/production.md, and then these files. */
 export const templateApp = async (files) =>
-  project({ ...templateFiles(), ...(await filesOf('production')), ...files })
+  project({ ...templateFiles('devices', 'document'), ...(await filesOf('production')), ...files })
+
+/** The same without `--document`, changed as that page's section "With a reducer" says. */
+export const reducerApp = async (files) => {
+  const template = templateFiles()
+  const { 'src/board.ts': _, ...guide } = await filesOf('production')
+  const server = guide['src/server.ts']
+    .replace(
+      /.*'\.\/rules'/,
+      `import { type Todo, methods } from './methods'\nimport { reduce } from './reducer'`,
+    )
+    .replace('shared: rules', 'methods, reduce')
+    .replace('<Board>', '<Todo[], typeof methods>')
+    .replaceAll('SharedServerOptions', 'ServerOptions')
+  const store = `import { currentUser } from './session'\n${template['src/store.ts']}`.replace(
+    /channel: .*/,
+    "channel: { room: 'doc-1' }, offline: await currentUser(),",
+  )
+  return project({
+    ...template,
+    ...guide,
+    'src/server.ts': server,
+    'src/store.ts': store,
+    ...files,
+  })
+}
