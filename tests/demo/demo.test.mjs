@@ -22,6 +22,7 @@ const xtask = (t, args, env) => {
     while (!log.includes(words)) {
       await Promise.race([once(child, 'log'), exited.then(() => assert.fail(log))])
     }
+    return log
   }
   const stop = (signal) => {
     if (process.platform === 'win32') spawnSync('taskkill', ['/t', '/f', '/pid', `${child.pid}`])
@@ -80,12 +81,19 @@ for (const signal of ['SIGTERM', 'SIGHUP']) {
   })
 }
 
-it('an example is installed and served', async (t) => {
-  const port = await freePort()
-  await xtask(t, ['example', 'tutorial'], { PORT: port }).says(`http://localhost:${port}/`)
-  const [first, second] = await openTwoTabs(t, `http://127.0.0.1:${port}/`)
-  await first.waitForFunction("document.querySelector('form').onsubmit !== null")
-  await first.fill('input', 'milk')
+it('one command installs and serves the retro board', async (t) => {
+  const example = xtask(t, ['example', 'retro'], { NO_COLOR: '1' })
+  const [url] = /http:\S+(?=\s*$)/m.exec(await example.says('Network'))
+  const [first, second] = await openTwoTabs(t, url)
+  await first.fill('[name=user]', 'Ann')
+  await first.fill('[name=password]', 'demo')
   await first.keyboard.press('Enter')
-  await second.waitForSelector('li:has-text("milk")')
+  const text = `Added at ${Date.now()}` // the example keeps its cards
+  await first.fill('section input', text)
+  await first.keyboard.press('Enter')
+  await second.reload()
+  await second.waitForFunction(
+    (text) => [...document.querySelectorAll('textarea')].some(({ value }) => value === text),
+    text,
+  )
 })

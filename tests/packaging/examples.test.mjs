@@ -62,50 +62,13 @@ describe('examples', () => {
   }
   const vite = async (name) => start(name, ['--', '--host', '127.0.0.1', '--port', String(await freePort()), '--strictPort'])
 
-  it('tutorial: the files are those that docs/tutorial.md shows', async () => {
-    const text = await readFile('docs/tutorial.md', 'utf8')
-    for (const name of ['index.html', 'app.js', 'serve.mjs']) {
-      const file = await readFile(path.join(folder, 'tutorial', name), 'utf8')
-      assert.ok(text.includes(`\`${name}\`:\n\n\`\`\`${path.extname(name).slice(1).replace('mjs', 'js')}\n${file}\`\`\``), name)
-    }
-  })
-
   it('each example can be installed by itself', async () => {
     const names = (await readdir(folder, { withFileTypes: true })).filter((entry) => entry.isDirectory()).map(({ name }) => name)
-    assert.deepEqual(names.toSorted(), ['board', 'form', 'game', 'node-redis', 'react', 'redux', 'tutorial', 'workspace'])
+    assert.deepEqual(names.toSorted(), ['form', 'game', 'node-redis', 'redux', 'retro', 'workspace'])
     for (const name of names) {
       const { dependencies, scripts } = JSON.parse(await readFile(path.join(folder, name, 'package.json'), 'utf8'))
       assert.ok(dependencies['conflux-wasm'] && scripts.start, name)
     }
-  })
-
-  it('tutorial: the other tab shows what one tab adds', async () => {
-    // There is no build, so the page loads the package from the node_modules beside it.
-    await symlink(path.join(process.env.CONFLUX_PACKAGING, 'node_modules'), path.join(folder, 'tutorial/node_modules'))
-    const { address, stop } = await start('tutorial', [], { PORT: '0' })
-    const { context, tabs: [one, two] } = await twoTabs(address)
-    await one.waitForFunction("document.querySelector('form').onsubmit !== null")
-    await submit(one, 'milk')
-    await shows(two, 'milk')
-    await context.close()
-    await stop()
-  })
-
-  it('react: tabs share suggestions and votes, and a suggestion that is there already is refused', async () => {
-    const { address, stop } = await vite('react')
-    const { context, tabs: [one, two] } = await twoTabs(address)
-    await submit(one, 'Soup')
-    await shows(two, 'Soup')
-    await submit(two, 'Soup')
-    await shows(two, 'Soup is on the list')
-    await one.click('text=Soup')
-    await two.click('button.place')
-    await shows(one, '2 votes')
-    await shows(two, '2 votes')
-    await one.click('button.place')
-    await shows(two, 'one vote')
-    await context.close()
-    await stop()
   })
 
   it('redux: tabs share the to-dos, which are still there after all tabs were closed', async () => {

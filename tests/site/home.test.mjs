@@ -82,7 +82,7 @@ it('each example shares what is entered with a second tab', async (t) => {
   const list = await openPage(context, `${url}examples/`)
   assert.deepEqual(await violations(list), [])
   const addresses = await list.$$eval('h2 a', (links) => links.map(({ href }) => href))
-  assert.equal(addresses.length, 4)
+  assert.equal(addresses.length, 2)
   for (const address of addresses) {
     const pages = [await openPage(context, address), await openPage(context, address)]
     const field = address.includes('workspace') ? '.tiptap' : 'form input'

@@ -44,8 +44,8 @@ const extractExamples = (page) => {
 }
 const docs = readdirSync('docs').map((name) => `docs/${name}`)
 for (const page of [...docs, 'README.md', 'www/package/README.md']) {
-  // tests/node/create.test.mjs compares that page with its template, which has its own type check.
-  if (page.endsWith('.md') && page !== 'docs/nextjs.md') extractExamples(page)
+  // The code of these two pages is a project with its own type check.
+  if (page.endsWith('.md') && !/\/(nextjs|tutorial)\./.test(page)) extractExamples(page)
 }
 
 export const run = (script, ...args) => {

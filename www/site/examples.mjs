@@ -8,7 +8,7 @@ import { freeze } from './assets.mjs'
 const source = (/** @type {string} */ name) => fileURLToPath(new URL(name, import.meta.url))
 /** The package's files that a bundle loads by their URLs. */
 export const RUNTIME = ['conflux_bg.wasm', 'timer.js', 'ports.js']
-const EXAMPLES = ['tutorial', 'react', 'redux', 'workspace']
+const EXAMPLES = ['redux', 'workspace']
 
 /**
  * The editors are among the site's tools, and all of them must get one copy of Yjs.

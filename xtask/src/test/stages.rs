@@ -102,7 +102,7 @@ const ONCE_IN_ALL_ENGINES: &[&str] = &[
     "packaging/card-text.",
 ];
 const IN_FIREFOX: &[&str] =
-    &["browser/lab.", "browser/restrictions.", "packaging/board.", "site/site."];
+    &["browser/lab.", "browser/restrictions.", "packaging/retro.", "site/site."];
 
 /// These start first, so that no long file runs alone at the end.
 const LONGEST: &[&str] = &[

@@ -1,0 +1,79 @@
+// Runs a copy of the retro board, and uses it as a person does.
+import assert from 'node:assert/strict'
+import { cpSync, mkdtempSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { after } from 'node:test'
+import { launch, openPage } from '../browser/support.mjs'
+import { freePort } from '../node/support.mjs'
+import { run, start } from '../relay/support.mjs'
+import { EXAMPLE } from './tutorial-steps.mjs'
+
+const tools = process.env.CONFLUX_PACKAGING
+const browser = await launch()
+after(() => browser.close())
+
+/** A project with these files of the example, or with all. */
+export const createProject = (names = ['.']) => {
+  const cwd = mkdtempSync(path.join(tools, 'retro-'))
+  const PATH = [path.join(tools, 'node_modules/.bin'), process.env.PATH].join(path.delimiter)
+  const env = { ...process.env, PATH, NO_COLOR: '1' }
+  for (const name of names)
+    cpSync(path.join(EXAMPLE, name), path.join(cwd, name), { recursive: true })
+  return {
+    cwd,
+    env,
+    write(files) {
+      for (const [name, code] of Object.entries(files)) writeFileSync(path.join(cwd, name), code)
+    },
+    run: (command) =>
+      run('sh', ['-c', command], { cwd, env }).catch((it) => assert.fail(it.stdout + it.stderr)),
+    async serve(t, command = 'dev', port) {
+      port ??= await freePort()
+      const args = [command, '--host', '127.0.0.1', '--port', port]
+      const server = start(t, 'vite', args, { cwd, env, killSignal: 'SIGTERM' })
+      await server.logged(/Local/)
+      return Object.assign(server, { port, address: `http://127.0.0.1:${port}/` })
+    },
+  }
+}
+
+/** Opens the board in a new browser profile. */
+export const openDevice = async (t, address, options) => {
+  const context = await browser.newContext({ viewport: { width: 1160, height: 620 }, ...options })
+  t.after(() => context.close())
+  return openPage(context, address)
+}
+
+export const logIn = async (page, user, password = 'demo') => {
+  await page.fill('[name=user]', user)
+  await page.fill('[name=password]', password)
+  await page.click('text=Log in')
+  return page
+}
+
+export const column = (page, name) => page.locator(`main section[aria-label="${name}"]`)
+
+export const addCard = async (page, name, text) => {
+  const field = column(page, name).getByPlaceholder('Add a card')
+  await field.fill(text)
+  await field.press('Enter')
+}
+
+/** Waits until a column has exactly these cards. */
+export const hasCards = (page, name, texts) =>
+  page.waitForFunction(
+    ([name, texts]) => {
+      const fields = document.querySelectorAll(`main [aria-label="${name}"] textarea`)
+      return [...fields].map(({ value }) => value).join('|') === texts.join('|')
+    },
+    [name, texts],
+  )
+
+/** Votes for the card at this position on the board, and waits for the server's answer. */
+export const vote = async (page, index) => {
+  const card = page.locator('main li').nth(index)
+  await card.getByText('Vote', { exact: true }).click()
+  await card.locator('[aria-pressed=true]').waitFor()
+}
+
+export const isRejected = (page, message) => page.waitForSelector(`.toast:text-is("${message}")`)

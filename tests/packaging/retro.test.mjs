@@ -1,0 +1,160 @@
+// The finished retro board, with two users and 200 ms of latency.
+// `CONFLUX_SHOTS=FOLDER` saves screenshots, including the two of docs/tutorial.md.
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { it } from 'node:test'
+import { leftOut } from '../browser/support.mjs'
+import { eventually } from '../relay/support.mjs'
+import { addCard, column, createProject, hasCards, logIn, openDevice, vote } from './retro-app.mjs'
+import { shot } from './vite-app.mjs'
+
+const CARDS = {
+  'Went well': ['The build is twice as fast', 'Pairing on the payment bug', 'Friday demos'],
+  'To improve': ['Reviews wait', 'Too many meetings on Monday', 'Fix flaky tests first'],
+  Actions: ['Keep Monday mornings free'],
+}
+
+/** Draws a chart, and chooses it in the first card's file input. */
+const attachChart = (page) =>
+  page.evaluate(async () => {
+    const canvas = new OffscreenCanvas(640, 240)
+    const context = canvas.getContext('2d')
+    context.fillStyle = '#e3f3ea'
+    context.fillRect(0, 0, 640, 240)
+    for (const [i, height] of [170, 182, 160, 176, 124, 98, 88, 84].entries()) {
+      context.fillStyle = i < 4 ? '#9fcdb4' : '#1f7a4d'
+      context.beginPath()
+      context.roundRect(42 + i * 72, 214 - height, 52, height, 8)
+      context.fill()
+    }
+    const input = document.querySelector('[type=file]')
+    const file = new File([await canvas.convertToBlob()], 'chart.png', { type: 'image/png' })
+    Object.defineProperty(input, 'files', { value: [file] })
+    input.dispatchEvent(new Event('change', { bubbles: true }))
+  })
+
+const inBothThemes = async (page, name) => {
+  if (!process.env.CONFLUX_SHOTS) return
+  for (const colorScheme of ['dark', 'light']) {
+    await page.emulateMedia({ colorScheme })
+    await shot(page, `${name}-${colorScheme}`)
+  }
+}
+
+it('two users type, drag, vote, add an image, undo and restore a version', async (t) => {
+  const { address } = await createProject().serve(t)
+  const [ann, ben] = await Promise.all(
+    ['Ann', 'Ben'].map(async (user) => {
+      const page = await logIn(await openDevice(t, address, { deviceScaleFactor: 1.5 }), user)
+      await page.waitForSelector(`conflux-avatars [title*=${user}]`)
+      await page.evaluate(`import('/src/board.ts').then(({ board }) => {
+        board.node.simulate({ latency: 100 })
+        globalThis.board = board
+      })`)
+      return page
+    }),
+  )
+  for (const [name, texts] of Object.entries(CARDS))
+    for (const text of texts) await addCard(ann, name, text)
+  await hasCards(ben, 'Actions', CARDS.Actions)
+
+  await t.test('typing in one card', async () => {
+    const field = (page) => column(page, 'To improve').locator('textarea').first()
+    await field(ann).press('Home')
+    await field(ben).press('End')
+    await Promise.all([
+      ann.keyboard.type('Code ', { delay: 50 }),
+      ben.keyboard.type(' for days', { delay: 50 }),
+    ])
+    const texts = CARDS['To improve'].with(0, 'Code Reviews wait for days')
+    for (const page of [ann, ben]) await hasCards(page, 'To improve', texts)
+    assert.equal(await field(ann).evaluate((it) => it.selectionStart), 5)
+    await ann.keyboard.press('Delete')
+    await ann.keyboard.type('r')
+  })
+
+  await t.test(
+    'a drag while the other user deletes the card above, and then undoes that',
+    async () => {
+      await hasCards(ben, 'To improve', CARDS['To improve'].with(0, 'Code reviews wait for days'))
+      await column(ben, 'To improve').locator('.handle').nth(2).press('Space')
+      await ben.waitForSelector('[aria-live]:has-text("lifted")', { state: 'attached' })
+      await column(ann, 'To improve').getByText('Delete').nth(1).click()
+      await ann.evaluate('board.settled()')
+      await ben.evaluate('board.node.read().then(() => {})')
+      await ben.keyboard.press('ArrowRight')
+      await ben.waitForSelector('[aria-live]:has-text("moved the item")', { state: 'attached' })
+      await ben.keyboard.press('Space')
+      for (const page of [ann, ben]) {
+        await hasCards(page, 'Actions', [...CARDS.Actions, 'Fix flaky tests first'])
+        await hasCards(page, 'To improve', ['Code reviews wait for days'])
+      }
+      await ann.click('text=Undo')
+      await hasCards(ben, 'To improve', ['Code reviews wait for days', CARDS['To improve'][1]])
+    },
+  )
+
+  await t.test('an image and votes', async () => {
+    await attachChart(ben)
+    await ann.waitForSelector('img[data-state=ready]')
+    await ben.click('text=Start voting')
+    for (const index of [0, 3]) await vote(ann, index)
+    await vote(ben, 3)
+    await column(ben, 'To improve').hover({ position: { x: 190, y: 270 } })
+    const label = ann.locator('[part=name]:has-text("Ben")')
+    await eventually(async () => (await label.boundingBox())?.y > 360)
+    await ann.click('h1')
+    await inBothThemes(ann, 'retro')
+    await ann.click('text=Reveal now')
+    await column(ben, 'To improve').getByText('★ 2').waitFor()
+    await shot(ben, 'totals')
+  })
+
+  await t.test('restoring a version, and undoing that', async () => {
+    await ann.click('text=History')
+    await ann.waitForSelector('dialog img[data-state=ready]')
+    await inBothThemes(ann, 'history')
+    await ann.getByLabel('Moment').press('Home')
+    await ann.waitForSelector('dialog section li', { state: 'detached' })
+    await ann.click('text=Restore this version')
+    await hasCards(ben, 'Went well', [])
+    await ann.click('text=Undo')
+    await hasCards(ben, 'Went well', CARDS['Went well'])
+  })
+})
+
+it(
+  'with the service worker of docs/saving.md, it opens without its server and saves later',
+  leftOut({ others: 'service workers are not automated' }),
+  async (t) => {
+    const project = createProject()
+    const edit = (name, from, to) =>
+      project.write({
+        [name]: readFileSync(path.join(project.cwd, name), 'utf8').replace(from, to),
+      })
+    const [plugin] = /VitePWA\(.*\)(?=`)/.exec(readFileSync('docs/saving.md', 'utf8'))
+    edit('vite.config.ts', 'react(),', `react(), ${plugin},`)
+    edit('vite.config.ts', /^/, "import { VitePWA } from 'vite-plugin-pwa'\n")
+    edit('src/board.ts', "room: 'retro',", "$& offline: 'Ann',")
+    const [SESSION_SECRET, SEAL_KEY] = ['a', 'b'].map((it) => it.repeat(64))
+    Object.assign(project.env, { SESSION_SECRET, SEAL_KEY, USERS: '{"Ann":"demo","Ben":"demo"}' })
+    await project.run('vite build')
+    const server = await project.serve(t, 'preview')
+    const ann = await logIn(await openDevice(t, server.address), 'Ann')
+    await ann.waitForFunction('navigator.serviceWorker.controller')
+    await ann.waitForSelector('conflux-avatars [title*=Ann]')
+    await addCard(ann, 'Actions', 'Online')
+    const ben = await logIn(await openDevice(t, server.address), 'Ben')
+    await hasCards(ben, 'Actions', ['Online'])
+
+    await server.stop()
+    await ann.reload()
+    await hasCards(ann, 'Actions', ['Online'])
+    await addCard(ann, 'Actions', 'Offline')
+    await ann.reload()
+    await hasCards(ann, 'Actions', ['Online', 'Offline'])
+    await project.serve(t, 'preview', server.port)
+    await hasCards(ben, 'Actions', ['Online', 'Offline'])
+  },
+)

@@ -1,0 +1,173 @@
+// Follows docs/tutorial.md in one project, which keeps its data from step to step.
+// retro.test.mjs tests the components that the tutorial copies.
+import assert from 'node:assert/strict'
+import { readFileSync, readdirSync } from 'node:fs'
+import { it } from 'node:test'
+import { openPage } from '../browser/support.mjs'
+import { freePort } from '../node/support.mjs'
+import { eventually, start } from '../relay/support.mjs'
+import {
+  addCard,
+  createProject,
+  hasCards,
+  isRejected,
+  logIn,
+  openDevice,
+  vote,
+} from './retro-app.mjs'
+import { EXAMPLE, steps } from './tutorial-steps.mjs'
+import { shot } from './vite-app.mjs'
+
+// These stand in for what `npm create vite` writes.
+const project = createProject(['package.json', 'tsconfig.json', 'index.html', 'src/main.tsx'])
+project.write({
+  'vite.config.ts':
+    "import react from '@vitejs/plugin-react'; export default { plugins: [react()] }",
+})
+const CARDS = ['Pairing', 'Demos', 'Reviews', 'Lunch']
+
+/** Writes a step's files, checks their types, and tests them under `vite dev`. */
+const step = (number, test) =>
+  it(`${number}. ${steps[number - 1].title}`, async (t) => {
+    project.write(steps[number - 1].files)
+    await project.run('tsc')
+    const { address } = await project.serve(t)
+    await test(t, () => openDevice(t, address))
+  })
+
+const fromBoard = (page, expression) =>
+  page.evaluate(`import('/src/board.ts').then(({ board }) => ${expression})`)
+
+it('ends with the files of the example', () => {
+  const { files } = steps.at(-1)
+  const sources = readdirSync(`${EXAMPLE}/src`).map((name) => `src/${name}`)
+  const names = ['vite.config.ts', ...sources.filter((name) => name !== 'src/main.tsx')]
+  assert.deepEqual(Object.keys(files).sort(), names.sort())
+  for (const name of names) assert.equal(files[name], readFileSync(`${EXAMPLE}/${name}`, 'utf8'))
+})
+
+step(1, async (t, open) => {
+  const page = await open()
+  await addCard(page, 'Actions', 'Local')
+  await page.waitForSelector('[aria-label=Actions] li:has-text("Local")')
+  await shot(page, 'step-1')
+  await page.click('text=Delete')
+  await page.waitForSelector('li', { state: 'detached' })
+})
+
+step(2, async (t, open) => {
+  const one = await open()
+  const two = await openPage(one.context(), one.url())
+  await addCard(one, 'Actions', 'First')
+  await hasCards(two, 'Actions', ['First'])
+  await addCard(two, 'Actions', 'Second')
+  await hasCards(one, 'Actions', ['First', 'Second'])
+  await one.click('text=Undo')
+  await hasCards(two, 'Actions', ['Second'])
+  await two.reload()
+  await hasCards(two, 'Actions', ['Second'])
+})
+
+step(3, async (t, open) => {
+  const [ann, ben] = [await open(), await open()]
+  for (const text of CARDS) await addCard(ann, 'Went well', text)
+  await hasCards(ben, 'Went well', CARDS)
+
+  const userOf = (page) => fromBoard(page, 'board.ready().then(() => board.status().user)')
+  const id = await userOf(ann)
+  assert.match(id, /^[\da-f-]{36}$/)
+  assert.notEqual(await userOf(ben), id)
+  assert.equal(await userOf(await openPage(ann.context(), ann.url())), id)
+})
+
+step(4, async (t, open) => {
+  const [ann, ben] = [await open(), await open()]
+  await hasCards(ann, 'Went well', CARDS)
+  await ann.click('text=Start voting')
+  await ben.waitForSelector('[role=timer]:has-text("1:")')
+  await ben.click('text=Start voting')
+  await isRejected(ben, 'The timer is already running')
+  await fromBoard(ben, "board.set('timer', null)")
+  await ben.waitForSelector('.toast:has-text("timer"):not(:has-text("already"))')
+  await ben.waitForSelector('[role=timer]')
+})
+
+step(5, async (t, open) => {
+  const [ann, ben] = [await open(), await open()]
+  // This ends the timer of step 4, unless that has just run out.
+  await fromBoard(ann, "board.ready().then(() => board.perform('reveal', [board.get().timer?.id]))")
+  await ann.click('text=Start voting')
+  for (const index of [0, 1, 2]) await vote(ann, index)
+  await vote(ben, 0)
+  await ann.click('li:nth-child(4) >> text=Vote')
+  await isRejected(ann, 'You have only three votes')
+  await ann.click('li:nth-child(3) >> text=Delete')
+  await vote(ann, 2)
+
+  const { columns, ...hidden } = await fromBoard(ben, 'board.ready().then(board.get)')
+  assert.equal(Object.keys(hidden.ballots).length, 2)
+  for (const { id } of columns['Went well']) assert.ok(!JSON.stringify(hidden).includes(id))
+  assert.equal(await ben.locator('[aria-pressed=true]').count(), 1)
+  await ben.click('text=Reveal now')
+  await ann.waitForSelector('output')
+  assert.deepEqual(await ann.locator('output').allTextContents(), ['★ 2', '★ 1', '★ 1'])
+})
+
+it('the server ends a timer by itself', async (t) => {
+  const { files } = steps[4]
+  project.write({ ...files, 'src/methods.ts': files['src/methods.ts'].replace('120_000', '500') })
+  const page = await openDevice(t, (await project.serve(t)).address)
+  await page.waitForSelector('output')
+  await page.click('text=Start voting')
+  await page.waitForSelector('output', { state: 'detached' })
+  await page.waitForSelector('[role=timer]', { state: 'detached' })
+  assert.deepEqual(await fromBoard(page, 'board.getState().totals'), {})
+})
+
+step(6, async (t, open) => {
+  const page = await open()
+  await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await page.click('text=History')
+  await page.waitForSelector('.toast:has-text("history")')
+})
+
+step(7, async (t, open) => {
+  const page = await logIn(await open(), 'Ann', 'wrong')
+  await page.waitForSelector('text=Wrong name or password')
+  await shot(page, 'login')
+  await hasCards(await logIn(page, 'Ann'), 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await page.click('text=Log out')
+  await page.waitForSelector('.login')
+})
+
+it(`8. ${steps[7].title}`, async (t) => {
+  const { files, commands } = steps[7]
+  project.write(files)
+  await project.run('tsc')
+  for (const command of commands.slice(0, -1)) await project.run(command)
+
+  const PORT = await freePort()
+  const secrets = {
+    USERS: '{ "Dora": "a long password" }',
+    SESSION_SECRET: 'a'.repeat(64),
+    SEAL_KEY: 'b'.repeat(64),
+  }
+  const launch = (more) =>
+    start(t, 'env', commands.at(-1).split(' '), {
+      cwd: project.cwd,
+      env: { ...project.env, PORT, ...secrets, ...more },
+      killSignal: 'SIGTERM',
+    })
+  for (const name of Object.keys(secrets))
+    await launch({ [name]: '' }).logged(new RegExp(`Error: Set the environment variable ${name}`))
+
+  launch()
+  const address = `http://127.0.0.1:${PORT}/`
+  await eventually(() => fetch(address).catch(() => false))
+  const page = await logIn(await openDevice(t, address), 'Ann')
+  await page.waitForSelector('text=Wrong name or password')
+  await logIn(page, 'Dora', 'a long password')
+  await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await page.click('text=Start voting')
+  await vote(page, 1)
+})

@@ -1,0 +1,32 @@
+import { textRef } from 'conflux-wasm/text'
+import { board } from './board'
+import { DragItem, DropList } from './Drag'
+import { Picture } from './Picture'
+import type { Card } from './state'
+import { Vote } from './Vote'
+
+type Props = { name: string; cards: Card[]; setCards: (cards: Card[]) => void }
+
+export function Column({ name, cards, setCards }: Props) {
+  const add = (form: FormData) =>
+    setCards([...cards, { id: crypto.randomUUID(), text: String(form.get('text')) }])
+  const remove = (id: string) => setCards(cards.filter((card) => card.id !== id))
+  return (
+    <section aria-label={name}>
+      <h2>{name}</h2>
+      <DropList id={name}>
+        {cards.map((card, index) => (
+          <DragItem key={card.id} id={card.id} index={index}>
+            <textarea aria-label="Card" ref={textRef(board, ['columns', name, card.id, 'text'])} />
+            <Vote id={card.id} />
+            <Picture card={card} />
+            <button onClick={() => remove(card.id)}>Delete</button>
+          </DragItem>
+        ))}
+      </DropList>
+      <form action={add}>
+        <input name="text" placeholder="Add a card" autoComplete="off" required />
+      </form>
+    </section>
+  )
+}

@@ -1,0 +1,66 @@
+import { type History as Past, openHistory, timeline } from 'conflux-wasm/history'
+import { useShared } from 'conflux-wasm/react'
+import { useEffect, useRef, useState } from 'react'
+import { board } from './board'
+import { StoredImage } from './Picture'
+import type { initial } from './state'
+import { toast } from './toast'
+
+type Versions = Past<typeof initial>
+
+export function History() {
+  const [history, setHistory] = useState<Versions>()
+  const open = () => openHistory(board).then(setHistory, (error) => toast(error.message))
+  const close = () => {
+    history?.close()
+    setHistory(undefined)
+  }
+  return (
+    <>
+      <button onClick={open}>History</button>
+      {history && <HistoryDialog history={history} onClose={close} />}
+    </>
+  )
+}
+
+function HistoryDialog({ history, onClose }: { history: Versions; onClose: () => void }) {
+  // A history is read like the document, and has the moment that the timeline shows.
+  const [columns] = useShared(history, 'columns')
+  const dialog = useRef<HTMLDialogElement>(null)
+  useEffect(() => {
+    const element = timeline(history, {
+      // Restoring is an ordinary edit, so the user can undo it.
+      onRestore() {
+        board.set('columns', history.getState().columns)
+        dialog.current?.close()
+      },
+    })
+    dialog.current?.append(element)
+    dialog.current?.showModal()
+    return () => element.remove()
+  }, [history])
+
+  return (
+    <dialog ref={dialog} aria-label="History" onClose={onClose}>
+      <form method="dialog">
+        <h2>History</h2>
+        <button>Close</button>
+      </form>
+      <div className="columns">
+        {Object.entries(columns).map(([name, cards]) => (
+          <section key={name}>
+            <h2>{name}</h2>
+            <ul>
+              {cards.map(({ id, text, image }) => (
+                <li key={id}>
+                  <p>{text}</p>
+                  {image && <StoredImage image={image} />}
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+      </div>
+    </dialog>
+  )
+}

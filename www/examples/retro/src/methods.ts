@@ -1,0 +1,30 @@
+import type { DocumentMethods } from 'conflux-wasm/shared'
+import type { initial } from './state'
+
+export const methods = {
+  vote(card: string) {
+    const { columns, timer, ballots } = this.getProvisionalState()
+    const { user } = this.performer
+    if (!timer) return new Error('Voting has ended')
+    const old = ballots[user] ? this.unseal<string[]>(ballots[user], user) : []
+    const toggled = old.includes(card) ? old.filter((id) => id !== card) : [...old, card]
+    // A vote for a deleted card is free again.
+    const cards = Object.values(columns).flat()
+    const ballot = toggled.filter((id) => cards.some((card) => card.id === id))
+    if (ballot.length > 3) return new Error('You have only three votes')
+    return { ballots: { ...ballots, [user]: this.seal(ballot, user) } }
+  },
+  reveal(timerId: string) {
+    const { timer, ballots } = this.getProvisionalState()
+    if (timer?.id !== timerId) return null
+    const totals: Record<string, number> = {}
+    for (const [user, ballot] of Object.entries(ballots))
+      for (const id of this.unseal<string[]>(ballot, user)) totals[id] = (totals[id] ?? 0) + 1
+    return { timer: null, ballots: {}, totals }
+  },
+  startTimer() {
+    const { timer } = this.getProvisionalState()
+    if (timer && timer.endsAt > this.now) return new Error('The timer is already running')
+    return { timer: { id: this.performId, endsAt: this.now + 120_000 } }
+  },
+} satisfies DocumentMethods<typeof initial>

@@ -1,0 +1,27 @@
+import { runEffects } from 'conflux-wasm/effects'
+import type { Server, SharedServerOptions } from 'conflux-wasm/server'
+import express from 'express'
+import { board } from './board'
+import { authorize, login } from './login'
+import { session, setting } from './session'
+import type { initial } from './state'
+
+export default {
+  rooms: 'retro',
+  shared: board,
+  authorize,
+  files: '1GB',
+  history: '30d',
+  sealKeys: [setting('SEAL_KEY', 'this key is only for development')],
+  view: ({ ballots }, { sub }, { unseal }) => (ballots[sub] ? unseal(ballots[sub], sub) : []),
+  onOpen({ document }) {
+    runEffects(document, {
+      outbox: ({ timer }) => (timer ? [timer] : []),
+      due: (timer) => timer.endsAt,
+      run() {},
+      done: 'reveal',
+    })
+  },
+} satisfies SharedServerOptions<typeof initial>
+
+export const routes = (server: Server) => express().use(session, login, server.express())

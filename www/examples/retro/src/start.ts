@@ -1,0 +1,10 @@
+import { createServer } from 'conflux-wasm/server'
+import express from 'express'
+import options, { routes } from './server'
+
+const server = await createServer(options)
+const app = express().set('trust proxy', 1).use(routes(server), express.static('dist'))
+server.attach(app.listen(Number(process.env.PORT || 3000), '127.0.0.1'))
+
+for (const signal of ['SIGTERM', 'SIGINT'])
+  process.once(signal, () => server.close().then(() => process.exit()))
