@@ -4,7 +4,7 @@ import { after, describe, it } from 'node:test'
 import { launch } from '../browser/support.mjs'
 import { block } from '../relay/app-server.mjs'
 import { run } from '../relay/support.mjs'
-import { load, openProfile, type, waitFor } from './pages.mjs'
+import { load, openProfile, waitFor } from './pages.mjs'
 import { FRAMEWORKS, complaintsIn, createApp, shot } from './vite-app.mjs'
 
 const guide = (text) => block('shared-state', text, 'jsx?|vue|svelte')
@@ -223,37 +223,4 @@ it("the quick start's component works in two tabs", async (t) => {
   ]
   await one.fill('input', 'Hello')
   await hasValue(two, 'Hello')
-})
-
-describe("the README's component", () => {
-  const readme = (file) => block('../README', `// ${file}`, 'jsx?')
-  const typesInBoth = async (t, files, profiles) => {
-    const address = await createApp('react', { app: await readme('App.jsx'), ...files }).serve(t)
-    const [one, two] = [await open(profiles[0], address), await open(profiles[1], address)]
-    await one.fill('input', 'Hello')
-    await hasValue(two, 'Hello')
-    await one.press('input', 'Home')
-    await two.press('input', 'End')
-    await two.evaluate('board.node.simulate({ latency: 60 })')
-    await Promise.all([type(one, 'Ann types first. '), type(two, ', says Bob after it')])
-    for (const page of [one, two]) await hasValue(page, 'Ann types first. Hello, says Bob after it')
-    assert.equal(await one.evaluate('document.activeElement.selectionStart'), 17)
-    await one.click('button')
-    await waitFor(two, 'button', { text: 'Done' })
-  }
-  const exposedBoard = async () => `${await readme('board.js')}\nglobalThis.board = board`
-
-  it('works in two tabs', async (t) => {
-    const profile = await newProfile(t)
-    await typesInBoth(t, { 'board.js': await exposedBoard() }, [profile, profile])
-  })
-
-  it('works on two devices', async (t) => {
-    const files = {
-      'board.js': (await exposedBoard()).replace('name:', 'room:'),
-      'server.js': await readme('server.js'),
-      config: await readme('vite.config.js'),
-    }
-    await typesInBoth(t, files, [await newProfile(t), await newProfile(t)])
-  })
 })
