@@ -105,3 +105,4 @@ const options = {
 } satisfies SharedServerOptions
 createServer({ ...options, mirror: ({ state }) => state.title.length })
 createServer({ authorize: options.authorize, rooms: { 'note-*': { shared: {} } } })
+createShared({ name: 'fixed', id: 'a', clusterSize: 3, replaceAfter: 5000 })

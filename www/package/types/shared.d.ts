@@ -143,7 +143,10 @@ export interface SharedOptions<State, M extends Methods = Methods>
   extends
     DocumentRules<State, M, any>,
     Pick<Options<any, any>, 'migratePerform' | 'view'>,
-    Pick<NodeOptions<any>, 'offline' | 'storage' | 'maxActionBytes' | 'id' | 'members'> {
+    Pick<
+      NodeOptions<any>,
+      'offline' | 'storage' | 'maxActionBytes' | 'id' | 'members' | 'clusterSize' | 'replaceAfter'
+    > {
   /** Tabs with the same name share one document. Required without `room`. */
   name?: string
   /** Shares the document between devices, in this room of your server. */
