@@ -48,7 +48,7 @@ pub(crate) fn for_this_machine(build: Build) -> Result<()> {
     tarballs.insert(0, package.display().to_string());
     let create = pack_create(&package.with_file_name("create"))?;
     step("to start a new project, run this");
-    println!("npx --package \"{create}\" create-conflux my-app");
+    println!("npx --package \"{create}\" create-conflux my-app --document");
     step("to install the package and the relay, run this in your project");
     println!("npm install \"{}\"", tarballs.join("\" \""));
     Ok(())
