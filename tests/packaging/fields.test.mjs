@@ -7,21 +7,22 @@ import path from 'node:path'
 import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { engine, launch, leftOut } from '../browser/support.mjs'
-import { docSnippets } from '../node/support.mjs'
+import { snippets } from '../node/support.mjs'
+import { block } from '../relay/app-server.mjs'
 import { acceptDialogs, click, insert, openProfile, valueOf } from './pages.mjs'
 
 const folder = path.join(process.env.CONFLUX_PACKAGING, 'fields')
 const require = createRequire(path.join(folder, 'package.json'))
 const tool = (name) => import(pathToFileURL(require.resolve(name)).href)
 
-const blocks = await docSnippets(['instant', 'undo', 'collaborative-text'], 'jsx?|vue|svelte')
-const all = blocks
-  .filter(({ name }) => !name.startsWith('Coalescing performs'))
-  .map(({ code }) => code)
-const [wholeStore, whole, undoStore] = all
-const store = all.at(-1)
+const wholeStore = await block('instant', "cluster: 'notes'", 'jsx?')
+const whole = await block('instant', "field.addEventListener('input'")
+const undoStore = await block('undo', "cluster: 'card'", 'jsx?')
+const store = await block('collaborative-text', "cluster: 'notes'", 'jsx?')
+const blocks = await snippets('docs/collaborative-text.md', 'jsx?|vue|svelte')
 // The guide binds a document, and says what to pass with a reducer instead.
-const [react, vue, svelte, solid, plain] = all
+const [react, vue, svelte, solid, plain] = blocks
+  .map(({ code }) => code)
   .filter((code) => code.includes("'./board.js'"))
   .map((code) =>
     code
