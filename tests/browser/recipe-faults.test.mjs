@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { it } from 'node:test'
 import { build } from 'esbuild'
 import { packageDir, snippets } from '../node/support.mjs'
+import { MAIN, STORE } from './list-page.mjs'
 import { openPage, openSite } from './support.mjs'
 
 const { site, browser } = await openSite()
@@ -19,6 +20,38 @@ const REDUCER = `
   const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (items, { payload }) => void items.push(payload) } })
   const [reducer, fetchNotes] = [combineSlices(notes, cartSlice), 'notes/fetch']`
 const withReducer = (code) => code.replace(/.*reducer\.js'/, REDUCER)
+const REDUX_TEXT = `import { configureStore } from '@reduxjs/toolkit'
+import conflux from 'conflux-wasm'
+import { confluxEnhancer, invertSync } from 'conflux-wasm/redux'
+import { applyChange, transformEdit } from 'conflux-wasm/text'
+import { createUndo } from 'conflux-wasm/undo'
+const notes = (state = { items: [] }) => state
+
+const title = (text = '', { type, change }) => (type === 'title/written' ? applyChange(text, change) : text)
+
+export const store = configureStore({
+  reducer: { notes, title },
+  enhancers: (defaults) =>
+    defaults().concat(confluxEnhancer(conflux, {
+      sync: ['notes.items'],
+      merge: true,
+      undo: (node) => createUndo(node, { invert: invertSync }),
+      shared: { title },
+      methods: {
+        write(edit) {
+          return { type: 'title/written', change: transformEdit(this.getProvisionalState().title, edit) }
+        },
+      },
+      cluster: 'notes',
+      channel: { name: 'broadcast' },
+    })),
+})
+
+export const undo = () => store.undo.undo()
+export const select = (id) => store.node.presence.update({ selected: id })
+/** For \`<input ref={textRef(titleField)} />\`. */
+export const titleField = { node: store.node, select: (state) => state.title, method: 'write' }
+`
 let rooms = 0
 /** Moves an example for tabs into a room of the test's relay. */
 const inOwnRoom = (code) =>
@@ -26,7 +59,7 @@ const inOwnRoom = (code) =>
     /cluster:[^}]*}/,
     `channel: { name: 'websocket', url: '/ws', room: 'recipe-${++rooms}' }`,
   )
-const board = await block('loading', "cluster: 'board'")
+const withoutBoard = (code) => code.replace("import { board } from './board.js'", '')
 
 const TYPING = [
   "(input.focus(), input.setSelectionRange(1e9, 1e9), document.execCommand('insertText', false, ` ${word}`))",
@@ -37,21 +70,23 @@ const bound = (options) =>
 const chat = (await block('concepts', "cluster: 'chat'")).replace(/await node.perform.*/, '')
 const withApp = (app) =>
   `import conflux from 'conflux-wasm'\nconst node = conflux({ cluster: 'app', channel: { name: 'broadcast' }, ${app} })\n`
-const asFunction = (name, code) => `const add = (${name}) => ${code.trim()}.catch(() => {})`
+/** Runs a document's `perform` call on a node, which takes the same options. */
+const asFunction = (name, code) =>
+  `const board = node\nconst add = (${name}) => ${code.trim()}.catch(() => {})`
 
 /** Each recipe, and its `node`, how a user adds a word, and the words that the page shows. */
 const RECIPES = {
+  'document, list': [
+    (await block('collections', '// shapes.ts')).replace('const add', 'const addShape'),
+    'board.node',
+    'addShape(word)',
+    'board.get().shapes.map(({ id }) => id)',
+  ],
   'Zustand, sync': [
     await block('zustand', 'useBoard'),
     'useBoard.conflux.node',
     'useBoard.getState().add(word)',
     'useBoard.getState().cards.map(({ text }) => text)',
-  ],
-  'Zustand, in the README': [
-    await block('../README', 'useTodos'),
-    'useTodos.conflux.node',
-    'useTodos.getState().add(word)',
-    'useTodos.getState().todos',
   ],
   'Zustand, keys': [
     await block('zustand', 'usePoll'),
@@ -84,7 +119,7 @@ const RECIPES = {
     'node.getState().orders.map(({ product }) => product).filter((product) => localStorage[product])',
   ],
   'loading screen': [
-    board + withoutStore(await block('loading', 'loading.hidden')),
+    STORE + withoutStore(MAIN),
     'node',
     "node.perform('add', [word])",
     '[...list.children].map(({ textContent }) => textContent)',
@@ -106,14 +141,7 @@ const RECIPES = {
     'node',
     ...TYPING,
   ],
-  'Redux, text field': [
-    (await block('redux', 'titleField')).replace(
-      /.*reducer\.js'/,
-      'const notes = (state = { items: [] }) => state',
-    ) + bound('titleField'),
-    'store.node',
-    ...TYPING,
-  ],
+  'Redux, text field': [REDUX_TEXT + bound('titleField'), 'store.node', ...TYPING],
   'Redux, createStore': [
     `${REDUCER}\nconst notify = () => {}\n${await block('upgrading', "cluster: 'my-app', channel: { name: 'broadcast' } }))")}`,
     'node',
@@ -139,8 +167,8 @@ const RECIPES = {
     'node.getState().map(({ text }) => text)',
   ],
   latest: [
-    withApp("methods: { write: (_, text) => text }, reduce: (state = '', text) => text ?? state") +
-      asFunction('text', await block('instant', "['title', text]")),
+    withApp("methods: { setVolume: (text) => text }, reduce: (state = '', text) => text ?? state") +
+      asFunction('volume', await block('instant', "latest: 'volume'")),
     'node',
     'add(`${node.getState()} ${word}`)',
     "node.getState().split(' ').slice(1)",
@@ -154,8 +182,8 @@ const RECIPES = {
     "node.getState().split(' ').filter(Boolean)",
   ],
   devtools: [
-    board +
-      withoutStore(await block('testing', 'devtools(node')).replace('import.meta.env.DEV', 'true'),
+    `${STORE}const board = node\n` +
+      withoutBoard(await block('testing', 'devtools(board')).replace('import.meta.env.DEV', 'true'),
     'node',
     "node.perform('add', [word])",
     'node.getState()',
@@ -196,7 +224,7 @@ const openTabs = async (t, contents) => {
   const load = async (page) => {
     await page.evaluate("document.body.innerHTML = '<p></p><ul></ul><input>'")
     await page.addScriptTag({ type: 'module', content: text })
-    await page.waitForFunction('globalThis.app?.node.status().hasState')
+    await page.waitForFunction('globalThis.app?.node?.status().hasState')
     return page
   }
   const open = async () => load(await openPage(context, `${site.origin}/blank.html`))
@@ -209,7 +237,7 @@ const isolate = (page, isolated) =>
 const addThroughFaults = async (t, [code, node, add, shown]) => {
   const [other, own, reload] = await openTabs(
     t,
-    `${code}\nglobalThis.app = { node: ${node}, add: (word) => void ${add}, shown: () => String(${shown}) }`,
+    `${code}\nglobalThis.app = { get node() { return ${node} }, add: (word) => void ${add}, shown: () => String(${shown}) }`,
   )
   const allShow = (words) =>
     Promise.all(

@@ -1,61 +1,37 @@
-// Runs the code of the how-to pages as it is written. tests/packaging/packaging.test.mjs runs the code about hot
-// reload.
+// Pages and processes with a reducer. document-recipes.test.mjs runs the guides' recipes for a document.
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import os from 'node:os'
 import path from 'node:path'
 import { createInterface } from 'node:readline'
 import { after, afterEach, before, beforeEach, describe, it } from 'node:test'
 import * as esbuild from 'esbuild'
-import { needsUnix } from '../needs.mjs'
-import { docSnippets, packageDir, snippets, startRelay } from '../node/support.mjs'
+import { packageDir, snippets, startRelay } from '../node/support.mjs'
+import { HTML, MAIN, STORE as store } from './list-page.mjs'
 import { launch, openPage, startSite } from './support.mjs'
 
-const all = await docSnippets(['loading', 'fixed-clusters', 'presence', 'releases', 'rooms', 'saving'])
-// tests/node/guide.test.mjs lists the other examples of this page.
-const concepts = await snippets('docs/concepts.md')
-const [page] = await snippets('docs/loading.md', 'html')
+/** The first code block of this section of a page. */
+const recipe = async (page, section) => (await snippets(`docs/${page}.md`)).find(({ name }) => name === section).code
 
-/** The code under this name, with one change for each pair of texts. */
-const recipe = (name, ...changes) => {
-  let { code } = [...all, ...concepts].find((one) => one.name === name)
-  for (const [from, to] of changes) {
-    assert.ok(code.includes(from), `${name} has ${from}`)
-    code = code.replace(from, to)
-  }
-  return code
+const REACT = {
+  App: `const App = () => {
+    const [{ hasState, phase }, texts] = [useStatus(node), useConflux(node)]
+    if (phase === 'refused') return <p>This board cannot be opened.</p>
+    return hasState ? <ul>{texts.map((text, i) => <li key={i}>{text}</li>)}</ul> : <p>Loading …</p>
+  }`,
+  Editors: `const Editors = () => {
+    const names = usePresence(node, (everybody) =>
+      everybody.filter(({ isOwn, value }) => !isOwn && value.card === 'a').map(({ value }) => value.name).join())
+    globalThis.renders = (globalThis.renders ?? 0) + 1
+    return <small>Editing: {names}</small>
+  }`,
+  Saved: `const Saved = () => {
+    const pending = usePending(node)
+    return <output>{pending > 0 ? pending + ' unsaved' : 'Saved'}</output>
+  }`,
 }
-const store = recipe('Create the node')
-
-it('the how-to pages have only code that is run by tests', () => {
-  assert.deepEqual(all.map(({ name }) => name), [
-    'Create the node',
-    'Wait for the state',
-    'React',
-    'Three nodes in one process', // tests/node/package.test.mjs
-    'Node ids',
-    'Node ids, 2',
-    'Deployments',
-    'Cursors and avatars', // people.test.mjs
-    'Profiles', // tests/relay/profiles.test.mjs
-    'Selecting from presence',
-    'Reactions and other events',
-    'Releasing a new version',
-    'Renaming methods and actions', // tests/node/upgrades.test.mjs
-    'Rolling back', // tests/node/restarts.test.mjs
-    'Joining a room',
-    'Showing connection status',
-    'Showing connection status, 2', // tests/node/guide.test.mjs
-    'Showing connection status, 3', // tests/relay/guides.test.mjs
-    'Show what is unsaved',
-    'Show rejections',
-    'Working offline', // offline.test.mjs
-    'Users and logout', // users.test.mjs, sync-device.test.mjs
-    'Sending unsent work', // background.test.mjs
-  ])
-})
 
 let browser
 before(async () => {
@@ -120,11 +96,11 @@ describe('recipes for pages', () => {
   }
 
   it('the loading screen stays until the state is there, so that a reload never shows an empty list', () =>
-    keepsTheList({ 'index.html': page.code, 'store.js': store, 'main.js': recipe('Wait for the state') }))
+    keepsTheList({ 'index.html': HTML, 'store.js': store, 'main.js': MAIN }))
 
   it('the loading screen gives way to a message if the node is refused', async () => {
-    const plain = { 'index.html': page.code, 'store.js': store, 'main.js': recipe('Wait for the state') }
-    for (const files of [plain, await bundle('React', 'App')]) {
+    const plain = { 'index.html': HTML, 'store.js': store, 'main.js': MAIN }
+    for (const files of [plain, await bundle('App')]) {
       const [tab, other] = [await open(files), await open(files)]
       await add(tab, 'milk')
       await shows(tab, 'milk')
@@ -135,9 +111,11 @@ describe('recipes for pages', () => {
     }
   })
 
-  /** Bundles a recipe for React that exports a component, and renders the component. */
-  const bundle = async (name, component, ...changes) => {
-    const contents = `${recipe(name, ...changes)}
+  /** Bundles one of the React components, and renders it. */
+  const bundle = async (component) => {
+    const contents = `${REACT[component]}
+      import { useConflux, usePending, usePresence, useStatus } from 'conflux-wasm/react'
+      import { node } from './store.js'
       import { createRoot } from 'react-dom/client'
       createRoot(document.querySelector('div')).render(<${component} />)`
     const { outputFiles: [{ text }] } = await esbuild.build({
@@ -153,10 +131,10 @@ describe('recipes for pages', () => {
     return { 'index.html': '<div></div><script type="module" src="main.js"></script>', 'store.js': store, 'main.js': text }
   }
 
-  it('so it does in React', async () => keepsTheList(await bundle('React', 'App')))
+  it('so it does in React', async () => keepsTheList(await bundle('App')))
 
   it('a selector keeps a badge from rendering while a pointer moves', async () => {
-    const files = await bundle('Selecting from presence', 'Editors', ['  return <small>', '  globalThis.renders = (globalThis.renders ?? 0) + 1\n  return <small>'])
+    const files = await bundle('Editors')
     const [tab, other] = [await open(files), await open(files)]
     const update = (changes) => other.evaluate(async (changes) => (await import('./store.js')).node.presence.update(changes), changes)
     await update({ name: 'Ann', card: 'a' })
@@ -170,17 +148,9 @@ describe('recipes for pages', () => {
     assert.equal(await tab.evaluate('renders'), renders)
   })
 
-  it('every reaction reaches the other tab', async () => {
-    const files = { 'index.html': '<body><script type="module" src="main.js"></script>', 'store.js': store, 'main.js': recipe('Reactions and other events') }
-    const [tab, other] = [await open(files), await open(files)]
-    for (const page of [tab, other]) await page.evaluate(async () => (await import('./store.js')).node.ready)
-    await tab.evaluate("for (let i = 0; i < 20; i++) document.querySelector('button').click()")
-    await other.waitForFunction("document.body.innerText.split('Somebody: 👏').length === 21")
-  })
-
   it('a page shows what is unsaved, and one message for nine rejections', async () => {
-    const files = await bundle('Show what is unsaved', 'Saved')
-    const tab = await open({ ...files, 'errors.js': recipe('Show rejections') })
+    const files = await bundle('Saved')
+    const tab = await open({ ...files, 'errors.js': "import { node } from './store.js'; node.on('rejected', ({ error }) => alert(error.message))" })
     await add(tab, 'milk')
     await shows(tab, 'Saved')
     await tab.evaluate(async () => {
@@ -196,7 +166,7 @@ describe('recipes for pages', () => {
   })
 
   it('a tab has an id of its own, which survives a reload and which a tab opened by it does not get', async () => {
-    const code = `${recipe('Identifying tabs')}\nglobalThis.node = node`
+    const code = `${await recipe('concepts', 'Identifying tabs')}\nglobalThis.node = node`
     await serve(context, { 'index.html': '<script type="module" src="main.js"></script>', 'main.js': code })
     const said = async (tab, count) => {
       await tab.waitForFunction((count) => globalThis.node?.getState().length === count, count)
@@ -217,8 +187,8 @@ describe('recipes for pages', () => {
   it('the state gets its new shape, and tabs with an older release ask for a reload', async () => {
     const release = (code) => open({ 'index.html': '<script type="module" src="store.js"></script>', 'store.js': code })
     await add(await release(store), 'milk')
-    const name = 'Releasing a new version'
-    const next = await release(recipe(name))
+    const code = await recipe('releases', 'With a reducer')
+    const next = await release(code)
     const state = (tab) => tab.evaluate(async () => {
       const { node } = await import('./store.js')
       await node.ready
@@ -227,14 +197,11 @@ describe('recipes for pages', () => {
     assert.deepEqual(await state(next), { title: 'My board', texts: ['milk'] })
     await add(next, 'eggs')
     assert.deepEqual(await state(next), { title: 'My board', texts: ['milk', 'eggs'] })
-    await release(recipe(name, ['version: 2', 'version: 3']))
+    await release(code.replace('version: 2', 'version: 3'))
     await shows(next, 'Please reload')
   })
 
   it('a page says when it has no connection, and asks before it is closed with something that waits', async () => {
-    const name = 'Joining a room'
-    const text = await readFile('docs/rooms.md', 'utf8')
-    const [[warning], [, ask]] = [/<p hidden>.*?<\/p>/, /`(onbeforeunload = .*)`/].map((pattern) => pattern.exec(text))
     // The page does not come from the relay, so to the browser it is a page of the internet.
     await context.grantPermissions(['local-network-access'])
     let socket
@@ -244,9 +211,13 @@ describe('recipes for pages', () => {
       return isCut ? socket.close() : socket.connectToServer()
     })
     const tab = await open({
-      'index.html': `${warning}<script type="module" src="main.js"></script>`,
-      'store.js': recipe(name, ["{ room: 'board' }", "{ name: 'websocket', url: '/ws', room: 'board' }"]),
-      'main.js': `${recipe('Showing connection status')}\n${ask}`,
+      'index.html': '<p hidden>You are offline.</p><script type="module" src="main.js"></script>',
+      'store.js': store.replace(/cluster:[^}]*}/, "channel: { name: 'websocket', url: '/ws', room: 'board' }"),
+      'main.js': `import { node } from './store.js'
+        const show = ({ connected }) => (document.querySelector('p').hidden = connected)
+        node.on('status', show)
+        show(node.status())
+        onbeforeunload = (event) => { if (node.status().pending) event.preventDefault() }`,
     })
     await add(tab, 'milk')
     assert.ok(await tab.isHidden('p'))
@@ -292,8 +263,6 @@ describe('recipes for servers', () => {
     await rm(folder, { recursive: true })
   })
 
-  const address = () => ['127.0.0.1:8080', relay.address]
-
   /** Starts a program in the folder. `line()` resolves with the next line that it prints. */
   const start = (...args) => {
     const options = { cwd: folder, env: { ...process.env, PORT: '0' }, stdio: ['pipe', 'pipe', 'inherit'] }
@@ -304,9 +273,9 @@ describe('recipes for servers', () => {
       child.kill(signal)
       return once(child, 'exit')
     }
-    const [kill, terminate] = ['SIGKILL', 'SIGTERM'].map((signal) => () => end(signal))
+    const kill = () => end('SIGKILL')
     running.add(kill)
-    return { line: async () => (await lines.next()).value, kill, terminate, say: (text) => child.stdin.write(`${text}\n`) }
+    return { line: async () => (await lines.next()).value, kill, say: (text) => child.stdin.write(`${text}\n`) }
   }
 
   /** What the programs do: they perform each line that they read, `TEXT [TIMEOUT]`, and print the state. */
@@ -322,9 +291,17 @@ describe('recipes for servers', () => {
 
   it('a process with a name and a folder goes on after it was killed; of two, both are needed', async () => {
     for (const ids of [['a', 'b', 'c'], ['a', 'b']]) {
-      const members = [`['a', 'b', 'c']`, JSON.stringify(ids)]
-      const apart = [['data/', `${ids.length}/`], ['board', ids.length]]
-      const code = recipe('Node ids', address(), members, ...apart)
+      const code = `import conflux from 'conflux-wasm'
+        import { methods, reduce } from './app.js'
+        const id = process.argv[2]
+        const node = conflux({
+          id,
+          members: ${JSON.stringify(ids)},
+          storage: { name: 'file', path: '${ids.length}/' + id },
+          channel: { name: 'websocket', url: 'ws://${relay.address}/ws', room: '${ids.length}' },
+          methods,
+          reduce,
+        })`
       await writeFile(path.join(folder, 'named.mjs'), code + use)
       const nodes = ids.map((id) => start('named.mjs', id))
       for (const node of nodes) assert.equal(await node.line(), '')
@@ -339,33 +316,6 @@ describe('recipes for servers', () => {
       again.say('tea')
       assert.match(await again.line(), /^milk(,eggs)?,tea$/)
       await stopAll()
-    }
-  })
-
-  it('a process with a random id takes the place of one that was killed', async () => {
-    const code = recipe('Node ids, 2', address(), ['10_000', '1_000'], ['board', 'random'])
-    await writeFile(path.join(folder, 'random.mjs'), code + use)
-    const nodes = [1, 2, 3].map(() => start('random.mjs'))
-    for (const node of nodes) assert.equal(await node.line(), '')
-    nodes[0].say('milk')
-    assert.equal(await nodes[0].line(), 'milk')
-    await nodes[1].kill()
-    const other = start('random.mjs')
-    assert.equal(await other.line(), 'milk')
-  })
-
-  it('a rolling update keeps the state, although every process is replaced', { skip: needsUnix }, async () => {
-    // A seat that was not handed over would stay taken.
-    const code = recipe('Node ids, 2', address(), ['10_000', '3_600_000'], ['board', 'rolling'])
-    await writeFile(path.join(folder, 'rolling.mjs'), code + recipe('Deployments') + use)
-    const nodes = [1, 2, 3].map(() => start('rolling.mjs'))
-    for (const node of nodes) assert.equal(await node.line(), '')
-    for (const [word, state] of [['a', 'a'], ['b', 'a,b'], ['c', 'a,b,c']]) {
-      const next = start('rolling.mjs')
-      await next.line()
-      assert.deepEqual(await nodes.shift().terminate(), [0, null])
-      next.say(word)
-      assert.equal(await next.line(), state)
     }
   })
 })

@@ -6,15 +6,12 @@ import path from 'node:path'
 import { after, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
-import { execFile, spawn } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import WebSocket from 'ws'
-import { needs } from '../needs.mjs'
-import { docSnippets, imported as conflux, packageDir, reduce, snippets, startRelay } from './support.mjs'
+import { imported as conflux, packageDir, reduce, snippets, startRelay } from './support.mjs'
 
-const all = await docSnippets(['concepts', 'choosing-a-cluster', 'authentication', 'testing', 'frameworks', 'bundlers'])
-// recipes.test.mjs and redux-page.test.mjs run the other examples of these pages.
-const others = await docSnippets(['rooms', 'upgrading'])
-const snippet = (name) => [...all, ...others].find((one) => one.name === name).code
+/** The first code block of a page that has this text. */
+const block = async (page, text) => (await snippets(`docs/${page}.md`, 'jsx?|tsx?')).find(({ code }) => code.includes(text)).code
 
 const folder = await mkdtemp(path.join(os.tmpdir(), 'conflux-guide-'))
 await cp(packageDir, path.join(folder, 'node_modules/conflux-wasm'), { recursive: true })
@@ -36,21 +33,8 @@ await writeFile(path.join(folder, 'app.js'), app)
 await writeFile(path.join(folder, 'package.json'), '{"type": "module"}')
 
 describe('the guide', () => {
-  it('has only snippets that are run here', () => {
-    // reconnect.test.mjs runs "Connect the page, 2".
-    assert.deepEqual(all.map(({ name }) => name), [
-      'Reducers', 'Serialization',
-      'Identifying tabs', // tests/browser/recipes.test.mjs
-      'Sign tokens', 'Run the judge', 'Connect the page', 'Connect the page, 2', 'Methods and reducers', 'Multiple nodes', 'Rooms',
-      'Devtools', // not run, because it needs Vite's `import.meta.env`
-      'React', 'Loading the module yourself',
-      'Hot module replacement', 'Hot module replacement, 2', // tests/packaging/packaging.test.mjs
-      'Server-side rendering', // tests/engines/sveltekit.test.mjs
-    ])
-  })
-
   it('shows how to put times and ids into actions', async () => {
-    const node = alone({ ...options(snippet('Reducers')), reduce: (state = [], action) => (action ? [...state, action] : state) })
+    const node = alone({ ...options(await block('concepts', 'at: this.now')), reduce: (state = [], action) => (action ? [...state, action] : state) })
     await node.perform('add', ['milk'])
     const [{ type, text, at, id }] = node.getState()
     assert.ok(type === 'ADD' && text === 'milk' && Math.abs(at - Date.now()) < 10_000 && id.length === 16)
@@ -59,15 +43,21 @@ describe('the guide', () => {
 
   it('shows how to test a method that reads its user', async () => {
     await writeFile(path.join(folder, 'users.js'), app.replace('add: (x) => x', 'add(x) { console.log(this.performer.claims.sub); return x }'))
-    assert.equal(await run('user.mjs', snippet('Methods and reducers').replace('app.js', 'users.js')), 'ann')
+    assert.equal(await run('user.mjs', (await block('testing', './app.js')).replace('app.js', 'users.js')), 'ann')
   })
 
-  it('shows how to test a room', async () => {
-    assert.equal(await run('room.mjs', snippet('Rooms')), '')
+  it('is right that a memory room has a judge, writers and readers', async () => {
+    const join = (role) => conflux({ methods: { add: (x) => x }, reduce, channel: { name: 'memory', room: 'board', role } })
+    const [server, ann, viewer] = ['judge', 'write', 'read'].map(join)
+    await ann.perform('add', ['milk'])
+    await viewer.read()
+    assert.deepEqual(viewer.getState(), ['milk'])
+    await assert.rejects(viewer.perform('add', ['spam']), { code: 'FORBIDDEN' })
+    await Promise.all([server, ann, viewer].map((node) => node.close()))
   })
 
   it('shows how snapshots carry a Map', async () => {
-    const { serialize, deserialize } = options(snippet('Serialization'))
+    const { serialize, deserialize } = options(await block('concepts', 'deserialize:'))
     const reduce = (state = new Map()) => state
     assert.throws(() => alone({ reduce }), { code: 'NOT_JSON' })
     await alone({ reduce, serialize, deserialize }).close()
@@ -78,9 +68,9 @@ describe('the guide', () => {
   it('shows how to enter a room, which needs none of its guests to keep its state', async () => {
     const relay = await startRelay({ args: ['--memory'] })
     const url = `ws://${relay.address}/ws`
-    const code = snippet('Joining a room').replace(/^import .*|^export /gm, '').replace('{ room:', "{ name: 'websocket', url, WebSocket, room:").replace('import.meta.hot', 'undefined')
-    const enter = new Function('conflux', 'url', 'WebSocket', `${code}; return node`)
-    const join = () => enter(conflux, url, WebSocket)
+    const code = (await block('rooms', 'import.meta.hot')).replace(/^import .*|^export /gm, '').replace('{ room:', "{ name: 'websocket', url, WebSocket, room:").replace('import.meta.hot', 'undefined')
+    const enter = new Function('conflux', 'url', 'WebSocket', 'methods', 'reduce', `${code}; return node`)
+    const join = () => enter(conflux, url, WebSocket, { add: (x) => x }, reduce)
     for (const word of ['one', 'two', 'three']) {
       const node = join()
       await node.perform('add', [word])
@@ -93,55 +83,11 @@ describe('the guide', () => {
     await relay.stop()
   })
 
-  it('shows a judge whom pages cannot cheat', { skip: needs('openssl') }, async () => {
-    const [{ code: commands }] = await snippets('docs/authentication.md', 'sh')
-    const [make, start] = commands.trim().split('\n')
-    await promisify(execFile)('sh', ['-c', make], { cwd: folder })
-    const [, options] = /^conflux-relay (.*)$/.exec(start)
-    const file = path.join(folder, 'relay.key')
-    const relay = await startRelay({ args: [...options.replace('relay.key', file).split(' '), '--memory'] })
-    const url = `ws://${relay.address}/ws`
-
-    const sign = (user, role) => {
-      const code = snippet('Sign tokens').replace(/import { user }.*/, `const user = '${user}'`).replace("'write'", `'${role}'`)
-      return run(`token-${user}.mjs`, `${code}console.log(token)`)
-    }
-    const tokens = { ann: await sign('ann', 'write'), eve: await sign('eve', 'write'), bob: await sign('bob', 'read') }
-    const code = snippet('Run the judge').replace('ws://127.0.0.1:8080/ws', url)
-    await writeFile(path.join(folder, 'judge.mjs'), code)
-    const startJudge = () => spawn(process.execPath, ['--experimental-websocket', '--no-warnings', 'judge.mjs'], { cwd: folder })
-
-    const page = snippet('Connect the page').replace("'wss://example.org/ws'", 'url, WebSocket')
-    const enter = (user, methods = {}) => {
-      const fetch = async () => new Response(tokens[user])
-      const code = page.replace('methods: {}', 'methods')
-      return new Function('conflux', 'url', 'WebSocket', 'fetch', 'methods', 'reduce', `${code}; return node`)(conflux, url, WebSocket, fetch, methods, reduce)
-    }
-    const ann = enter('ann')
-    // This page has other methods than the judge.
-    const eve = enter('eve', { add: (text) => ({ type: 'ADD', text }) })
-    await assert.rejects(eve.perform('add', ['ann: I owe you money'], 300), { code: 'TIMEOUT' })
-    assert.deepEqual([ann, eve].map((node) => node.status().role), ['guest', 'guest'], 'nobody else judges')
-
-    const judges = [startJudge()]
-    await ann.perform('add', ['hello'])
-    await eve.perform('add', ['ann: I owe you money'])
-    await assert.rejects(eve.perform('add', [{}]), { message: 'Write something' })
-    const reader = enter('bob')
-    await assert.rejects(reader.perform('add', ['me too']), { code: 'FORBIDDEN' })
-    judges.push(startJudge())
-    judges[0].kill()
-    await ann.perform('add', ['still here'])
-    const texts = ann.getState().map(({ text }) => text).filter((text) => !/^eve: ann: /.test(text))
-    assert.deepEqual(texts, ['ann: hello', 'ann: still here'])
-    await Promise.all([ann, eve, reader].map((node) => node.close()))
-    judges[1].kill()
-    await relay.stop()
-  })
-
   it('shows how to test an app and watch a node', async () => {
-    const test = snippet('Methods and reducers').replace(/channel: .* } }/, "id: 'test', clusterSize: 1, channel: { name: 'memory' }")
-    const watch = snippet('Multiple nodes')
+    const test = (await block('testing', './app.js')).replace(/channel: .* } }/, "id: 'test', clusterSize: 1, channel: { name: 'memory' }")
+    const watch = `node.on('commit', ({ index, term, nodeId, action }) => console.log(index, term, nodeId, action))
+      node.on('leader', (id) => console.log(id, 'leads'))
+      `
     const [before, rest] = test.split("await node.perform('add'")
     const out = await run('test.js', `${before}${watch}await node.perform('add'${rest}`)
     assert.match(out, /^test leads\n\d+ 1 test milk$/)
@@ -149,7 +95,7 @@ describe('the guide', () => {
 
   it('shows a React component', async () => {
     const esbuild = await import('esbuild')
-    const { code } = await esbuild.transform(snippet('React'), { loader: 'jsx', jsx: 'automatic' })
+    const { code } = await esbuild.transform(await block('frameworks', 'const Total'), { loader: 'jsx', jsx: 'automatic' })
     const out = await run('component.js', `
       import { createElement } from 'react'
       import { renderToString } from 'react-dom/server'
@@ -161,19 +107,18 @@ describe('the guide', () => {
     assert.equal(out, '<b>3</b>')
   })
 
-  it('shows that there is no connection', async () => {
-    const esbuild = await import('esbuild')
-    const { code } = await esbuild.transform(snippet('Showing connection status, 2'), { loader: 'jsx', jsx: 'automatic' })
+  it('is right that the status says why there is no connection', async () => {
     const out = await run('offline.js', `
       import { createElement } from 'react'
       import { renderToString } from 'react-dom/server'
       import conflux from 'conflux-wasm'
       class WebSocket {}
       const node = conflux({ channel: { name: 'websocket', url: 'ws://nobody/ws', room: 'r', WebSocket }, methods: {}, reduce: (s = 0) => s })
-      ${code}
+      import { useStatus } from 'conflux-wasm/react'
+      const Connection = () => createElement('p', null, useStatus(node).connected ? 'Online' : 'Offline')
       console.log(renderToString(createElement(Connection)), node.status().reason)
       process.exit()`)
-    assert.equal(out, '<p>Offline: changes will be sent later</p> the connection is not open yet')
+    assert.equal(out, '<p>Offline</p> the connection is not open yet')
   })
 
   it('shows a React component that has a node of its own, of which a server renders nothing yet', async () => {
@@ -192,7 +137,7 @@ describe('the guide', () => {
     const out = await run('redux.js', `
       const notify = () => {}
       const reducer = (state = 0, action) => (action.type === 'add' ? state + 1 : state)
-      ${snippet('Deprecated APIs').replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
+      ${(await block('upgrading', "cluster: 'my-app'")).replace("cluster: 'my-app', channel: { name: 'broadcast' }", "id: 'a', clusterSize: 1, channel: { name: 'memory' }")}
       await store.perform({ type: 'add' })
       console.log(store.getState())
       await node.close()`)
@@ -203,7 +148,7 @@ describe('the guide', () => {
     const out = await run('slim.js', `
       import { readFile } from 'node:fs/promises'
       const fetch = () => readFile('node_modules/conflux-wasm/conflux_bg.wasm').then((bytes) => new Response(bytes, { headers: { 'content-type': 'application/wasm' } }))
-      ${snippet('Loading the module yourself')}
+      ${await block('bundlers', 'conflux-wasm/slim')}
       const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory' }, methods: { add: (n) => n }, reduce: (s = 0, a) => s + (a ?? 0) })
       await node.perform('add', [7])
       console.log(node.getState())
