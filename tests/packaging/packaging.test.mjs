@@ -11,6 +11,7 @@ import { after, before, describe, it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { launch } from '../browser/support.mjs'
+import { HTML, MAIN, STORE } from '../browser/list-page.mjs'
 import { freePort, snippets, startRelay } from '../node/support.mjs'
 
 const run = promisify(execFile)
@@ -147,16 +148,15 @@ describe('webpack', () => {
 
 describe('hot reload, as docs/bundlers.md shows it', () => {
   const files = async () => {
-    const recipes = [...await snippets('docs/loading.md'), ...await snippets('docs/bundlers.md')]
+    const recipes = await snippets('docs/bundlers.md')
     const recipe = (name) => recipes.find((one) => one.name === name).code
-    const [{ code: html }] = await snippets('docs/loading.md', 'html')
     const room = `import conflux from 'conflux-wasm'\n${recipe('Hot module replacement')}`
     return {
-      page: `<!doctype html>${html}`,
-      store: recipe('Create the node'),
+      page: `<!doctype html>${HTML}`,
+      store: STORE,
       room,
       fixed: room.replace(/channel: .*/, "id: 'a', clusterSize: 1, channel: { name: 'broadcast', channel: 'board' },"),
-      main: recipe('Wait for the state') + recipe('Hot module replacement, 2') + 'globalThis.node = node',
+      main: MAIN + recipe('Hot module replacement, 2') + 'globalThis.node = node',
     }
   }
   /** The documented room, on a relay that runs until the test ends. */
