@@ -4,8 +4,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { it } from 'node:test'
-import { buildSync } from 'esbuild'
-import { gzipped } from '../../xtask/size.mjs'
+import { checkSizes } from '../../xtask/size.mjs'
 import { packageDir } from './support.mjs'
 
 const read = (name) => readFileSync(path.join(packageDir, name), 'utf8')
@@ -153,43 +152,15 @@ it('only four source files use the IndexedDB API, apart from feature detection',
   )
 })
 
-/** The gzipped size of these exports in an app's bundle, without what they import on demand. */
-const sizeOf = (contents) =>
-  gzipped(
-    buildSync({
-      stdin: { contents, resolveDir: packageDir },
-      packages: 'external',
-      // The entries for Vue and Svelte import bindings.js only on demand.
-      external: ['./sharedengine.js', ...(/vue|svelte/.test(contents) ? ['./bindings.js'] : [])],
-      bundle: true,
-      minify: true,
-      format: 'esm',
-      write: false,
-    }).outputFiles[0].contents,
-  )
-const FRAMEWORKS = ['react', 'vue', 'svelte', 'solid']
-
-it("each framework's hooks for nodes add less than 3 KB to a bundle, and add-ons stay within their limits", (t) => {
-  const limits = { undo: 3000, text: 12_500, history: 11_500, files: 15_000 }
-  const hooks =
-    '{ useConflux, useNode, usePending, usePresence, useProvisional, useStatus, useUndo }'
-  for (const name of [...FRAMEWORKS, ...Object.keys(limits)]) {
-    const bytes = sizeOf(`export ${name in limits ? '*' : hooks} from './${name}.js'`)
-    t.diagnostic(`${name}: ${bytes} bytes`)
-    assert.ok(bytes < (limits[name] ?? 3000), name)
-  }
+// The full run also checks the .wasm file, which needs the optimized build.
+it('the entries stay within the size limits of xtask/size.mjs', (t) => {
+  const exceeded = checkSizes(packageDir, { print: (line) => t.diagnostic(line), wasm: false })
+  assert.deepEqual(exceeded, [])
 })
 
-it('createShared with its hooks, cursors and avatars is at most 12 KB before its engine', (t) => {
+it("the entries for documents, Vue and Svelte load the package's other files only on demand", () => {
   assert.doesNotMatch(read('shared.js'), /^(import|await) /m)
   for (const name of ['vue.js', 'svelte.js']) assert.doesNotMatch(read(name), /from "\./)
-  for (const name of FRAMEWORKS) {
-    const people = ['react', 'vue'].includes(name) ? 'Avatars, Cursors' : 'avatars, cursors'
-    const bytes = sizeOf(`export { createShared } from './shared.js'
-      export { ${people}, useDocument, useShared, useStatus } from './${name}.js'`)
-    t.diagnostic(`${name}: ${bytes} bytes`)
-    assert.ok(bytes <= 12_000, `${name}: ${bytes}`)
-  }
 })
 
 it('the main entry has no binding and no add-on', () => {
