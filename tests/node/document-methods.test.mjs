@@ -36,6 +36,27 @@ const commitsOf = (page) => {
 }
 
 describe('a method', () => {
+  it('is rejected once for all the performs that `latest` has replaced', async (t) => {
+    const reported = []
+    const { ann } = await openDocuments(t, {
+      ...retro,
+      methods: {
+        rename(title) {
+          return this.optimistic ? { title } : new Error('Taken')
+        },
+      },
+      onRejected: (error, { args }) => reported.push(...args),
+    })
+    const rename = (title) => ann.perform('rename', [title], { latest: 'title' })
+    ann.node.simulate({ isolated: true })
+    const renames = ['a', 'ab', 'abc'].map(rename)
+    ann.node.simulate({ isolated: false })
+    for (const renaming of renames) await assert.rejects(renaming, /Taken/)
+    await assert.rejects(rename('later'), /Taken/)
+    await ann.settled()
+    assert.deepEqual(reported, ['abc', 'later'])
+  })
+
   it('shows at once, and is committed as a change that a page without it shows', async (t) => {
     const { ann, open } = await openDocuments(t, retro)
     const other = await open({ methods: undefined })

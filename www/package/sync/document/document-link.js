@@ -33,6 +33,7 @@ import { DocumentLoad } from './document-load.js'
  * @property {(error: unknown) => void} reject
  * @property {boolean} [isStored] The call has failed in this page, but it stays in storage, and a
  *   later page will send it.
+ * @property {boolean} [isReplaced] A later call with the same `latest` has failed together with it.
  */
 
 const DIFFERENT_DEFAULTS =
@@ -85,6 +86,8 @@ export class DocumentLink {
   #isRefreshing = false
   /** The number of pending performs of methods, whose results may differ from their predictions. */
   #performs = 0
+  /** @type {{ call: Call, latest: unknown, error: unknown } | undefined} */
+  #lastFailure
   #converter
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
@@ -194,6 +197,11 @@ export class DocumentLink {
     performing.then(call.resolve, (error) => {
       this.refresh()
       call.isStored = this.host?.isStored(error)
+      const [last, latest] = [this.#lastFailure, how.latest]
+      const isSameSeries = latest !== undefined && last?.latest === latest
+      if (isSameSeries && last?.call.method === method && last.error === error)
+        last.call.isReplaced = true
+      this.#lastFailure = { call, latest, error }
       call.reject(error)
     })
   }

@@ -360,9 +360,10 @@ export class SharedDocument {
     const performing = new Promise((resolve, reject) => Object.assign(request, { resolve, reject }))
     // With `onRejected`, the app need not catch the promise, as with a node's `rejected` listener.
     if (this.#handle?.options.onRejected)
-      performing.catch(
-        (error) => request.isStored || this.reject(error, { method, args: args ?? [] }),
-      )
+      performing.catch((error) => {
+        if (request.isStored || request.isReplaced) return
+        this.reject(error, { method, args: args ?? [] })
+      })
     if (this.link) this.link.perform(request)
     else if (this.#error || this.#phase === 'closed')
       request.reject(withApplied(this.#error ?? closed()))
