@@ -71,6 +71,9 @@ for (const [at, [ending, end]] of Object.entries(ENDINGS).entries()) {
     assert.deepEqual(await carol.evaluate('node.getState()'), ['ann:saved'])
     assert.deepEqual(await list(page, { offline: true, user: 'bob' }), [])
     assert.deepEqual(await list(page, { offline: true, user: 'ann' }), [{ room, pending: 1 }])
+    // That is the form of `channel.url` for a server on another origin.
+    const http = (await page.evaluate('url')).replace(/^ws/, 'http')
+    assert.equal((await list(page, { url: http, offline: true, user: 'ann' })).length, 1)
 
     await logIn(context, 'ann')
     const send = () =>

@@ -24,10 +24,10 @@ const HINTS = {
 const isRelative = (url) => typeof url === 'string' && /^\.{0,2}\//.test(url)
 
 /**
- * The WebSocket URL for a relative one. Any other value is returned as it is.
+ * The WebSocket URL for a relative or an HTTP one. Any other is returned as it is.
  * @param {string} url
  */
-export const socketUrl = (url) => (isRelative(url) ? absolute(url).replace(/^http/, 'ws') : url)
+export const socketUrl = (url) => (isRelative(url) ? absolute(url) : url).replace(/^http/, 'ws')
 
 /** @param {string} url */
 const absolute = (url, option = 'url') => {
