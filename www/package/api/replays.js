@@ -34,8 +34,9 @@ export class Replays {
    */
   handle(doubt, from) {
     const { node, options, channel, machine, mayJudge } = this.#context
-    const name = JSON.stringify(node.room ?? options.cluster)
-    const subject = `the ${node.room ? 'room' : 'cluster'} ${name} stopped without saving its state`
+    const name = node.room ?? options.cluster
+    const label = name === undefined ? '' : ` ${JSON.stringify(name)}`
+    const subject = `the ${node.room ? 'room' : 'cluster'}${label} stopped without saving its state`
     if (doubt === 'unverified') {
       // All its actions are changes, which have the same result in every build.
       if (machine.hooks.isDocument) return
