@@ -62,8 +62,8 @@ for (const offline of [false, true, 'named']) {
   })
 }
 
-it("docs/saving.md: Bob does not send Ann's work", async (t) => {
-  const { code } = (await snippets('docs/saving.md')).find(({ code }) => code.includes('signOut'))
+it("docs/logout.md: Bob does not send Ann's work", async (t) => {
+  const { code } = (await snippets('docs/logout.md')).find(({ code }) => code.includes('signOut'))
   const signOut = `(async ({ logout }, fetch, location) => {
     ${code.replace(/^import .*|^export /gm, '')}
     await signOut()

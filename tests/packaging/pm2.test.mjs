@@ -1,4 +1,4 @@
-// The recipe for `pm2 reload` in docs/server.md, with the app of docs/production.md.
+// The recipe for `pm2 reload` in docs/operations.md, with the app of docs/production.md.
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { it } from 'node:test'
@@ -20,8 +20,8 @@ const BUILD = [
 it('pm2 reload deploys changed reducers while a user works', { timeout: 180_000 }, async (t) => {
   const start = (await filesOf('production'))['src/start.ts']
   const cwd = await reducerApp({
-    'src/start.ts': start.replace(/const server = .*/, await block('server', 'waitForData')),
-    'ecosystem.config.cjs': await block('server', 'exec_mode'),
+    'src/start.ts': start.replace(/const server = .*/, await block('operations', 'waitForData')),
+    'ecosystem.config.cjs': await block('operations', 'exec_mode'),
   })
   const PORT = await freePort()
   const env = {

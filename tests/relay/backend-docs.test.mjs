@@ -177,7 +177,7 @@ it(
     )
     await eventually(() => bob.errors.some(({ message }) => message.includes('revoked')))
 
-    const commands = await block('server', 'backup', 'sh')
+    const commands = await block('operations', 'backup', 'sh')
     const inApp = `cd "${server.cwd}"\n${commands.replace('../backup', 'backup')}`
     const rooms = await run('sh', [
       '-ec',
@@ -296,7 +296,7 @@ it("docs/server.md reads Fastify's signed cookie", async (t) => {
 })
 
 it(
-  'docs/server.md runs two servers, of which one is killed',
+  'docs/operations.md runs two servers, of which one is killed',
   { skip: needs('postgres', 'redis'), timeout: 120_000 },
   async (t) => {
     const env = {
@@ -304,7 +304,7 @@ it(
       REDIS_URL: (await redis(t)).url,
       CONFLUX_KEY: randomBytes(32).toString('hex'),
     }
-    const lines = await block('server', 'REDIS_URL')
+    const lines = await block('operations', 'REDIS_URL')
     const files = { 'src/start.ts': production['src/start.ts'].replace(/const server = .*/, lines) }
     const [one, two] = [await startServer(t, files, env), await startServer(t, files, env)]
     const [room, cookie] = ['doc-1', await logIn(two.site, 'ann')]
