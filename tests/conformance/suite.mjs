@@ -55,7 +55,7 @@ export const inNode = {
 }
 
 /** The table: a row for each scenario and seed, and a column for each adapter. */
-const cells = Object.entries(createAdapters(lib)).flatMap(([name, adapter], column, columns) => {
+const allCells = Object.entries(createAdapters(lib)).flatMap(([name, adapter], column, columns) => {
   const mixes = Array.from({ length: Number(process.env.CONFLUX_SEEDS ?? 1) }, (_, row) => {
     const seed = 1 + column + row * columns.length
     return [`mixed, seed ${seed}`, { run: (room) => mix(room, seed) }]
@@ -65,11 +65,11 @@ const cells = Object.entries(createAdapters(lib)).flatMap(([name, adapter], colu
     .filter(({ title }) => only.test(title))
 })
 
-export const runSuite = (driver) =>
+export const runSuite = (driver, selects = () => true) =>
   it('every way to hold state', { concurrency: driver.concurrency }, async (t) => {
     // The stores also log the rejections that they report.
     t.mock.method(console, 'warn', () => {})
-    const server = await startRelay(t, driver)
+    const [server, cells] = [await startRelay(t, driver), allCells.filter(selects)]
     const test = ({ title, name, adapter, skip, run }) =>
       t.test(title, { skip: skip?.(driver, adapter) }, (t) =>
         run(new Room(t, { driver, visitors: inNode, adapter: name, server }), adapter),

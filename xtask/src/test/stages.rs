@@ -108,6 +108,7 @@ const IN_FIREFOX: &[&str] =
 const LONGEST: &[&str] = &[
     "released/",
     "engines/chromium.",
+    "browser/conformance-",
     "browser/elastic.",
     "sim/tests/",
     "package-sim/",

@@ -1,7 +1,8 @@
-// The conformance suite of tests/conformance, with real pages that have `offline: true`.
+// Runs the conformance suite in real pages that have `offline: true`. That takes too long for one
+// test file, so two run half of it each.
 import { after } from 'node:test'
 import { build } from 'esbuild'
-import { ENTRIES, runSuite } from '../conformance/suite.mjs'
+import { ENTRIES } from '../conformance/suite.mjs'
 import { packageDir } from '../node/support.mjs'
 import { serve } from './static.mjs'
 import { closePage, launch, openContext, openPage } from './support.mjs'
@@ -26,7 +27,7 @@ const origin = await serve({ after }, packageDir, { '/app.js': outputFiles[0].te
 const browser = await launch()
 after(() => browser.close())
 
-runSuite({
+export const inPages = {
   hasStorage: true,
   relayArgs: ['--allow-origin', origin],
   concurrency: 3,
@@ -47,4 +48,4 @@ runSuite({
       },
     }
   },
-})
+}
