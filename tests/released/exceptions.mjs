@@ -221,6 +221,17 @@ const inAll = (version) => [
   },
   {
     reason: 'internals',
+    why: 'It loads a module that the package does not export, and which has another name now.',
+    patch: [
+      [
+        'node/large-states',
+        "{ createViews } = await load('views.js')",
+        "{ createFrozenCopies: createViews } = await load('frozen-copies.js')",
+      ],
+    ],
+  },
+  {
+    reason: 'internals',
     why: 'They test single modules, which the package does not export.',
     exclude: [
       'node/channels-alone',
