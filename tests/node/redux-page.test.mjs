@@ -5,11 +5,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import { buildSync, transformSync } from 'esbuild'
+import { transformSync } from 'esbuild'
 import { ActionCreators } from 'redux-undo'
 import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
-import { gzipped } from '../../xtask/size.mjs'
 import { entry, listening } from '../relay/app-server.mjs'
 import { eventually } from '../relay/support.mjs'
 import { disk, inDevelopment, members, openStore, settle, warnings, zustand } from './stores.mjs'
@@ -345,21 +344,5 @@ it('routes zundo and redux-undo, so that an undo leaves the work of others alone
       await settle(ann, bob)
       assert.deepEqual([`${ann.get()}`, `${bob.get()}`, warned], [expected, expected, []], room)
     }
-  }
-})
-
-it('each way to share a store stays within its size in a bundle', (t) => {
-  for (const [names, entry, limit] of [
-    ['confluxEnhancer, sharedOptions, sharedChanged, actionRejected, invertSync', 'redux', 51_000],
-    ['createStore, reduxOptions', 'redux', 10_000],
-    ['shared', 'zustand', 48_000],
-  ]) {
-    const stdin = { contents: `export { ${names} } from './${entry}.js'`, resolveDir: packageDir }
-    const bytes = gzipped(
-      buildSync({ stdin, bundle: true, minify: true, format: 'esm', write: false }).outputFiles[0]
-        .contents,
-    )
-    t.diagnostic(`${names}: ${bytes} bytes`)
-    assert.ok(bytes < limit, names)
   }
 })

@@ -1,4 +1,4 @@
-// Runs many seeds of the operations test. CONTRIBUTING.md describes the options.
+// Runs many seeds of the operations test. docs/internals/verification.md describes the options.
 import assert from 'node:assert/strict'
 import os from 'node:os'
 import { parseArgs } from 'node:util'

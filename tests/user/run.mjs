@@ -1,4 +1,4 @@
-// Runs many seeds of the user test. CONTRIBUTING.md describes the options.
+// Runs many seeds of the user test. docs/internals/verification.md describes the options.
 import assert from 'node:assert/strict'
 import { parseArgs } from 'node:util'
 import { ACTIONS } from './actions.mjs'
