@@ -9,7 +9,7 @@ export { acquire } from '../common/release.js'
 export { withFirstView } from './first-view.js'
 export { keyOf } from './key-source.js'
 export { idsOf, itemOf, setItem } from './record-sources.js'
-export { privateViewSource } from './private-view-source.js'
+export { viewOf } from './private-view-source.js'
 export { avatars } from '../addons/people/avatars.js'
 export { cursors } from '../addons/people/cursors.js'
 

@@ -28,7 +28,7 @@ const isStillValid = (rendered, isLoading) => {
  * Takes a node, a document, or the result of `withFirstView`.
  * @type {(select: Select, caller?: string) => Source}
  */
-export const privateViewSource = (select, caller = 'useView') => {
+export const viewOf = (select, caller = 'useView') => {
   /** @param {any} source */
   const find = (source) => {
     const { node } = hostOf(source) ?? { node: nodeOf(source) }

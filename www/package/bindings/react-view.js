@@ -1,6 +1,6 @@
 // React's hook for a user's private view.
 import { useCallback, useEffect, useRef, useSyncExternalStore } from 'react'
-import { privateViewSource } from './bindings.js'
+import { viewOf } from './bindings.js'
 
 /** @type {typeof import('../types/react.js').useView} */
 export const useView = (node, select) => {
@@ -9,12 +9,12 @@ export const useView = (node, select) => {
   useEffect(() => void (latest.current = select))
   const subscribe = useCallback(
     (/** @type {() => void} */ callback) => {
-      const { watch } = privateViewSource((state, user) => latest.current(state, user))
+      const { watch } = viewOf((state, user) => latest.current(state, user))
       return watch(node, callback)
     },
     [node],
   )
-  const { read, first } = privateViewSource(select)
+  const { read, first } = viewOf(select)
   return useSyncExternalStore(
     subscribe,
     () => read(node),

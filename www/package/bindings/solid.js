@@ -21,7 +21,7 @@ import {
   ownDocument,
   setItem,
   steady,
-  privateViewSource,
+  viewOf,
 } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
@@ -96,7 +96,7 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 
 /** @type {typeof api.useView} */
 export const useView = (node, select) =>
-  /** @type {any} */ (useSource(/** @type {any} */ (node), privateViewSource(select)))
+  /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
 /** @type {typeof api.useShared} */
 export const useShared = (shared, key) => {

@@ -3,7 +3,7 @@
 import { onMount, untrack } from 'svelte'
 import { createSubscriber } from 'svelte/reactivity'
 import { toStore } from 'svelte/store'
-import { acquire, hooksFor, ownDocument, steady, privateViewSource } from './bindings.js'
+import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
 
 export { withFirstView } from './bindings.js'
 export { avatars, cursors } from './on-demand.js'
@@ -91,7 +91,7 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 
 /** @type {typeof api.useView} */
 export const useView = (node, select) =>
-  /** @type {any} */ (useSource(/** @type {any} */ (node), privateViewSource(select)))
+  /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
 /** @type {typeof api.useDocument} */
 export const useDocument = (create, keys = () => undefined) => {

@@ -9,7 +9,7 @@ import {
   triggerRef,
   watch,
 } from 'vue'
-import { acquire, hooksFor, ownDocument, steady, privateViewSource } from './bindings.js'
+import { acquire, hooksFor, ownDocument, steady, viewOf } from './bindings.js'
 import { avatars, cursors } from './on-demand.js'
 import { afterMount, inPage, isHydrating } from './vue-lifecycle.js'
 
@@ -89,7 +89,7 @@ export const { useStatus, usePresence, usePending, useUndo, useConflux, useProvi
 
 /** @type {typeof api.useView} */
 export const useView = (node, select) =>
-  /** @type {any} */ (useSource(/** @type {any} */ (node), privateViewSource(select)))
+  /** @type {any} */ (useSource(/** @type {any} */ (node), viewOf(select)))
 
 /** @type {typeof api.useDocument} */
 export const useDocument = (create) => {

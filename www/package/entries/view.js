@@ -1,11 +1,11 @@
 // The entry `conflux-wasm/view`: a user's private view, without a framework.
-import { privateViewSource } from '../bindings/private-view-source.js'
+import { viewOf } from '../bindings/private-view-source.js'
 import { badArgument } from '../common/options.js'
 
 /** @type {typeof import('../types/view.js').watchView} */
 export const watchView = (source, select, callback) => {
   if (!source) throw badArgument('watchView', 'a node or a document', source)
-  const { read, watch } = privateViewSource(select, 'watchView')
+  const { read, watch } = viewOf(select, 'watchView')
   if (typeof callback !== 'function') throw badArgument('watchView', 'a callback', callback)
   /** @type {any} */
   let last
