@@ -218,6 +218,8 @@ it('a relay on PostgreSQL', { skip: needs('postgres', 'openssl') }, async (t) =>
       `UPDATE pg_index SET ${change} WHERE indrelid::regclass::text ~ '${tables}'`
     await pgDump('--data-only', '--table', tables, '--file', `${second.cwd}/rows`, other.url)
     await db.sql(setIndexes('indisunique = false'), `\\i ${second.cwd}/rows`)
+    // As autovacuum does at any time. With statistics, a join can stop at a unique key's first row.
+    await db.sql('ANALYZE conflux_rooms')
     await db.sql(
       `ALTER DATABASE ${db.name} SET enable_seqscan = off`,
       setIndexes(

@@ -81,8 +81,10 @@ fn set_aside(sql: &mut Transaction<'_>) -> Result<Vec<String>, Problem> {
     if !names.is_empty() {
         sql.batch(&format!("CREATE TABLE conflux_damaged (room) AS {duplicates}"))?;
         for (table, key, _) in ROOM_TABLES {
-            let rows =
-                format!("conflux_{table} WHERE {key} COLLATE \"C\" IN (TABLE conflux_damaged)");
+            // `IS TRUE` keeps this from becoming a join, which would trust the unique index and
+            // stop at the first row of each key.
+            let is_damaged = format!("({key} COLLATE \"C\" IN (TABLE conflux_damaged)) IS TRUE");
+            let rows = format!("conflux_{table} WHERE {is_damaged}");
             sql.batch(&format!(
                 "CREATE TABLE conflux_damaged_{table} AS SELECT *, age(xmin) AS age FROM {rows};
                  DELETE FROM {rows}"
