@@ -160,8 +160,8 @@ export const openContext = async (t, browser) => {
 /** Opens a page. An uncaught error in the page fails the test. */
 export const openPage = async (context, address) => {
   const page = await context.newPage()
-  // Firefox logs these when a WebSocket or a file's request fails or a navigation closes it, and its driver reports them as exceptions.
-  const notices = /^Firefox can’t establish a connection to the server at ws|was interrupted while the page was loading\.$|^The Same Origin Policy disallows .*\/files\/.*CORS request did not succeed/
+  // Firefox logs these when a WebSocket or a request cannot connect or a navigation closes it, and its driver reports them as exceptions.
+  const notices = /^Firefox can’t establish a connection to the server at ws|was interrupted while the page was loading\.$|^The Same Origin Policy disallows .*CORS request did not succeed/
   const isNotice = ({ message }) => engine === 'firefox' && notices.test(message)
   page.on('pageerror', (error) => assert.ok(isNotice(error), `the page threw: ${error.stack || error}`))
   await page.goto(address)
