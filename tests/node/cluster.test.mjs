@@ -315,21 +315,23 @@ describe('faults', () => {
   })
 
   it('a commit listener gets one commit for a snapshot that replaces many actions', async () => {
-    const nodes = cluster(conflux, 3, brisk)
-    const [one, two, away] = nodes
-    await one.perform('append', ['before'])
+    // After an election, the node may get two snapshots or none, so the leader must stay.
+    const nodes = cluster(conflux, 3)
+    const leader = await leaderOf(nodes)
+    const [writer, away] = nodes.filter((node) => node !== leader)
+    await leader.perform('append', ['before'])
     await away.read()
     away.simulate({ isolated: true })
     const seen = []
     away.on('commit', (commit) => seen.push(commit))
     // More bytes than a log keeps, so that the logs are compacted.
     const large = 'x'.repeat(600_000)
-    for (const n of [1, 2, 3, 4]) await two.perform('append', [`${n}${large}`])
+    for (const n of [1, 2, 3, 4]) await writer.perform('append', [`${n}${large}`])
     away.simulate({ isolated: false })
     await away.read()
     const [first, ...rest] = seen
     assert.deepEqual([first.nodeId, 'action' in first], [null, false])
-    assert.ok(rest.every(({ nodeId, index }) => nodeId === 'n2' && index > first.index))
+    assert.ok(rest.every(({ nodeId, index }) => nodeId === writer.status().id && index > first.index))
     assert.ok(rest.length < 4, 'some came in the snapshot')
     assert.deepEqual(away.getState().map((value) => value[0]), ['b', '1', '2', '3', '4'])
     await closeAll(nodes)
