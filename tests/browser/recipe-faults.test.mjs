@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { it } from 'node:test'
 import { build } from 'esbuild'
 import { packageDir, snippets } from '../node/support.mjs'
+import { ADD_ONS } from '../redux-add-ons.mjs'
 import { MAIN, STORE } from './list-page.mjs'
 import { openPage, openSite } from './support.mjs'
 
@@ -20,38 +21,6 @@ const REDUCER = `
   const cartSlice = createSlice({ name: 'cart', initialState: [], reducers: { added: (items, { payload }) => void items.push(payload) } })
   const [reducer, fetchNotes] = [combineSlices(notes, cartSlice), 'notes/fetch']`
 const withReducer = (code) => code.replace(/.*reducer\.js'/, REDUCER)
-const REDUX_TEXT = `import { configureStore } from '@reduxjs/toolkit'
-import conflux from 'conflux-wasm'
-import { confluxEnhancer, invertSync } from 'conflux-wasm/redux'
-import { applyChange, transformEdit } from 'conflux-wasm/text'
-import { createUndo } from 'conflux-wasm/undo'
-const notes = (state = { items: [] }) => state
-
-const title = (text = '', { type, change }) => (type === 'title/written' ? applyChange(text, change) : text)
-
-export const store = configureStore({
-  reducer: { notes, title },
-  enhancers: (defaults) =>
-    defaults().concat(confluxEnhancer(conflux, {
-      sync: ['notes.items'],
-      merge: true,
-      undo: (node) => createUndo(node, { invert: invertSync }),
-      shared: { title },
-      methods: {
-        write(edit) {
-          return { type: 'title/written', change: transformEdit(this.getProvisionalState().title, edit) }
-        },
-      },
-      cluster: 'notes',
-      channel: { name: 'broadcast' },
-    })),
-})
-
-export const undo = () => store.undo.undo()
-export const select = (id) => store.node.presence.update({ selected: id })
-/** For \`<input ref={textRef(titleField)} />\`. */
-export const titleField = { node: store.node, select: (state) => state.title, method: 'write' }
-`
 let rooms = 0
 /** Moves an example for tabs into a room of the test's relay. */
 const inOwnRoom = (code) =>
@@ -141,7 +110,7 @@ const RECIPES = {
     'node',
     ...TYPING,
   ],
-  'Redux, text field': [REDUX_TEXT + bound('titleField'), 'store.node', ...TYPING],
+  'Redux, text field': [ADD_ONS + bound('titleField'), 'store.node', ...TYPING],
   'Redux, createStore': [
     `${REDUCER}\nconst notify = () => {}\n${await block('upgrading', "cluster: 'my-app', channel: { name: 'broadcast' } }))")}`,
     'node',

@@ -9,6 +9,7 @@ import { transformSync } from 'esbuild'
 import { ActionCreators } from 'redux-undo'
 import WebSocket from 'ws'
 import { createStore } from 'zustand/vanilla'
+import { ADD_ONS } from '../redux-add-ons.mjs'
 import { entry, listening } from '../relay/app-server.mjs'
 import { eventually } from '../relay/support.mjs'
 import { disk, inDevelopment, members, openStore, settle, warnings, zustand } from './stores.mjs'
@@ -31,37 +32,6 @@ const APP = `
   export const notes = (state = { items: [] }, { type, payload }) => (['notes/fetch/fulfilled', 'notes/set'].includes(type) ? { items: payload } : state)
   const app = combineSlices(cartSlice, { notes, settings: (state = 'light') => state })
   export const reducer = (state, action) => app(action.type === 'auth/logout' ? undefined : state, action)`
-const ADD_ONS = `
-  import { configureStore } from '@reduxjs/toolkit'
-  import conflux from 'conflux-wasm'
-  import { confluxEnhancer, invertSync } from 'conflux-wasm/redux'
-  import { applyChange, transformEdit } from 'conflux-wasm/text'
-  import { createUndo } from 'conflux-wasm/undo'
-  import { notes } from './reducer.js'
-
-  const title = (text = '', { type, change }) => (type === 'title/written' ? applyChange(text, change) : text)
-
-  export const store = configureStore({
-    reducer: { notes, title },
-    enhancers: (defaults) =>
-      defaults().concat(confluxEnhancer(conflux, {
-        sync: ['notes.items'],
-        merge: true,
-        undo: (node) => createUndo(node, { invert: invertSync }),
-        shared: { title },
-        methods: {
-          write(edit) {
-            return { type: 'title/written', change: transformEdit(this.getProvisionalState().title, edit) }
-          },
-        },
-        cluster: 'notes',
-        channel: { name: 'broadcast' },
-      })),
-  })
-
-  export const undo = () => store.undo.undo()
-  export const select = (id) => store.node.presence.update({ selected: id })
-  export const titleField = { node: store.node, select: (state) => state.title, method: 'write' }`
 const PERMISSIONS = `export const authorize = ({ headers }) => ({ sub: headers.cookie, role: 'write' })`
 
 const load = async (t, { code }) => {
