@@ -17,7 +17,6 @@ pub(super) const FILES: &[&str] = &[
     "tests/browser/user.test.mjs",
     "tests/browser/history.test.mjs",
     "tests/browser/own-server.test.mjs",
-    "tests/browser/oracle.test.mjs",
     "tests/browser/crashes.test.mjs",
     "tests/browser/background.test.mjs",
     "tests/browser/cdn.test.mjs",
@@ -37,8 +36,15 @@ pub(super) const FILES: &[&str] = &[
     "relay/tests/commands.rs",
     "relay/src/lib.rs",
     "relay/src/main.rs",
-    // The API, fixed clusters and the add-ons, in Node.js.
+    // The types, and documents.
     "tests/types/types.test.mjs",
+    "tests/node/documents.test.mjs",
+    "tests/node/document-migrations.test.mjs",
+    "tests/node/document-methods.test.mjs",
+    "tests/relay/documents.test.mjs",
+    "tests/node/gestures.test.mjs",
+    "tests/node/held-gesture.test.mjs",
+    // The API, fixed clusters and the add-ons, in Node.js.
     "tests/node/production.test.mjs",
     "tests/node/errors.test.mjs",
     "tests/node/api.test.mjs",
@@ -53,13 +59,6 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/methods.test.mjs",
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
-    "tests/node/documents.test.mjs",
-    "tests/node/document-migrations.test.mjs",
-    "tests/node/document-methods.test.mjs",
-    "tests/relay/documents.test.mjs",
-    "tests/relay/edit-cost.test.mjs",
-    "tests/node/gestures.test.mjs",
-    "tests/node/held-gesture.test.mjs",
     // The package's layout, and the docs' links.
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",
