@@ -7,6 +7,7 @@ import { it } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import WebSocket from 'ws'
 import { release } from '../releases.mjs'
+import { costlyChanges, openEngine } from './costly-changes.mjs'
 import { RULES, generator, largeDocument, randomUpdate } from './random-edits.mjs'
 import { settle } from './stores.mjs'
 import { imported, packageDir, startRelay } from './support.mjs'
@@ -202,6 +203,60 @@ it('both reducers give hand-written edits the same result and the same undo', { 
       }
     }
   }
+})
+
+/** The last release that cached nothing while it judged a change. */
+const uncached = release('430e2c1')
+
+it('both builds judge and apply the costliest changes alike', { skip: uncached.skip }, () => {
+  const [before, now] = [uncached, current].map(({ packageDir }) => openEngine(packageDir))
+  for (const { name, make } of costlyChanges(FIRST, now.state)) {
+    const [expected, actual] = [before, now].map(({ run }) => JSON.stringify(run(make(150))))
+    assert.ok(actual === expected, name)
+  }
+})
+
+it('both judges give hand-written edits the same verdict', { skip: uncached.skip }, () => {
+  const row = (id) => ({ id, sub: [{ id: 's', sub: ['x', { n: 1 }] }, { sub: [] }] })
+  const doc = { a: ['a0', 'a1', 'a2'].map(row), b: [row('b0'), { sub: [] }], tags: ['x', 'y'] }
+  // The rule for a list then depends on the id of its item, and on where that item is.
+  const merge = {
+    'doc.a.a0.sub': { kind: 'keyed' },
+    'doc.a.1.sub': { kind: 'positional' },
+    'doc.b.*.sub.*.sub': { kind: 'set' },
+  }
+  const builds = [uncached, current].map(({ packageDir }) => {
+    const redux = createRequire(path.join(packageDir, 'package.json'))('conflux-wasm/redux')
+    return redux.sharedOptions({ sync: ['doc'], merge })
+  })
+  const type = '@@conflux/change'
+  const load = { type, label: 'load', isLoad: true, changes: { doc: { value: doc } } }
+  const judge = ({ methods, reduce }, state, change) => {
+    const action = methods.dispatch.call({ getProvisionalState: () => state }, change)
+    return { action, state: reduce(state, action) }
+  }
+  const seen = new Set()
+  for (let seed = 15 * FIRST; seed < 15 * (FIRST + seeds.length); seed++) {
+    const random = generator(seed)
+    let states = builds.map(({ reduce }) => reduce(reduce(), structuredClone(load)))
+    const history = []
+    for (let step = 0; step < 30; step++) {
+      const [{ doc, '@@conflux': meta }] = states
+      const hasKeys = ({ path }) => path.flat().every((key) => typeof key !== 'object')
+      history.unshift(listsOf(doc, meta.merge.ids.doc, ['doc']).filter(hasKeys))
+      const lists = history[random(2) ? 0 : random(history.length)]
+      const edits = Array.from({ length: 1 + random(30) }, () => ({
+        ...randomEdit(random, lists),
+        ...(random(2) && { isInferred: true }),
+      }))
+      const json = JSON.stringify({ type, label: 'edit', edits, bases: meta.merge.bases })
+      const [expected, actual] = builds.map((build, i) => judge(build, states[i], JSON.parse(json)))
+      assert.equal(JSON.stringify([seed, step, actual]), JSON.stringify([seed, step, expected]))
+      states = [expected.state, actual.state]
+      for (const key of Object.keys(actual.action)) seen.add(key)
+    }
+  }
+  assert.ok(seen.has('dropped') && seen.has('missed'))
 })
 
 it(

@@ -46,7 +46,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 20] = [
+const SEEDS: [(&str, &str); 21] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -55,6 +55,7 @@ const SEEDS: [(&str, &str); 20] = [
     ("sync-random.", "50"),
     ("merge-random.", "50"),
     ("merge-lists-random.", "20"),
+    ("node/change-cost.", "10"),
     ("enhancer-random.", "50"),
     ("browser/oracle.", "20"),
     ("mutable-state.", "30"),

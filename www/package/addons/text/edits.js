@@ -1,5 +1,6 @@
 // Edits of a shared text: creating, combining and inverting them, and fitting them to the current
 // text.
+import { checkDeadline } from '../../common/deadline.js'
 import { fail } from '../../common/errors.js'
 import { align, carryOver, splitsPair } from './align.js'
 import { applyStep, revise, splice } from './spans.js'
@@ -82,23 +83,53 @@ export const editOf = (...steps) => ({ id: newId(), steps })
 /** @type {(from: string, to: string) => TextEdit} */
 export const createEdit = (from, to) => editOf(diff(from, to))
 
+/** @param {string} text */
+const codesOf = (text) => {
+  const codes = new Uint16Array(text.length)
+  for (let i = 0; i < codes.length; i++) codes[i] = text.charCodeAt(i)
+  return codes
+}
+
+/**
+ * For each index, how many codes from there on equal the first `max`. This is the Z algorithm,
+ * which takes linear time even if the text repeats itself.
+ * @type {(codes: Uint16Array, max: number) => Uint8Array}
+ */
+const prefixLengths = (codes, max) => {
+  const lengths = new Uint8Array(codes.length + 1)
+  // The match from `start` to `end` reaches furthest, and repeats indexes that are known already.
+  for (let i = 1, start = 0, end = 0; i < codes.length; i++) {
+    let n = i < end ? Math.min(lengths[i - start], end - i) : 0
+    while (n < max && i + n < codes.length && codes[n] === codes[i + n]) n++
+    lengths[i] = n
+    if (i + n > end) {
+      start = i
+      end = i + n
+    }
+  }
+  return lengths
+}
+
 /**
  * Finds the offset whose surroundings match a step best, nearest first, and says whether the text
  * to remove is there.
  * @type {(text: string, step: EditStep) => [at: number, isFound: boolean]}
  */
 export const match = (text, { at, remove, before, after }) => {
-  const padded = EDGE + text + EDGE
-  const next = (remove + after).slice(0, CONTEXT)
+  checkDeadline()
   const origin = Math.min(at, text.length)
+  const distance = Math.min(text.length + 1, MAX_DISTANCE)
+  const first = Math.max(0, origin - distance - CONTEXT)
+  const nearby = (EDGE + text + EDGE).slice(first, EDGE.length + origin + distance + CONTEXT)
+  const [previous, next] = [before.slice(-CONTEXT), (remove + after).slice(0, CONTEXT)]
+  const left = prefixLengths(codesOf(nearby + previous).reverse(), previous.length).reverse()
+  const right = prefixLengths(codesOf(next + nearby), next.length).subarray(next.length)
   let [best, most] = [0, -1]
-  for (let i = 0; i < 2 * Math.min(text.length + 1, MAX_DISTANCE); i++) {
-    const offset = origin + (i % 2 ? ~i / 2 : i / 2)
+  for (let i = 0; i < 2 * distance; i++) {
+    const offset = origin + ((i % 2 ? ~i : i) >> 1)
     if (offset < 0 || offset > text.length || splitsPair(text, offset)) continue
-    const start = offset + EDGE.length
-    const score =
-      count(Math.min(before.length, CONTEXT), (n) => padded[start - 1 - n] === before.at(-1 - n)) +
-      count(next.length, (n) => padded[start + n] === next[n])
+    const index = EDGE.length + offset - first
+    const score = left[index] + right[index]
     if (score > most) [best, most] = [offset, score]
   }
   return [best, most >= MIN_MATCH && text.startsWith(remove, best)]

@@ -40,13 +40,15 @@ const isVisible = ([, added, ...removed], sees) => sees(added) && !removed.some(
  * Compares a baseline that the history still has with a later revision.
  * @type {(history: TextHistory, baseline: Baseline, until?: number) => Run[]}
  */
-export const runsSince = (history, { revision, seen }, until = history.revision) =>
-  history.spans.flatMap((span) => {
-    const was = isVisible(span, (it) => it <= revision || seen.includes(editAt(history, it) ?? ''))
+export const runsSince = (history, { revision, seen }, until = history.revision) => {
+  const seenIds = new Set(seen)
+  return history.spans.flatMap((span) => {
+    const was = isVisible(span, (it) => it <= revision || seenIds.has(editAt(history, it) ?? ''))
     const is = isVisible(span, (mark) => mark <= until)
     if (!was && !is) return []
     return { length: span[0], side: was && is ? 'both' : was ? 'from' : 'to' }
   })
+}
 
 /**
  * Compares an earlier text with the current one. That is exact if the history still has its

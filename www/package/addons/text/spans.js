@@ -4,6 +4,7 @@
 // The history cuts the text into spans, each marked with the revisions that inserted and deleted
 // it. From those marks the text can be measured as any author saw it, even with several edits of
 // theirs in flight. A transform of plain offsets would allow only one.
+import { checkDeadline } from '../../common/deadline.js'
 import { fail } from '../../common/errors.js'
 
 /** @import { SharedText, TextChange } from '../../types/text.js' */
@@ -110,12 +111,13 @@ export const revise = (shared, id) => {
  * @type {(shared: TextHistory, step: Step) => [TextHistory, number] | undefined}
  */
 export const splice = (shared, { revision: base, seen, length: total, at, remove, insert }) => {
+  checkDeadline()
   const { revision, edits } = shared
   const oldest = revision - edits.length
   if (!(base >= oldest && base < revision)) return undefined
+  const seenIds = new Set(seen)
   /** @param {number} mark */
-  const sees = (mark) =>
-    mark <= base || mark === revision || seen.includes(edits[mark - oldest - 1])
+  const sees = (mark) => mark <= base || mark === revision || seenIds.has(edits[mark - oldest - 1])
   const end = at + remove.length
   /** @type {Span[]} */
   const spans = []

@@ -7,6 +7,7 @@ import { patchObject } from '../data/copies.js'
 import { keysOf } from '../data/difference.js'
 import { enter, enterItem, idName, isId, kindOf } from '../data/scope.js'
 import { isPlain, own } from '../data/values.js'
+import { fingerprint } from './identity.js'
 import { ItemList } from './item-list.js'
 import { editedList, openList, withPlacements } from './keyed-list.js'
 import { Members } from './members.js'
@@ -20,6 +21,14 @@ import { Members } from './members.js'
  *   property. The entry for a list has `keys`, and in `items` an entry for each item. The entry for
  *   a text is its history (text-history.js). Empty entries are omitted.
  */
+
+/**
+ * Rises whenever any cell changes. Until then, what was learned of a cell's ancestors still holds.
+ * One path can lead to many moved items, which must not each visit all of their ancestors.
+ */
+let generation = 0
+
+export const currentGeneration = () => generation
 
 export class Cell {
   /** @type {Cell | undefined} */ parent
@@ -37,7 +46,18 @@ export class Cell {
   /** @type {Members<Cell> | undefined} */ #members
   /** The list had a `null` when it was opened, so it may be a list of slots, such as seats. */
   #hasFreeSlot = false
-  /** @type {Scope | undefined} */ #rootScope
+  /**
+   * A root's scope is given. The others are cached, because each derives from that of its parent.
+   * @type {Scope | undefined}
+   */
+  #scope
+  /**
+   * The children whose cached scope derives from `#scope`.
+   * @type {Cell[] | undefined}
+   */
+  #dependents
+  /** @type {string | undefined} */ #fingerprint
+  /** @type {{ generation: number, isAttached: boolean } | undefined} */ #attachment
 
   /**
    * @param {Cell | Scope} parent The parent cell, or a scope if this is the root of a path in
@@ -48,7 +68,7 @@ export class Cell {
    */
   constructor(parent, key, value, ids) {
     if (parent instanceof Cell) this.parent = parent
-    else this.#rootScope = parent
+    else this.#scope = parent
     this.key = key
     this.#value = value
     this.#ids = ids
@@ -100,13 +120,27 @@ export class Cell {
     return this.#ids ?? undefined
   }
 
+  get fingerprint() {
+    const { value } = this
+    return (this.#fingerprint ??= fingerprint(value))
+  }
+
   /** @returns {Scope} */
   get scope() {
-    const { parent } = this
-    if (!parent) return /** @type {Scope} */ (this.#rootScope)
+    if (this.#scope) return this.#scope
+    const parent = /** @type {Cell} */ (this.parent)
     const outer = parent.scope
     const isItem = parent.isList && kindOf(outer) !== 'positional'
-    return isItem ? enterItem(outer, this.#value, '*') : enter(outer, this.key)
+    parent.#dependents ??= []
+    parent.#dependents.push(this)
+    return (this.#scope = isItem ? enterItem(outer, this.#value, '*') : enter(outer, this.key))
+  }
+
+  /** Called when this cell's value or place has changed. An item's scope depends on its id. */
+  #clearScopes() {
+    if (this.parent) this.#scope = undefined
+    for (const child of this.#dependents?.splice(0) ?? [])
+      if (child.parent === this) child.#clearScopes()
   }
 
   /**
@@ -128,9 +162,13 @@ export class Cell {
   get path() {
     const { parent, key } = this
     if (!parent) return [`${key}`]
-    if (parent.isList) return [...parent.path, [key]]
-    const id = parent.parent && parent.parent.#hasFreeSlot ? parent.#id : parent.recordId
-    return [...parent.path, ...(id === undefined ? [] : [{ id }]), `${key}`]
+    const isSlot = parent.parent && parent.parent.#hasFreeSlot
+    const id = parent.isList ? undefined : isSlot ? parent.#id : parent.recordId
+    // Each call returns a new array, so a deep path is built without copies.
+    const { path } = parent
+    if (id !== undefined) path.push({ id })
+    path.push(parent.isList ? [key] : `${key}`)
+    return path
   }
 
   /**
@@ -140,8 +178,11 @@ export class Cell {
   get isAttached() {
     const { parent, key } = this
     if (!parent) return true
-    const child = parent.#items ? parent.item(key) : parent.#fields?.get(`${key}`)
-    return child === this && parent.isAttached
+    if (this.#attachment?.generation !== generation) {
+      const child = parent.#items ? parent.item(key) : parent.#fields?.get(`${key}`)
+      this.#attachment = { generation, isAttached: child === this && parent.isAttached }
+    }
+    return this.#attachment.isAttached
   }
 
   /**
@@ -268,7 +309,9 @@ export class Cell {
     this.#value = value
     this.#ids = ids
     this.#isStale = false
-    this.#fields = this.#items = this.#members = undefined
+    this.#fields = this.#items = this.#members = this.#fingerprint = undefined
+    this.#clearScopes()
+    generation++
     if (this.parent) this.parent.#touch()
   }
 
@@ -278,6 +321,7 @@ export class Cell {
    */
   insert(item, previous) {
     item.parent = this
+    item.#clearScopes()
     this.#openList().insert(item, previous)
     this.#members?.insert(item)
     this.#touch()
@@ -315,7 +359,11 @@ export class Cell {
   }
 
   #touch() {
+    generation++
+    // The ancestors of a stale cell are stale, too.
+    if (this.#isStale) return
     this.#isStale = true
+    this.#fingerprint = undefined
     if (this.parent) this.parent.#touch()
   }
 
@@ -324,6 +372,8 @@ export class Cell {
     this.#isStale = false
     if (this.#items) this.#refreshList(this.#items, /** @type {KeyedList} */ (this.#list))
     else if (this.#fields) this.#refreshObject(this.#fields)
+    this.#clearScopes()
+    generation++
   }
 
   /** @type {(items: ItemList<Cell>, old: KeyedList) => void} */

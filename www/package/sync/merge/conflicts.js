@@ -11,13 +11,13 @@
 //   change may have copied elsewhere. If others have edited the value since, the copy lacks their
 //   edits.
 import { idName, idOf, isEqual, isId, kindOf } from '../data/scope.js'
-import { fingerprint, isHidden, isMoved, readable } from './identity.js'
+import { Cell } from './cell.js'
+import { fingerprint, isHidden, isMoved, nameOf, readable } from './identity.js'
 import { insertedBy } from './text-edits.js'
 
 /** @import { Dropped } from '../data/change.js' */
-/** @import { Cell } from './cell.js' */
 /** @import { Draft } from './draft.js' */
-/** @import { Path } from './identity.js' */
+/** @import { Step } from './identity.js' */
 /** @import { Edit, Outcome } from './operations.js' */
 
 /**
@@ -44,16 +44,33 @@ export const describe = (edit) => {
 }
 
 /**
- * For a path that leads through a removed item without an id, returns the list that had the item.
- * @type {(path: Path, draft: Draft, isInferred?: boolean) => Cell | undefined}
+ * For each target of an edit that is gone, the step at which the path to it leaves the data. Those
+ * steps all start at the returned cell.
+ * @type {(edit: Edit, draft: Draft) => [Cell, Step[]]}
  */
-const listOfInferredItem = (path, draft, isInferred) => {
-  const cells = path.map((_, i) => draft.find(path.slice(0, i + 1)))
-  const last = cells.findLastIndex(Boolean)
-  const [list, step] = [cells[last], path[last + 1]]
-  if (!list?.isList || !Array.isArray(step)) return undefined
-  const hadNoId = list.isPositional || (isMoved(step[0]) ? isInferred : isHidden(step[0]))
-  return hadNoId ? list : undefined
+const missingSteps = (edit, draft) => {
+  const trace = draft.trace(edit.path)
+  const last = trace.findLastIndex((found) => found instanceof Cell)
+  const [cell, step] = [/** @type {Cell} */ (trace[last]), edit.path[last + 1]]
+  if (edit.op !== 'order') return [cell, [step]]
+  const [list, name] = [trace[trace.length - 1], nameOf(edit.path)]
+  const gone = edit.places
+    .flatMap(({ ids }) => ids)
+    .filter((key) => !(draft.enter(list, [key], () => nameOf([[key]], name)) instanceof Cell))
+  return [cell, gone.map((key) => step ?? [key])]
+}
+
+/**
+ * If an edit leads through a removed item without an id, returns the list that had the item.
+ * @type {(edit: Edit, draft: Draft) => Cell | undefined}
+ */
+const listOfInferredItem = (edit, draft) => {
+  const [list, steps] = missingSteps(edit, draft)
+  /** @param {Step} step */
+  const hadNoId = (step) =>
+    Array.isArray(step) &&
+    (list.isPositional || (isMoved(step[0]) ? edit.isInferred : isHidden(step[0])))
+  return list.isList && steps.some(hadNoId) ? list : undefined
 }
 
 /**
@@ -65,12 +82,7 @@ const reportOfMiss = (edit, draft) => {
   if (edit.op === 'set' && edit.value === undefined) return undefined
   if (edit.op === 'order' && !edit.isInferred) return undefined
   if ((edit.op === 'set' && edit.seen) || (edit.op === 'move' && 'value' in edit)) return 'dropped'
-  /** @type {Path[]} */
-  const paths =
-    edit.op === 'order'
-      ? edit.places.flatMap(({ ids }) => ids).map((key) => [...edit.path, [key]])
-      : [edit.path]
-  const [list] = paths.flatMap((path) => listOfInferredItem(path, draft, edit.isInferred) ?? [])
+  const list = listOfInferredItem(edit, draft)
   return list && (kindOf(list.scope) ? 'dropped' : 'missed')
 }
 

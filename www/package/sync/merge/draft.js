@@ -3,7 +3,7 @@ import { idName, patternsOf, scopeAt } from '../data/scope.js'
 import { META, getIn, own, setIn } from '../data/values.js'
 import { Cell } from './cell.js'
 import { GlobalItems } from './global-items.js'
-import { isMoved, nameInside, nameOf } from './identity.js'
+import { createNamer, isMoved, nameInside, nameOf } from './identity.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Id, Rules } from '../data/scope.js' */
@@ -50,6 +50,7 @@ export class Draft {
    * @type {Map<Id, Cell> | undefined}
    */
   #named
+  #namesAlong = createNamer()
 
   /**
    * @param {Record<string, any>} state
@@ -77,19 +78,38 @@ export class Draft {
   }
 
   /**
-   * Follows a path, and any item on it that has moved since.
+   * Follows a path, and any item on it that has moved since. Returns what each step leads to.
+   * @param {Path} path
+   */
+  trace(path) {
+    /** @type {(Cell | Miss)[]} */
+    const trace = [this.root(`${path[0]}`)]
+    /** @type {readonly Id[] | undefined} */
+    let names
+    const getName = () => (names ??= this.#namesAlong(path))[trace.length]
+    for (let i = 1; i < path.length; i++) trace.push(this.enter(trace[i - 1], path[i], getName))
+    return trace
+  }
+
+  /**
+   * Takes one step of a path.
+   * @param {Cell | Miss} from What the earlier steps have led to.
+   * @param {Step} step
+   * @param {() => Id} getName Returns the name of the path up to and including this step.
+   * @returns {Cell | Miss}
+   */
+  enter(from, step, getName) {
+    const found = from instanceof Cell ? follow(from, step) : from
+    if (found instanceof Cell || !Array.isArray(step)) return found
+    return this.#findGlobal(getName) ?? this.#findUnmoved(step[0]) ?? found
+  }
+
+  /**
+   * What a whole path leads to.
    * @param {Path} path
    */
   locate(path) {
-    /** @type {Cell | Miss} */
-    let found = this.root(`${path[0]}`)
-    for (let i = 1; i < path.length; i++) {
-      const step = path[i]
-      if (found instanceof Cell) found = follow(found, step)
-      if (!(found instanceof Cell) && Array.isArray(step))
-        found = this.findMoved(path.slice(0, i + 1)) ?? this.#findUnmoved(step[0]) ?? found
-    }
-    return found
+    return /** @type {Cell | Miss} */ (this.trace(path).at(-1))
   }
 
   /**
@@ -102,12 +122,18 @@ export class Draft {
   }
 
   /**
-   * Finds the item that has moved from this path to another list. Its key is `nameOf(path)`.
+   * Finds the item that has moved from this path to another list. Its key is the path's name.
    * @param {Path} path
+   * @param {Id} [outer] The name of the value at which the path starts, unless that is the state.
    */
-  findMoved(path) {
+  findMoved(path, outer) {
+    return this.#findGlobal(() => nameOf(path, outer))
+  }
+
+  /** @param {() => Id} getKey Most data has no global keys, and then nothing needs hashing. */
+  #findGlobal(getKey) {
     this.#global ??= new GlobalItems(this.rootsInOrder())
-    return this.#global.isEmpty ? undefined : this.#global.find(nameOf(path))
+    return this.#global.isEmpty ? undefined : this.#global.find(getKey())
   }
 
   /** The roots that may have stored keys, in the order in which the draft first read them. */

@@ -1,6 +1,7 @@
 // Finds the item that has a global key (identity.js), wherever it is in a draft. A key can occur
 // twice, for example after an undo. Then the item that an edit has added last is found, or else the
 // last one in the data.
+import { currentGeneration } from './cell.js'
 import { isGlobal } from './identity.js'
 import { MAX_SEARCHES } from './search.js'
 
@@ -8,29 +9,40 @@ import { MAX_SEARCHES } from './search.js'
 /** @import { Cell } from './cell.js' */
 
 /**
- * Whether a tree of stored keys contains `key`.
- * @type {(ids: any, key: Id) => boolean}
+ * Returns a test of whether a tree of stored keys contains `key`. It remembers the subtrees that
+ * do, so that a descent to the key does not search them again at each level.
+ * @param {Id} key
  */
-const mentions = (ids, key) => {
-  if (typeof ids !== 'object' || !ids) return false
-  if (Array.isArray(ids) && typeof ids[0] !== 'object') return ids.includes(key)
-  if (Array.isArray(ids)) return ids.some((part) => mentions(part, key))
-  // `for...in` avoids a copy of the values. There can be many, because each item with an edited
-  // text has an entry.
-  for (const name in ids) if (mentions(ids[name], key)) return true
-  return false
+const searchFor = (key) => {
+  const hits = new Set()
+  /** @type {(ids: any) => boolean} */
+  const contains = (ids) => {
+    if (Array.isArray(ids))
+      return typeof ids[0] === 'object' ? ids.some(mentions) : ids.includes(key)
+    // `for...in` avoids a copy of the values. There can be many, because each item with an edited
+    // text has an entry.
+    for (const name in ids) if (mentions(ids[name])) return true
+    return false
+  }
+  /** @type {(ids: unknown) => boolean} */
+  const mentions = (ids) => {
+    if (typeof ids !== 'object' || !ids) return false
+    if (!hits.has(ids) && contains(ids)) hits.add(ids)
+    return hits.has(ids)
+  }
+  return { key, mentions }
 }
 
 /**
  * Adds the items in `cell` that have a global key to `found`. With `only`, it may skip the items
  * with other keys.
- * @type {(cell: Cell, found: Map<Id, Cell>, only?: Id) => Map<Id, Cell>}
+ * @type {(cell: Cell, found: Map<Id, Cell>, only?: ReturnType<typeof searchFor>) => Map<Id, Cell>}
  */
 const collect = (cell, found, only) => {
   if (cell.parent?.isList && isGlobal(cell.key)) found.set(cell.key, cell)
-  if (!cell.ids || (only !== undefined && !mentions(cell.ids, only))) return found
+  if (!cell.ids || (only && !only.mentions(cell.ids))) return found
   if (cell.isList)
-    for (const item of only === undefined ? cell.items : [cell.item(only)])
+    for (const item of only ? [cell.item(only.key)] : cell.items)
       if (item && isGlobal(item.key)) found.set(item.key, item)
   for (const child of cell.childrenWithIds) collect(child, found, only)
   return found
@@ -50,6 +62,11 @@ export class GlobalItems {
    * @type {Map<Id, Cell>}
    */
   #added = new Map()
+  /**
+   * Caches `#inDraft`.
+   * @type {Map<Cell, { generation: number, cell: Cell | undefined }>}
+   */
+  #originals = new Map()
 
   /** @param {Cell[]} roots */
   constructor(roots) {
@@ -75,7 +92,8 @@ export class GlobalItems {
   #search(key) {
     if (this.#all) return this.#all.get(key)
     const [found, isFrequent] = [new Map(), ++this.#searches > MAX_SEARCHES]
-    for (const root of this.#roots.keys()) collect(root, found, isFrequent ? undefined : key)
+    for (const root of this.#roots.keys())
+      collect(root, found, isFrequent ? undefined : searchFor(key))
     if (isFrequent) this.#all = found
     return found.get(key)
   }
@@ -83,8 +101,13 @@ export class GlobalItems {
   /** @type {(copy: Cell | undefined) => Cell | undefined} */
   #inDraft(copy) {
     if (!copy?.parent) return copy && this.#roots.get(copy)
+    const known = this.#originals.get(copy)
+    if (known?.generation === currentGeneration()) return known.cell
     const parent = this.#inDraft(copy.parent)
-    if (copy.parent.isList) return parent?.isList ? parent.item(copy.key) : undefined
-    return parent?.isObject ? parent.field(`${copy.key}`) : undefined
+    let cell
+    if (copy.parent.isList) cell = parent?.isList ? parent.item(copy.key) : undefined
+    else cell = parent?.isObject ? parent.field(`${copy.key}`) : undefined
+    this.#originals.set(copy, { generation: currentGeneration(), cell })
+    return cell
   }
 }

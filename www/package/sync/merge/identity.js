@@ -10,6 +10,7 @@
 //
 // The first three follow from the data, so a list that nobody has edited stores no keys, and two
 // pages that start with the same defaults agree on them.
+import { checkDeadline } from '../../common/deadline.js'
 import { idOf, kindOf } from '../data/scope.js'
 import { isPlain } from '../data/values.js'
 
@@ -51,6 +52,7 @@ export const canonical = (value) =>
  * @param {unknown} value
  */
 export const fingerprint = (value) => {
+  checkDeadline()
   const text = canonical(value)
   let [low, high] = [0x811c9dc5, text.length]
   for (let i = 0; i < text.length; i++) {
@@ -109,8 +111,30 @@ export const nameInside = (outer, step) => {
   return Array.isArray(step) && isGlobal(step[0]) ? step[0] : MOVED + fingerprint([outer, step])
 }
 
-/** @type {(path: Path) => Id} */
-export const nameOf = (path) => path.reduce(nameInside, '')
+/**
+ * The name of the value at a path, which starts at the value named `outer` if that is given.
+ * @type {(path: Path, outer?: Id) => Id}
+ */
+export const nameOf = (path, outer = '') => path.reduce(nameInside, outer)
+
+/**
+ * Returns a function that names the value at each step of a path. It hashes only what differs from
+ * the previous path, because the items of a run (runs.js) all have the same beginning.
+ * @returns {(path: Path) => readonly Id[]}
+ */
+export const createNamer = () => {
+  /** @type {Path} */
+  let previous = []
+  /** @type {Id[]} */
+  const names = []
+  return (path) => {
+    let i = 0
+    while (i < path.length && path[i] === previous[i]) i++
+    for (; i < path.length; i++) names[i] = nameInside(names[i - 1] ?? '', path[i])
+    previous = [...path]
+    return names
+  }
+}
 
 /**
  * A path in the form that errors and reports show. An item without an id becomes `*`.

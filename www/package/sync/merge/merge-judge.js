@@ -18,8 +18,14 @@ import { fitText, isTextEdit } from './text-judge.js'
 /** @import { Rules, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Change } from './merge-state.js' */
-/** @import { Edit } from './operations.js' */
+/** @import { Edit, PackedEdit } from './operations.js' */
 /** @import { TextEdit } from './text-history.js' */
+
+/**
+ * A run of removals has one path, which the judge follows and may report for each item. Those
+ * copies may have so many characters, plus `MAX_GROWTH` times the length of the change.
+ */
+const [MAX_COPIED, MAX_GROWTH] = [2 ** 23, 32]
 
 /** @param {any} step */
 const isStep = (step) => {
@@ -93,6 +99,18 @@ const checkShape = (edit, parts, rules) => {
   }
   if (!isPath(edit?.path) || !own(shapes, edit.op)?.())
     throw fail('REJECTED', 'a change has a malformed edit')
+}
+
+/** @param {PackedEdit[]} edits */
+const checkRuns = (edits) => {
+  let copied = 0
+  for (const edit of edits)
+    if (edit.op === 'remove') copied += edit.items.length * JSON.stringify(edit.path).length
+  if (copied > MAX_COPIED && copied > MAX_COPIED + MAX_GROWTH * JSON.stringify(edits).length)
+    throw fail(
+      'TOO_LARGE',
+      'a change removes too many items from a list with a very long path: remove fewer at a time',
+    )
 }
 
 /** @type {(edit: Edit, cell: Cell) => unknown} */
@@ -177,6 +195,7 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     throw fail('REJECTED', 'a change needs a `label` and `edits`')
   const { rules } = state[META].merge
   for (const edit of edits) checkShape(edit, parts, rules)
+  checkRuns(edits)
   requireWritten(state, edits)
   const isUndo = label === UNDO
   const draft = new Draft(state, parts)

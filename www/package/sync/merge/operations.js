@@ -3,6 +3,7 @@
 //
 // Because all nodes apply the edits in the same order, the rules for moves are short: the last move
 // of an item wins, and a move into the item itself is skipped.
+import { checkDeadline } from '../../common/deadline.js'
 import { placesOf, reorder } from '../data/order.js'
 import { isEqual, isWhole, kindOf } from '../data/scope.js'
 import { Cell } from './cell.js'
@@ -76,6 +77,7 @@ import { storeText, textAfter, withoutHistories } from './text-history.js'
  */
 /** @typedef {Edit | Remove} PackedEdit See runs.js. */
 /** @typedef {'applied' | Miss} Outcome */
+/** @typedef {(key: Id | undefined) => Cell | undefined} Finder */
 
 /**
  * Whether two values are compared and merged part by part.
@@ -90,12 +92,18 @@ const isMergeable = (a, b) =>
 const isText = (cell) => typeof cell.value === 'string' && kindOf(cell.scope) === 'text'
 
 /**
- * Finds a list's item by key. An item that has moved out of the list and back has its name
- * (identity.js) as its key.
- * @type {(list: Cell, key: Id | undefined) => Cell | undefined}
+ * Returns a function that finds a list's item by key. An item that has moved out of the list and
+ * back has its name (identity.js) as its key.
+ * @type {(list: Cell) => Finder}
  */
-const itemIn = (list, key) =>
-  key === undefined ? undefined : (list.item(key) ?? list.item(nameOf([...list.path, [key]])))
+const finderFor = (list) => {
+  /** @type {Id | undefined} */
+  let name
+  return (key) =>
+    key === undefined
+      ? undefined
+      : (list.item(key) ?? list.item(nameOf([[key]], (name ??= nameOf(list.path)))))
+}
 
 /**
  * The item after which a new or moved item is inserted, or `undefined` for the start of the list.
@@ -104,8 +112,9 @@ const itemIn = (list, key) =>
 const anchorFor = (list, { after, before }) => {
   if (before === undefined || list.isPositional) return list.lastItem
   if (after === undefined) return undefined
-  const next = itemIn(list, before)
-  return itemIn(list, after) ?? (next ? next.previous : list.lastItem)
+  const find = finderFor(list)
+  const next = find(before)
+  return find(after) ?? (next ? next.previous : list.lastItem)
 }
 
 /** @type {(item: Cell) => Place} */
@@ -114,9 +123,9 @@ const placeOf = ({ previous, next }) => ({
   ...(next && { before: next.key }),
 })
 
-/** @type {(list: Cell, item: Cell, place: Place) => boolean} */
-const isBetween = (list, item, { after, before }) => {
-  const [previous, next] = [itemIn(list, after), itemIn(list, before)]
+/** @type {(list: Cell, item: Cell, place: Place, find?: Finder) => boolean} */
+const isBetween = (list, item, { after, before }, find = finderFor(list)) => {
+  const [previous, next] = [find(after), find(before)]
   return (!previous || list.isInOrder(previous, item)) && (!next || list.isInOrder(item, next))
 }
 
@@ -163,6 +172,7 @@ export class Editor {
    * @returns {Outcome}
    */
   apply(edit) {
+    checkDeadline()
     const cell = this.#draft.locate(edit.path)
     if (!(cell instanceof Cell)) return cell
     if (edit.op === 'set') return this.#set(cell, edit)
@@ -177,7 +187,7 @@ export class Editor {
 
   /** @type {(cell: Cell, edit: SetEdit) => Outcome} */
   #set(cell, { value, ids, expects, isNew }) {
-    const isExpected = expects === undefined || expects === fingerprint(cell.value)
+    const isExpected = expects === undefined || expects === cell.fingerprint
     if (isNew) return this.#merge(cell, this.#standIn(cell, value, ids), !isExpected)
     if (isEqual(cell.value, value)) return 'applied'
     return isExpected ? this.#write(cell, value, ids) : 'mismatch'
@@ -186,13 +196,13 @@ export class Editor {
   /** @type {(cell: Cell, edit: Splice) => Outcome} */
   #splice(cell, { start, end, text, expects }) {
     const { value } = cell
-    if (typeof value !== 'string' || fingerprint(value) !== expects) return 'mismatch'
+    if (typeof value !== 'string' || cell.fingerprint !== expects) return 'mismatch'
     return this.#write(cell, value.slice(0, start) + text + value.slice(end))
   }
 
   /** @type {(cell: Cell, edit: Delta) => Outcome} */
   #delta(cell, { delta, expects }) {
-    if (fingerprint(cell.value) !== expects) return 'mismatch'
+    if (cell.fingerprint !== expects) return 'mismatch'
     return this.#write(cell, applyDelta(cell.value, delta))
   }
 
@@ -222,6 +232,7 @@ export class Editor {
 
   /** @type {(list: Cell, edit: Add) => Outcome} */
   #add(list, { path, items, isGuarded = false, ...place }) {
+    const name = nameOf(path)
     let previous = anchorFor(list, place)
     /** @type {Outcome} */
     let outcome = 'applied'
@@ -230,7 +241,7 @@ export class Editor {
       const existing =
         list.item(key) ??
         list.member(key) ??
-        (isGlobal(key) ? undefined : this.#draft.findMoved([...path, [key]]))
+        (isGlobal(key) ? undefined : this.#draft.findMoved([[key]], name))
       if (existing) {
         if (this.#merge(existing, item, isGuarded) !== 'applied') outcome = 'mismatch'
       } else if (list.isPositional && key !== Number(previous?.key ?? -1) + 1) {
@@ -246,15 +257,16 @@ export class Editor {
   /** @type {(list: Cell, edit: Order) => Outcome} */
   #order(list, { places }) {
     if (list.isPositional) return 'mismatch'
+    const find = finderFor(list)
     /** @type {<Key extends Id | undefined>(key: Key) => Id | Key} */
-    const current = (key) => itemIn(list, key)?.key ?? key
+    const current = (key) => find(key)?.key ?? key
     const fitting = places.flatMap(({ ids, after, before, expects }) => {
-      const first = itemIn(list, ids[0])
-      if (expects && first && !isBetween(list, first, expects)) return []
+      const first = find(ids[0])
+      if (expects && first && !isBetween(list, first, expects, find)) return []
       // If other items have been inserted between its neighbors, an item stays next to the neighbor
       // that it was moved past. For a move up, that is `before`. `reorder` uses `before` if `after`
       // is itself moving, so `after` is set to the item's own key.
-      const next = itemIn(list, before)
+      const next = find(before)
       const movesUp = first && next && list.isInOrder(next, first)
       const anchor = movesUp && after !== undefined ? first.key : current(after)
       return { ids: ids.map(current), after: anchor, before: current(before) }
@@ -315,6 +327,7 @@ export class Editor {
    * @type {(cell: Cell, other: Cell, isGuarded: boolean) => Outcome}
    */
   #merge(cell, other, isGuarded) {
+    checkDeadline()
     if (!isMergeable(cell, other)) {
       if (isEqual(cell.value, other.value)) return 'applied'
       if (isText(cell) && cell.value) return other.value ? 'mismatch' : 'applied'

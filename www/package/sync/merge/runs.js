@@ -2,8 +2,10 @@
 
 /** @import { Add, Edit, PackedEdit, Remove } from './operations.js' */
 
-/** @type {(a: unknown, b: unknown) => boolean} */
-const isSamePath = (a, b) => JSON.stringify(a) === JSON.stringify(b)
+/** @type {(a: Edit['path'], b: Edit['path']) => boolean} */
+const isSamePath = (a, b) =>
+  a.length === b.length &&
+  a.every((step, i) => step === b[i] || JSON.stringify(step) === JSON.stringify(b[i]))
 
 /**
  * @param {Edit} edit

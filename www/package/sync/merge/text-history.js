@@ -76,6 +76,9 @@ export const historyOf = (cell) => withHistory(sharedTextOf(cell))
  */
 export const textAfter = (cell, { id, revision, seen, steps }) => {
   let history = canBeText(cell) ? revise(sharedTextOf(cell), id) : undefined
+  // Each step reads `seen`, which can be far longer than the history.
+  const ids = new Set(seen)
+  seen = history?.edits.filter((id) => ids.has(id)) ?? []
   for (const step of steps) history &&= splice(history, { ...step, revision, seen })?.[0]
   return history
 }

@@ -28,7 +28,8 @@ import { byId, checkPatch, diff } from './patch.js'
 const leavesOf = ({ fields, items, places = [], value }, path) => {
   const parts = items ?? (fields && Object.entries(fields))
   if (!parts) return [value === undefined ? { path } : { path, value }]
-  const moved = places.flatMap(({ ids }) => ids).filter((id) => !parts.some(([key]) => key === id))
+  const changed = new Set(parts.map(([key]) => key))
+  const moved = places.flatMap(({ ids }) => ids).filter((id) => !changed.has(id))
   return [
     ...parts.flatMap(([key, patch]) => leavesOf(patch, [...path, `${key}`])),
     ...moved.map((id) => ({ path: [...path, `${id}`] })),
