@@ -5,7 +5,7 @@ import { it } from 'node:test'
 import vm from 'node:vm'
 import WebSocket from 'ws'
 import { createShared, entry } from '../node/documents.mjs'
-import { warnings } from '../node/stores.mjs'
+import { redux, warnings } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { fieldAt } from '../node/text-field.mjs'
 import { listening } from './app-server.mjs'
@@ -73,6 +73,33 @@ it("only a small change that runs none of the app's code skips the watchdog", as
   other.set('title', 'Plan')
   await other.settled()
   assert.match(other.rejected[0], /did not return within 500 ms/)
+})
+
+it('a change with patches does not skip the watchdog by having `edits` too', async (t) => {
+  const server = await serve(t, redux.sharedOptions({ sync: ['doc'] }))
+  const change = { type: '@@conflux/change', label: 'set', changes: { other: {} }, edits: [] }
+  const reject = () => assert.rejects(server.perform('r', 'dispatch', [change]), /not in `sync`/)
+  await reject()
+  const timers = t.mock.method(vm.Script.prototype, 'runInContext').mock
+  await reject()
+  assert.equal(timers.callCount(), 1)
+})
+
+it('a small change that is slow in its document is interrupted without the watchdog', async (t) => {
+  // An item without an id is known by its hash, so looking for one hashes each of these levels.
+  let tree = Array.from({ length: 100_000 }, () => ({}))
+  for (let level = 0; level < 450; level++) tree = [tree]
+  const seed = ({ room }) => (room === 'deep' ? { tree } : {})
+  const server = await serve(t, { shared: board, seed, methodTimeout: 1000 })
+  const edits = [{ op: 'set', path: ['doc', 'tree', ['~>gone']], value: 1 }]
+  const change = { type: '@@conflux/change', label: 'set', edits }
+  await assert.rejects(server.perform('deep', 'dispatch', [change]), { code: 'METHOD_FAILED' })
+  assert.match(server.errors[0].message, /did not return within 1000 ms/)
+
+  const page = await visit(t, server)
+  page.set('title', 'Plan')
+  await page.settled()
+  assert.equal((await server.read('r')).state.title, 'Plan')
 })
 
 it("the record hooks find the ids of a document's history by its rules", async (t) => {

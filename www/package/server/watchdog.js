@@ -7,13 +7,13 @@
 //
 // The guard is expensive. So if the core is certain to have an action reduced next, the reducer runs
 // right after the method, in the same guard, and the core's call gets that result. A small change of a
-// document needs no guard at all, unless the app validates it.
+// document needs no guard, unless the app validates it: the merge engine checks the time itself.
 import { AssertionError } from 'node:assert'
 import { traitsOf, withTraits } from '../common/builtin.js'
 import { fail } from '../common/errors.js'
 import { contextOf } from '../common/host-of.js'
 import { isolate } from './isolate.js'
-import { runLimited } from './time-limit.js'
+import { runLimited, runUntilDeadline } from './time-limit.js'
 
 /** @import { Context, Judge } from '../api/context.js' */
 /** @import { Result } from './time-limit.js' */
@@ -30,7 +30,7 @@ const BUGS = [
 ]
 /** So many performs are remembered that have been interrupted. */
 const MAX_REMEMBERED = 1_000
-/** A change with more edits, or more characters of JSON, lets its user decide how long it takes. */
+/** A change with more edits, or more characters of JSON, takes long enough to afford the guard. */
 const [MAX_EDITS, MAX_LENGTH] = [8, 4096]
 
 /** @param {any} change */
@@ -109,14 +109,16 @@ export class Watchdog {
     /**
      * @param {string | undefined} id
      * @param {() => unknown} step
-     * @param {number} timeout
+     * @param {boolean} isGuarded
      * @param {Parameters<typeof runLimited>[2]} [getNext]
      */
-    const run = (id, step, timeout, getNext) => {
+    const run = (id, step, isGuarded, getNext) => {
       const earlier = id && this.#interrupted.get(id)
-      return earlier ? [{ error: earlier }] : runLimited(step, timeout, getNext)
+      if (earlier) return [{ error: earlier }]
+      return isGuarded
+        ? runLimited(step, this.#timeout, getNext)
+        : runUntilDeadline(step, this.#timeout)
     }
-    const methodTimeout = this.#timeout
     /** @type {(what: string, code: string, id: string | undefined, result: Result) => unknown} */
     const unwrap = (what, code, id, result) => {
       if (result !== 'interrupted') {
@@ -165,8 +167,7 @@ export class Watchdog {
           return () => reduce(state, parsed)
         }
         judged = thrown = undefined
-        const timeout = isGuarded ? methodTimeout : 0
-        const [result, reduced] = run(id, () => method.apply(self, args), timeout, getReduction)
+        const [result, reduced] = run(id, () => method.apply(self, args), isGuarded, getReduction)
         const action = unwrap(`the method \`${name}\``, 'METHOD_FAILED', id, result)
         // The core may wait a turn before it asks, and nobody must see a half changed state.
         if (reduced === 'interrupted') unwrap('the reducer', 'REDUCER_FAILED', id, reduced)
@@ -181,8 +182,7 @@ export class Watchdog {
       judged = undefined
       // Without an action, the package's reducer only builds its first state.
       const isGuarded = action === null ? !traitsOf(reduce).isOwn : !isHarmless(reduce, action)
-      const timeout = isGuarded ? methodTimeout : 0
-      const result = reduced ?? run(id, () => reduce(state, action), timeout)[0]
+      const result = reduced ?? run(id, () => reduce(state, action), isGuarded)[0]
       return unwrap('the reducer', 'REDUCER_FAILED', id, result)
     }
     return {

@@ -221,7 +221,7 @@ export const nodeOptions = (model, { validate, allowImport, migrate, ...options 
     ...options,
     methods: {
       ...options.methods,
-      dispatch: withTraits(dispatch, validate ? {} : { isOwn: hasEdits }),
+      dispatch: withTraits(dispatch, model.merge && !validate ? { isOwn: hasEdits } : {}),
     },
     reduce: withTraits(reduce, {
       isOwn: hasEdits,
