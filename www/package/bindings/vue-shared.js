@@ -1,23 +1,8 @@
-// Vue's `useShared`, and the adapter for Pinia.
-import {
-  computed,
-  customRef,
-  effectScope,
-  isReactive,
-  isRef,
-  markRaw,
-  reactive,
-  shallowRef,
-  toRaw,
-  toValue,
-  watch,
-} from 'vue'
-import { badArgument } from '../common/options.js'
+// Vue's `useShared`.
+import { computed, customRef, markRaw, reactive, shallowRef, toValue } from 'vue'
 import { keyOf } from './key-source.js'
 import { MutableState, mutableStateOf } from './mutable/mutable-state.js'
-import { StoreCopies } from './mutable/store-copies.js'
 import { TOUCH } from './mutable/traps.js'
-import { pick } from '../sync/data/values.js'
 import { afterMount, isHydrating } from './vue-lifecycle.js'
 
 /** @import * as api from '../types/vue.js' */
@@ -27,7 +12,7 @@ import { afterMount, isHydrating } from './vue-lifecycle.js'
  * Vue has no `batch`, but it neither tracks reads nor runs watchers during a list's `push`.
  * @param {() => void} run
  */
-const batch = (run) => {
+export const batch = (run) => {
   /** @type {unknown[]} */
   const errors = []
   const push = () => {
@@ -109,32 +94,4 @@ export const useShared = (shared, key) => {
       set: (value) => batch(() => current.value.state.set(key, value)),
     })),
   )
-}
-
-/** @type {typeof api.fromPinia} */
-export const fromPinia = (store) => {
-  if (!isReactive(store?.$state)) throw badArgument('fromPinia', 'a store, as in useTodos()', store)
-  const copies = new StoreCopies((value) => (value instanceof Date ? value : reactive(value)))
-  const state = effectScope(true).run(() => computed(() => copies.toData(store.$state)))
-  return {
-    source: store,
-    getState: () => state?.value,
-    setState(changes) {
-      const values = Object(store.$state)
-      const patch = copies.patcher(pick(state?.value, Object.keys(changes)), changes)
-      batch(() => {
-        for (const [key, data] of Object.entries(changes)) {
-          // A setup store cannot replace a `reactive` object.
-          const isFixed = !isRef(Object(toRaw(store))[key])
-          values[key] = patch(values[key], data, isFixed)
-        }
-      })
-    },
-    subscribe(listener) {
-      // Detached, so that it outlives the component that calls `attach`.
-      const scope = effectScope(true)
-      scope.run(() => watch(() => state?.value, listener))
-      return () => scope.stop()
-    },
-  }
 }

@@ -14,7 +14,8 @@ import { avatars, cursors } from './on-demand.js'
 import { afterMount, inPage, isHydrating } from './vue-lifecycle.js'
 
 export { withFirstView } from './bindings.js'
-export { fromPinia, useShared } from './vue-shared.js'
+export { fromPinia } from './vue-pinia.js'
+export { useShared } from './vue-shared.js'
 
 /** @import { Ref, SetupContext, ShallowRef } from 'vue' */
 /** @import { Widget } from '../types/shared.js' */

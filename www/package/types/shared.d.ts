@@ -156,7 +156,8 @@ export interface SharedOptions<State, M extends Methods = Methods>
   /**
    * Called when a change or a perform was rolled back. With it, the promise of `perform` needs no
    * `catch`. The default logs a warning for a change. If several calls share a connection, the latest
-   * one that is still open gets the error.
+   * one that is still open gets the error. Also gets `NOT_SHOWN` if an attached store does not take
+   * a value.
    */
   onRejected?(error: ConfluxError, change: RejectedChange): void
   /**
@@ -196,7 +197,7 @@ export interface SharedStatus {
 export interface AttachableStore<State> {
   /** Returns immutable data, and the same values until they change. */
   getState(): State
-  /** Replaces these top-level keys at once. */
+  /** Replaces these top-level keys at once. Otherwise `onRejected` gets `NOT_SHOWN`. */
   setState(changes: any): unknown
   subscribe(listener: () => void): () => void
   /** The real store, if this is a wrapper. Attaching it to another document then detaches it first. */

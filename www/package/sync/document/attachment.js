@@ -1,10 +1,11 @@
 // Keeps some keys of an app's own store equal to one key of a document.
-import { fail } from '../../common/errors.js'
+import { call, fail } from '../../common/errors.js'
 import { badArgument } from '../../common/options.js'
 import { defaultsOf } from '../data/defaults.js'
-import { own, pick } from '../data/values.js'
+import { map, own, pick } from '../data/values.js'
+import { AttachedKey } from './attached-key.js'
 
-/** @import { AttachableStore } from '../../types/shared.js' */
+/** @import { AttachableStore, RejectedChange } from '../../types/shared.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 
@@ -42,10 +43,8 @@ export class Attachment {
   #document
   #name
   #store
-  #keys
+  /** @type {Record<string, AttachedKey>} */ #keys
   #original
-  /** The values on which the store and the document last agreed. */
-  #agreed
   #isWriting = false
   #unsubscribe
 
@@ -56,7 +55,7 @@ export class Attachment {
    * @param {unknown} [keys]
    */
   constructor(document, name, store, keys) {
-    this.#keys = checkedKeys(name, store, keys)
+    const shared = checkedKeys(name, store, keys)
     // Hot reloading attaches a new store under the same name.
     document.attachments.get(name)?.detach()
     // A store in two documents would copy the data of each into the other.
@@ -67,7 +66,8 @@ export class Attachment {
     this.#document = document
     this.#name = name
     this.#store = store
-    this.#original = this.#agreed = pick(store.getState(), this.#keys)
+    this.#original = pick(store.getState(), shared)
+    this.#keys = map(this.#original, (value) => new AttachedKey(value))
     const value = own(document.options.initial, name) ?? {}
     document.addDefaults([{ path: [name], value }, ...defaultsOf(this.#original, [name])])
     document.attachments.set(name, this)
@@ -76,37 +76,74 @@ export class Attachment {
     this.#show()
   }
 
-  /**
-   * Returns the shared keys of `state` that have changed since the store and the document last
-   * agreed. `state` comes from one of the two, and the caller must write the result to the other.
-   * @param {Slices} state
-   */
-  #takeChanges(state) {
-    const changed = this.#keys.filter((key) => !Object.is(state[key], this.#agreed[key]))
-    this.#agreed = pick(state, this.#keys)
-    return changed.length > 0 ? pick(state, changed) : undefined
-  }
-
+  /** Sends the store's edits, and hands back those that it has made from an old value. */
   share() {
     if (this.#isWriting) return
     const name = this.#name
+    /** @type {Slices} */
+    const dropped = {}
     this.#document.edit((state) => {
-      const changes = this.#takeChanges(this.#store.getState())
+      const values = this.#store.getState()
+      /** @type {Slices | undefined} */
+      let changes
+      for (const [key, it] of Object.entries(this.#keys)) {
+        const outcome = it.take(values[key])
+        if (outcome === 'edit') changes = { ...changes, [key]: values[key] }
+        if (outcome === 'dropped') dropped[key] = values[key]
+      }
       return changes ? { [name]: { ...state[name], ...changes } } : {}
     })
+    const keys = Object.keys(dropped)
+    if (keys.length === 0) return
+    this.#show(keys.filter((key) => this.#keys[key].shouldRetry))
+    this.#tell(keys, { dropped: keys.map((key) => ({ path: [name, key], value: dropped[key] })) })
   }
 
-  #show = () => {
-    const changes = this.#takeChanges(this.#document.state[this.#name] ?? {})
-    if (!changes) return
+  /** @param {string[]} [again] Keys to give to the store even if the document has not changed. */
+  #show = (again = []) => {
+    if (this.#isWriting || !this.#isAttached) return
+    const before = this.#document.state
+    const state = before[this.#name] ?? {}
+    const keys = Object.keys(this.#keys).filter(
+      (key) => again.includes(key) || !Object.is(state[key], this.#keys[key].given),
+    )
+    if (keys.length === 0) return
+    this.#write(pick(state, keys))
+    // The store's own subscribers may have changed the store or the document during `setState`.
+    if (this.#isAttached) this.share()
+    if (this.#document.state !== before) this.#show()
+  }
+
+  /** @param {Slices} changes */
+  #write(changes) {
+    const store = this.#store
+    /** @type {Slices[]} */
+    const states = []
+    const read = () => call(() => states.push({ ...store.getState() }))
+    let hasReturned = false
     this.#isWriting = true
-    try {
-      this.#store.setState(changes)
-    } finally {
-      this.#isWriting = false
-    }
-    // The store's own subscribers may have changed the store during `setState`.
-    this.share()
+    read()
+    call(() => {
+      store.setState({ ...changes })
+      hasReturned = true
+    })
+    read()
+    this.#isWriting = false
+    const [before = {}, after = before] = states
+    const behind = Object.keys(changes).filter((key) =>
+      this.#keys[key].give(changes[key], before[key], after[key], !hasReturned),
+    )
+    if (behind.length > 0) this.#tell(behind, {})
+  }
+
+  /** @type {(keys: string[], change: RejectedChange) => void} */
+  #tell(keys, change) {
+    const message = `the store \`${this.#name}\` did not take the document's \`${keys.join('`, `')}\`, and its edits there are not saved until it does. Its \`setState\` must apply every value at once`
+    this.#document.reject(fail('NOT_SHOWN', message), change)
+  }
+
+  get #isAttached() {
+    return this.#document.attachments.get(this.#name) === this
   }
 
   /**
@@ -114,11 +151,11 @@ export class Attachment {
    * document that the store is attached to.
    */
   detach() {
-    if (this.#document.attachments.get(this.#name) !== this) return
-    this.share()
+    if (!this.#isAttached) return
+    call(() => this.share())
     this.#document.attachments.delete(this.#name)
     this.#document.listeners.delete(this.#show)
     this.#unsubscribe()
-    this.#store.setState(this.#original)
+    this.#write(this.#original)
   }
 }

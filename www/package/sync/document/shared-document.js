@@ -316,7 +316,8 @@ export class SharedDocument {
   /** @type {(error: any, change: RejectedChange) => void} */
   reject(error, change) {
     const { onRejected } = this.#handle?.options ?? {}
-    const outcome = change.estimated ? '' : 'a change was rolled back: '
+    const isRollback = !change.estimated && error.code !== 'NOT_SHOWN'
+    const outcome = isRollback ? 'a change was rolled back: ' : ''
     if (onRejected) call(onRejected, error, change)
     else console.warn(`conflux: ${outcome}${error.message}. Handle \`onRejected\``)
   }
@@ -461,7 +462,7 @@ export class SharedDocument {
    * their subscribers yet.
    */
   collect() {
-    for (const attachment of this.attachments.values()) attachment.share()
+    for (const attachment of this.attachments.values()) call(() => attachment.share())
   }
 
   /** @param {() => Slices} take Returns the node's data. */
