@@ -12,7 +12,7 @@
   export const all = {}
   for (const key of Object.keys(native)) {
     const hook = use(key)
-    Object.defineProperty(all, key, { enumerable: true, get: () => hook.current, set: (it) => (hook.current = it) })
+    Object.defineProperty(all, key, { enumerable: true, get: () => hook.current, set: (it) => { hook.current = it } })
   }
   const ui = $state({ selected: all.todos[0], row: null, isAway: false })
   const actions = mutations(all, ui, { random, log })
@@ -33,7 +33,7 @@
 
 <input bind:value={$title} />
 <button type="button" onclick={() => log('total', total, all.rows[1].n++, total)}>total</button>
-{#each Object.entries(actions) as [name, run]}<button type="button" onclick={run}>{name}</button>{/each}
+{#each Object.entries(actions) as [name, run] (name)}<button type="button" onclick={run}>{name}</button>{/each}
 {#each all.todos as todo, i (todo.id)}
   <Row bind:todo={all.todos[i]} {use} {log} />
   <button type="button" onclick={() => (ui.selected = todo)}>{todo === ui.selected}</button>

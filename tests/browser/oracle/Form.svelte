@@ -13,12 +13,12 @@
 <input type="range" bind:value={form.current.range} />
 <input type="date" bind:value={form.current.day} />
 <input type="checkbox" bind:checked={form.current.isChecked} />
-{#each LETTERS as value}
+{#each LETTERS as value (value)}
   <input type="checkbox" {value} bind:group={form.current.checked} />
   <input type="radio" {value} bind:group={form.current.radio} />
 {/each}
-<select bind:value={form.current.option}>{#each LETTERS as it}<option>{it}</option>{/each}</select>
-<select multiple bind:value={form.current.options}>{#each LETTERS as it}<option>{it}</option>{/each}</select>
-<select bind:value={form.current.size}>{#each SIZES as it}<option value={it}>{it.name}</option>{/each}</select>
+<select bind:value={form.current.option}>{#each LETTERS as it (it)}<option>{it}</option>{/each}</select>
+<select multiple bind:value={form.current.options}>{#each LETTERS as it (it)}<option>{it}</option>{/each}</select>
+<select bind:value={form.current.size}>{#each SIZES as it (it)}<option value={it}>{it.name}</option>{/each}</select>
 <input bind:value={form.current.country.name} />
 <input bind:value={() => form.current.city, (city) => (form.current.city = city.toUpperCase())} />

@@ -15,7 +15,7 @@
     <input id="title" value={shown.current.title} oninput={on.title} />
     <input id="note" onblur={on.note} />
     <textarea value={shown.current.body} oninput={on.body}></textarea>
-    {#each on.buttons as [id, onclick]}<button {id} {onclick}>{id}</button>{/each}
+    {#each on.buttons as [id, onclick] (id)}<button {id} {onclick}>{id}</button>{/each}
     <p>{shown.current.items.join(' ')}</p>
   </main>
 {/if}
