@@ -12,13 +12,18 @@ import { promisify } from 'node:util'
 import { methods, packageDir, reduce, required } from './support.mjs'
 
 const entry = (name) => pathToFileURL(path.join(packageDir, `${name}.js`)).href
-const bytes = await readFile(path.join(packageDir, 'conflux_bg.wasm'))
+const { resolve } = createRequire(path.join(packageDir, 'package.json'))
+const bytes = await readFile(resolve('conflux-wasm/conflux_bg.wasm'))
 
 const works = async (conflux, channel) => {
   const node = conflux({ id: 'a', clusterSize: 1, channel: { name: 'memory', channel }, methods, reduce })
   assert.equal(await node.perform('append', ['x']), 'x')
   await node.close()
 }
+
+it('tools can read the manifest as conflux-wasm/package.json', async () => {
+  assert.equal(JSON.parse(await readFile(resolve('conflux-wasm/package.json'), 'utf8')).name, 'conflux-wasm')
+})
 
 describe('load() of conflux-wasm/slim', () => {
   it('refuses nothing as the module', async () => {

@@ -13,10 +13,11 @@ pub(super) const FILES: &[&str] = &[
     // Rooms and fixed clusters through an app's releases.
     "tests/relay/app-life.test.mjs",
     // In real tabs. `user` has the frameworks, text fields, saving and app updates, and
-    // `own-server` has `createServer`, effects and files.
+    // `own-server` has `createServer`, effects and files. `oracle` has each framework's `useShared`.
     "tests/browser/user.test.mjs",
     "tests/browser/history.test.mjs",
     "tests/browser/own-server.test.mjs",
+    "tests/browser/oracle.test.mjs",
     "tests/browser/crashes.test.mjs",
     "tests/browser/background.test.mjs",
     "tests/browser/cdn.test.mjs",
@@ -32,6 +33,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/backend-client.test.mjs",
     "tests/relay/private.test.mjs",
     "tests/relay/file-copies.test.mjs",
+    "tests/relay/vite.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
     "relay/src/lib.rs",
@@ -44,6 +46,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/documents.test.mjs",
     "tests/node/gestures.test.mjs",
     "tests/node/held-gesture.test.mjs",
+    "tests/node/failing-stores.test.mjs",
+    "tests/node/pinia.test.mjs",
     // The API, fixed clusters and the add-ons, in Node.js.
     "tests/node/production.test.mjs",
     "tests/node/errors.test.mjs",
@@ -59,7 +63,63 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/methods.test.mjs",
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
-    // The package's layout, and the docs' links.
+    // The package's entries and layout, the linter, and the docs' links.
+    "tests/node/entries.test.mjs",
+    "tests/node/eslint.test.mjs",
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",
 ];
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::FILES;
+    use crate::tools;
+
+    /// For each entry of the package, a test file that fails if the entry is broken.
+    const ENTRIES: &[(&str, &str)] = &[
+        (".", "tests/node/api.test.mjs"),
+        ("./shared", "tests/node/documents.test.mjs"),
+        ("./react", "tests/browser/oracle.test.mjs"),
+        ("./vue", "tests/browser/oracle.test.mjs"),
+        ("./svelte", "tests/browser/oracle.test.mjs"),
+        ("./solid", "tests/browser/oracle.test.mjs"),
+        ("./redux", "tests/relay/conformance.test.mjs"),
+        ("./zustand", "tests/relay/conformance.test.mjs"),
+        ("./undo", "tests/node/undo.test.mjs"),
+        ("./text", "tests/relay/conformance.test.mjs"),
+        ("./yjs", "tests/relay/conformance.test.mjs"),
+        ("./collection", "tests/node/collection.test.mjs"),
+        ("./effects", "tests/node/effects.test.mjs"),
+        ("./methods", "tests/node/methods.test.mjs"),
+        ("./view", "tests/node/private.test.mjs"),
+        ("./background", "tests/browser/background.test.mjs"),
+        ("./server", "tests/browser/own-server.test.mjs"),
+        ("./backend", "tests/relay/backend-client.test.mjs"),
+        ("./vite", "tests/relay/vite.test.mjs"),
+        ("./files", "tests/relay/file-copies.test.mjs"),
+        ("./history", "tests/browser/history.test.mjs"),
+        ("./devtools", "tests/node/devtools.test.mjs"),
+        ("./socket.io", "tests/node/shared-server.test.mjs"),
+        ("./inline", "tests/node/entries.test.mjs"),
+        ("./slim", "tests/node/entries.test.mjs"),
+        ("./conflux_bg.wasm", "tests/node/entries.test.mjs"),
+        ("./openapi.json", "tests/relay/access.test.mjs"),
+        ("./package.json", "tests/node/entries.test.mjs"),
+    ];
+
+    #[test]
+    fn each_entry_of_the_package_has_a_test_in_the_gate() {
+        let text = fs::read_to_string(tools::root().join("package.json")).expect("package.json");
+        let package = jzon::parse(&text).expect("JSON");
+        let exports: Vec<_> = package["exports"].entries().map(|(entry, _)| entry).collect();
+        for entry in &exports {
+            assert!(
+                ENTRIES.iter().any(|(name, file)| name == entry && FILES.contains(file)),
+                "give the entry {entry} a quick test, and list it in FILES and ENTRIES of gate.rs"
+            );
+        }
+        assert_eq!(ENTRIES.len(), exports.len(), "ENTRIES has an entry that package.json lacks");
+    }
+}
