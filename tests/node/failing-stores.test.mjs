@@ -55,14 +55,6 @@ const FAULTS = {
       const taken = { ...rest, ...(cards && !isBroken() && { cards }) }
       store.setState((state) => structuredClone({ ...state, ...taken }))
     }),
-  'has a subscriber that filters the new item out'(isBroken) {
-    const store = createStore(initial)
-    store.subscribe(({ cards }) => {
-      const allowed = cards.filter(({ id }) => id !== 'a')
-      if (isBroken() && allowed.length < cards.length) store.setState({ cards: allowed })
-    })
-    return [store, store]
-  },
   'is a Jotai atom that refuses the value'(isBroken) {
     const [atoms, state] = [jotai.createStore(), jotai.atom(initial())]
     const checked = jotai.atom(null, (get, set, changes) => {
@@ -270,6 +262,22 @@ describe('a store that does show its values is not reported', () => {
     hers.setState({ cards: cardsOf('ba') })
     assert.deepEqual([await sync(), bob.rejected], ['ab', []])
     assert.deepEqual([hers.getState().title, store.getState().title], ['ab', 'ab'])
+  })
+
+  it("if a subscriber's correction happens to restore its previous value", async (t) => {
+    const store = createStore(() => ({ cards: cardsOf('a'), title: 'Plan' }))
+    store.subscribe(({ cards, title }) => {
+      if (cards.length > 1) store.setState({ cards: cards.slice(0, 1) })
+      else if (title.length > 4) store.setState({ title: title.slice(0, 4) })
+    })
+    const { bob, hers, sync } = await open(t)
+    hers.setState({ cards: cardsOf('a'), title: 'Plan' })
+    await sync()
+    bob.attach('app', store)
+    hers.setState({ cards: cardsOf('ab'), title: 'Plans' })
+    assert.deepEqual([await sync(), hers.getState().title], ['a', 'Plan'])
+    store.setState({ cards: cardsOf('c') })
+    assert.deepEqual([await sync(), bob.rejected], ['c', []])
   })
 
   it('if it copies them, with dates, maps and sets', async (t) => {

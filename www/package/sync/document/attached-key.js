@@ -88,15 +88,16 @@ export class AttachedKey {
    * @param {unknown} before Its value before the call.
    * @param {unknown} after Its value after the call.
    * @param {boolean} hasThrown
+   * @param {boolean} wasShown The store had the value at some point during the call.
    */
-  give(value, before, after, hasThrown) {
+  give(value, before, after, hasThrown, wasShown) {
     const hadAgreed = this.#checkAgreement()
     const missed = this.#missed
     this.given = value
     const isShown = isSame(after, value)
     const isOld = () => [before, this.#agreed, ...missed].some((it) => isSame(it, after))
-    // A value that is neither the given nor an old one comes from the store's own subscribers.
-    const hasFailed = !isShown && (hasThrown || isOld())
+    // The store's subscribers have made any value that is new, or that replaced the given one.
+    const hasFailed = !isShown && (hasThrown || (!wasShown && isOld()))
     // If the document returns to the store's value, the values in between may still arrive.
     if (hasFailed || (missed.length > 0 && isSame(before, after))) {
       if (!hasThrown) this.#missed = [...missed, value].slice(-MAX_MISSED)
@@ -105,7 +106,7 @@ export class AttachedKey {
     } else {
       this.#missed = []
       // `take` then sends the subscribers' change, or the store's copy.
-      this.#shown = Object.is(after, before) ? after : value
+      this.#shown = isShown && Object.is(after, before) ? after : value
     }
     return hasFailed && hadAgreed
   }

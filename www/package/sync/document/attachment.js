@@ -45,7 +45,11 @@ export class Attachment {
   #store
   /** @type {Record<string, AttachedKey>} */ #keys
   #original
-  #isWriting = false
+  /**
+   * While Conflux calls `setState`, the states that the store has had.
+   * @type {Slices[] | undefined}
+   */
+  #states
   #unsubscribe
 
   /**
@@ -72,13 +76,17 @@ export class Attachment {
     document.addDefaults([{ path: [name], value }, ...defaultsOf(this.#original, [name])])
     document.attachments.set(name, this)
     document.listeners.add(this.#show)
-    this.#unsubscribe = store.subscribe(() => this.share())
+    this.#unsubscribe = store.subscribe((/** @type {any[]} */ ...states) => {
+      // An earlier subscriber may have replaced the state already. Zustand passes the previous one.
+      if (this.#states) this.#states.push(...states, store.getState())
+      else this.share()
+    })
     this.#show()
   }
 
   /** Sends the store's edits, and hands back those that it has made from an old value. */
   share() {
-    if (this.#isWriting) return
+    if (this.#states) return
     const name = this.#name
     /** @type {Slices} */
     const dropped = {}
@@ -101,7 +109,7 @@ export class Attachment {
 
   /** @param {string[]} [again] Keys to give to the store even if the document has not changed. */
   #show = (again = []) => {
-    if (this.#isWriting || !this.#isAttached) return
+    if (this.#states || !this.#isAttached) return
     const before = this.#document.state
     const state = before[this.#name] ?? {}
     const keys = Object.keys(this.#keys).filter(
@@ -118,27 +126,27 @@ export class Attachment {
   #write(changes) {
     const store = this.#store
     /** @type {Slices[]} */
-    const states = []
+    const states = (this.#states = [])
     const read = () => call(() => states.push({ ...store.getState() }))
     let hasReturned = false
-    this.#isWriting = true
     read()
     call(() => {
       store.setState({ ...changes })
       hasReturned = true
     })
     read()
-    this.#isWriting = false
-    const [before = {}, after = before] = states
-    const behind = Object.keys(changes).filter((key) =>
-      this.#keys[key].give(changes[key], before[key], after[key], !hasReturned),
-    )
+    this.#states = undefined
+    const [before, after] = [states[0], states.at(-1)]
+    const behind = Object.keys(changes).filter((key) => {
+      const wasShown = states.some((state) => own(state, key) === changes[key])
+      return this.#keys[key].give(changes[key], before?.[key], after?.[key], !hasReturned, wasShown)
+    })
     if (behind.length > 0) this.#tell(behind, {})
   }
 
   /** @type {(keys: string[], change: RejectedChange) => void} */
   #tell(keys, change) {
-    const message = `the store \`${this.#name}\` did not take the document's \`${keys.join('`, `')}\`, and its edits there are not saved until it does. Its \`setState\` must apply every value at once`
+    const message = `the store \`${this.#name}\` did not take the document's \`${keys.join('`, `')}\`, so its edits are not saved: \`setState\` must apply it at once`
     this.#document.reject(fail('NOT_SHOWN', message), change)
   }
 
