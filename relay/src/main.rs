@@ -72,6 +72,7 @@ struct Relay {
     /// Perform for programs that ask by HTTP.
     agents: Agents,
     running: api::Running,
+    saves: api::Saves,
     state_turns: api::Turns,
     perform_turns: api::Turns,
     /// Uploads take turns at writing, and at checking their hashes.
@@ -248,6 +249,7 @@ impl Relay {
             changes,
             agents,
             running: api::Running::default(),
+            saves: api::Saves::new(),
             state_turns: api::Turns::new(1),
             perform_turns: api::Turns::new(api::max_perform_bytes(&limits)),
             file_writes: Mutex::default(),

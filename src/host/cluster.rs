@@ -70,6 +70,8 @@ pub(super) enum Action {
     Forget,
     /// Let the guest write its log to storage.
     Store,
+    /// Ask the guest to save the room's state, if it judges.
+    RequestSave,
     /// Give the guest a message of its relay.
     Relay(FromRelay),
     /// The others can hear from now on what the own node says about itself.

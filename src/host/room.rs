@@ -136,6 +136,7 @@ impl RoomCluster {
                 let is_new = self.no_judge.replace(failure.clone()).as_ref() != Some(&failure);
                 Vec::from_iter(is_new.then_some(Action::Report(Notice::Error(failure))))
             }
+            Note::SaveRequested => vec![Action::RequestSave],
         }
     }
 

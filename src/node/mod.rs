@@ -181,6 +181,7 @@ impl<S: Clone + PartialEq> Node<S> {
                     guest.want_snapshot();
                 }
             }
+            Input::SaveRequested => self.store.request_save(),
             Input::ApproveReplay { has_copy } => self.store.approve_replay(has_copy),
             Input::Visible(visible) => {
                 self.visible = visible;

@@ -52,6 +52,8 @@ pub enum Input<S> {
     Limit(usize),
     /// A guest's relay needs a snapshot for the room's history.
     SnapshotWanted,
+    /// Somebody waits for a room's saved state. See [`store::Store::request_save`].
+    SaveRequested,
     /// Answers [`store::Notice::Replayed`].
     ApproveReplay {
         /// The relay has copied the old snapshot and log.

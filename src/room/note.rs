@@ -24,6 +24,8 @@ pub enum Note {
     },
     /// The [profiles](crate::profile) of guests that use presence, as JSON. Empty if one is withdrawn.
     Profiles(Vec<(GuestId, Blob)>),
+    /// To the judge: somebody waits for a saved state that has all actions so far.
+    SaveRequested,
 }
 
 impl Note {

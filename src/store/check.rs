@@ -96,6 +96,10 @@ pub(super) struct Rest {
     pub(super) confirmed: Option<OwnState>,
     /// The action at this index does not wait for a pause.
     pub(super) urgent: Index,
+    /// A request to save waits for its turn.
+    pub(super) is_requested: bool,
+    /// When a request last made this judge save.
+    pub(super) granted_at: Option<Time>,
     /// The node closes once that action is stored.
     pub(super) is_closing: bool,
     /// The last applied action whose replay needs the app's code, or a later one.

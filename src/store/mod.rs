@@ -395,7 +395,8 @@ impl<S: Clone + PartialEq> Store<S> {
     pub fn deadline(&self, order: &dyn Order) -> Option<Time> {
         let has_leader = order.leader().is_some();
         // One that has passed waits for something else.
-        let rest = self.rest_due(order).filter(|due| *due > self.now);
+        let rest = [self.rest_due(order), self.request_due(order)];
+        let rest = rest.into_iter().flatten().filter(|due| *due > self.now);
         let others = [self.check_deadline(order), self.release_deadline()].into_iter().flatten();
         // In a room perhaps nobody judges because all have diverged.
         let fetch = self.fetch_deadline().filter(|_| has_leader || self.is_diverged());

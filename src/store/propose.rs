@@ -41,6 +41,7 @@ impl<S: Clone + PartialEq> Store<S> {
                 return step;
             }
         }
+        self.grant_save(order);
         self.stage_wanted_snapshot(order);
         // A burst of performs must not delay a check.
         if order.takes_proposals() && self.is_overdue(order) {

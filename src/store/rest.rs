@@ -7,6 +7,7 @@
 //!
 //! Any build gets the same result from a change ([`super::Machine::is_change`]). So a server waits much
 //! longer while all unsaved actions are changes, and an occasional edit costs little more than its entry.
+//! A reader who cannot wait that long asks the judge to save ([`Store::request_save`]).
 
 use super::check::OwnState;
 use super::machine::Call;
@@ -58,6 +59,30 @@ impl<S: Clone + PartialEq> Store<S> {
         self.rest.urgent = self.replica.tip_meta.last_action;
         self.rest.is_closing |= is_closing;
         self.checks.send_at = 0;
+    }
+
+    /// Makes a judge save its state without waiting for a pause. Any reader can ask, so such saves
+    /// are at least a pause apart.
+    pub fn request_save(&mut self) {
+        self.rest.is_requested = true;
+    }
+
+    /// When the request to save has its turn.
+    pub(super) fn request_due(&self, order: &dyn Order) -> Option<Time> {
+        let pause = self.config.rest_after.filter(|_| self.rest.is_requested)?;
+        Some(self.rest.granted_at.map_or(0, |at| at + self.lengthen(pause, order)))
+    }
+
+    /// Begins the requested save, if it has its turn and there is something to save.
+    pub(super) fn grant_save(&mut self, order: &dyn Order) {
+        if self.request_due(order).is_none_or(|due| self.now < due) {
+            return;
+        }
+        self.rest.is_requested = false;
+        if self.can_rest() && !self.is_at_rest(order) {
+            self.rest.granted_at = Some(self.now);
+            self.want_snapshot();
+        }
     }
 
     /// The log now starts with a snapshot that another node of this host has made.
@@ -114,8 +139,13 @@ impl<S: Clone + PartialEq> Store<S> {
         let pause = self.config.rest_after.filter(|_| self.has_loose_actions(order))?;
         let has_only_changes = self.rest.app_action <= order.log().base().index;
         let pause = self.config.changes_after.filter(|_| has_only_changes).unwrap_or(pause);
+        Some(self.rest.changed_at + self.lengthen(pause, order))
+    }
+
+    /// The pause, or the longer one that a large state needs.
+    fn lengthen(&self, pause: Time, order: &dyn Order) -> Time {
         let rate = if order.vouches_for_senders() { UPLOAD_RATE } else { DISK_RATE };
-        Some(self.rest.changed_at + pause.max((self.checks.state_bytes / rate) as Time))
+        pause.max((self.checks.state_bytes / rate) as Time)
     }
 
     fn has_paused(&self, order: &dyn Order) -> bool {

@@ -142,7 +142,7 @@ fn another_action_in_a_stream_of_changes_is_checked_within_five_seconds() {
 
 #[test]
 fn a_change_is_saved_at_once_on_request_and_when_the_server_leaves() {
-    for input in [Input::Rest, Input::SnapshotWanted] {
+    for input in [Input::Rest, Input::SnapshotWanted, Input::SaveRequested] {
         let mut server = Server::new();
         server.edit("change");
         server.judge.handle(input);
@@ -150,6 +150,32 @@ fn a_change_is_saved_at_once_on_request_and_when_the_server_leaves() {
         assert_eq!(server.commits(), [(0, "Action"), (0, "Check Checked"), (0, "snapshot")]);
         assert_eq!(server.judge.node.rest_progress(), None);
     }
+}
+
+#[test]
+fn a_request_to_save_stores_nothing_in_a_room_at_rest() {
+    let mut server = Server::new();
+    server.edit("change");
+    for _ in 0..3 {
+        server.judge.handle(Input::SaveRequested);
+        server.store();
+        server.wait(5_000);
+    }
+    assert_eq!(server.commits(), [(0, "Action"), (0, "Check Checked"), (0, "snapshot")]);
+}
+
+#[test]
+fn requested_saves_are_a_pause_apart_and_the_last_request_is_not_lost() {
+    let mut server = Server::new();
+    for _ in 0..10 {
+        server.edit("change");
+        server.judge.handle(Input::SaveRequested);
+        server.store();
+        server.wait(100);
+    }
+    server.wait(60_000);
+    let snapshots = server.commits().into_iter().filter(|it| it.1 == "snapshot");
+    assert_eq!(snapshots.map(|it| it.0).collect::<Vec<_>>(), [0, 750, 1_500]);
 }
 
 #[test]

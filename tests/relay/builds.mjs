@@ -62,3 +62,16 @@ export const openPage = (t, relay, build, { room = 'doc-1', role = 'write', ...o
     stop: (how) => sockets.stop(how, () => node.close()),
   })
 }
+
+/**
+ * A slow reducer causes an early snapshot, and on a busy machine any reducer seems slow. This makes
+ * the clock stand still while synchronous code runs.
+ */
+export const ignoreSlowCode = () => {
+  const realNow = performance.now.bind(performance)
+  let now
+  performance.now = () => {
+    if (now === undefined) queueMicrotask(() => (now = undefined))
+    return (now ??= realNow())
+  }
+}

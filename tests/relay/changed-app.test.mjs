@@ -23,7 +23,7 @@ const PREVIOUS = release('4dcc88e')
 
 const api = (server, route, more) => call(server, route, { token: judgeToken(), ...more })
 const stored = async (server, room) =>
-  (await api(server, 'GET /api/rooms/{room}', { room, query: { latest: true } })).body
+  (await api(server, 'GET /api/rooms/{room}', { room, query: { latest: true, save: false } })).body
 const atRest = (server) => eventually(async () => (await stored(server)).actions.length === 0)
 const codes = ({ reports }) => reports.map(({ code }) => code)
 const snapshotIndex = async (server) => (await server.command('room', 'list')).split('\t')[1]

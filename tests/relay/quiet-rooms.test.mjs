@@ -8,20 +8,13 @@ import { edit, openStore, redux, settle } from '../node/stores.mjs'
 import { imported as conflux } from '../node/support.mjs'
 import { commitsIn } from './app-server.mjs'
 import { call, judgeToken, secured, sign } from './backend.mjs'
-import { deploy, openPage } from './builds.mjs'
+import { deploy, ignoreSlowCode, openPage } from './builds.mjs'
 import { idle } from './service.mjs'
 import { eventually, folderWith } from './support.mjs'
 
 const PAUSE = 10_000
 
-// A slow reducer causes an early snapshot, and on a busy machine any reducer seems slow. So the
-// clock stands still while synchronous code runs.
-const realNow = performance.now.bind(performance)
-let now
-performance.now = () => {
-  if (now === undefined) queueMicrotask(() => (now = undefined))
-  return (now ??= realNow())
-}
+ignoreSlowCode()
 
 const board = {
   initial: { cards: [], votes: 0 },
@@ -55,7 +48,7 @@ const openBoard = async (t, relay, options) => {
 }
 
 const unsaved = async (relay) => {
-  const request = { token: judgeToken(), query: { latest: true } }
+  const request = { token: judgeToken(), query: { latest: true, save: false } }
   return (await call(relay, 'GET /api/rooms/{room}', request)).body.actions.length
 }
 const saved = (relay) => eventually(async () => (await unsaved(relay)) === 0)

@@ -47,6 +47,13 @@ pub(crate) struct Contents {
     actions: Vec<Action>,
 }
 
+impl Contents {
+    /// The index of the last action that the state lacks.
+    pub(crate) fn last_action(&self) -> Option<u64> {
+        self.actions.last().map(|it| it.index)
+    }
+}
+
 /// Follows the log of a room.
 #[derive(Default)]
 pub(crate) struct Follower {

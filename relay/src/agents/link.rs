@@ -42,14 +42,28 @@ impl Link {
         room: &str,
         note: Note,
     ) -> Result<(), CloseReason> {
+        Self::visit(registry, room, Position::default())?.send_note(EVERYONE, note);
+        Ok(())
+    }
+
+    /// Enters a room for a moment, with its log up to `from`.
+    pub(super) fn visit(
+        registry: &Arc<Registry>,
+        room: &str,
+        from: Position,
+    ) -> Result<Self, CloseReason> {
         // As a service, so that this visit does not ask for one.
         let visitor = Visitor { may_judge: true, ..Access::open().visitor(random(), true) };
         let link = Self::open_as(registry, room, visitor, usize::MAX)?;
-        link.send_to_relay(vec![ToRelay::Enter { from: Position::default() }]);
-        let mut writer = FrameWriter::new(Header { from: 0, ..link.header });
+        link.send_to_relay(vec![ToRelay::Enter { from }]);
+        Ok(link)
+    }
+
+    /// Sends a note in the name of the relay.
+    pub(super) fn send_note(&self, to: GuestId, note: Note) {
+        let mut writer = FrameWriter::new(Header { from: 0, ..self.header });
         writer.push(&Message::Relay(note.into()));
-        writer.finish().into_iter().for_each(|it| link.send(Received::Frame(EVERYONE, it.into())));
-        Ok(())
+        writer.finish().into_iter().for_each(|it| self.send(Received::Frame(to, it.into())));
     }
 
     fn open_as(

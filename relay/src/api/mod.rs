@@ -1,6 +1,7 @@
 //! Rooms for programs in any language, by HTTP: read a room, perform in it, and hear of each action.
 
 mod body;
+mod contents;
 mod drain;
 mod extract;
 mod files;
@@ -17,6 +18,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
+use axum::Router;
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, Request, State};
 use axum::http::request::Parts;
@@ -25,18 +27,18 @@ use axum::middleware::map_request;
 use axum::response::sse::{Event, KeepAlive, Sse};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get, post};
-use axum::{Json, Router};
 use futures_util::StreamExt as _;
 use serde::Deserialize;
 use tokio::time::{Instant, timeout};
 use tower_http::cors::{AllowHeaders, AllowOrigin, CorsLayer};
 
 use self::body::Perform;
+pub(crate) use self::contents::Saves;
 use self::extract::{Admitted, invalid};
 pub(crate) use self::idempotency::Running;
 pub(crate) use self::turns::Turns;
 use crate::Relay;
-use crate::agents::{Answer, Call, Follower, News, listen};
+use crate::agents::{Answer, Call, News, listen};
 use crate::options::Limits;
 use crate::origin::{Allowed, check_origin};
 
@@ -85,7 +87,7 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
     for (path, route) in [
         ("revocations", post(revoke::revoke)),
         ("rooms", get(listing::list)),
-        ("rooms/{room}", get(read).put(lifecycle::create).delete(lifecycle::delete)),
+        ("rooms/{room}", get(contents::read).put(lifecycle::create).delete(lifecycle::delete)),
         ("rooms/{room}/info", get(listing::info)),
         ("rooms/{room}/state", get(state::state)),
         ("rooms/{room}/actions", get(actions)),
@@ -104,24 +106,6 @@ pub(crate) fn routes() -> Router<Arc<Relay>> {
         }
     }
     router
-}
-
-#[derive(Deserialize)]
-struct Latest {
-    #[serde(default)]
-    latest: bool,
-}
-
-/// A state that is stored, and what came since.
-async fn read(
-    State(relay): State<Arc<Relay>>,
-    Admitted(room, _): Admitted,
-    query: Result<Query<Latest>, QueryRejection>,
-) -> Result<Response, Answer> {
-    let latest = query.map_err(invalid)?.latest;
-    lifecycle::check_not_deleted(&relay, &room).await?;
-    let opened = relay.registry.with_log(move |log| Follower::open(log, &room, latest)).await;
-    Ok(Json(opened.map_err(Answer::storage_failed)?.1).into_response())
 }
 
 #[derive(Deserialize)]

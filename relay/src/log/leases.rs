@@ -65,6 +65,19 @@ impl PostgresLog {
         reported.map_err(|why| why.to_string())
     }
 
+    /// The running relay that keeps this room, if there is one.
+    ///
+    /// # Errors
+    /// When the database does not answer.
+    pub fn keeper(&self, room: &str) -> Result<Option<u64>, String> {
+        let keeper = self.0.read(|sql| {
+            let query = "SELECT relay FROM conflux_keepers JOIN conflux_relays ON id = relay
+                         WHERE room = $1 AND until > now()";
+            sql.row(query, &[Value::Text(room)])?.map(|[relay]| relay.number()).transpose()
+        });
+        keeper.map_err(|why| why.to_string())
+    }
+
     /// The relay that keeps this room from now on: `relay`, unless another one does and lives. `claim` is a
     /// number by which the relay can release the room.
     ///

@@ -255,6 +255,15 @@ impl Logs {
         spawn_blocking(move || database.peers(id)).await.ok()?.ok()
     }
 
+    /// Whether another running relay on the bus keeps this room. This takes no lease.
+    pub(crate) async fn is_kept_by_peer(&self, room: &str) -> bool {
+        let sharing = self.opened().and_then(|it| it.sharing.clone());
+        let Some(Sharing { id, database, bus: Some(_), .. }) = sharing else { return false };
+        let room = room.to_string();
+        let keeper = spawn_blocking(move || database.keeper(&room)).await;
+        matches!(keeper, Ok(Ok(Some(keeper))) if keeper != id)
+    }
+
     /// The logs, if they are open.
     pub(crate) fn opened(&self) -> Option<&Arc<Opened>> {
         self.opened.get()

@@ -61,6 +61,11 @@ impl Registry {
         lock(&self.rooms).contains_key(room)
     }
 
+    /// Whether a room is in use at this relay, or at another one that the bus reaches.
+    pub(crate) async fn is_open(&self, room: &str) -> bool {
+        self.has(room) || self.logs.is_kept_by_peer(room).await
+    }
+
     /// The logs, if they are open.
     pub(crate) fn log(&self) -> Option<Arc<dyn Log>> {
         self.logs.opened().map(|opened| opened.log.clone())

@@ -51,7 +51,8 @@ export const saveRooms = async (settings, visit) => {
   const result = { saved: [], skipped: [] }
   /** @param {string} room */
   const save = async (room) => {
-    const read = () => get(settings, `rooms/-?latest=true&${new URLSearchParams({ name: room })}`)
+    const query = new URLSearchParams({ name: room, latest: 'true', save: 'false' })
+    const read = () => get(settings, `rooms/-?${query}`)
     const { version, actions } = await read()
     if (actions.length === 0) return
     if (version !== settings.hello.version)
