@@ -63,7 +63,7 @@ for (const old of RELEASES) {
 
 const outbox = "Object.keys(localStorage).filter((key) => key.startsWith('conflux:outbox:')).length"
 
-for (const old of ['65ffa68', 'd5a1734', '4dcc88e', '802b3c9'].map(release)) {
+for (const old of ['65ffa68', 'd5a1734', '4dcc88e', '802b3c9', '430e2c1'].map(release)) {
   for (const kind of ['elastic', 'room', 'offline']) {
     for (const isOldFirst of [true, false]) {
       it(

@@ -147,7 +147,9 @@ for (const { name, skip, conflux: released } of RELEASES)
         const page = join(t, old === 'page' ? released : current, newUrl, 'write')
         assert.deepEqual(await page.perform('show', [1, undefined]), ['1', 'null'])
         // 802b3c9 is the first release that lets a schema tell them apart.
-        const second = name === '802b3c9' ? 'undefined' : 'null'
+        const second = ['1d45822', '65ffa68', 'd5a1734', '4dcc88e'].includes(name)
+          ? 'null'
+          : 'undefined'
         assert.deepEqual(await page.perform('parse', [undefined, undefined]), ['undefined', second])
       },
     )

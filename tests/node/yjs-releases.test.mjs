@@ -21,7 +21,9 @@ const importReleased = async (packageDir) => {
   return import(pathToFileURL(outfile).href)
 }
 
-for (const { name, skip, conflux, packageDir } of ['d5a1734', '4dcc88e', '802b3c9'].map(release))
+for (const { name, skip, conflux, packageDir } of ['d5a1734', '4dcc88e', '802b3c9', '430e2c1'].map(
+  release,
+))
   for (const judge of ['released', 'current']) {
     it(`shares a document with ${name}, while the ${judge} page judges`, { skip }, async (t) => {
       warnings(t)

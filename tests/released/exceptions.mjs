@@ -168,6 +168,43 @@ const BEFORE_802B3C9 = [
 /** `version` is the one that the release reports. */
 const inAll = (version) => [
   {
+    reason: 'wording',
+    why: "It compares the version in the release's docs with the package's.",
+    patch: [['docs/quick-start.md', `conflux-wasm@${version}`, 'conflux-wasm@0.5.0']],
+  },
+  {
+    reason: 'internals',
+    why: 'They test single modules, which the package does not export.',
+    exclude: [
+      'node/channels-alone',
+      'node/files-alone',
+      'node/shell-alone',
+      'node/storage-faults',
+      'node/tabs-alone',
+      'node/websocket-alone',
+    ],
+  },
+  {
+    reason: 'internals',
+    why: "They test the release's own sources, docs and build tools, and not the current build.",
+    exclude: [
+      'node/asks',
+      'node/benchmark-report',
+      'node/link-names',
+      'node/links',
+      'node/order-functions',
+      'node/workflows',
+    ],
+  },
+  {
+    reason: 'internals',
+    why: 'They need builds of still earlier releases. `older-releases` runs their current versions.',
+    exclude: ['node/room-releases', 'browser/mixed-releases'],
+  },
+]
+
+const BEFORE_430E2C1 = [
+  {
     reason: 'size',
     why: 'Only the limits in xtask/size.mjs apply to the current build.',
     patch: ['node/bundles', 'node/redux-page'].map((file) => [
@@ -175,11 +212,6 @@ const inAll = (version) => [
       'assert.ok(bytes <',
       '// assert.ok(bytes <',
     ]),
-  },
-  {
-    reason: 'wording',
-    why: "It compares the version in the release's docs with the package's.",
-    patch: [['docs/quick-start.md', `conflux-wasm@${version}`, 'conflux-wasm@0.4.0']],
   },
   {
     reason: 'a list has grown',
@@ -230,35 +262,6 @@ const inAll = (version) => [
       ],
     ],
   },
-  {
-    reason: 'internals',
-    why: 'They test single modules, which the package does not export.',
-    exclude: [
-      'node/channels-alone',
-      'node/files-alone',
-      'node/shell-alone',
-      'node/storage-faults',
-      'node/tabs-alone',
-      'node/websocket-alone',
-    ],
-  },
-  {
-    reason: 'internals',
-    why: "They test the release's own sources, docs and build tools, and not the current build.",
-    exclude: [
-      'node/asks',
-      'node/benchmark-report',
-      'node/link-names',
-      'node/links',
-      'node/order-functions',
-      'node/workflows',
-    ],
-  },
-  {
-    reason: 'internals',
-    why: 'They need builds of still earlier releases. `older-releases` runs their current versions.',
-    exclude: ['node/room-releases', 'browser/mixed-releases'],
-  },
 ]
 
 const SINCE_4DCC88E = {
@@ -273,11 +276,11 @@ const SINCE_4DCC88E = {
   ],
 }
 
-const OUTSIDE_THE_GATE = {
+/** `others` are the files that only some releases have. */
+const outsideTheGate = (...others) => ({
   reason: 'outside the gate',
   why: 'The full run has their current versions.',
   exclude: [
-    'browser/conformance',
     'browser/lab',
     'browser/last-click',
     'browser/recipe-faults',
@@ -285,15 +288,36 @@ const OUTSIDE_THE_GATE = {
     'browser/slow-disk',
     'browser/static-room',
     'browser/tabs',
-    'browser/tutorial',
+    ...others,
   ],
-}
+})
 
 export const EXCEPTIONS = {
+  '430e2c1': [
+    ...inAll('0.4.0'),
+    SINCE_4DCC88E,
+    outsideTheGate('browser/conformance-1', 'browser/conformance-2'),
+    {
+      reason: 'size',
+      why: 'Only the limits in the current xtask/size.mjs apply to the current build.',
+      patch: [['node/bundles', 'assert.deepEqual(exceeded, [])', '']],
+    },
+    {
+      reason: 'internals',
+      why: 'They need builds of still earlier releases. `older-releases` runs their current versions.',
+      exclude: ['node/document-releases', 'node/merge-releases'],
+    },
+    {
+      reason: 'corrected result',
+      why: 'It expects `?latest=true` to stay stale for 10 s beside a judge, which now saves on request. `save=false` still shows when it saves unasked.',
+      patch: [['relay/quiet-rooms', '{ latest: true }', '{ latest: true, save: false }']],
+    },
+  ],
   '802b3c9': [
     ...inAll('0.3.0'),
+    ...BEFORE_430E2C1,
     SINCE_4DCC88E,
-    OUTSIDE_THE_GATE,
+    outsideTheGate('browser/conformance', 'browser/tutorial'),
     {
       reason: 'internals',
       why: 'It assumes that a returning member loses an election, and at times hangs with 802b3c9 too.',
@@ -308,9 +332,10 @@ export const EXCEPTIONS = {
   ],
   '4dcc88e': [
     ...inAll('0.2.0'),
+    ...BEFORE_430E2C1,
     ...BEFORE_802B3C9,
     SINCE_4DCC88E,
-    OUTSIDE_THE_GATE,
+    outsideTheGate('browser/conformance', 'browser/tutorial'),
     {
       reason: 'a list has grown',
       why: 'The devtools have a source map.',
@@ -353,6 +378,7 @@ export const EXCEPTIONS = {
   ],
   d5a1734: [
     ...inAll('0.2.0'),
+    ...BEFORE_430E2C1,
     ...BEFORE_802B3C9,
     {
       reason: 'internals',

@@ -10,12 +10,36 @@ import { promisify } from 'node:util'
 import { needs } from '../needs.mjs'
 import { startPostgres } from '../node/postgres.mjs'
 import { packageDir } from '../node/support.mjs'
+import { EXCEPTIONS } from './exceptions.mjs'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
-const releases = (await readdir(here, { withFileTypes: true })).filter((entry) =>
-  entry.isDirectory(),
-)
-assert.ok(releases.length >= 7)
+
+/** The fixtures that each release has added, oldest first. Every later release has them too. */
+const ADDED = {
+  '19dcc8e': ['node-files/one', 'node-files/three', 'chromium-export/databases.json'],
+  '1e9ff57': ['node-files/room-copy', 'relay-data/data', 'relay-data/board.room'],
+  '1d45822': ['postgres.sql', 'chromium-export/offline-queue.json'],
+  '65ffa68': ['app-data'],
+  d5a1734: ['document-data'],
+  '4dcc88e': ['server-data', 'files.room'],
+  '802b3c9': ['shared-data/rested', 'shared-data/crashed', 'shared-data/sealed'],
+  '430e2c1': ['method-data/rested', 'method-data/crashed'],
+}
+const releases = Object.keys(ADDED)
+/** @param {string} release */
+const fixturesOf = (release) =>
+  releases.slice(0, releases.indexOf(release) + 1).flatMap((name) => ADDED[name])
+
+it('has every fixture of every release, and none that Git ignores', async () => {
+  const entries = await readdir(here, { withFileTypes: true })
+  const folders = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
+  assert.deepEqual(new Set([...folders, ...Object.keys(EXCEPTIONS)]), new Set(releases))
+  const fixtures = releases.flatMap((name) => fixturesOf(name).map((it) => `${name}/${it}`))
+  const missing = fixtures.filter((it) => !existsSync(path.join(here, it)))
+  const files = await readdir(here, { recursive: true })
+  const ignoring = files.filter((it) => path.basename(it) === '.gitignore')
+  assert.deepEqual({ missing, ignoring }, { missing: [], ignoring: [] })
+})
 
 /** Runs a script of this folder on the data of a release, and returns its output. */
 const check = async (script, release, more) => {
@@ -37,14 +61,16 @@ const check = async (script, release, more) => {
 let postgres
 after(() => postgres?.stop())
 
-for (const { name } of releases) {
+for (const name of releases) {
+  const has = (fixture) => fixturesOf(name).some((it) => it.startsWith(fixture))
+
   it(`opens what ${name} has stored`, { skip: needs('chromium') }, async (t) => {
     const output = await check('check.mjs', name)
     assert.match(output, /everything is there/)
     t.diagnostic(`${output.match(/^ok/gm).length} checks`)
   })
 
-  if (!existsSync(path.join(here, name, 'postgres.sql'))) continue
+  if (!has('postgres.sql')) continue
   it(
     `opens the PostgreSQL tables and the offline queue of ${name}`,
     { skip: needs('chromium', 'postgres') },
@@ -58,7 +84,7 @@ for (const { name } of releases) {
     },
   )
 
-  if (!existsSync(path.join(here, name, 'app-data'))) continue
+  if (!has('app-data')) continue
   it(
     `opens the store actions, shared text, revocation, idempotency key and performs of ${name}`,
     { skip: needs('chromium') },
@@ -67,18 +93,23 @@ for (const { name } of releases) {
     },
   )
 
-  if (!existsSync(path.join(here, name, 'document-data'))) continue
+  if (!has('document-data')) continue
   it(`opens the sync patches, Yjs document, collection, history and deleted room of ${name}`, async () => {
     assert.match(await check('document-formats.mjs', name), /^ok +a deleted room/m)
   })
 
-  if (!existsSync(path.join(here, name, 'server-data'))) continue
+  if (!has('server-data')) continue
   it(`opens the merged changes, files and archive of ${name}`, async () => {
     assert.match(await check('server-formats.mjs', name), /^ok +imported: one more change/m)
   })
 
-  if (!existsSync(path.join(here, name, 'shared-data'))) continue
+  if (!has('shared-data')) continue
   it(`opens the documents, saved states and sealed value of ${name}`, async () => {
     assert.match(await check('shared-formats.mjs', name), /^ok +a sealed value/m)
+  })
+
+  if (!has('method-data')) continue
+  it(`opens the texts and the results of methods of ${name}`, async () => {
+    assert.match(await check('method-formats.mjs', name), /^ok +crashed: two more edits merge/m)
   })
 }

@@ -14,7 +14,7 @@ use crate::files;
 use crate::tools::{self, cargo, command, output, run, step};
 
 /// The releases that tests need (`tests/releases.mjs`), oldest first.
-pub(crate) const ALL: &[&str] = &["1d45822", "65ffa68", "d5a1734", "4dcc88e", "802b3c9"];
+pub(crate) const ALL: &[&str] = &["1d45822", "65ffa68", "d5a1734", "4dcc88e", "802b3c9", "430e2c1"];
 
 /// The previous release, which a whole benchmark run compares with.
 pub(crate) const LAST: &str = ALL[ALL.len() - 1];
