@@ -1,7 +1,13 @@
-// Programs of 4dcc88e, each beside one of 802b3c9 that uses the same declaration.
+// Programs of 4dcc88e and 802b3c9, each beside one of a later release that uses the same declaration.
 import conflux, { type FirstView, type Sealer } from 'conflux-wasm'
-import { type HookContext, type RoomOptions, createServer } from 'conflux-wasm/server'
-import { avatars, cursors } from 'conflux-wasm/shared'
+import {
+  type HookContext,
+  type RoomOptions,
+  type ServiceOptions,
+  createServer,
+  serveRooms,
+} from 'conflux-wasm/server'
+import { avatars, createShared, cursors } from 'conflux-wasm/shared'
 import { useConflux, useProvisional, useView, withFirstView } from 'conflux-wasm/vue'
 import { ref } from 'vue'
 
@@ -53,3 +59,22 @@ await createServer({
 cursors(document.body, { of: plain })
 // @ts-expect-error: not an element.
 avatars('body', { of: plain })
+
+// A document's server that keeps its settings in a `ServiceOptions`.
+const shared = createShared<State>({ room: 'board', initial: { count: 0 } })
+declare const settings: ServiceOptions<State, any>
+serveRooms<State>({ ...settings, shared })
+serveRooms({ ...settings, shared, validate: (_change, { count }) => count < 10 })
+serveRooms({ ...settings, methods, reduce })
+serveRooms({
+  ...settings,
+  shared,
+  onOpen({ document, node }) {
+    document.getState().count satisfies number
+    node.getState().doc satisfies object
+    // @ts-expect-error: the node has the stored form.
+    node.getState().count
+  },
+})
+// @ts-expect-error: another state.
+serveRooms<{ title: string }>({ ...settings, shared: { initial: { title: '' } } })

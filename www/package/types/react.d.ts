@@ -133,14 +133,34 @@ export interface DivProps {
   children?: unknown
   className?: string | undefined
   style?: object | undefined
+  /** Gets the `div`. A string is a legacy ref of React 18. */
+  ref?:
+    | { method(element: Div | null): unknown }['method']
+    | { readonly current?: unknown }
+    | string
+    | null
+    | undefined
   [attribute: string]: unknown
 }
 
+/** `HTMLDivElement`, without needing the DOM library. */
+type Div = typeof globalThis extends { HTMLDivElement: { prototype: infer Element } }
+  ? Element
+  : never
+
+/** A result of React's `forwardRef`. It is an object: render it with JSX or `createElement`. */
+export interface DivComponent<Options> {
+  /** JSX reads the props from this signature. `this: never` rejects a call, which would throw. */
+  (this: never, props: Options & DivProps): any
+  readonly $$typeof: symbol
+  displayName?: string | undefined
+}
+
 /** A `div` that shares the pointer, and shows those of other users over its children. */
-export declare function Cursors(props: CursorsOptions & DivProps): any
+export declare const Cursors: DivComponent<CursorsOptions>
 
 /** A `div` with an avatar for each user who is present. */
-export declare function Avatars(props: AvatarsOptions & DivProps): any
+export declare const Avatars: DivComponent<AvatarsOptions>
 
 /**
  * Returns what the server's `view` returns for this user. It is `undefined` until that has arrived, and

@@ -238,6 +238,10 @@ type InferredRules<State, M extends Methods, Declared, This> = {
 export declare function serveRooms<State = any, M extends Methods = any, Own extends Methods = {}>(
   options: DocumentOptions<State, M, Own> & Omit<ServiceOptions<State, any>, 'onOpen'>,
 ): Service
+/** The same for settings that have the type `ServiceOptions`. Their `onOpen` gets the stored form. */
+export declare function serveRooms<State = any, M extends Methods = any, Own extends Methods = {}>(
+  options: Omit<DocumentOptions<State, M, Own>, 'onOpen'> & ServiceOptions<State, any>,
+): Service
 /**
  * Runs the methods of rooms on a relay that you run yourself. An app whose backend is Node.js can use
  * `createServer` instead. The relay needs `--auth-key` and `--judges role`. Throws `INVALID_OPTIONS`
