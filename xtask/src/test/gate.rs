@@ -63,6 +63,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/methods.test.mjs",
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
+    "tests/node/change-cost.test.mjs",
     // The package's entries and layout, the linter, and the docs' links.
     "tests/node/entries.test.mjs",
     "tests/node/eslint.test.mjs",
