@@ -24,11 +24,11 @@ const recipe = (name) => JSON.stringify(path.join(folder, name))
 export const DND_KIT = `
   import { StrictMode } from 'react'
   import { createRoot } from 'react-dom/client'
-  import Board from ${recipe('Board.jsx')}
+  import Kanban from ${recipe('Kanban.jsx')}
   export * from ${recipe('board.js')}
   export const mount = (target) => {
     const root = createRoot(target)
-    root.render(<StrictMode><Board /></StrictMode>)
+    root.render(<StrictMode><Kanban /></StrictMode>)
     return () => root.unmount()
   }`
 

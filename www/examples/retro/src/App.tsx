@@ -4,7 +4,7 @@ import { Column } from './Column'
 import { Countdown } from './Countdown'
 import { DragArea } from './Drag'
 import { History } from './History'
-import { Login, Logout } from './Login'
+import { Login, Logout } from './LoginForm'
 
 export default function App() {
   const [columns, setColumns] = useShared(board, 'columns')
