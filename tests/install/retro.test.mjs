@@ -15,7 +15,8 @@ const tarballs = (await readdir(release)).filter((name) => name.endsWith('.tgz')
 const starting = (prefix) =>
   tarballs.filter((name) => name.startsWith(prefix)).map((name) => path.join(release, name))
 const env = { ...process.env, NODE_PATH: '', CONFLUX_RELAY: undefined, npm_config_yes: 'true' }
-const options = { cwd: path.join(folderWith(), 'retro'), env }
+const PASSWORDS = '{ "ann": "ann-demo", "bob": "bob-demo" }'
+const options = { cwd: path.join(folderWith(), 'retro'), env: { ...env, PASSWORDS } }
 const browser = await launch()
 after(() => browser.close())
 

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { it } from 'node:test'
 import { freePort } from '../node/support.mjs'
 import { answers, block, visitor } from '../relay/app-server.mjs'
-import { numbers, run, secret } from '../relay/support.mjs'
-import { filesOf, reducerApp } from '../relay/template-app.mjs'
+import { numbers, run } from '../relay/support.mjs'
+import { SECRETS, filesOf, reducerApp } from '../relay/template-app.mjs'
 
 const PM2 = `${process.env.CONFLUX_PACKAGING}/node_modules/pm2/bin/pm2`
 const BUILD = [
@@ -27,7 +27,7 @@ it('pm2 reload deploys changed reducers while a user works', { timeout: 180_000 
   const env = {
     ...process.env,
     PORT,
-    SESSION_SECRET: secret,
+    ...SECRETS,
     PM2_HOME: `${cwd}/pm2`,
     // These keep pm2 from asking for its latest version.
     PM2_DISCRETE_MODE: 'true',
@@ -45,7 +45,7 @@ it('pm2 reload deploys changed reducers while a user works', { timeout: 180_000 
   await node(PM2, 'start', 'ecosystem.config.cjs')
   const site = `http://127.0.0.1:${PORT}`
   await answers(site)
-  const body = new URLSearchParams({ user: 'ann', password: 'ann-demo' })
+  const body = new URLSearchParams({ user: 'ann', password: 'ann-secret' })
   const { headers } = await fetch(`${site}/api/login`, { method: 'POST', body, redirect: 'manual' })
   const cookie = headers
     .getSetCookie()

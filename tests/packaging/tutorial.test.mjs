@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { it } from 'node:test'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
+import { needsEachSecret } from '../relay/secrets.mjs'
 import { eventually, start } from '../relay/support.mjs'
 import {
   addCard,
@@ -25,6 +26,11 @@ project.write({
     "import react from '@vitejs/plugin-react'; export default { plugins: [react()] }",
 })
 const CARDS = ['Pairing', 'Demos', 'Reviews', 'Lunch']
+const SECRETS = {
+  USERS: '{ "Dora": "a long password" }',
+  SESSION_SECRET: 'a'.repeat(64),
+  SEAL_KEY: 'b'.repeat(64),
+}
 
 /** Writes a step's files, checks their types, and tests them under `vite dev`. */
 const step = (number, test) =>
@@ -147,21 +153,11 @@ it(`8. ${steps[7].title}`, async (t) => {
   for (const command of commands.slice(0, -1)) await project.run(command)
 
   const PORT = await freePort()
-  const secrets = {
-    USERS: '{ "Dora": "a long password" }',
-    SESSION_SECRET: 'a'.repeat(64),
-    SEAL_KEY: 'b'.repeat(64),
-  }
-  const launch = (more) =>
-    start(t, 'env', commands.at(-1).split(' '), {
-      cwd: project.cwd,
-      env: { ...project.env, PORT, ...secrets, ...more },
-      killSignal: 'SIGTERM',
-    })
-  for (const name of Object.keys(secrets))
-    await launch({ [name]: '' }).logged(new RegExp(`Error: Set the environment variable ${name}`))
-
-  launch()
+  start(t, 'env', commands.at(-1).split(' '), {
+    cwd: project.cwd,
+    env: { ...project.env, PORT, ...SECRETS },
+    killSignal: 'SIGTERM',
+  })
   const address = `http://127.0.0.1:${PORT}/`
   await eventually(() => fetch(address).catch(() => false))
   const page = await logIn(await openDevice(t, address), 'Ann')
@@ -170,4 +166,14 @@ it(`8. ${steps[7].title}`, async (t) => {
   await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
   await page.click('text=Start voting')
   await vote(page, 1)
+})
+
+it('no `.env` file or build mode gives the production server a development secret', async (t) => {
+  const project = createProject()
+  project.write({ '.env': 'NODE_ENV=development' })
+  await project.run('vite build --mode development')
+  await project.run('vite build --mode development --ssr src/start.ts --outDir dist-server')
+  await needsEachSecret(t, project.cwd, SECRETS)
+  const preview = await project.serve(t, 'preview')
+  await preview.logged(/Set the environment variable/)
 })

@@ -14,7 +14,7 @@ import { freePort, imported as conflux } from '../node/support.mjs'
 import { answers, block, project, requestToken, visitor } from './app-server.mjs'
 import { postgres, redis } from './servers.mjs'
 import { eventually, run, secret, start } from './support.mjs'
-import { filesOf, reducerApp, templateApp } from './template-app.mjs'
+import { SECRETS, filesOf, reducerApp, templateApp } from './template-app.mjs'
 
 const [production, more, hooks] = await Promise.all(
   ['production', 'server', 'backend'].map(filesOf),
@@ -53,7 +53,7 @@ const startServer = async (t, files, variables, createApp = templateApp) => {
     format: 'esm',
     packages: 'external',
   })
-  const env = { ...process.env, PORT: port, SESSION_SECRET: secret, ...variables }
+  const env = { ...process.env, PORT: port, ...SECRETS, ...variables }
   const server = start(t, process.execPath, ['start.js'], { cwd, env })
   const site = `http://127.0.0.1:${port}`
   await answers(site)
@@ -67,7 +67,7 @@ const postLogin = (site, fields, headers) => {
 
 /** Resolves with the user's cookies, as a browser sends them. */
 const logIn = async (site, user) => {
-  const { headers } = await postLogin(site, { user, password: `${user}-demo` })
+  const { headers } = await postLogin(site, { user, password: `${user}-secret` })
   return headers
     .getSetCookie()
     .map((it) => it.split(';')[0])
@@ -202,13 +202,14 @@ it('docs/production.md refuses a wrong login, and marks its cookie as secure beh
   const { site } = await startServer(t)
   for (const fields of [
     { user: 'ann', password: 'wrong' },
+    { user: 'ann', password: 'ann-demo' },
     { user: 'ann' },
     { user: 'nobody' },
     {},
   ])
     assert.equal((await postLogin(site, fields)).status, 401)
   const https = { 'x-forwarded-proto': 'https' }
-  const { headers } = await postLogin(site, { user: 'ann', password: 'ann-demo' }, https)
+  const { headers } = await postLogin(site, { user: 'ann', password: 'ann-secret' }, https)
   assert.match(headers.get('set-cookie'), /; secure/)
 })
 

@@ -2,6 +2,13 @@
 import { projectFiles } from '../../www/create/project.js'
 import { snippets } from '../node/support.mjs'
 import { project } from './app-server.mjs'
+import { secret } from './support.mjs'
+
+/** The environment variables that the server of docs/production.md needs in production. */
+export const SECRETS = {
+  SESSION_SECRET: secret,
+  PASSWORDS: '{ "ann": "ann-secret", "bob": "bob-secret", "carl": "carl-secret" }',
+}
 
 /** A page's code blocks that begin with the name of their file, by that name. */
 export const filesOf = async (page) => {

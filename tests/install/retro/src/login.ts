@@ -3,13 +3,9 @@ import type { Authorize } from 'conflux-wasm/server'
 import cookieSession from 'cookie-session'
 import express, { type Request } from 'express'
 
-const demoPasswords = new Map([
-  ['ann', 'ann-demo'],
-  ['bob', 'bob-demo'],
-])
-
-// Without SESSION_SECRET, restarting the production server logs everybody out.
-const secret = process.env.SESSION_SECRET ?? (import.meta.env.DEV ? 'development' : randomUUID())
+// Without PASSWORDS, nobody can log in. Without SESSION_SECRET, a restart logs everybody out.
+const passwords = new Map(Object.entries(JSON.parse(process.env.PASSWORDS || '{}')))
+const secret = process.env.SESSION_SECRET || randomUUID()
 const userOf = (request: Request): string | undefined => request.session?.user
 
 export const session = cookieSession({ secret, sameSite: 'lax' })
@@ -24,7 +20,7 @@ login.use('/api', session, express.urlencoded())
 
 login.post('/api/login', (request, response) => {
   const { user, password } = request.body ?? {}
-  if (!password || demoPasswords.get(user) !== password)
+  if (!password || passwords.get(user) !== password)
     return response.redirect(303, '/login.html#wrong')
   request.session = { user }
   response.redirect(303, '/')

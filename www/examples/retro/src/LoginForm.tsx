@@ -13,7 +13,7 @@ export function Login() {
       </label>
       {location.search === '?failed' && <p role="alert">Wrong name or password</p>}
       <button>Log in</button>
-      {import.meta.env.DEV && <p>Try Ann, Ben or Cleo, with the password “demo”.</p>}
+      {import.meta.hot && <p>Try Ann, Ben or Cleo, with the password “demo”.</p>}
     </form>
   )
 }

@@ -2,9 +2,7 @@ import type { Authorize } from 'conflux-wasm/server'
 import express, { type Request } from 'express'
 import { setting } from './session'
 
-const passwords = new Map<string, string>(
-  Object.entries(JSON.parse(setting('USERS', '{ "Ann": "demo", "Ben": "demo", "Cleo": "demo" }'))),
-)
+const passwords = new Map<string, string>(Object.entries(JSON.parse(setting('USERS'))))
 
 export const login = express.Router()
 login.post('/login', express.urlencoded(), (request, response) => {

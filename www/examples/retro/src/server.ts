@@ -12,7 +12,7 @@ export default {
   authorize,
   files: '1GB',
   history: '30d',
-  sealKeys: [setting('SEAL_KEY', 'this key is only for development')],
+  sealKeys: [setting('SEAL_KEY')],
   view: ({ ballots }, { sub }, { unseal }) => (ballots[sub] ? unseal(ballots[sub], sub) : []),
   onOpen({ document }) {
     runEffects(document, {
