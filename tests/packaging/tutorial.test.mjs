@@ -146,8 +146,16 @@ step(7, async (t, open) => {
   await page.waitForSelector('.login')
 })
 
-it(`8. ${steps[7].title}`, async (t) => {
-  const { files, commands } = steps[7]
+step(8, async (t, open) => {
+  const page = await logIn(await open(), 'Ann')
+  await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+  await page.locator('textarea').first().fill('Pairing'.repeat(300))
+  await isRejected(page, 'That text is too long')
+  await hasCards(page, 'Went well', ['Pairing', 'Demos', 'Lunch'])
+})
+
+it(`9. ${steps[8].title}`, async (t) => {
+  const { files, commands } = steps[8]
   project.write(files)
   await project.run('tsc')
   for (const command of commands.slice(0, -1)) await project.run(command)

@@ -16,7 +16,7 @@ export const methods = {
   },
   reveal(timerId: string) {
     const { timer, ballots } = this.getProvisionalState()
-    if (timer?.id !== timerId) return null
+    if (!timer || timer.id !== timerId) return null
     const totals: Record<string, number> = {}
     for (const [user, ballot] of Object.entries(ballots))
       for (const id of this.unseal<string[]>(ballot, user)) totals[id] = (totals[id] ?? 0) + 1
@@ -24,7 +24,7 @@ export const methods = {
   },
   startTimer() {
     const { timer } = this.getProvisionalState()
-    if (timer && timer.endsAt > this.now) return new Error('The timer is already running')
+    if (timer) return new Error('The timer is already running')
     return { timer: { id: this.performId, endsAt: this.now + 120_000 } }
   },
 } satisfies DocumentMethods<typeof initial>

@@ -3,6 +3,7 @@ import type { Server, SharedServerOptions } from 'conflux-wasm/server'
 import express from 'express'
 import { board } from './board'
 import { authorize, login } from './login'
+import { Board } from './schema'
 import { session, setting } from './session'
 import type { initial } from './state'
 
@@ -10,6 +11,7 @@ export default {
   rooms: 'retro',
   shared: board,
   authorize,
+  validate: (_change, _state, _performer, next) => Board.safeParse(next).error?.issues[0].message,
   files: '1GB',
   history: '30d',
   sealKeys: [setting('SEAL_KEY')],
