@@ -89,6 +89,13 @@ describe('the guide', () => {
     assert.deepEqual(server.errors, [])
   })
 
+  it('rejects a card of the wrong shape', async (t) => {
+    const ann = visit(t, await serve(t, options), 'ann')
+    ann.set('cards', [{ id: 'a', author: 'ann', text: {} }])
+    await ann.settled()
+    assert.deepEqual(ann.rejected, ['These are not cards'])
+  })
+
   it('ends a timer while nobody is there', async (t) => {
     const mirrored = []
     const mirror = ({ state }) => void mirrored.push(state.timer)

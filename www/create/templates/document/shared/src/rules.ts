@@ -1,13 +1,34 @@
 import type { DocumentRules } from 'conflux-wasm/shared'
+import * as z from 'zod'
 
-export type Todo = { id: string; text: string; done: boolean; author: string }
-export type Board = { todos: Todo[] }
+const Todo = z.object({
+  id: z.string().min(1).max(40),
+  text: z.string().max(200, 'That is too long.'),
+  done: z.boolean(),
+  author: z.string(),
+})
+const hasUniqueIds = (todos: Todo[]) => new Set(todos.map(({ id }) => id)).size === todos.length
 
-// To share more state, add a key here.
+// To share more state, add a key here and in `initial`.
+const Board = z.object({
+  todos: z.array(Todo).max(1000, 'The list is full.').refine(hasUniqueIds, 'That id is in use.'),
+})
+
+export type Todo = z.infer<typeof Todo>
+export type Board = z.infer<typeof Board>
+
 const initial: Board = { todos: [] }
+
+// A user can send any edit and any arguments, and a wrong value could crash everybody's page.
+function errorIn(board: Board) {
+  const issue = Board.safeParse(board).error?.issues[0]
+  return issue && new Error(issue.message)
+}
 
 export const rules = {
   initial,
+  // Checks each edit, but not the result of a method.
+  validate: (change, state, performer, next) => errorIn(next),
   // Pages edit the document directly, and their changes merge. Use a method when you need a rule.
   // Methods run one at a time, and return the keys that change or an Error.
   // To forbid direct edits of a key, list it in the option `methodsOnly`.
@@ -16,7 +37,8 @@ export const rules = {
       const { todos } = this.getProvisionalState()
       if (todos.some((todo) => todo.text === text))
         return new Error(`"${text}" is already on the list.`)
-      return { todos: [...todos, { id, text, done: false, author: this.performer.user }] }
+      const next = { todos: [...todos, { id, text, done: false, author: this.performer.user }] }
+      return errorIn(next) ?? next
     },
   },
 } satisfies DocumentRules<Board>
