@@ -1,7 +1,7 @@
 <script setup>
 import { usePresence, useProvisional, useStatus } from 'conflux-wasm/vue'
 import { ref, watchEffect } from 'vue'
-import { fields } from './form.js'
+import { Person, fields } from './form.js'
 import { node } from './node.js'
 
 const animals = ['Badger', 'Fox', 'Hare', 'Heron', 'Lynx', 'Otter', 'Owl', 'Stork']
@@ -18,7 +18,10 @@ watchEffect(() => {
   localStorage.name = name.value
   node.presence.update({ name: name.value, field: here.value })
 })
-const othersIn = (field) => people.value.filter(({ isOwn, value }) => !isOwn && value.field === field).map(({ value }) => value.name)
+const othersIn = (field) =>
+  people.value
+    .filter(({ isOwn, value }) => !isOwn && Person.safeParse(value).data?.field === field)
+    .map(({ value }) => value.name)
 
 const perform = async (...call) => {
   problem.value = ''

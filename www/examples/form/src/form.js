@@ -1,4 +1,7 @@
 // What the pages and the server share: the form, the methods and the reducer.
+import { withArgs } from 'conflux-wasm/methods'
+import * as z from 'zod'
+
 export const fields = [
   { name: 'place', label: 'Where do we go?' },
   { name: 'day', label: 'On which day?', type: 'date' },
@@ -9,19 +12,22 @@ export const fields = [
 
 const empty = { values: {}, sentBy: null }
 
+// A page can send anything as an argument, or as its presence.
+const Field = z.enum(fields.map(({ name }) => name))
+const Name = z.string().min(1, 'Enter your name.').max(20)
+export const Person = z.object({ name: Name, field: Field })
+
 export const methods = {
-  fill(field, text) {
-    if (!fields.some(({ name }) => name === field) || typeof text !== 'string')
-      return new Error('The form has no such field.')
+  fill: withArgs([Field, z.string().max(1000, 'That is too long.')], function (field, text) {
     const { sentBy } = this.getProvisionalState()
     return sentBy ? new Error(`${sentBy} has sent the form.`) : { type: 'FILLED', field, text }
-  },
-  send(name) {
+  }),
+  send: withArgs([Name], function (name) {
     const { values, sentBy } = this.getProvisionalState()
     if (sentBy) return new Error(`${sentBy} has sent the form.`)
     const missing = fields.find((field) => !field.isOptional && !values[field.name])
     return missing ? new Error(`Not yet: ${missing.label}`) : { type: 'SENT', name }
-  },
+  }),
   startAnew: () => ({ type: 'STARTED_ANEW' }),
 }
 

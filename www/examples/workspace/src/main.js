@@ -3,6 +3,7 @@ import { bindText, plainText } from 'conflux-wasm/text'
 import { deleteContent } from './connection.js'
 import { openDocument } from './editors.js'
 import { list } from './list.js'
+import { Reader } from './user.js'
 import { showVersions } from './versions.js'
 
 const $ = (/** @type {string} */ selector) => document.querySelector(selector)
@@ -31,7 +32,7 @@ const renderList = () => {
   const others = list.presence
     .all()
     .filter(({ isOwn }) => !isOwn)
-    .map(({ value }) => value)
+    .flatMap(({ value }) => Reader.safeParse(value).data ?? [])
   $('nav').replaceChildren(
     ...Object.entries(list.getProvisionalState()).map(([id, title]) => {
       const link = create('a', { href: `#${id}`, ariaCurrent: id === current.id ? 'page' : null })

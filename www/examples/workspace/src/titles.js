@@ -1,9 +1,11 @@
 // The methods and the reducer of the list of documents. Its state has their titles by id.
+import { withArgs } from 'conflux-wasm/methods'
 import { applyChange, transformEdit } from 'conflux-wasm/text'
+import * as z from 'zod'
 
 export const titles = {
   methods: {
-    add: (id) => ({ type: 'ADD', id }),
+    add: withArgs([z.uuid()], (id) => ({ type: 'ADD', id })),
     remove: (id) => ({ type: 'REMOVE', id }),
     rename(id, edit) {
       const titles = this.getProvisionalState()

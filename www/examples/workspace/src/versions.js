@@ -7,6 +7,7 @@ import { openFiles } from 'conflux-wasm/files'
 import { openHistory, timeline } from 'conflux-wasm/history'
 import { toDoc } from 'conflux-wasm/yjs'
 import { picture } from './picture.js'
+import { User } from './user.js'
 
 const dialog = document.querySelector('dialog')
 
@@ -37,7 +38,8 @@ export const showVersions = async ({ room, provider, editor }) => {
   }
   history.subscribe(render)
   render()
-  const authorOf = ({ performer }) => provider.doc.getMap('authors').get(performer?.id)
+  const authorOf = ({ performer }) =>
+    User.safeParse(provider.doc.getMap('authors').get(performer?.id)).data
   const [nameOf, colorOf] = [(entry) => authorOf(entry)?.name, (entry) => authorOf(entry)?.color]
   const element = timeline(history, { nameOf, colorOf, onRestore })
   dialog.querySelector('#timeline').replaceChildren(element)
