@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict'
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import * as Y from 'yjs'
 import { hasCachedCopy } from '../browser/cached-copy.mjs'
 import { openPage } from '../browser/support.mjs'
 import { freePort } from '../node/support.mjs'
-import { eventually, run, secret, start } from '../relay/support.mjs'
+import { eventually, join, run, secret, start } from '../relay/support.mjs'
 import { shot } from '../site/host.mjs'
 import { npm } from './project.mjs'
 
@@ -96,6 +97,24 @@ const comeBack = async ({ ann, bob, url }) => {
   await hasTitle(ann, 'Newer')
 }
 
+/** Another user stores a link that Tiptap throws on. Bob's page works, also after a reload. */
+const survivesBadText = async (t, { bob, url, room }, roomsPort) => {
+  const [, token] = await fetchIn(bob, `/api/token?room=${room}`, { method: 'POST' })
+  const other = join(t, { url: `ws://127.0.0.1:${roomsPort}/conflux/ws` }, { room, token })
+  const [doc, paragraph, text] = [new Y.Doc(), new Y.XmlElement('paragraph'), new Y.XmlText()]
+  text.insert(0, 'Link', { link: { href: {} } })
+  paragraph.insert(0, [text])
+  doc.getXmlFragment('default').insert(0, [paragraph])
+  bob.removeAllListeners('pageerror')
+  await other.perform('edit', [Buffer.from(Y.encodeStateAsUpdate(doc)).toString('base64')])
+  await other.perform('rename', ['Still open'])
+  await hasTitle(bob, 'Still open')
+  assert.equal((await bob.goto(url)).status(), 200)
+  await bob.waitForSelector('text=This text cannot be shown.')
+  await other.perform('rename', ['Reloaded'])
+  await hasTitle(bob, 'Reloaded')
+}
+
 export const usesNextTemplate = async (t, browser, { cwd, env: inherited = process.env }) => {
   const [PORT, ROOMS_PORT] = [await freePort(), await freePort()]
   const env = { ...inherited, PORT, ROOMS_PORT, NEXT_TELEMETRY_DISABLED: '1' }
@@ -131,8 +150,17 @@ export const usesNextTemplate = async (t, browser, { cwd, env: inherited = proce
   })
 
   await t.test('in production', async (t) => {
+    // Neither process may read the public secrets in .env.development.
+    writeFileSync(path.join(cwd, '.env'), 'NODE_ENV=development')
     await npm(['run', 'build'], options)
-    await assert.rejects(npm(['run', 'start:rooms'], options), /`allowBackend` needs `key`/)
+    const careless = { cwd, env: { ...env, NODE_ENV: 'development' } }
+    await assert.rejects(npm(['run', 'start:rooms'], careless), /`allowBackend` needs `key`/)
+    const withoutSecret = startNpm(t, ['start', '--', '--hostname', '127.0.0.1'], careless)
+    await withoutSecret.logged(/Ready in/)
+    assert.equal((await fetch(site)).status, 500)
+    await withoutSecret.logged(/Set SESSION_SECRET/)
+    await withoutSecret.stop()
+
     const secrets = `CONFLUX_KEY=${secret}\nSESSION_SECRET=other-${secret}\n`
     writeFileSync(path.join(cwd, '.env.production.local'), secrets)
     await startNpm(t, ['run', 'start:rooms'], options).logged(/listening/)
@@ -145,5 +173,6 @@ export const usesNextTemplate = async (t, browser, { cwd, env: inherited = proce
     assert.match(await run(relay, ['room', 'log', users.room], options), /\tAnn\t.*PUBLISH/)
     await users.ann.click('text=Log out')
     await users.ann.waitForSelector('text=Log in')
+    await survivesBadText(t, users, ROOMS_PORT)
   })
 }

@@ -6,6 +6,7 @@ import { publish } from '@/app/actions'
 import type { User } from '@/lib/session'
 import { type Doc, methods, reduce } from '@/rooms/document'
 import { Body } from './body'
+import { Boundary } from './boundary'
 
 type Props = { room: string; url: string; user: User; first: FirstView<Doc> }
 
@@ -55,7 +56,9 @@ export function Document({ room, url, user, first }: Props) {
         )}
       </div>
       {problem && <p role="alert">{problem}</p>}
-      <Body node={node} body={doc.body} name={user.name} />
+      <Boundary>
+        <Body node={node} body={doc.body} name={user.name} />
+      </Boundary>
     </>
   )
 }
