@@ -1,9 +1,9 @@
 import type { DocumentRules } from 'conflux-wasm/shared'
-import * as z from 'zod'
+import * as z from 'zod/mini'
 
 const Todo = z.object({
-  id: z.string().min(1).max(40),
-  text: z.string().max(200, 'That is too long.'),
+  id: z.string().check(z.minLength(1), z.maxLength(40)),
+  text: z.string().check(z.maxLength(200, 'That is too long.')),
   done: z.boolean(),
   author: z.string(),
 })
@@ -11,7 +11,9 @@ const hasUniqueIds = (todos: Todo[]) => new Set(todos.map(({ id }) => id)).size 
 
 // To share more state, add a key here and in `initial`.
 const Board = z.object({
-  todos: z.array(Todo).max(1000, 'The list is full.').refine(hasUniqueIds, 'That id is in use.'),
+  todos: z
+    .array(Todo)
+    .check(z.maxLength(1000, 'The list is full.'), z.refine(hasUniqueIds, 'That id is in use.')),
 })
 
 export type Todo = z.infer<typeof Todo>
