@@ -64,9 +64,10 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/private.test.mjs",
     "tests/node/merge-format.test.mjs",
     "tests/node/change-cost.test.mjs",
-    // The package's entries and layout, the linter, and the docs' links.
+    // The package's entries and layout, the linter, file names, and the docs' links.
     "tests/node/entries.test.mjs",
     "tests/node/eslint.test.mjs",
+    "tests/node/file-names.test.mjs",
     "tests/node/bundles.test.mjs",
     "tests/node/links.test.mjs",
 ];
