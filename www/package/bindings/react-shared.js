@@ -114,12 +114,20 @@ const useWidget = (create, options, ref) => {
   return element
 }
 
+/**
+ * `forwardRef`, with the refs of all supported versions of React.
+ * @typedef {<Options>(
+ *   render: (props: Options & api.DivProps, ref: import('react').Ref<any>) => unknown,
+ * ) => api.DivComponent<Options>} ForwardRef
+ */
+const divComponent = /** @type {ForwardRef} */ (forwardRef)
+
 /** @type {typeof api.Cursors} */
-export const Cursors = /* @__PURE__ */ forwardRef(({ of, view, area, ...attributes }, ref) =>
+export const Cursors = /* @__PURE__ */ divComponent(({ of, view, area, ...attributes }, ref) =>
   createElement('div', { ...attributes, ref: useWidget(cursors, { of, view, area }, ref) }),
 )
 
 /** @type {typeof api.Avatars} */
-export const Avatars = /* @__PURE__ */ forwardRef(({ of, ...attributes }, ref) =>
+export const Avatars = /* @__PURE__ */ divComponent(({ of, ...attributes }, ref) =>
   createElement('div', { ...attributes, ref: useWidget(avatars, { of }, ref) }),
 )
