@@ -34,6 +34,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/relay/private.test.mjs",
     "tests/relay/file-copies.test.mjs",
     "tests/relay/vite.test.mjs",
+    "tests/relay/latest-state.test.mjs",
     "relay/tests/restless.rs",
     "relay/tests/commands.rs",
     "relay/src/lib.rs",
