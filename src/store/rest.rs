@@ -70,7 +70,10 @@ impl<S: Clone + PartialEq> Store<S> {
     /// When the request to save has its turn.
     pub(super) fn request_due(&self, order: &dyn Order) -> Option<Time> {
         let pause = self.config.rest_after.filter(|_| self.rest.is_requested)?;
-        Some(self.rest.granted_at.map_or(0, |at| at + self.lengthen(pause, order)))
+        // Until a large result is acknowledged, a snapshot would have it twice.
+        let has_results = self.replica.tip_meta.sessions.unacknowledged_bytes() > 0;
+        let since = self.rest.granted_at.max(has_results.then_some(self.rest.changed_at));
+        Some(since.map_or(0, |at| at + self.lengthen(pause, order)))
     }
 
     /// Begins the requested save, if it has its turn and there is something to save.

@@ -179,6 +179,24 @@ fn requested_saves_are_a_pause_apart_and_the_last_request_is_not_lost() {
 }
 
 #[test]
+fn a_requested_save_waits_for_the_acknowledgement_of_a_large_result() {
+    let has_saved = |server: &Server| server.commits().iter().any(|it| it.1 == "snapshot");
+    for is_acknowledged in [true, false] {
+        let mut server = Server::new();
+        server.edit(&"x".repeat(100_000));
+        server.judge.handle(Input::SaveRequested);
+        server.store();
+        assert!(!has_saved(&server));
+        if is_acknowledged {
+            server.acknowledge();
+        } else {
+            server.wait(5_000);
+        }
+        assert!(has_saved(&server), "acknowledged: {is_acknowledged}");
+    }
+}
+
+#[test]
 fn an_idle_users_acknowledgement_goes_with_the_next_check() {
     let mut server = Server::new();
     server.edit("change");
