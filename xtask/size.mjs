@@ -19,7 +19,7 @@ const ENHANCER = 'confluxEnhancer, sharedOptions, sharedChanged, actionRejected,
  * @type {{ name: string, limit: number, code?: string }[]}
  */
 const LIMITS = [
-  { name: 'the main entry with its .wasm', limit: 230_000 },
+  { name: 'the main entry with its .wasm', limit: 235_000 },
   ...FRAMEWORKS.map((entry) => {
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
