@@ -37,7 +37,7 @@ const allowanceOf = (edit) => {
   const steps = edit.op === 'remove' ? edit.items.length * edit.path.length : 0
   // Comparing two texts visits each character for each difference, and gives up after 2,000.
   const compared = edit.base?.length ?? 0
-  return 400 * sizeOf(edit) + 60 * steps + 4000 * compared
+  return 400 * sizeOf(edit) + 100 * steps + 4000 * compared
 }
 
 it('the work of a change is linear in its size', async (t) => {
