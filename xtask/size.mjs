@@ -24,7 +24,7 @@ const LIMITS = [
     const people = ['react', 'vue'].includes(entry) ? 'Avatars, Cursors' : 'avatars, cursors'
     return {
       name: `${entry}: a document before its first paint`,
-      limit: 12_500,
+      limit: 12_000,
       code: `export { createShared } from './shared.js'
         export { ${people}, useDocument, useShared, useStatus } from './${entry}.js'`,
     }

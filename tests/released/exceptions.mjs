@@ -298,11 +298,6 @@ export const EXCEPTIONS = {
     SINCE_4DCC88E,
     outsideTheGate('browser/conformance-1', 'browser/conformance-2'),
     {
-      reason: 'size',
-      why: 'Only the limits in the current xtask/size.mjs apply to the current build.',
-      patch: [['node/bundles', 'assert.deepEqual(exceeded, [])', '']],
-    },
-    {
       reason: 'internals',
       why: 'They need builds of still earlier releases. `older-releases` runs their current versions.',
       exclude: ['node/document-releases', 'node/merge-releases'],

@@ -146,7 +146,7 @@ export class Attachment {
 
   /** @type {(keys: string[], change: RejectedChange) => void} */
   #tell(keys, change) {
-    const message = `the store \`${this.#name}\` did not take the document's \`${keys.join('`, `')}\`, so its edits are not saved: \`setState\` must apply it at once`
+    const message = `the store \`${this.#name}\` did not take \`${keys}\`, so its edits are not saved: fix its \`setState\``
     this.#document.reject(fail('NOT_SHOWN', message), change)
   }
 
