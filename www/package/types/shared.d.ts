@@ -129,8 +129,14 @@ export interface DocumentRules<State, M extends Methods = Methods, Wrapped = Sta
 
 /** What `onRejected` learns about a change. */
 export interface RejectedChange {
-  /** The values that were not saved, if the error is `SYNC_CONFLICT` or they were never sent. */
+  /**
+   * The edits that are certainly not saved, and will not be sent again. `value` is the whole text
+   * that the user wrote, the list of added items, or the value that was set. A removal or a move has
+   * none. In `path`, an item without an id is `*`.
+   */
   dropped?: { path: string[]; value?: unknown }[] | undefined
+  /** Like `dropped`, for edits whose outcome is unknown. They may have been saved. */
+  unconfirmed?: { path: string[]; value?: unknown }[] | undefined
   /** With `TEXT_CONFLICT`: the texts in which this typing was saved at an estimated place. */
   estimated?: { path: string[]; value: string }[]
   /** The name of a rejected method, or `files.add` for a refused upload. */

@@ -208,7 +208,9 @@ export class Connection {
     })
     node.on('refused', ({ name, args, error }) => {
       const isMethod = this.model.root && name !== 'dispatch'
-      this.#reject(isMethod ? { method: name, args } : decodeAction(args[0]), error)
+      // The arguments are withheld if they may belong to another user.
+      const [action = { type: name }] = args
+      this.#reject(isMethod ? { method: name, args } : decodeAction(action), error)
     })
     this.#session = { node, undo: history, scheduler, options, logouts: jobs().logouts }
     this.undo = history && this.model.merge ? this.#flushing(history) : history
@@ -261,6 +263,10 @@ export class Connection {
 
   get reporting() {
     return this.#paths.reporting
+  }
+
+  get unsaved() {
+    return this.#paths.writer.unsaved
   }
 
   /** Sends what the running handler has changed so far. */
@@ -481,11 +487,12 @@ export class Connection {
 
   #status() {
     const { node } = this
+    const hasPendingMethod = this.model.root && hostOf(node)?.hasPendingBesides('dispatch')
     return {
       freshness: this.freshness,
       committed: this.#committed,
       isConnected: this.#freshness === 'live' && Boolean(node && progressOf(node).connected),
-      showsPrediction: Boolean(this.model.root && hostOf(node)?.hasPendingBesides('dispatch')),
+      prediction: hasPendingMethod ? this.#provisional() : undefined,
       maxBytes: hostOf(node)?.maxBytes ?? Infinity,
     }
   }

@@ -247,7 +247,8 @@ export class SyncedPaths {
         ...(isLimited && { maxLength: maxBytes / 3 }),
       })
     } catch (error) {
-      return this.#fail({ label }, error)
+      const dropped = this.writer.unsaved?.ofUnwritten(dispatch)
+      return this.#fail({ label, ...(dropped && { dropped }) }, error)
     }
     if (!written || written.names.length === 0) return written && Promise.resolve()
     const { names } = written
@@ -379,7 +380,7 @@ export class SyncedPaths {
       queueMicrotask(() => this.#page.reject({ ...change, dropped }, conflictError(dropped)))
   }
 
-  /** @type {(fields: { label: string }, error: any) => Promise<never>} */
+  /** @type {(fields: { label: string, dropped?: Dropped[] }, error: any) => Promise<never>} */
   #fail(fields, error) {
     const change = { type: CHANGE, ...fields, changes: {} }
     this.reporting = new Promise((done) => setTimeout(() => done(this.#page.reject(change, error))))

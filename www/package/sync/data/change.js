@@ -17,8 +17,8 @@
  * @property {boolean} isConnected
  * @property {Slices} [committed]
  * @property {number} [maxBytes] The limit for one change.
- * @property {boolean} [showsPrediction] The page shows the predicted result of a pending method,
- *   whose new items may get other keys when it commits.
+ * @property {Slices} [prediction] The provisional state, while it has the result of a pending
+ *   method, whose new items may get other keys when it commits.
  */
 /** @typedef {Link & { unwritten: string[], isGesture: boolean, maxLength?: number }} WriteOptions */
 /**
@@ -32,6 +32,7 @@
  *   this page's pending changes.
  * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends the
  *   dropped parts again where that is possible, and returns the rest.
+ * @property {import('../merge/unsaved-work.js').UnsavedWork} [unsaved] Only a document has this.
  */
 /**
  * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[] }} Dispatch The
@@ -39,9 +40,14 @@
  *   the intermediate states.
  */
 /**
- * @typedef {{ path: string[], value?: unknown, string?: any[] }} Dropped A part of a change that no
- *   longer fits. If the part was the difference of a long string or a `whole` value, `string` is
- *   the path of that value.
+ * @typedef {{
+ *   path: string[],
+ *   value?: unknown,
+ *   string?: any[],
+ *   source?: { path: any[], id?: string },
+ * }} Dropped A part of a change that no longer fits. If the part was the difference of a long string
+ *   or a `whole` value, `string` is the path of that value. In a document, `source` has the edit's
+ *   own path, and the id of a text edit.
  */
 /**
  * @typedef {'early' | 'cached' | 'live'} Freshness What a page showed when it made a change: its

@@ -1,11 +1,12 @@
 // Connects a document to the engine. A page loads this file, and all that it imports, on demand.
 import { isDevelopment } from '../../common/development.js'
+import { withApplied } from '../../common/errors.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
 import { loginStamp } from '../../common/login.js'
 import { afterOthers } from '../../common/schedule.js'
 import { Connection } from '../connection/connection.js'
 import { warnOnce } from '../connection/link.js'
-import { withAppPaths } from '../data/change.js'
+import { UNDO, withAppPaths } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { differenceOf } from '../data/difference.js'
@@ -22,8 +23,10 @@ import { DocumentLoad } from './document-load.js'
 /** @import * as undoEntry from '../../types/undo.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
+/** @import { UnsavedWork } from '../merge/unsaved-work.js' */
 /** @import { StoreOptions } from '../node/node-options.js' */
 /** @import { SharedDocument } from './shared-document.js' */
+/** @typedef {'dropped' | 'unconfirmed' | 'estimated'} Handback */
 /**
  * @typedef {object} Call One call of the document's `perform`.
  * @property {string} method
@@ -326,10 +329,24 @@ export class DocumentLink {
     return item !== undefined && isContainer(value) && Object.keys(value).length > 0
   }
 
+  /**
+   * The fields of `onRejected`'s second argument that hand the user's work back.
+   * @type {(change: Action, error: any) => Partial<Record<Handback, Dropped[]>>}
+   */
+  #handBack({ label, edits, dropped, estimated }, error) {
+    const unsaved = /** @type {UnsavedWork} */ (this.#connection.unsaved)
+    /** @param {Dropped} entry */
+    const withRealIds = (entry) => ({ ...unsaved.complete(entry), value: entry.value })
+    if (dropped || estimated) return { dropped, estimated: estimated?.map(withRealIds) }
+    // A failed undo leaves all that the user has written in place.
+    if (!edits || label === UNDO) return {}
+    const isLost = withApplied(error).applied === 'no'
+    return { [isLost ? 'dropped' : 'unconfirmed']: unsaved.ofFailure(edits) }
+  }
+
   /** @type {(change: Action, error: any) => void} */
   #reject(change, error) {
-    /** @type {Dropped[] | undefined} */
-    const dropped = change.dropped
+    const { dropped, unconfirmed, estimated } = this.#handBack(change, error)
     if (error.code !== 'REJECTED') error.message = withAppPaths(error.message)
     if (error.code === 'SYNC_CONFLICT' && dropped?.some(({ path }) => this.#isInDefault(path)))
       error.message += `. ${DIFFERENT_DEFAULTS}`
@@ -338,7 +355,8 @@ export class DocumentLink {
     this.#document.reject(error, {
       ...change,
       dropped: dropped?.map(withAppPath),
-      ...(change.estimated && { estimated: change.estimated.map(withAppPath) }),
+      ...(unconfirmed && { unconfirmed: unconfirmed.map(withAppPath) }),
+      ...(estimated && { estimated: estimated.map(withAppPath) }),
     })
   }
 }

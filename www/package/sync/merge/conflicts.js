@@ -4,6 +4,9 @@
 // - under `dropped`, which rejects, if the list's rule has a kind;
 // - under `missed` otherwise, because apps without such a rule rely on getting no rejection.
 //
+// In a document, typing and additions inside any removed item are `dropped` too, so that their
+// author gets them back (unsaved-work.js).
+//
 // A page adds two hints to its edits, which the reducer and earlier releases ignore:
 // - `isInferred`: an item on the path has moved and has no id, which its key no longer shows after
 //   the move. On a reorder, the hint also says that the item may really be a new one.
@@ -44,6 +47,23 @@ export const describe = (edit) => {
 }
 
 /**
+ * What identifies an edit for the page that has written it.
+ * @type {(edit: Edit) => NonNullable<Dropped['source']>}
+ */
+export const sourceOf = (edit) => ({ path: edit.path, ...(edit.op === 'text' && { id: edit.id }) })
+
+/**
+ * Whether an edit types or adds something. A string is set with `expects` if its text edit would be
+ * too large (text-writer.js).
+ * @param {Edit} edit
+ */
+const addsContent = (edit) => {
+  if (edit.op === 'text') return insertedBy(edit) !== ''
+  if (edit.op !== 'set') return edit.op === 'add'
+  return edit.isNew || (typeof edit.value === 'string' && edit.expects !== undefined)
+}
+
+/**
  * For each target of an edit that is gone, the step at which the path to it leaves the data. Those
  * steps all start at the returned cell.
  * @type {(edit: Edit, draft: Draft) => [Cell, Step[]]}
@@ -76,9 +96,10 @@ const listOfInferredItem = (edit, draft) => {
 /**
  * The field of the change that lists an edit whose target was removed, or `undefined` if the edit
  * is not reported.
- * @type {(edit: Edit, draft: Draft) => 'dropped' | 'missed' | undefined}
+ * @type {(edit: Edit, draft: Draft, isDocument?: boolean) => 'dropped' | 'missed' | undefined}
  */
-const reportOfMiss = (edit, draft) => {
+const reportOfMiss = (edit, draft, isDocument) => {
+  if (isDocument && addsContent(edit)) return 'dropped'
   if (edit.op === 'set' && edit.value === undefined) return undefined
   if (edit.op === 'order' && !edit.isInferred) return undefined
   if ((edit.op === 'set' && edit.seen) || (edit.op === 'move' && 'value' in edit)) return 'dropped'
@@ -91,13 +112,15 @@ const reportOfMiss = (edit, draft) => {
  * @param {Edit} edit
  * @param {Outcome} outcome
  * @param {{ before: Draft, after: Draft }} drafts Before the whole change, and after this edit.
- * @param {boolean} hasSameKeys Whether the page has derived its item keys from the same data as the
- *   judge. If not, a missing item may never have existed here.
+ * @param {{ hasSameKeys: boolean, isDocument?: boolean }} page `hasSameKeys`: the page has derived
+ *   its item keys from the same data as the judge. If not, a missing item may never have existed
+ *   here.
  * @returns {['dropped' | 'missed', Dropped] | undefined}
  */
-export const conflictOf = (edit, outcome, { before, after }, hasSameKeys) => {
+export const conflictOf = (edit, outcome, { before, after }, { hasSameKeys, isDocument }) => {
   if (outcome !== 'applied') {
-    const report = outcome === 'removed' && hasSameKeys ? reportOfMiss(edit, after) : 'dropped'
+    const report =
+      outcome === 'removed' && hasSameKeys ? reportOfMiss(edit, after, isDocument) : 'dropped'
     return report && [report, describe(edit)]
   }
   if (edit.op !== 'set' || !edit.seen) return undefined

@@ -137,13 +137,14 @@ export const createNamer = () => {
 }
 
 /**
- * A path in the form that errors and reports show. An item without an id becomes `*`.
- * @type {(path: Path) => string[]}
+ * A path in the form that errors and reports show. An item whose key is not its id becomes `*`,
+ * unless `ids` has its id.
+ * @type {(path: Path, ids?: Map<Id, Id | undefined>) => string[]}
  */
-export const readable = ([part, ...steps]) => [
+export const readable = ([part, ...steps], ids) => [
   ...`${part}`.split('.'),
   ...steps.flatMap((step) => {
-    if (Array.isArray(step)) return isHidden(step[0]) ? '*' : `${step[0]}`
+    if (Array.isArray(step)) return `${isHidden(step[0]) ? (ids?.get(step[0]) ?? '*') : step[0]}`
     return typeof step === 'string' ? step : []
   }),
 ]

@@ -4,7 +4,7 @@ import { CHANGE, UNDO } from '../data/change.js'
 import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
 import { Cell } from './cell.js'
-import { conflictOf, describe } from './conflicts.js'
+import { conflictOf, describe, sourceOf } from './conflicts.js'
 import { applyDelta, isDelta } from './delta.js'
 import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
@@ -14,6 +14,7 @@ import { joinRuns, splitRuns } from './runs.js'
 import { hasTexts, textAfter } from './text-history.js'
 import { fitText, isTextEdit } from './text-judge.js'
 
+/** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Rules, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -186,11 +187,13 @@ const applyDefaults = (defaults, draft, parts) => {
  * @param {Change} change
  * @param {Slices} state
  * @param {Part[]} parts
- * @param {(edit: Edit) => Edit | undefined} [wholeOf] For a page's prediction: returns an edit with
- *   the whole value, to replace a difference that does not fit.
+ * @param {{ isDocument?: boolean, wholeOf?: (edit: Edit) => Edit | undefined }} [options] `wholeOf`
+ *   is for a page's prediction: it returns an edit with the whole value, to replace a difference
+ *   that does not fit.
  * @returns {[Change, Draft]}
  */
-export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, wholeOf) => {
+export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts, options = {}) => {
+  const { isDocument, wholeOf } = options
   if (!Array.isArray(edits) || typeof label !== 'string')
     throw fail('REJECTED', 'a change needs a `label` and `edits`')
   const { rules } = state[META].merge
@@ -207,11 +210,16 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   const drafts = { before: new Draft(state, parts), after: draft }
   /** @type {Pick<Change, 'dropped' | 'missed' | 'estimated'>} */
   const reports = {}
+  /** @type {(edit: Edit, field: keyof typeof reports, entry: Dropped) => void} */
+  const report = (edit, field, entry) => {
+    reports[field] ??= []
+    reports[field].push(isDocument ? { ...entry, source: sourceOf(edit) } : entry)
+  }
   /** @type {(given: TextEdit) => Edit} */
   const placeText = (given) => {
     const cell = draft.find(given.path)
     const [edit, isEstimate] = fitText(given, cell, isUndo)
-    if (isEstimate) (reports.estimated ??= []).push(describe(edit))
+    if (isEstimate) report(edit, 'estimated', describe(edit))
     if (hasTexts(rules)) return edit
     // The edit was made before the last `text` rule was removed. Some node may now run a release
     // without that kind, so the edit is committed as a `set`.
@@ -232,8 +240,9 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     // A delta needs no `bases`. A page sends one only when it has caught up, or after a whole value
     // whose own conflict is reported.
     const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
-    const conflict = !isUndo && conflictOf(edit, outcome, drafts, hasSameKeys && hasSameDefaults)
-    if (conflict) (reports[conflict[0]] ??= []).push(conflict[1])
+    const page = { isDocument, hasSameKeys: hasSameKeys && hasSameDefaults }
+    const conflict = !isUndo && conflictOf(edit, outcome, drafts, page)
+    if (conflict) report(given, ...conflict)
     return edit
   })
   if (isUndo && !editor.hasChanged)

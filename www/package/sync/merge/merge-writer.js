@@ -19,6 +19,7 @@ import { suggestRule } from './suggestions.js'
 import { editOfCurrent, typingIn } from './text-edits.js'
 import { hasTexts } from './text-history.js'
 import { foldedEdit, newEdit, withTextEdits } from './text-writer.js'
+import { UnsavedWork } from './unsaved-work.js'
 
 /** @import { Dropped, Freshness, Link, Writer, Written } from '../data/change.js' */
 /** @import { Defaults } from '../data/defaults.js' */
@@ -74,6 +75,20 @@ export const neededDefaults = (defaults, edits, committed) => {
   return defaults.filter(({ path }) => keys.has(path[1]) && getIn(committed, path) === undefined)
 }
 
+/**
+ * Whether an edit needs an item that exists only in the predicted result of a pending method.
+ * @type {(edits: Edit[], link: Link, defaults?: Defaults) => boolean}
+ */
+const dependsOnPrediction = (edits, { committed, prediction }, defaults) => {
+  if (!prediction) return false
+  if (!committed) return true
+  const [real, predicted] = [committed, prediction].map((state) => {
+    const editor = new Editor(new Draft(withDefaults(state, defaults)))
+    return edits.map((edit) => editor.apply(edit) !== 'removed')
+  })
+  return predicted.some((isFound, i) => isFound && !real[i])
+}
+
 /** @implements {Writer} */
 export class MergeWriter {
   #model
@@ -113,9 +128,11 @@ export class MergeWriter {
    * @type {Input | undefined}
    */
   input
+  /** @type {UnsavedWork | undefined} */
+  unsaved
 
   /**
-   * @param {{ parts: Part[], merge?: Rules, defaults?: Defaults }} model
+   * @param {{ parts: Part[], merge?: Rules, defaults?: Defaults, root?: object }} model
    * @param {(message: string) => void} warn
    * @param {() => string} [newKey]
    */
@@ -123,6 +140,7 @@ export class MergeWriter {
     this.#newKey = newKey
     const { parts, merge = {} } = (this.#model = model)
     this.#warn = isDevelopment() ? warn : undefined
+    if (model.root) this.unsaved = new UnsavedWork(this.#longValues)
     this.#parts = parts
     this.#rules = merge
     this.#draft = new Draft({ [META]: { merge: { paths: [], rules: merge, ids: {} } } }, parts)
@@ -257,6 +275,7 @@ export class MergeWriter {
       const [form, settle] = cell ? this.#prepare(edit, cell, link) : [edit]
       /** @type {Edit} */
       const sent = cell && needsInferredHint(cell) ? { ...form, isInferred: true } : form
+      this.unsaved?.note(edit, this.#draft)
       // Apply a text edit to the current revision, because the page may have more pending edits
       // than the history keeps.
       editor.apply(cell && edit.op === 'text' ? editOfCurrent(cell, edit) : edit)
@@ -268,7 +287,9 @@ export class MergeWriter {
     this.#newest = state && { edits: packed, state }
     this.#settleNewest = onSettled
     // Without `bases`, the judge reports every edit whose item it does not find.
-    const needsBases = !link.showsPrediction && packed.some(({ op }) => op !== 'delta')
+    const needsBases =
+      packed.some(({ op }) => op !== 'delta') &&
+      !dependsOnPrediction(edits, link, this.#model.defaults)
     const defaults = neededDefaults(this.#model.defaults ?? [], edits, link.committed)
     const fields = {
       edits: packed,
@@ -300,9 +321,13 @@ export class MergeWriter {
    */
   predict = (change, state) => {
     this.#predicted = undefined
-    const judged = judgeEdits(change, state, this.#parts, ({ op, path }) =>
-      op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
-    )
+    const judged = judgeEdits(change, state, this.#parts, {
+      isDocument: Boolean(this.unsaved),
+      wholeOf: ({ op, path }) =>
+        op === 'splice' || op === 'delta' ? this.#longValues.find(path)?.latest : undefined,
+    })
+    const before = new Draft(state, this.#parts)
+    for (const edit of change.edits) this.unsaved?.notePending(edit, before)
     // Folding would lose the dropped parts without a report.
     if (!judged[0].dropped && !judged[0].missed && !judged[0].estimated)
       this.#predicted = { edits: change.edits, state: withDefaults(state, this.#model.defaults) }
@@ -324,6 +349,7 @@ export class MergeWriter {
       send(this.#apply([writing.latest], { freshness: 'live', isConnected: false }))
       return []
     }
-    return dropped.flatMap(unlessRecovered)
+    const lost = dropped.flatMap(unlessRecovered)
+    return this.unsaved?.ofConflict(lost) ?? lost
   }
 }

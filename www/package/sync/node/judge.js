@@ -117,7 +117,9 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
     const old =
       action.edits === undefined && convertChange(action, state, model.parts, node.performId)
     const judge = (node.optimistic && predict) || judgeEdits
-    const [change, draft] = judge(old || action, state, model.parts)
+    const [change, draft] = judge(old || action, state, model.parts, {
+      isDocument: Boolean(model.root),
+    })
     if (model.root && !draft.root(model.root.name).isObject) throw notAnObject()
     change.edits.unshift(...repair)
     if (old && old.dropped) change.dropped = old.dropped
