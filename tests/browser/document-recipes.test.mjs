@@ -225,6 +225,38 @@ it('saving.md counts unsaved changes, asks before leaving, and reports a stored 
   assert.equal(await page.evaluate('board.get().cards.length'), 1)
 })
 
+it('saving.md gives back what was typed and added offline, also after a reload', async (t) => {
+  const offerCopy = await code('saving', '// offer-copy.js')
+  const shared = { initial: { cards: [] }, merge: { 'cards.*.text': { kind: 'text' } } }
+  const main = `import { createShared } from 'conflux-wasm/shared'
+    ${offerCopy}
+    document.body.innerHTML = '${/<dialog.*dialog>/.exec(offerCopy)}'
+    const onRejected = (error, change) => offerCopy(change)
+    createShared({ ...${JSON.stringify(shared)}, room: 'board', offline: true, onRejected })`
+  let isLocked = false
+  const { open, connection } = await setUp(
+    t,
+    { main },
+    { shared: { ...shared, validate: () => !isLocked } },
+  )
+  const page = await open()
+  await page.evaluate('board.ready()')
+  await addCard(page, 'Milk')
+  await saved(page)
+  await hasCachedCopy(page)
+  await disconnect(page, connection)
+  isLocked = true
+  await page.evaluate("board.set('cards', [{ id: 'Milk', text: 'Milk and eggs' }])")
+  await addCard(page, 'Tea')
+  await stored(page)
+  await page.reload()
+  await page.waitForFunction('globalThis.board?.get().cards.length === 2')
+  connection.set('up')
+  await saved(page)
+  await shows(page, 'Copy your text')
+  assert.equal(await page.inputValue('textarea'), 'Milk and eggs\nTea\n')
+})
+
 /** The app of "Working offline", with a server that has its rules. */
 const setUpSeats = async (t) => {
   const body = toJs(SEATS.replace(/^import .*|^export /gm, ''))

@@ -7,22 +7,26 @@ import { imported as conflux, packageDir } from './support.mjs'
 export const entry = (name) => import(pathToFileURL(path.join(packageDir, `${name}.js`)).href)
 export const { createShared } = await entry('shared')
 
+/** These refuse a whole change, so `rejected` lists only their code. `changes` has the values. */
+const REFUSALS = ['REJECTED', 'FORBIDDEN', 'TOO_LARGE', 'NOT_JSON']
+
 let count = 0
 
 /** A new room with a judge. `create` and `open` each make another user's page. */
 export const openDocuments = async (t, common) => {
   const room = `document-${++count}`
   const create = (options) => {
-    const [rejected, messages] = [[], []]
+    const [rejected, messages, changes] = [[], [], []]
     const channel = { name: 'memory', claims: { sub: `user ${++count}` } }
-    const onRejected = ({ code, message }, { dropped }) => {
-      rejected.push(dropped ? [code, dropped] : code)
+    const onRejected = ({ code, message }, change) => {
+      rejected.push(change.dropped && !REFUSALS.includes(code) ? [code, change.dropped] : code)
+      changes.push(change)
       messages.push(message)
     }
     const all = { conflux, room, channel, onRejected, ...common, ...options }
     const page = createShared(all)
     t.after(page.close)
-    return Object.assign(page, { rejected, messages, options: all })
+    return Object.assign(page, { rejected, messages, changes, options: all })
   }
   const open = async (options) => {
     const page = create(options)

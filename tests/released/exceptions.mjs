@@ -33,6 +33,18 @@ export const REASONS = [
 
 const FILE_ROUTES = "['', '/states', '/cleanup'].map((end) => '/api/rooms/{room}/files' + end)"
 
+const DROPPED_WITH_ANY_CODE = {
+  reason: 'a list has grown',
+  why: 'The helper records `change.dropped` wherever it exists, and now a refused change has it too. The calls of `onRejected` and their codes are the same.',
+  patch: [
+    [
+      'tests/node/documents.mjs',
+      'rejected.push(dropped ?',
+      'rejected.push(dropped && !/^(REJECTED|FORBIDDEN|TOO_LARGE|NOT_JSON)$/.test(code) ?',
+    ],
+  ],
+}
+
 const BEFORE_802B3C9 = [
   {
     reason: 'internals',
@@ -295,6 +307,7 @@ const outsideTheGate = (...others) => ({
 export const EXCEPTIONS = {
   '430e2c1': [
     ...inAll('0.4.0'),
+    DROPPED_WITH_ANY_CODE,
     SINCE_4DCC88E,
     outsideTheGate('browser/conformance-1', 'browser/conformance-2'),
     {
@@ -310,6 +323,7 @@ export const EXCEPTIONS = {
   ],
   '802b3c9': [
     ...inAll('0.3.0'),
+    DROPPED_WITH_ANY_CODE,
     ...BEFORE_430E2C1,
     SINCE_4DCC88E,
     outsideTheGate('browser/conformance', 'browser/tutorial'),

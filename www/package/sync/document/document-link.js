@@ -73,7 +73,7 @@ const credentialsOf = ({ channel }) => {
   return [...functions, globalThis.document && loginStamp()]
 }
 
-/** @param {Dropped} entry */
+/** @type {(entry: Dropped) => { path: string[], value: any }} */
 const withAppPath = ({ path, value }) => ({ path: path.slice(1), value })
 
 export class DocumentLink {
