@@ -164,6 +164,8 @@ export class Context {
   admission
   /** @type {Set<() => void>} */
   onAdmission = new Set()
+  /** @type {Set<(action: any) => void>} */
+  onStoredAction = new Set()
   /** The relay lets this node judge, and copies the room for it. Older relays do not say. */
   mayJudge = false
   /** @type {Replays | undefined} */ replays

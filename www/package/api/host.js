@@ -116,6 +116,15 @@ export class NodeHost {
     return () => void listeners.delete(listener)
   }
 
+  /**
+   * Calls the listener with the action of each perform that an earlier page has stored. Such a
+   * perform has no promise, and no `commit` event either if it arrives in a snapshot.
+   * @param {(action: any) => void} listener
+   */
+  onStoredAction(listener) {
+    this.#context.onStoredAction.add(listener)
+  }
+
   /** The reducer's own state, where `getState()` would make a frozen copy. */
   committed() {
     return this.#context.core.state()
@@ -204,6 +213,8 @@ export class JournalHost extends NodeHost {
     this.core = () => context.core
     /** @type {(refusal: Refusal) => void} Emits `refused`. */
     this.refuse = (refusal) => emitRefused(context, refusal)
+    /** @type {(action: unknown) => void} Reports the action of a stored perform. */
+    this.accept = (action) => context.onStoredAction.forEach((listener) => listener(action))
     /** @param {number} version */
     this.readSaved = (version) => readSaved(context, version)
   }

@@ -77,11 +77,12 @@ export class LoadedJournal {
    * @param {{ state(): State, onSettled(isInterrupted: boolean): void }} holder
    */
   #addTicket(call, holder) {
-    const { tickets, refuse } = this.#host
-    const [ticket] = tickets.add((error) => {
+    const { tickets, accept, refuse } = this.#host
+    const [ticket] = tickets.add((error, action) => {
       const [state, isInterrupted] = [holder.state(), INTERRUPTIONS.includes(error?.code ?? '')]
       holder.onSettled(isInterrupted)
-      if (!error || isInterrupted || (state !== 'taken' && state !== 'assisted')) return
+      if (isInterrupted || (state !== 'taken' && state !== 'assisted')) return
+      if (!error) return accept(action)
       const hasRival = state === 'assisted' || this.stored.tail?.mayReturn
       refuse({ ...call, error: hasRival ? withoutProof(error) : error })
     })

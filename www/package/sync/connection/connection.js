@@ -206,6 +206,9 @@ export class Connection {
       if (action && !isOwn) this.#commits.push({ action: decodeAction(action), performer })
       else if (action?.type === CHANGE) this.#paths.committed(action, perform)
     })
+    hostOf(node)?.onStoredAction((action) => {
+      if (action?.type === CHANGE) this.#paths.committedStored(action)
+    })
     node.on('refused', ({ name, args, error }) => {
       const isMethod = this.model.root && name !== 'dispatch'
       // The arguments are withheld if they may belong to another user.

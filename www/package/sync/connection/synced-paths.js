@@ -7,6 +7,7 @@ import { CHANGE } from '../data/change.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { META, getIn, isContainer } from '../data/values.js'
+import { fingerprint } from '../merge/identity.js'
 import { MergeWriter } from '../merge/merge-writer.js'
 import { PatchWriter } from '../patches/patch-writer.js'
 import { replacement } from '../patches/patch.js'
@@ -95,6 +96,8 @@ export class SyncedPaths {
    * @type {WeakMap<object, PendingChange>}
    */
   #pending = new WeakMap()
+  /** The fingerprints of the stored changes whose conflicts have been reported. */
+  #reportedStored = new Set()
   /** @type {Gesture | undefined} */
   #gesture
   /** @type {Gesture | undefined} */
@@ -350,7 +353,19 @@ export class SyncedPaths {
   committed(change, perform) {
     const pending = perform && this.#pending.get(perform)
     if (pending) settleOnce(pending.foldedInto ?? pending, change)
-    else this.#reportDropped(change)
+    else if (perform) this.#reportDropped(change)
+    else this.committedStored(change)
+  }
+
+  /**
+   * Handles a change that an earlier page stored. It arrives as a commit, as a result, or as both.
+   * @param {Action} change
+   */
+  committedStored(change) {
+    if (!change.dropped && !change.estimated && !change.missed) return
+    const key = fingerprint(change)
+    if (!this.#reportedStored.has(key)) this.#reportDropped(change)
+    this.#reportedStored.add(key)
   }
 
   /** @param {Action} change */
