@@ -1,5 +1,5 @@
 // Connects a document to a node.
-import { createUndo } from '../addons/undo.js'
+import { createUndo } from '../addons/undo/undo.js'
 import { DocumentLink } from '../sync/document/document-link.js'
 
 /** @import { Conflux } from '../api/context.js' */

@@ -44,6 +44,8 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/documents.test.mjs",
     "tests/node/document-migrations.test.mjs",
     "tests/node/document-methods.test.mjs",
+    "tests/node/document-unsaved.test.mjs",
+    "tests/node/document-undo.test.mjs",
     "tests/relay/documents.test.mjs",
     "tests/node/gestures.test.mjs",
     "tests/node/held-gesture.test.mjs",

@@ -7,7 +7,7 @@ import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { readParts, writeParts } from '../data/parts.js'
 import { isEqual, toShared } from '../data/scope.js'
-import { META, getIn, isContainer, isPlain, setIn } from '../data/values.js'
+import { META, getIn, isContainer, isPlain, pick, setIn } from '../data/values.js'
 import { Draft } from '../merge/draft.js'
 import { isGlobal, keySource } from '../merge/identity.js'
 import { adopt, applyEdits, editsTo } from '../merge/merge-state.js'
@@ -186,7 +186,11 @@ class Conversion {
     const freshness = isBlind ? 'early' : freshnessOf(change, original)
     const fields = this.#write(values, freshness, reuseKeys(original))
     const applied = fields.edits ?? editsTo(this.#state, parts, values, Math.random())
-    return [{ type: CHANGE, label: change.label, ...fields }, applyEdits(this.#state, applied)]
+    const kept = pick(
+      change,
+      ['label', 'id', 'reverts'].filter((key) => key in change),
+    )
+    return [{ type: CHANGE, ...kept, ...fields }, applyEdits(this.#state, applied)]
   }
 
   /**

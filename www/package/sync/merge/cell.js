@@ -241,6 +241,11 @@ export class Cell {
   }
 
   /** @returns {Cell | undefined} */
+  get firstItem() {
+    return this.#openList().first
+  }
+
+  /** @returns {Cell | undefined} */
   get lastItem() {
     return this.#openList().last
   }

@@ -15,6 +15,7 @@ import { judgeEdits } from './merge-judge.js'
 import { invertEdits } from './merge-state.js'
 import { countEdit } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
+import { fitPlaces, withNeighbors } from './undo-places.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -91,23 +92,31 @@ const withCounts = (edits, before, steps) => {
   )
 }
 
-/** @type {(undos: Change[], state: Slices, maxBytes: number, texts: TextUndo) => PackedEdit[]} */
+/**
+ * @type {(
+ *   undos: Change[],
+ *   state: Slices,
+ *   maxBytes: number,
+ *   texts: TextUndo,
+ * ) => [edits: PackedEdit[], result: Slices]}
+ */
 const foldEdits = (undos, state, maxBytes, texts) => {
   const parts = partsIn(state)
   /** @type {PackedEdit[][]} */
   const accepted = []
   let target = state
   const recorded = undos.map(({ edits }) => edits)
-  for (const edits of texts.rebase(recorded, () => target)) {
+  for (const rebased of texts.rebase(recorded, () => target)) {
+    const edits = joinRuns(fitPlaces(splitRuns(rebased), target))
     const next = resultOf(edits, target, parts)
     if (next) accepted.push(edits)
     target = next ?? target
   }
-  if (accepted.length < 2) return accepted.flat()
+  if (accepted.length < 2) return [accepted.flat(), target]
 
   const steps = joinRuns(splitRuns(accepted.flat()))
   // Comparing the states would yield a `set`, which overwrites a text instead of merging.
-  if (steps.some(({ op }) => op === 'text')) return steps
+  if (steps.some(({ op }) => op === 'text')) return [steps, target]
   const gesture = withCounts(editsBetween(target, state, parts), target, steps)
   // The judge rejects an undo without edits as a conflict. So if a drag has ended where it began,
   // its undo goes one step back and then forward again.
@@ -121,7 +130,8 @@ const foldEdits = (undos, state, maxBytes, texts) => {
   const candidates = isWasteful ? [direct, steps] : [steps, direct]
   // A comparison may mistake one item for another, so a candidate is used only if it leads to
   // `target`, including the item keys.
-  return candidates.find((edits) => isEqual(resultOf(edits, state, parts), target)) ?? steps
+  const best = candidates.find((edits) => isEqual(resultOf(edits, state, parts), target))
+  return [best ?? steps, target]
 }
 
 /**
@@ -131,7 +141,7 @@ const foldEdits = (undos, state, maxBytes, texts) => {
  */
 export const foldUndos = (undos, state, maxBytes, texts) => {
   if (!state?.[META]?.merge) return undefined
-  const edits = foldEdits(undos, state, maxBytes, texts)
+  const [edits, result] = foldEdits(undos, state, maxBytes, texts)
   const fits = bytesOf(edits) <= maxBytes && bytesOf(inverseOf(edits, state)) <= maxBytes
-  return fits ? asUndo(edits) : undefined
+  return fits ? asUndo(withNeighbors(edits, result)) : undefined
 }

@@ -65,6 +65,10 @@ export class ItemList {
     return items
   }
 
+  get first() {
+    return this.#after(this.#open(-1)).item
+  }
+
   get last() {
     return this.#before(this.#open(this.#oldLength)).item
   }

@@ -13,6 +13,7 @@ import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
 import { hasTexts, textAfter } from './text-history.js'
 import { fitText, isTextEdit } from './text-judge.js'
+import { fitPlaces } from './undo-places.js'
 
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
@@ -229,7 +230,8 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
   }
   // Join the edits before judging them. Joining can reorder hand-written edits, and the reducer
   // gets the joined ones.
-  const packed = joinRuns(isUndo ? keepReferences(splitRuns(edits), state) : splitRuns(edits))
+  const split = splitRuns(edits)
+  const packed = joinRuns(isUndo ? fitPlaces(keepReferences(split, state), state) : split)
   const judged = splitRuns(packed).map((given) => {
     const edit = given.op === 'text' ? placeText(given) : given
     checkValues(edit, draft)

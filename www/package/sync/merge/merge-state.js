@@ -11,6 +11,7 @@ import { shorten } from './long-values.js'
 import { Editor } from './operations.js'
 import { joinRuns, splitRuns } from './runs.js'
 import { forgetTexts, hasTexts } from './text-history.js'
+import { withNeighbors } from './undo-places.js'
 
 /** @import { Part } from '../data/parts.js' */
 /** @import { Slices } from '../data/values.js' */
@@ -24,6 +25,8 @@ import { forgetTexts, hasTexts } from './text-history.js'
  * @property {Record<string, string>} [bases] The `bases` (draft.js) of the state that the page has
  *   edited.
  * @property {import('../data/defaults.js').Defaults} [defaults] The judge turns them into edits.
+ * @property {string} [id] For the judge, like `reverts`: see node/real-inverses.js.
+ * @property {string[]} [reverts]
  * @property {import('../data/change.js').Dropped[]} [dropped] Added by the judge.
  * @property {import('../data/change.js').Dropped[]} [missed] Added by the judge: see conflicts.js.
  * @property {import('../data/change.js').Dropped[]} [estimated] Added by the judge: the text edits
@@ -155,4 +158,15 @@ export const invertEdits = ({ edits }, before) => {
   return inverses.length > 0
     ? { type: CHANGE, label: UNDO, edits: joinRuns(inverses.reverse()) }
     : undefined
+}
+
+/**
+ * Like `invertEdits`, for an undo that may be sent much later.
+ * @type {(change: Change, before: Slices) => Change | undefined}
+ */
+export const undoOf = (change, before) => {
+  const inverse = invertEdits(change, before)
+  const defaults = change.edits.filter((edit) => 'isDefault' in edit)
+  const restored = defaults.length > 0 ? applyEdits(before, defaults) : before
+  return inverse && { ...inverse, edits: withNeighbors(inverse.edits, restored) }
 }

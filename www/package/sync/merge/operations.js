@@ -96,7 +96,7 @@ const isText = (cell) => typeof cell.value === 'string' && kindOf(cell.scope) ==
  * back has its name (identity.js) as its key.
  * @type {(list: Cell) => Finder}
  */
-const finderFor = (list) => {
+export const finderFor = (list) => {
   /** @type {Id | undefined} */
   let name
   return (key) =>
@@ -117,8 +117,8 @@ const anchorFor = (list, { after, before }) => {
   return find(after) ?? (next ? next.previous : list.lastItem)
 }
 
-/** @type {(item: Cell) => Place} */
-const placeOf = ({ previous, next }) => ({
+/** @type {(item: { previous?: Cell, next?: Cell }) => Place} */
+export const placeOf = ({ previous, next }) => ({
   ...(previous && { after: previous.key }),
   ...(next && { before: next.key }),
 })

@@ -9,6 +9,7 @@ import { applyEdits } from '../merge/merge-state.js'
 import { applyChange, checkChange, pathsBetween } from '../patches/patch-change.js'
 import { fitChange } from '../patches/patch-fit.js'
 import { convertChange } from './old-patches.js'
+import { RealInverses } from './real-inverses.js'
 
 /** @import { AnyNode, Judge } from '../../api/context.js' */
 /** @import { SharingOptions } from '../../types/stores.js' */
@@ -151,11 +152,15 @@ export const createJudge = (model, { validate, allowImport, plain, predict }) =>
     return refusal(verdict, change.label) || change
   }
 
+  const inverses = new RealInverses()
   /**
    * @this {Judge}
    * @param {Action} action
    */
   return function dispatch(action) {
-    return action?.type === CHANGE ? judgeChange(this, action) : judgeAction(this, action)
+    if (action?.type !== CHANGE) return judgeAction(this, action)
+    if (this.optimistic || !model.merge) return judgeChange(this, action)
+    const where = { room: this.room, state: provisionalOf(this) }
+    return inverses.judge(action, where, (change) => judgeChange(this, change))
   }
 }

@@ -11,15 +11,15 @@
 //   shared. They are reduced if a later version shares the slice again.
 import { withTraits } from '../../common/builtin.js'
 import { withoutCopy } from '../../common/listeners.js'
-import { CHANGE } from '../data/change.js'
+import { CHANGE, UNDO } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
 import { toStorable } from '../data/scope.js'
 import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../data/values.js'
 import { foldUndos } from '../merge/fold-undos.js'
 import { canonical } from '../merge/identity.js'
-import { adopt, applyEdits, invertEdits, withBases, withOrigins } from '../merge/merge-state.js'
-import { textEditsIn } from '../merge/text-edits.js'
+import { adopt, applyEdits, undoOf, withBases, withOrigins } from '../merge/merge-state.js'
+import { textEditsIn, typingIn } from '../merge/text-edits.js'
 import { TextUndo } from '../merge/text-undo.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
@@ -96,7 +96,7 @@ export const reduceChange = (state, change) => {
 /** @type {(action: any, before: Slices) => Inverse | null} */
 const invert = (action, before) => {
   if (action?.type !== CHANGE || action.isLoad) return null
-  const inverse = action.edits ? invertEdits(action, before) : invertChange(action, before)
+  const inverse = action.edits ? undoOf(action, before) : invertChange(action, before)
   return inverse ? ['dispatch', [inverse]] : null
 }
 
@@ -105,6 +105,13 @@ const createFolder = (committed) => {
   const texts = new TextUndo(committed)
   return {
     follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
+    empty: ['dispatch', [{ type: CHANGE, label: UNDO, edits: [] }]],
+    mark([name, args], id, reverts) {
+      const change = args?.[0]
+      if (name !== 'dispatch' || !hasEdits(change)) return undefined
+      // An undo of typing merges with the text of others, so the judge need not correct it.
+      return [typingIn(change.edits) ? change : { ...change, id, ...(reverts && { reverts }) }]
+    },
     needsFold: ([, [undo]]) => textEditsIn(undo.edits).length > 0,
     fold(inverses, state, maxBytes) {
       const undos = inverses.map(([, [undo]]) => undo)

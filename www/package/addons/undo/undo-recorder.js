@@ -1,0 +1,171 @@
+// Performs for an undo history, and follows each perform until its inverse is known.
+import { traitsOf } from '../../common/builtin.js'
+import { hostOf } from '../../common/host-of.js'
+import { wantsCopy, withoutCopy } from '../../common/listeners.js'
+import { remove } from './undo-steps.js'
+
+/** @import { Node, PerformOptions, Prediction } from '../../types/index.js' */
+/** @import { UndoOptions } from '../../types/undo.js' */
+/** @import { Step, Steps } from './undo-steps.js' */
+/** @typedef {readonly [name: string, args?: readonly unknown[]]} Call */
+/**
+ * A recorded perform.
+ * @typedef {object} Entry
+ * @property {string} [id] Set if the judge can reverse the perform by this id.
+ * @property {boolean} [optimistic]
+ * @property {boolean} [isGesture] It was performed with `latest`, so only its result matters, or it
+ *   reverses such a perform.
+ * @property {Prediction} [prediction]
+ * @property {Call | null} [inverse] Known once it has committed.
+ * @property {Promise<void>} [pending] Resolves when it has settled.
+ * @property {Step[]} [redos] The steps that can no longer be redone once it has an effect.
+ * @property {boolean} [isReplaced]
+ * @property {Error} [timeout] Its error if it has timed out, and may still commit.
+ */
+/**
+ * @typedef {Pick<Entry, 'redos' | 'isGesture'> & { reverts?: Entry[] }} Origin `reverts` are the
+ *   entries that a perform reverses by their predictions.
+ */
+
+export class Recorder {
+  #node
+  #invert
+  #steps
+  #notify
+  /** @type {WeakMap<Promise<unknown>, Entry>} */
+  #entries = new WeakMap()
+  /** @type {Set<Entry>} */
+  unsettled = new Set()
+  #stops
+
+  /**
+   * @param {Node<any, any>} node
+   * @param {UndoOptions<any, any>['invert']} invert
+   * @param {Steps} steps
+   * @param {() => void} notify
+   */
+  constructor(node, invert, steps, notify) {
+    this.#node = node
+    this.#invert = invert
+    this.#steps = steps
+    this.#notify = notify
+    this.host = wantsCopy(invert) ? undefined : hostOf(node)
+    this.folder = traitsOf(invert).createFolder?.(() => this.committed())
+    let before = this.committed()
+    this.#stops = [
+      node.on('commit', ({ action, perform }) => {
+        const entry = perform && this.#entries.get(perform)
+        try {
+          this.folder?.follow(action, before, Boolean(entry))
+          if (entry) this.#commit(entry, action, before)
+        } finally {
+          before = this.committed()
+        }
+      }),
+      node.subscribe(() => {
+        before = this.committed()
+      }),
+    ]
+  }
+
+  committed() {
+    return this.host ? this.host.committed() : this.#node.getState()
+  }
+
+  /**
+   * The real inverse, or else the predicted one.
+   * @param {Entry} entry
+   */
+  inverseOf({ inverse, prediction }) {
+    return inverse ?? (prediction && this.#invert(prediction.action, prediction.before))
+  }
+
+  /**
+   * Performs, and records that in a step.
+   * @type {(step: Step, call: Call, options: PerformOptions, origin: Origin) => Promise<unknown>}
+   */
+  record(step, call, options, { reverts, ...known }) {
+    /** @type {Entry} */
+    const entry = { optimistic: options.optimistic, ...known }
+    /** @param {Prediction} prediction */
+    const onPredict = (prediction) => {
+      // A method without a local effect may still have one on the judge.
+      if (prediction.action !== undefined) entry.prediction = prediction
+      const replaced = prediction.replaces && this.#entries.get(prediction.replaces)
+      if (replaced) Object.assign(replaced, { isReplaced: true, prediction: undefined })
+      // A long drag would otherwise keep an entry for each move.
+      if (replaced) step.delete(replaced)
+      options.onPredict?.(prediction)
+    }
+    if (this.host && !options.onPredict) withoutCopy(onPredict)
+    const [args, marked] = this.#mark(entry, call, options, reverts)
+    step.add(entry)
+    const promise = this.#node.perform(call[0], args, { ...marked, onPredict })
+    this.#entries.set(promise, entry)
+    this.unsettled.add(entry)
+    /** @param {unknown} action */
+    const finish = (action) => {
+      try {
+        // An action that arrives in a snapshot has no `commit` event.
+        if (action !== undefined && entry.prediction)
+          this.#commit(entry, action, entry.prediction.before)
+      } finally {
+        this.settle(step, entry)
+      }
+    }
+    entry.pending = promise.then(finish, (error) => {
+      if (error?.code === 'TIMEOUT') entry.timeout = error
+      finish(undefined)
+    })
+    return promise
+  }
+
+  /**
+   * Gives a built-in change an id, which it keeps when `combine` or `sendAs` replaces its arguments.
+   * @type {(
+   *   entry: Entry,
+   *   call: Call,
+   *   options: PerformOptions,
+   *   reverts?: Entry[],
+   * ) => [args: any, options: PerformOptions]}
+   */
+  #mark(entry, call, options, reverts) {
+    const [{ folder }, { combine, sendAs }] = [this, options]
+    const id = Math.random().toString(36).slice(2)
+    const ids = reverts?.map((it) => it.id ?? null)
+    const args = folder?.mark(call, id, ids)
+    if (!args) return [call[1], options]
+    entry.id = id
+    /** @param {Call} later */
+    const markLater = (later) => folder?.mark(later, id) ?? later[1]
+    return [
+      args,
+      {
+        ...options,
+        combine: combine && ((...both) => markLater([call[0], combine(...both)])),
+        sendAs: sendAs?.then((final) => final && [final[0], markLater(final)]),
+      },
+    ]
+  }
+
+  /** @type {(entry: Entry, action: unknown, state: unknown) => void} */
+  #commit(entry, action, state) {
+    entry.prediction = undefined
+    for (const step of entry.redos ?? []) remove(this.#steps.undone, step)
+    entry.inverse = this.#invert(action, state)
+  }
+
+  /** @type {(step: Step, entry: Entry) => void} */
+  settle(step, entry) {
+    entry.pending = entry.prediction = entry.redos = undefined
+    this.unsettled.delete(entry)
+    if (!entry.inverse) step.delete(entry)
+    if (step.size === 0)
+      for (const stack of [this.#steps.done, this.#steps.undone]) remove(stack, step)
+    this.#notify()
+  }
+
+  close() {
+    for (const stop of this.#stops) stop()
+  }
+}

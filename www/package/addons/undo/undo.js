@@ -1,0 +1,102 @@
+// Undo and redo of the local user's performs, while others keep editing. To undo a perform is to
+// perform its inverse.
+import { TYPING } from '../../common/builtin.js'
+import { checkFunction, describe, invalid } from '../../common/options.js'
+import { Recorder } from './undo-recorder.js'
+import { Reverser } from './undo-reverser.js'
+import { Steps, lastOf, remove } from './undo-steps.js'
+
+/** @import { Node, PerformOptions } from '../../types/index.js' */
+/** @import { UndoOptions } from '../../types/undo.js' */
+/** @import { Step } from './undo-steps.js' */
+
+/** Typing in a text of a store is one step until a pause of at least so many ms. */
+const TYPING_PAUSE = 1000
+
+/**
+ * Like `Promise.all`. But if others have overwritten only some of a step's changes to synced data,
+ * reverting the rest is a success.
+ * @param {(Promise<unknown> | undefined)[]} performs
+ */
+const allOrAny = async (performs) => {
+  /** @type {unknown[]} */
+  const conflicts = []
+  const started = performs.flatMap(
+    (perform) =>
+      perform?.catch((error) => {
+        if (error?.code !== 'SYNC_CONFLICT') throw error
+        conflicts.push(error)
+      }) ?? [],
+  )
+  await Promise.all(started)
+  if (conflicts.length > 0 && conflicts.length === started.length) throw conflicts[0]
+}
+
+/**
+ * @param {Node<any, any>} node
+ * @param {UndoOptions<any, any>} options
+ */
+export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
+  checkFunction('invert', invert)
+  if (typeof pause !== 'number' || !(pause >= 0))
+    throw invalid(`\`pause\` must be 0 or more ms, and is ${describe(pause)}`)
+  /** @type {Set<() => void>} */
+  const subscribers = new Set()
+  let status = { canUndo: false, canRedo: false }
+  const notify = () => {
+    const now = { canUndo: Boolean(lastOf(steps.done)), canRedo: Boolean(lastOf(steps.undone)) }
+    if (now.canUndo === status.canUndo && now.canRedo === status.canRedo) return
+    status = now
+    for (const callback of [...subscribers]) callback()
+  }
+  const steps = new Steps(limit)
+  const recorder = new Recorder(node, invert, steps, notify)
+  const reverser = new Reverser(recorder)
+
+  /**
+   * Undoes the last step of one stack, which adds a step to the other.
+   * @type {(from: Step[], to: Step[]) => Promise<void>}
+   */
+  const reverseLast = async (from, to) => {
+    steps.interrupt()
+    const step = lastOf(from)
+    if (!step) return
+    remove(from, step)
+    const performs = reverser.reverse(step, steps.add(to))
+    notify()
+    await allOrAny(await performs)
+  }
+
+  return {
+    /**
+     * @type {(name: string, args?: unknown[], options?: number | PerformOptions) => Promise<any>}
+     */
+    perform(name, args, how) {
+      const options = typeof how === 'number' ? { timeout: how } : { ...how }
+      const isGesture = options.latest !== undefined
+      const gap = String(options.latest).startsWith(TYPING) ? Math.max(pause, TYPING_PAUSE) : pause
+      const [step, isFirstOfMany] = steps.next(JSON.stringify([name, options.latest]), gap)
+      // One perform cannot belong to two steps.
+      if (isFirstOfMany && isGesture) options.combine = () => null
+      const origin = { redos: [...steps.undone], isGesture }
+      const promise = recorder.record(step, [name, args], options, origin)
+      notify()
+      return promise
+    },
+    group: () => steps.group(),
+    undo: () => reverseLast(steps.done, steps.undone),
+    redo: () => reverseLast(steps.undone, steps.done),
+    status: () => status,
+    /** @param {() => void} callback */
+    subscribe(callback) {
+      subscribers.add(callback)
+      return () => {
+        subscribers.delete(callback)
+      }
+    },
+    close() {
+      recorder.close()
+      subscribers.clear()
+    },
+  }
+}
