@@ -4,6 +4,7 @@
 // before the next input at the latest.
 import { diff, match, stepIn } from './edits.js'
 import { Reversals, bookmark, findBookmark } from './field-caret.js'
+import { display, toFieldOffset, toTextOffset } from './field-display.js'
 import { listen } from './field-events.js'
 import { bindings, watchFocus } from './field-focus.js'
 import { placeOf, revertFocusScroll, selectionOf, setPlace } from './field-place.js'
@@ -140,12 +141,9 @@ class BoundField {
     watchFocus(this)
   }
 
-  /**
-   * Fields drop these characters, which would shift every later offset.
-   * @param {string} text
-   */
-  #display(text) {
-    return text.replace(this.#field.tagName === 'INPUT' ? /[\r\n]/g : /\r/g, ' ')
+  /** The value that the field has while it shows the text. */
+  get #shown() {
+    return display(this.#field, this.#text)
   }
 
   /**
@@ -154,7 +152,7 @@ class BoundField {
    */
   #write(place) {
     const field = this.#field
-    field.value = this.#display(this.#text)
+    field.value = this.#shown
     this.#value = field.value
     this.#place = place
     if (place) setPlace(field, place)
@@ -165,7 +163,7 @@ class BoundField {
    * @param {Bookmark | undefined} saved
    */
   #writeReversed(saved) {
-    const place = { ...placeOf(this.#field), ...(saved && findBookmark(this.#text, saved)) }
+    const place = { ...placeOf(this.#field), ...(saved && findBookmark(this.#shown, saved)) }
     this.#write(place)
     this.#write({ ...place, ...scrollToShow(this.#field, place.start ?? 0) })
   }
@@ -187,13 +185,13 @@ class BoundField {
     const reversed = this.#reversals.take(edits)
     if (text !== old) {
       this.#repair()
-      /** @param {number | null} at */
-      const follow = (at) => {
-        const step = at !== null && stepIn(old, at, at, '')
-        return step
-          ? (splice(revise(shared, ''), { ...this.#baseline, ...step })?.[1] ??
-              match(text, step)[0])
-          : null
+      /** @param {number | null} offset */
+      const follow = (offset) => {
+        if (offset === null) return null
+        const at = toTextOffset(old, offset)
+        const step = stepIn(old, at, at, '')
+        const exact = splice(revise(shared, ''), { ...this.#baseline, ...step })?.[1]
+        return toFieldOffset(text, exact ?? match(text, step)[0])
       }
       const place = this.#baseline === NO_BASELINE ? undefined : placeOf(this.#field)
       this.#history?.follow(old, text)
@@ -201,7 +199,7 @@ class BoundField {
       if (reversed) this.#writeReversed(reversed)
       else if (!place) this.#write()
       else {
-        const scroll = scrollToKeep(this.#field, this.#display(text))
+        const scroll = scrollToKeep(this.#field, this.#shown)
         this.#write({ ...place, ...scroll, start: follow(place.start), end: follow(place.end) })
       }
     }
@@ -210,20 +208,22 @@ class BoundField {
 
   /** @param {string} type */
   #input(type) {
-    const field = this.#field
-    const { at, remove, insert } = diff(
-      this.#display(this.#text),
-      field.value,
-      field.selectionEnd ?? undefined,
-    )
+    const [field, shown] = [this.#field, this.#shown]
+    const { at, remove, insert } = diff(shown, field.value, field.selectionEnd ?? undefined)
     this.#value = field.value
     if (!remove && !insert) return
-    const replacement = { at, end: at + remove.length, insert }
-    const before = bookmark(this.#text, this.#place)
+    const [start, end] = [at, at + remove.length].map((it) => toTextOffset(this.#text, it))
+    const replacement = { at: start, end, insert }
+    const before = bookmark(shown, this.#place)
     // Reading the scroll position would force a layout on every key.
     this.#place = { top: 0, left: 0, ...this.#place, ...selectionOf(field) }
     const id = this.#perform(replacement)
-    const bookmarks = { before, after: bookmark(this.#text, this.#place) }
+    // The edit has joined a `\r` and a `\n`, which are now one character in the field.
+    if (this.#shown !== this.#value) {
+      const caret = toFieldOffset(this.#text, start + insert.length)
+      this.#write({ ...placeOf(field), start: caret, end: caret })
+    }
+    const bookmarks = { before, after: bookmark(this.#value, this.#place) }
     if (this.#history) this.#history.record(replacement, type, bookmarks)
     else this.#reversals.record(id, bookmarks)
     this.#render()
