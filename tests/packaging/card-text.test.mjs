@@ -225,6 +225,42 @@ const testInputMethod = async () => {
   }
 }
 
+const testSlowComposition = async () => {
+  const session = await ann.context().newCDPSession(ann)
+  await enter(ann, 'End')
+  for (const text of ['ni', 'nihao']) {
+    await session.send('Input.imeSetComposition', { text, selectionStart: 2, selectionEnd: 2 })
+    await remotely("prepend('>')")
+    // Longer than the pause that ends a step of typing.
+    await ann.evaluate(() => {
+      const now = performance.now.bind(performance)
+      performance.now = () => now() + 1500
+    })
+  }
+  await session.send('Input.insertText', { text: '你好' })
+  await press(ann, 'Control+z')
+  await agree('>>milk')
+  await press(ann, 'Control+Shift+z')
+  await agree('>>milk你好')
+}
+
+const testViewer = async () => {
+  await eventually(ann, "board.status().access === 'read'")
+  await enter(ann, 'Home', 'ArrowRight', 'Shift+ArrowRight', 'x', 'Backspace', 'Enter', 'Control+z')
+  await insert(ann, 'pasted')
+  if (engine === 'chromium') {
+    const session = await ann.context().newCDPSession(ann)
+    for (const text of ['k', 'か'])
+      await session.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 })
+    assert.equal(await focusOf(ann), 'm[i]lk')
+    await session.send('Input.insertText', { text: '火' })
+  }
+  await remotely("prepend('>')")
+  await agree('>milk')
+  assert.equal(await focusOf(ann), '>m[i]lk')
+  assert.equal(await ann.evaluate('document.activeElement.readOnly'), false)
+}
+
 /** Vue and Svelte keep the old field during an animation, and Solid replaces it after each key. */
 const VARIANTS = { vue: 'animated', svelte: 'animated', solid: 'unkeyed' }
 const testVariant = async () => {
@@ -241,7 +277,8 @@ const testVariant = async () => {
 
 /** Returns a function that resets the board and reloads Ann's page. */
 const serve = async (t, framework) => {
-  const authorize = () => ({ sub: 'guest', role: 'write' })
+  let role = 'write'
+  const authorize = () => ({ sub: 'guest', role })
   const server = await appServer(t, {
     methods: undefined,
     reduce: undefined,
@@ -261,6 +298,7 @@ const serve = async (t, framework) => {
   return async (variant) => {
     await settle()
     await remotely(`board.set(${JSON.stringify(seed())})`)
+    role = variant === 'viewer' ? 'read' : 'write'
     await open(ann, variant)
     await settle()
   }
@@ -276,6 +314,12 @@ for (const framework of Object.keys(FRAMEWORKS))
       leftOut({ others: 'the driver cannot simulate an input method' }),
       () => reset().then(testInputMethod),
     )
+    await t.test(
+      'undo reverts a slow composition as a whole',
+      leftOut({ others: 'the driver cannot simulate an input method' }),
+      () => reset().then(testSlowComposition),
+    )
+    await t.test("a viewer's field refuses input", () => reset('viewer').then(testViewer))
     const variant = VARIANTS[framework]
     if (variant)
       await t.test(`typing goes on in an ${variant} list`, () => reset(variant).then(testVariant))

@@ -104,9 +104,10 @@ export interface TextFieldOptions<State, M extends Methods, K extends keyof M & 
 
 /**
  * A top-level key, or a path such as `['cards', id, 'text']`. A list item is named by its id, or without
- * one by its index. `'*'` searches all items or properties, as in `['columns', '*', 'cards', id, 'text']`.
+ * one by its index. `'*'` searches all items or properties, as in `['columns', '*', 'cards', id, 'text']`,
+ * except in the last two steps. `{ key }` names an ordinary key or id, even if that is `'*'`.
  */
-export type TextPath = string | readonly (string | number)[]
+export type TextPath = string | readonly (string | number | { key: string | number })[]
 
 /** A document, or a Redux or Zustand store with `merge`. */
 export interface TextStore {
@@ -116,7 +117,8 @@ export interface TextStore {
 
 /**
  * Binds an `<input>` or `<textarea>` to a string with the rule `{ kind: 'text' }`, and returns a function
- * that unbinds it. The binding owns the field's `value`.
+ * that unbinds it. The binding owns the field's `value`. The field refuses input with `access: 'read'`, and
+ * while its item is missing, unless `set` creates it.
  * @param set Stores the new string, synchronously. Redux needs it. By default, the binding sets the path.
  */
 export declare function bindText(

@@ -4,6 +4,7 @@
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} Field */
 /**
  * @typedef {object} Handlers
+ * @property {() => boolean} isReadOnly Whether the user may not change the text.
  * @property {(type: string) => void} input The user has changed the value, with this `inputType`.
  * @property {(isComposing: boolean) => void} compose
  * @property {() => void} remember Notes the user's place, unless the value has been overwritten.
@@ -47,7 +48,8 @@ const isRestored = ({ isTrusted, inputType }, field) =>
  * @param {Handlers} handlers
  * @param {AbortSignal} signal
  */
-export const listen = (field, { input, compose, remember, repair, reverse }, signal) => {
+export const listen = (field, handlers, signal) => {
+  const { isReadOnly, input, compose, remember, repair, reverse } = handlers
   /**
    * @template {keyof HTMLElementEventMap} Type
    * @param {Type} type
@@ -76,6 +78,8 @@ export const listen = (field, { input, compose, remember, repair, reverse }, sig
     remember()
     const isRedo = HISTORY_INPUTS[event.inputType]
     if (isRedo !== undefined && event.cancelable) reverseInstead(event, isRedo)
+    // The attribute `readonly` belongs to the app.
+    if (isReadOnly()) event.preventDefault()
   })
   on('input', (event) => {
     const isRedo = HISTORY_INPUTS[event.inputType]

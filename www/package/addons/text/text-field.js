@@ -1,7 +1,9 @@
 // Binds an <input> or <textarea> to a shared text.
 //
 // The rule: only the user's input is an edit. Whatever else changes the field's value is undone,
-// before the next input at the latest.
+// before the next input at the latest. An input is either stored, or refused at once.
+import { isProduction } from '../../common/development.js'
+import { badArgument } from '../../common/options.js'
 import { diff, match, stepIn } from './edits.js'
 import { Reversals, bookmark, findBookmark } from './field-caret.js'
 import { display, toFieldOffset, toTextOffset } from './field-display.js'
@@ -24,8 +26,12 @@ import { revise, splice } from './spans.js'
  * @typedef {object} TextSource Where a field reads its text and sends its edits.
  * @property {() => Snapshot} read
  * @property {(callback: () => void) => () => void} subscribe
- * @property {(replacement: Replacement, text: string, baseline: Baseline) => string} edit Sends a
- *   replacement in the text that the field shows. Returns the id of the edit that has it.
+ * @property {boolean} isReadOnly The room would reject every edit.
+ * @property {(replacement: Replacement, text: string, baseline: Baseline) => string | undefined} edit
+ *   Sends a replacement in the text that the field shows. Returns the id of the edit that has it,
+ *   or nothing if the text's item is missing.
+ * @property {() => (() => void) | undefined} group Starts a step of `undo`, and returns a function
+ *   that ends it.
  * @property {(previous: TextSource) => boolean} continues Takes over from the field's previous
  *   source, if that has the same text.
  * @property {{ undo(): Promise<unknown>, redo(): Promise<unknown> }} [undo]
@@ -56,7 +62,11 @@ class BoundField {
    */
   #history
   #reversals = new Reversals()
-  #isComposing = false
+  /**
+   * Set while an input method composes. All its edits are one undo step, however long it takes.
+   * @type {{ endStep?: () => void } | undefined}
+   */
+  #composition
   #isPerforming = false
   #unbind = () => {}
 
@@ -100,6 +110,7 @@ class BoundField {
     listen(
       this.#field,
       {
+        isReadOnly: () => source.isReadOnly,
         input: (type) => this.#input(type),
         compose: (isComposing) => this.#compose(isComposing),
         remember: () => this.#remember(),
@@ -111,6 +122,8 @@ class BoundField {
     const stop = source.subscribe(() => {
       // The framework may now move the field, before a pending `selectionchange` or `scroll` event.
       if (bindings.has(this) && !this.#isPerforming && this.#hasFocus) this.#remember()
+      // A field that leaves the page may get neither `compositionend` nor `blur`.
+      if (this.#field.isConnected === false) this.#endComposition()
       this.#render()
     })
     this.#render()
@@ -120,6 +133,8 @@ class BoundField {
       if (this.#source === source) bindings.delete(this)
       controller.abort()
       stop()
+      // A framework that renders has bound the field again by then.
+      queueMicrotask(() => this.#source === source && this.#endComposition())
     })
   }
 
@@ -127,7 +142,7 @@ class BoundField {
   takeFocus(old) {
     // A field that has left the page has lost its scroll position and its composition.
     const place = { top: 0, left: 0, ...(old.#place ?? selectionOf(old.#field)) }
-    this.#isComposing = false
+    old.#endComposition()
     this.#text = old.#text
     this.#baseline = old.#baseline
     this.#history = old.#history
@@ -173,12 +188,12 @@ class BoundField {
   }
 
   #repair() {
-    if (!this.#isComposing && this.#field.value !== this.#value) this.#write(this.#place)
+    if (!this.#composition && this.#field.value !== this.#value) this.#write(this.#place)
   }
 
   #render() {
     // Setting the value would cancel the input method's composition.
-    if (this.#isComposing || this.#isPerforming) return
+    if (this.#composition || this.#isPerforming) return
     const { shared, text, edits, baseline } = this.#source.read()
     if (baseline === this.#baseline && text === this.#text) return
     const old = this.#text
@@ -210,6 +225,12 @@ class BoundField {
   #input(type) {
     const [field, shown] = [this.#field, this.#shown]
     const { at, remove, insert } = diff(shown, field.value, field.selectionEnd ?? undefined)
+    if ((remove || insert) && this.#source.isReadOnly) {
+      // The `beforeinput` event of an input method cannot be canceled, and autofill has none.
+      this.#endComposition()
+      this.#repair()
+      return this.#render()
+    }
     this.#value = field.value
     if (!remove && !insert) return
     const [start, end] = [at, at + remove.length].map((it) => toTextOffset(this.#text, it))
@@ -224,25 +245,35 @@ class BoundField {
       this.#write({ ...placeOf(field), start: caret, end: caret })
     }
     const bookmarks = { before, after: bookmark(this.#value, this.#place) }
+    // Safari has other types for the last inputs of a composition.
+    if (this.#composition) type = 'insertCompositionText'
+    if (id === undefined) this.#endComposition()
     if (this.#history) this.#history.record(replacement, type, bookmarks)
-    else this.#reversals.record(id, bookmarks)
+    else if (id) this.#reversals.record(id, bookmarks)
     this.#render()
   }
 
   /** @param {boolean} isComposing */
   #compose(isComposing) {
-    const wasComposing = this.#isComposing
     this.#repair()
-    this.#isComposing = isComposing
     // Some browsers send the last `input` event after `compositionend`.
-    if (wasComposing && !isComposing) this.#input('insertCompositionText')
+    if (this.#composition && !isComposing) this.#input('')
+    this.#endComposition()
+    if (isComposing) this.#composition = { endStep: this.#source.group() }
     this.#history?.interrupt()
     this.#render()
   }
 
+  #endComposition() {
+    const endStep = this.#composition?.endStep
+    this.#composition = undefined
+    endStep?.()
+  }
+
   /** @param {boolean} isRedo */
   #reverse(isRedo) {
-    const { undo, onError = console.warn } = this.#source
+    const { undo, isReadOnly, onError = console.warn } = this.#source
+    if (isReadOnly) return
     if (undo) return void (isRedo ? undo.redo() : undo.undo()).catch(onError)
     const step = this.#history?.reverse(isRedo)
     if (!step) return
@@ -262,7 +293,7 @@ class BoundField {
     try {
       const id = this.#source.edit(replacement, text, baseline)
       this.#text = text.slice(0, at) + insert + text.slice(end)
-      this.#baseline = { ...baseline, seen: [...new Set(baseline.seen).add(id)] }
+      this.#baseline = { ...baseline, seen: [...new Set(baseline.seen).add(id ?? '')] }
       return id
     } finally {
       this.#isPerforming = false
@@ -273,8 +304,21 @@ class BoundField {
 /** @type {WeakMap<Field, BoundField>} */
 const fields = new WeakMap()
 
+/** @param {Field} field */
+const checkField = (field) => {
+  const expected = 'an <input> or a <textarea>'
+  if (!field?.addEventListener) throw badArgument('bindText', expected, field)
+  // A custom element may get its `value` later. Throwing from a `ref` would unmount the whole app.
+  if (typeof field.value !== 'string' && !field.localName?.includes('-') && !isProduction())
+    console.warn(
+      `conflux: a <${field.localName}> is bound to a text, so typing is not saved. Bind ${expected}`,
+      field,
+    )
+}
+
 /** @type {(field: Field, source: TextSource) => () => void} */
 export const bindField = (field, source) => {
+  if (!fields.has(field)) checkField(field)
   const bound = fields.get(field) ?? new BoundField(field, source)
   fields.set(field, bound)
   return bound.bind(source)

@@ -177,6 +177,7 @@ export class Connection {
       hasUnsent: () => this.#paths.hasUnsent,
       warn: this.#host.warn,
       committed: () => this.#committed,
+      group: () => this.#session?.undo?.group(),
     }
     const page = {
       defaults: this.#host.defaults,

@@ -1,10 +1,11 @@
 // The part of a store's connection that a bound text field uses. The field gets this object from
 // the node, because `conflux-wasm/text` is bundled without the merge engine.
-import { idOf, kindOf } from '../data/scope.js'
+import { decodeKey, encodeKey } from '../data/converter.js'
+import { enter, idOf, isLocal, kindOf } from '../data/scope.js'
 import { sharedTextOf } from '../merge/text-history.js'
 import { baselineAt } from '../merge/text-writer.js'
 
-/** @import { Id } from '../data/scope.js' */
+/** @import { Id, Scope } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { Cell } from '../merge/cell.js' */
 /** @import { Path } from '../merge/identity.js' */
@@ -17,6 +18,7 @@ import { baselineAt } from '../merge/text-writer.js'
  * @property {() => void} flush
  * @property {() => boolean} hasUnsent
  * @property {() => Slices | undefined} committed
+ * @property {() => (() => void) | undefined} group
  * @property {(message: string, topic: string) => void} warn
  */
 
@@ -24,6 +26,7 @@ import { baselineAt } from '../merge/text-writer.js'
 const idPathOf = (cell) => {
   const { parent, key, value } = cell
   if (!parent) return `${key}`.split('.')
+  if (kindOf(parent.scope) === 'map') return [...idPathOf(parent), decodeKey(`${key}`)]
   const step = parent.isList ? (idOf(value, parent.scope) ?? parent.read().keys.indexOf(key)) : key
   return [...idPathOf(parent), step]
 }
@@ -59,17 +62,53 @@ export class TextAccess {
     return root ? state[root.name] : state
   }
 
-  /** @param {Id[]} keys The properties and indexes that lead to a text in `state`. */
-  describe(keys) {
+  /**
+   * The synced part that a path leads into, and the rest of the path.
+   * @param {Id[]} keys
+   */
+  #split(keys) {
     const { root, parts } = this.#model
     const all = root ? [root.name, ...keys] : keys
     const part = parts.find(
       ({ path, isSynced }) => isSynced && path.every((it, i) => it === all[i]),
     )
+    return { part, rest: part ? all.slice(part.path.length) : [] }
+  }
+
+  /**
+   * The steps of a path inside its synced part, each with the scope of its container.
+   * @type {(ids: Id[]) => { id: Id, scope: Scope }[] | undefined}
+   */
+  #stepsOf(ids) {
+    const { part, rest } = this.#split(ids)
+    return part && rest.map((id, i) => ({ id, scope: rest.slice(0, i).reduce(enter, part.scope) }))
+  }
+
+  /**
+   * Whether an edit at this path is sent to the room.
+   * @param {Id[]} ids
+   */
+  isSynced(ids) {
+    return this.#stepsOf(ids)?.every(({ id, scope }) => !isLocal(scope, `${id}`)) ?? false
+  }
+
+  /**
+   * Converts a path in the app's data to one in `state`, where the keys of a `Map` are encoded.
+   * @param {Id[]} ids
+   */
+  toJsonPath(ids) {
+    const inPart = (this.#stepsOf(ids) ?? []).map(({ id, scope }) =>
+      kindOf(scope) === 'map' ? encodeKey(id) : id,
+    )
+    return [...ids.slice(0, ids.length - inPart.length), ...inPart]
+  }
+
+  /** @param {Id[]} keys The properties and indexes that lead to a text in `state`. */
+  describe(keys) {
+    const { part, rest } = this.#split(keys)
     if (!part) return undefined
     let cell = this.#writer.draft.root(part.name)
-    for (const key of all.slice(part.path.length))
-      cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
+    for (const key of rest) cell = cell.isList ? cell.at(Number(key)) : cell.field(`${key}`)
     if (kindOf(cell.scope) !== 'text') {
       const pattern = keys.map((key) => (typeof key === 'number' ? '*' : key)).join('.')
       this.#connection.warn(
@@ -89,6 +128,11 @@ export class TextAccess {
   follow(path) {
     const cell = this.#writer.draft.find(path)
     return cell && idPathOf(cell).slice(this.#model.root ? 1 : 0)
+  }
+
+  /** Starts an undo step, and returns a function that ends it. */
+  group() {
+    return this.#connection.group()
   }
 
   /**

@@ -29,10 +29,10 @@ const isEscaped = (key) => {
 }
 
 /** @param {Id} key */
-const encodeKey = (key) => (typeof key === 'number' || isEscaped(key) ? `#${key}` : key)
+export const encodeKey = (key) => (typeof key === 'number' || isEscaped(key) ? `#${key}` : key)
 
 /** @param {string} key */
-const decodeKey = (key) => {
+export const decodeKey = (key) => {
   if (!isEscaped(key)) return key
   return key.startsWith('##') ? key.slice(1) : Number(key.slice(1))
 }

@@ -1,17 +1,18 @@
 // The `TextSource` that binds a text field to a string in a document, or in a Redux or Zustand
 // store.
-import { isId, patternsOf, scopeAt } from '../data/scope.js'
-import { hostOf } from '../../common/host-of.js'
+import { patternsOf, scopeAt } from '../data/scope.js'
+import { isProduction } from '../../common/development.js'
+import { hostOf, progressOf } from '../../common/host-of.js'
 import { badArgument } from '../../common/options.js'
-import { internalsOf, isShared } from '../../common/source.js'
+import { followNode, internalsOf, isShared } from '../../common/source.js'
 import { carryOver } from '../../addons/text/align.js'
 import { runsFrom } from '../../addons/text/ranges.js'
 import { withHistory } from '../../addons/text/spans.js'
-import { findText, withText } from './text-path.js'
+import { findText, parsePath, withText } from './text-path.js'
 
 /** @import { Id } from '../data/scope.js' */
 /** @import { Path } from '../merge/identity.js' */
-/** @import { Found } from './text-path.js' */
+/** @import { Found, Step } from './text-path.js' */
 /** @import { Snapshot, TextSource } from '../../addons/text/text-field.js' */
 
 /** The baseline of a text whose history the page does not have, as before the engine has loaded. */
@@ -23,14 +24,13 @@ const textOf = (found) => (typeof found?.value === 'string' ? found.value : '')
 /** @implements {TextSource} */
 export class StoreText {
   #store
-  /** @type {Id[]} */
   #path
   #set
   /** @type {(() => void) | undefined} */
   #onChange
   /**
    * What the last lookup has found. `stored` is the text as the merge engine knows it.
-   * @type {{ found?: Found, snapshot?: Snapshot, stored?: { path: Path } }}
+   * @type {{ found?: Found, snapshot?: Snapshot, stored?: { path: Path }, hasWarned?: boolean }}
    */
   #last = {}
 
@@ -40,15 +40,12 @@ export class StoreText {
    * @param {(text: string) => void} [set]
    */
   constructor(store, path, set) {
-    const steps = typeof path === 'string' ? path.split('.') : path
-    if (!Array.isArray(steps) || steps.length === 0 || !steps.every(isId))
-      throw badArgument('bindText', "a key, or a path such as ['cards', id, 'text']", path)
+    this.#path = parsePath(path)
     if (typeof store?.getState !== 'function' || typeof store.subscribe !== 'function')
       throw badArgument('bindText', 'a document or a store', store)
     if (typeof (set ?? (isShared(store) ? store.set : store.setState)) !== 'function')
       throw badArgument('bindText', 'a function that stores the new text', set)
     this.#store = store
-    this.#path = steps
     this.#set = set
   }
 
@@ -67,6 +64,17 @@ export class StoreText {
 
   get undo() {
     return isShared(this.#store) ? this.#store : this.#controls.undo
+  }
+
+  get isReadOnly() {
+    const engine = this.#engine
+    if (!engine || progressOf(this.#controls.node).access !== 'read') return false
+    return engine.isSynced(this.#locate()?.ids ?? this.#path.map((step) => step ?? '*'))
+  }
+
+  group() {
+    if (!isShared(this.#store)) return this.undo?.group?.()
+    return followNode(this.#store, () => this.#engine?.group())
   }
 
   get location() {
@@ -92,10 +100,10 @@ export class StoreText {
     }
   }
 
-  /** @type {(state: unknown, path: Id[]) => Found | undefined} */
+  /** @type {(state: unknown, path: Step[]) => Found | undefined} */
   #find(state, path) {
     const rules = (internalsOf(this.#store)?.options ?? { merge: this.#engine?.rules }).merge
-    return findText(state, path, scopeAt([], [], patternsOf(Object(rules))), this.#last.found?.keys)
+    return findText(state, path, scopeAt([], [], patternsOf(Object(rules))), this.#last.found)
   }
 
   #locate() {
@@ -108,7 +116,7 @@ export class StoreText {
   /** @type {(found: Found | undefined) => Snapshot} */
   #refresh(found) {
     const [engine, text] = [this.#engine, textOf(found)]
-    const sent = found && engine && this.#find(engine.state, found.ids)
+    const sent = found && engine && this.#find(engine.state, engine.toJsonPath(found.ids))
     const stored = sent && engine.describe(sent.keys)
     if (stored) this.#last.stored = stored
     const { shared, baseline } =
@@ -131,7 +139,7 @@ export class StoreText {
   /** @type {TextSource['edit']} */
   edit(replacement, shown, baseline) {
     const found = this.#locate()
-    if (!found) return ''
+    if (!found && !this.#set) return this.#refuse()
     const { shared, text: from } = this.#refresh(found)
     // During an IME composition, the field does not show the edits of others, so the replacement
     // must be mapped onto the current text.
@@ -142,10 +150,33 @@ export class StoreText {
     let to = from
     for (const { at, end, insert } of replacements) to = to.slice(0, at) + insert + to.slice(end)
     const ranges = replacements.map(({ at, end, insert }) => ({ at, end, length: insert.length }))
-    const set = () => this.#write(found.keys, to)
-    if (this.#engine) this.#engine.send({ from, to, ranges }, set)
-    else set()
+    const set = () => this.#write(found?.keys ?? [], to)
+    try {
+      if (this.#engine) this.#engine.send({ from, to, ranges }, set)
+      else set()
+    } catch (error) {
+      if (found) throw error
+      // A storing function may take for granted that its item exists.
+      return this.#refuse(error)
+    }
+    if (!found && !this.#locate()) return this.#refuse()
     return to === from ? '' : (this.read().edits.at(-1) ?? '')
+  }
+
+  /**
+   * Explains why the field takes no input, unless its item was deleted or may still load.
+   * @param {unknown[]} causes
+   */
+  #refuse(...causes) {
+    const isLoading = isShared(this.#store) && !this.#store.status().hasState
+    if (isProduction() || isLoading || this.#last.stored || this.#last.hasWarned) return undefined
+    this.#last.hasWarned = true
+    const path = this.#path.map((step) => step ?? '*').join('.')
+    console.warn(
+      `conflux: a field refuses input, because \`${path}\` leads to no text. Name list items by their ids, or pass a storing function that creates the item`,
+      ...causes,
+    )
+    return undefined
   }
 
   /** @type {(keys: Id[], text: string) => void} */

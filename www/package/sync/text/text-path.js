@@ -1,12 +1,27 @@
 // Finds and replaces a text in an app's state, by a path such as `['cards', id, 'text']`.
-import { enter, idOf } from '../data/scope.js'
+import { badArgument } from '../../common/options.js'
+import { enter, idOf, isId } from '../data/scope.js'
 import { isPlain, own } from '../data/values.js'
 
 /** @import { Id, Scope } from '../data/scope.js' */
+/** @typedef {Id | null} Step A key or id. `null` is the wildcard. */
 /**
  * @typedef {{ value: unknown, keys: Id[], ids: Id[] }} Found In `keys`, the path names each list
  *   item by its index. In `ids`, it names each by its id.
  */
+
+/**
+ * A wildcard searches for the owner of an item's text, so it needs two more steps. With fewer, any
+ * item would match, and `'*'` is an ordinary key.
+ * @type {(path: unknown) => Step[]}
+ */
+export const parsePath = (path) => {
+  const given = typeof path === 'string' ? path.split('.') : Array.isArray(path) ? path : []
+  const steps = given.map((step) => step?.key ?? step)
+  if (steps.length === 0 || !steps.every(isId))
+    throw badArgument('bindText', "a key, or a path such as ['cards', id, 'text']", path)
+  return steps.map((step, i) => (given[i] === '*' && i < steps.length - 2 ? null : step))
+}
 
 /** @type {(value: any, key: Id) => unknown} */
 const childOf = (value, key) => {
@@ -15,29 +30,49 @@ const childOf = (value, key) => {
 }
 
 /**
- * The last property of the path may be missing. `likely` has the keys to try first, so that a field
- * does not search its list after every change.
- * @type {(value: any, path: readonly Id[], scope: Scope, likely?: Id[]) => Found | undefined}
+ * The last property of the path may be missing. `previous` is the result of the last search. Its
+ * items are tried first, so that a field does not search its list after every change.
+ * @type {(state: unknown, path: Step[], scope: Scope, previous?: Found) => Found | undefined}
  */
-export const findText = (value, path, scope, likely = []) => {
-  if (path.length === 0) return { value, keys: [], ids: [] }
-  const isList = Array.isArray(value)
-  if (!isList && !isPlain(value) && !(value instanceof Map)) return undefined
-  const [step, ...rest] = path
-  /** @param {Id} key */
-  const visit = (key) => {
-    const child = childOf(value, key)
-    const id = (isList ? idOf(child, scope) : undefined) ?? key
-    if ((isList && child === undefined) || (step !== '*' && `${id}` !== `${step}`)) return undefined
-    const found = findText(child, rest, enter(scope, id), likely.slice(1))
-    return found && { ...found, keys: [key, ...found.keys], ids: [id, ...found.ids] }
+export const findText = (state, path, rootScope, previous) => {
+  /** @type {(value: any, scope: Scope, depth: number) => Found | undefined} */
+  const search = (value, scope, depth) => {
+    const [isList, isMap] = [Array.isArray(value), value instanceof Map]
+    const hasItems = isList || isMap || isPlain(value)
+    // Typing must not replace a whole item.
+    if (depth === path.length) return hasItems ? undefined : { value, keys: [], ids: [] }
+    if (!hasItems) return undefined
+    const step = path[depth]
+    /** @param {Id} key */
+    const idAt = (key) => (isList ? idOf(childOf(value, key), scope) : undefined) ?? key
+    /** @param {Id} key */
+    const visit = (key) => {
+      const [child, id] = [childOf(value, key), idAt(key)]
+      if (isList && child === undefined) return undefined
+      const found = search(child, enter(scope, id), depth + 1)
+      return found && { ...found, keys: [key, ...found.keys], ids: [id, ...found.ids] }
+    }
+    if (!isList && step !== null)
+      return visit(isMap && (value.has(step) || !value.has(`${step}`)) ? step : `${step}`)
+
+    /** @param {Id} id */
+    const matches = (id) => step === null || `${id}` === `${step}`
+    const [lastKey, lastId] = [previous?.keys[depth], previous?.ids[depth]]
+    const isInPlace = lastKey !== undefined && idAt(lastKey) === lastId && matches(lastId)
+    let found = isInPlace ? visit(lastKey) : undefined
+    if (found) return found
+    // A list can have both the ids 1 and '1', or the id '*'. The exact one goes first.
+    const others = []
+    for (const key of isList || isMap ? value.keys() : Object.keys(value)) {
+      const id = idAt(key)
+      if (id === (step ?? '*')) found = visit(key)
+      else if (matches(id)) others.push(key)
+      if (found) return found
+    }
+    for (const key of others) found ??= visit(key)
+    return found
   }
-  if (!isList && step !== '*') return visit(`${step}`)
-  let found = likely.length > 0 ? visit(likely[0]) : undefined
-  if (found) return found
-  for (const key of isList || value instanceof Map ? value.keys() : Object.keys(value))
-    if ((found = visit(key))) break
-  return found
+  return search(state, rootScope, 0)
 }
 
 /** @type {(value: any, keys: Id[], text: string) => any} */
