@@ -251,6 +251,18 @@ describe("an input method's composition", () => {
       assert.deepEqual([bob.get().cells, ann.rejected], [{ a: { text: '你好' } }, []])
     })
 
+  it('is one step if the engine loads meanwhile', async (t) => {
+    const page = (await open(t, {}, {}, { initial: { title: '' } })).create()
+    const field = fieldAt(page, 'title')
+    emit(field, 'compositionstart')
+    field.paste('ni')
+    await page.ready()
+    field.setSelectionRange(0, 2).paste('你')
+    emit(field, 'compositionend')
+    await page.undo()
+    assert.deepEqual([field.value, page.rejected], ['', []])
+  })
+
   it("is one step in a store's history", async (t) => {
     const pause = pausesOf(t)
     const undo = (node) => undoEntry.createUndo(node, { invert: redux.invertSync })

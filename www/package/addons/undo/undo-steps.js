@@ -76,9 +76,12 @@ export class Steps {
     for (const steps of this.#unfinished.values()) steps.length = 0
   }
 
-  /** Starts a group, and returns a function that ends it. */
-  group() {
-    const mine = (this.#group = {})
+  /**
+   * Starts a group, and returns a function that ends it.
+   * @param {boolean} [continuesStep] The group begins with the last step.
+   */
+  group(continuesStep) {
+    const mine = (this.#group = { step: continuesStep ? this.done.at(-1) : undefined })
     this.#unfinished.set(mine, [])
     // A group that is never ended must not swallow all later steps, so it takes those of inner
     // groups only when it ends.

@@ -83,7 +83,8 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
       notify()
       return promise
     },
-    group: () => steps.group(),
+    /** @param {{ continuesStep?: boolean }} [options] For a text field's composition. */
+    group: (options) => steps.group(options?.continuesStep),
     undo: () => reverseLast(steps.done, steps.undone),
     redo: () => reverseLast(steps.undone, steps.done),
     status: () => status,

@@ -177,7 +177,7 @@ export class Connection {
       hasUnsent: () => this.#paths.hasUnsent,
       warn: this.#host.warn,
       committed: () => this.#committed,
-      group: () => this.#session?.undo?.group(),
+      undo: () => this.#session?.undo,
     }
     const page = {
       defaults: this.#host.defaults,

@@ -18,7 +18,7 @@ import { baselineAt } from '../merge/text-writer.js'
  * @property {() => void} flush
  * @property {() => boolean} hasUnsent
  * @property {() => Slices | undefined} committed
- * @property {() => (() => void) | undefined} group
+ * @property {() => { group(options: object): () => void } | undefined} undo
  * @property {(message: string, topic: string) => void} warn
  */
 
@@ -130,9 +130,12 @@ export class TextAccess {
     return cell && idPathOf(cell).slice(this.#model.root ? 1 : 0)
   }
 
-  /** Starts an undo step, and returns a function that ends it. */
-  group() {
-    return this.#connection.group()
+  /**
+   * Starts an undo step or continues the last one, and returns a function that ends it.
+   * @param {boolean} continuesStep
+   */
+  group(continuesStep) {
+    return this.#connection.undo()?.group({ continuesStep })
   }
 
   /**

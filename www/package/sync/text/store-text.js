@@ -74,7 +74,9 @@ export class StoreText {
 
   group() {
     if (!isShared(this.#store)) return this.undo?.group?.()
-    return followNode(this.#store, () => this.#engine?.group())
+    // If the engine loads meanwhile, its last step has the edits so far.
+    const first = this.#store.node
+    return followNode(this.#store, (node) => this.#engine?.group(node !== first))
   }
 
   get location() {
