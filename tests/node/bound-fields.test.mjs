@@ -194,14 +194,15 @@ describe('every id and key can be bound', () => {
       assert.deepEqual(bob.rejected, [])
     })
 
-  it('and a missing `*` is never another item', async (t) => {
+  it('and `{ key: '*' }` is never another item, while the wildcard still searches', async (t) => {
     warnings(t)
     const data = { signs: { '+': 'plus' }, items: [item('first')] }
     const { ann } = await open(t, data, { 'signs.*': TEXT })
-    fieldAt(ann, ['signs', '*']).type('times')
-    fieldAt(ann, ['items', '*', 'text']).type('x')
+    fieldAt(ann, ['signs', { key: '*' }]).type('times')
+    fieldAt(ann, ['items', { key: '*' }, 'text']).type('x')
     fieldAt(ann, ['items', { key: '*' }, 'more', 'text']).type('x')
     assert.deepEqual(ann.get(), { ...data, signs: { '+': 'plus', '*': 'times' } })
+    assert.equal(fieldAt(ann, ['items', '*', 'text']).value, '-')
   })
 
   it('and a field follows its card to the numeric key of a Map', async (t) => {

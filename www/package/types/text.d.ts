@@ -105,7 +105,7 @@ export interface TextFieldOptions<State, M extends Methods, K extends keyof M & 
 /**
  * A top-level key, or a path such as `['cards', id, 'text']`. A list item is named by its id, or without
  * one by its index. `'*'` searches all items or properties, as in `['columns', '*', 'cards', id, 'text']`,
- * except in the last two steps. `{ key }` names an ordinary key or id, even if that is `'*'`.
+ * and tries one with the id `'*'` first. `{ key }` names an ordinary key or id, and never searches.
  */
 export type TextPath = string | readonly (string | number | { key: string | number })[]
 

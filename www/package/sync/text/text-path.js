@@ -10,17 +10,13 @@ import { isPlain, own } from '../data/values.js'
  *   item by its index. In `ids`, it names each by its id.
  */
 
-/**
- * A wildcard searches for the owner of an item's text, so it needs two more steps. With fewer, any
- * item would match, and `'*'` is an ordinary key.
- * @type {(path: unknown) => Step[]}
- */
+/** @type {(path: unknown) => Step[]} */
 export const parsePath = (path) => {
   const given = typeof path === 'string' ? path.split('.') : Array.isArray(path) ? path : []
   const steps = given.map((step) => step?.key ?? step)
   if (steps.length === 0 || !steps.every(isId))
     throw badArgument('bindText', "a key, or a path such as ['cards', id, 'text']", path)
-  return steps.map((step, i) => (given[i] === '*' && i < steps.length - 2 ? null : step))
+  return steps.map((step, i) => (given[i] === '*' ? null : step))
 }
 
 /** @type {(value: any, key: Id) => unknown} */
