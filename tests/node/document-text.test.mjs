@@ -379,7 +379,9 @@ describe('a bound field', () => {
     )
     await concurrently(ann, bob, () => [ann.set('done', []), field.type('x')])
     field.type('y')
-    assert.deepEqual([field.value, bob.get().done, bob.get().todo, bob.rejected], ['', [], [], []])
+    assert.deepEqual([field.value, bob.get().done, bob.get().todo], ['', [], []])
+    const dropped = [{ path: ['done', 'a', 'text'], value: 'my new xcard' }]
+    assert.deepEqual(bob.rejected, [['SYNC_CONFLICT', dropped]])
   })
 
   it('keeps its caret when this page moves the card, and is empty when it deletes it', async (t) => {

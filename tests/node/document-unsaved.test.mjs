@@ -99,6 +99,17 @@ describe('inside a removed item', () => {
     assert.deepEqual(bob.rejected[0], conflict(['todo', 'a', 'text'], 'Buy milk'))
   })
 
+  it('a redo of typing is handed back', async (t) => {
+    const { ann, bob } = await openBoard(t)
+    await edit(bob, { text: 'Buy milk' })
+    await bob.undo()
+    await settle(bob, ann)
+    let redoing
+    await concurrently(ann, bob, () => [(redoing = bob.redo()), remove(ann)])
+    await redoing
+    assert.deepEqual(bob.rejected, [conflict(['todo', 'a', 'text'], 'Buy milk')])
+  })
+
   it('a text that is too large for a text edit is handed back', async (t) => {
     const { ann, bob } = await openBoard(t, { maxActionBytes: 10_000 })
     edit(bob, { text: 'x'.repeat(8000) })
@@ -138,6 +149,17 @@ describe('a change that fails as a whole', () => {
       'done.a.text': 'Buy tea',
       'done.a.x': 1,
     })
+  })
+
+  it('has the items that an undo would have brought back', async (t) => {
+    const validate = ({ label }) => label !== '@@conflux/undo'
+    const { ann } = await openBoard(t, { validate })
+    await remove(ann)
+    await ann.undo()
+    assert.deepEqual(outcomeOf(ann), [
+      ['REJECTED'],
+      dropping({ path: ['todo'], value: [card('a')] }),
+    ])
   })
 
   it('has the whole of a long string, although only a difference was sent', async (t) => {

@@ -320,6 +320,17 @@ export const EXCEPTIONS = {
       why: 'It expects `?latest=true` to stay stale for 10 s beside a judge, which now saves on request. `save=false` still shows when it saves unasked.',
       patch: [['relay/quiet-rooms', '{ latest: true }', '{ latest: true, save: false }']],
     },
+    {
+      reason: 'corrected result',
+      why: 'Typing in a deleted card was lost silently, and is now handed back.',
+      patch: [
+        [
+          'node/document-text',
+          "bob.rejected], ['', [], [], []])",
+          "bob.rejected.map(([code]) => code)], ['', [], [], ['SYNC_CONFLICT']])",
+        ],
+      ],
+    },
   ],
   '802b3c9': [
     ...inAll('0.3.0'),

@@ -9,6 +9,10 @@ import { remove } from './undo-steps.js'
 /** @import { Step, Steps } from './undo-steps.js' */
 /** @typedef {readonly [name: string, args?: readonly unknown[]]} Call */
 /**
+ * @typedef {UndoOptions<any, any> & { onFailure?: (error: any, call: Call) => void }} Options A
+ *   document uses `onFailure` to learn what a failed undo would have restored.
+ */
+/**
  * A recorded perform.
  * @typedef {object} Entry
  * @property {string} [id] Set if the judge can reverse the perform by this id.
@@ -30,6 +34,7 @@ import { remove } from './undo-steps.js'
 export class Recorder {
   #node
   #invert
+  #onFailure
   #steps
   #notify
   /** @type {WeakMap<Promise<unknown>, Entry>} */
@@ -40,13 +45,14 @@ export class Recorder {
 
   /**
    * @param {Node<any, any>} node
-   * @param {UndoOptions<any, any>['invert']} invert
+   * @param {Pick<Options, 'invert' | 'onFailure'>} options
    * @param {Steps} steps
    * @param {() => void} notify
    */
-  constructor(node, invert, steps, notify) {
+  constructor(node, { invert, onFailure }, steps, notify) {
     this.#node = node
     this.#invert = invert
+    this.#onFailure = onFailure
     this.#steps = steps
     this.#notify = notify
     this.host = wantsCopy(invert) ? undefined : hostOf(node)
@@ -115,6 +121,7 @@ export class Recorder {
     }
     entry.pending = promise.then(finish, (error) => {
       if (error?.code === 'TIMEOUT') entry.timeout = error
+      this.#onFailure?.(error, call)
       finish(undefined)
     })
     return promise

@@ -7,7 +7,7 @@ import { Reverser } from './undo-reverser.js'
 import { Steps, lastOf, remove } from './undo-steps.js'
 
 /** @import { Node, PerformOptions } from '../../types/index.js' */
-/** @import { UndoOptions } from '../../types/undo.js' */
+/** @import { Options } from './undo-recorder.js' */
 /** @import { Step } from './undo-steps.js' */
 
 /** Typing in a text of a store is one step until a pause of at least so many ms. */
@@ -34,9 +34,9 @@ const allOrAny = async (performs) => {
 
 /**
  * @param {Node<any, any>} node
- * @param {UndoOptions<any, any>} options
+ * @param {Options} options
  */
-export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
+export const createUndo = (node, { invert, onFailure, limit = 100, pause = 0 }) => {
   checkFunction('invert', invert)
   if (typeof pause !== 'number' || !(pause >= 0))
     throw invalid(`\`pause\` must be 0 or more ms, and is ${describe(pause)}`)
@@ -50,7 +50,7 @@ export const createUndo = (node, { invert, limit = 100, pause = 0 }) => {
     for (const callback of [...subscribers]) callback()
   }
   const steps = new Steps(limit)
-  const recorder = new Recorder(node, invert, steps, notify)
+  const recorder = new Recorder(node, { invert, onFailure }, steps, notify)
   const reverser = new Reverser(recorder)
 
   /**

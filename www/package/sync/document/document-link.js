@@ -20,7 +20,7 @@ import { DocumentLoad } from './document-load.js'
 
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { SharedOptions, SharedStatus } from '../../types/shared.js' */
-/** @import * as undoEntry from '../../types/undo.js' */
+/** @import * as undoEntry from '../../addons/undo/undo.js' */
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { UnsavedWork } from '../merge/unsaved-work.js' */
@@ -91,6 +91,11 @@ export class DocumentLink {
   #performs = 0
   /** @type {{ call: Call, latest: unknown, error: unknown } | undefined} */
   #lastFailure
+  /**
+   * The last change that has failed with each error, because `undo()` rejects without its change.
+   * @type {WeakMap<object, any>}
+   */
+  #failed = new WeakMap()
   #converter
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
@@ -145,7 +150,12 @@ export class DocumentLink {
     )
     this.#readDefinition()
     /** @type {StoreOptions['undo']} */
-    const undo = (node) => createUndo(node, { ...document.options.undo, invert: invertSync })
+    const undo = (node) =>
+      createUndo(node, {
+        ...document.options.undo,
+        invert: invertSync,
+        onFailure: (error, [, args]) => this.#failed.set(Object(error), args?.[0]),
+      })
     const { view, ...options } = nodeOptionsOf(document.options)
     /** @type {StoreOptions['view']} */
     const viewOfRoom = view && ((_, ...rest) => view(this.committed(), ...rest))
@@ -253,7 +263,10 @@ export class DocumentLink {
     if (this.#connection.isHeld) return
     const reversing = this.#connection.undo?.[direction]()
     this.refresh()
-    await reversing?.catch((error) => this.#reject({ type: direction }, error))
+    await reversing?.catch((error) => {
+      const edits = this.#failed.get(error)?.edits
+      this.#reject({ type: direction, label: UNDO, edits }, error)
+    })
   }
 
   gesture() {
@@ -333,15 +346,14 @@ export class DocumentLink {
    * The fields of `onRejected`'s second argument that hand the user's work back.
    * @type {(change: Action, error: any) => Partial<Record<Handback, Dropped[]>>}
    */
-  #handBack({ label, edits, dropped, estimated }, error) {
+  #handBack({ label, edits = [], dropped, estimated }, error) {
     const unsaved = /** @type {UnsavedWork} */ (this.#connection.unsaved)
     /** @param {Dropped} entry */
     const withRealIds = (entry) => ({ ...unsaved.complete(entry), value: entry.value })
     if (dropped || estimated) return { dropped, estimated: estimated?.map(withRealIds) }
-    // A failed undo leaves all that the user has written in place.
-    if (!edits || label === UNDO) return {}
-    const isLost = withApplied(error).applied === 'no'
-    return { [isLost ? 'dropped' : 'unconfirmed']: unsaved.ofFailure(edits) }
+    const entries = label === UNDO ? unsaved.ofUndo(edits) : unsaved.ofFailure(edits)
+    if (entries.length === 0) return {}
+    return withApplied(error).applied === 'no' ? { dropped: entries } : { unconfirmed: entries }
   }
 
   /** @type {(change: Action, error: any) => void} */

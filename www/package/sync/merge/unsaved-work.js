@@ -6,6 +6,7 @@ import { Cell } from './cell.js'
 import { describe, sourceOf } from './conflicts.js'
 import { isHidden, nameOf, readable } from './identity.js'
 import { splitRuns } from './runs.js'
+import { insertedBy } from './text-edits.js'
 
 /** @import { Dispatch, Dropped } from '../data/change.js' */
 /** @import { Id } from '../data/scope.js' */
@@ -133,6 +134,16 @@ export class UnsavedWork {
       const whole = (isDifference && this.#longValues.find(edit.path)?.latest) || edit
       return this.complete({ ...describe(whole), source: sourceOf(edit) })
     })
+  }
+
+  /**
+   * The characters and items that a failed undo would have brought back.
+   * @param {PackedEdit[]} edits
+   */
+  ofUndo(edits) {
+    return this.ofFailure(
+      edits.filter((it) => it.op === 'add' || (it.op === 'text' && insertedBy(it))),
+    )
   }
 
   /**
