@@ -157,17 +157,22 @@ it('loading.md shows a message without the engine, and on plain HTTP', async (t)
 })
 
 it('rooms.md shows an outage, a denial and a deleted room', async (t) => {
-  let role
+  let [sub, role] = ['ann']
   const main = `${rendering(await code('rooms', '// Connection.jsx'), '<Connection />')}
     board.loaded().then((node) => { ${await code('rooms', 'UNAUTHORIZED')} })`
   const { open, connection, server } = await setUp(
     t,
     { './board.js': await code('rooms', '// board.js'), main },
-    { authorize: () => ({ sub: 'ann', role }) },
+    { authorize: () => ({ sub, role }) },
   )
   const page = await open()
-  await shows(page, 'Log in')
+  await shows(page, 'You cannot open this board')
   assert.equal(await alerted(page), 'You cannot join this room')
+  sub = undefined
+  await page.route('**/login.html', (route) => route.fulfill({ status: 204 }))
+  await page.evaluate('board.node.reconnect()')
+  await shows(page, 'Log in')
+  sub = 'ann'
   role = 'write'
   await page.evaluate('board.node.reconnect()')
   await shows(page, 'Online')

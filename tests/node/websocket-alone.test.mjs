@@ -488,6 +488,32 @@ describe('a room whose tokens come from a function', () => {
     )
   })
 
+  it('counts a minute without an answer as an outage, and asks again', async () => {
+    let asked = 0
+    const own = await enter(() => (asked++ === 1 ? new Promise(() => {}) : 'a.b.c'))
+    sockets[0].open().say('{"max":1000000,"access":"write"}').fall()
+    await pass(65_000)
+    assert.deepEqual(
+      [asked, sockets.length, own.access, own.reports.map(([code]) => code)],
+      [3, 2, 'write', ['RELAY']],
+    )
+    assert.match(own.reports[0][1], /the request for a token timed out/)
+  })
+
+  it('keeps the role after a revocation, until a token from a later second is refused', async () => {
+    const own = await enter(() => 'a.b.c')
+    sockets[0].open().say('{"max":1000000,"access":"write"}').fall(4401, 'revoked')
+    const revokedAt = now
+    const seen = new Set()
+    while (own.access) {
+      const count = sockets.length
+      while (sockets.length === count) await pass(10)
+      sockets.at(-1).open().fall(4401, 'revoked')
+      seen.add(`${sockets.at(-1).since - revokedAt < 1_000 ? 'same' : 'later'} ${own.access}`)
+    }
+    assert.deepEqual([...seen], ['same write', 'later null'])
+  })
+
   it('takes nothing else for a token, says so once, and asks again after pauses that grow to minutes', async () => {
     const answers = [
       '<!doctype html><title>502',

@@ -12,7 +12,7 @@ import { Tickets } from './tickets.js'
 
 /** @import { browser } from '../browser/platform.js' */
 /** @import { Tabs } from '../browser/tabs.js' */
-/** @import { Admission, Channel, CreateChannel, Platform, Report } from '../common/channel.js' */
+/** @import { Admission, Channel, CreateChannel, Denial, Platform, Report } from '../common/channel.js' */
 /** @import { Runner } from '../common/finishing.js' */
 /** @import { AppOptions, PlainOptions } from '../common/options.js' */
 /** @import { RoomCopy } from '../storage/copy.js' */
@@ -162,6 +162,11 @@ export class Context {
    * @type {Admission | null | undefined}
    */
   admission
+  /**
+   * The reason for that refusal, if it is known.
+   * @type {Denial | undefined}
+   */
+  denial
   /** @type {Set<() => void>} */
   onAdmission = new Set()
   /** @type {Set<(action: any) => void>} */

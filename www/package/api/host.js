@@ -107,6 +107,11 @@ export class NodeHost {
     return this.#context.admission
   }
 
+  /** The reason for that refusal, if it is known. */
+  get denial() {
+    return this.#context.denial
+  }
+
   /**
    * Returns a function that removes the listener.
    * @param {() => void} listener

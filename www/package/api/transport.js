@@ -76,8 +76,9 @@ export const createTransport = (context, options, isRoom, isDeferred) => {
         context.access = access
         emitStatus(context)
       },
-      admitted(admission) {
+      admitted(admission, denial) {
         context.admission = admission
+        context.denial = denial
         for (const listener of [...context.onAdmission]) listener()
       },
       app: () => ({ node: context.node, view: context.machine.privateView }),

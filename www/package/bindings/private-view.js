@@ -121,7 +121,8 @@ class PrivateView {
 
   #hasEnded() {
     const { admission, node } = this.#host
-    if (admission === null || ['closed', 'refused'].includes(node.status().phase)) return true
+    if (admission === null || admission?.isRevoked) return true
+    if (['closed', 'refused'].includes(node.status().phase)) return true
     return (admission?.login ?? this.#login) !== loginStamp()
   }
 

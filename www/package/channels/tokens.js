@@ -1,10 +1,21 @@
 // The tokens with which a guest enters its room. The user gives one, or a function that asks a
 // server for it. Such a function is never given up: a login server that is down for a while must
 // not cost anybody their work.
+import { OUTAGES } from '../common/address.js'
 import { describe } from '../common/options.js'
 
 /** After so long without an answer the function is asked again, in ms. */
 const LONGEST_ANSWER = 60_000
+
+/**
+ * Whether a token function has failed because of the network, which says nothing about the user.
+ * `fetch` throws a TypeError, or one of these names when its signal gives up.
+ * @param {any} error
+ */
+export const isNetworkFailure = (error) =>
+  error instanceof TypeError ||
+  ['TimeoutError', 'AbortError'].includes(error.name) ||
+  OUTAGES.includes(error.status)
 
 export class Tokens {
   #own
@@ -25,13 +36,14 @@ export class Tokens {
   }
 
   /**
-   * Asks for a token. Rejects if what comes is none.
+   * Asks for a token. Rejects if what comes is none, and with `isOutage` if nothing comes.
    * @returns {Promise<string | undefined>}
    */
   async next() {
     const late = new Promise((_, reject) => {
+      const error = new Error('the request for a token timed out after a minute')
       this.#late = setTimeout(
-        () => reject(new Error('it timed out after a minute')),
+        () => reject(Object.assign(error, { isOutage: true })),
         LONGEST_ANSWER,
       )
     })

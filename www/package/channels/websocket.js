@@ -8,11 +8,11 @@ import { loginStamp, subjectOf } from '../common/login.js'
 import { httpUrl, parseJson } from '../common/relay-http.js'
 import { RelayClock } from './clock.js'
 import { Framing } from './framing.js'
-import { Tokens } from './tokens.js'
+import { Tokens, isNetworkFailure } from './tokens.js'
 
 /** @import { Status } from '../types/index.js' */
 /**
- * @import { Channel, Gate, Greeting, Platform, Receive, Relation, Report }
+ * @import { Channel, Denial, Gate, Greeting, Platform, Receive, Relation, Report }
  *   from '../common/channel.js'
  */
 
@@ -23,6 +23,8 @@ const REPLACED = 4409
  * node has seen it.
  */
 const [DELETED, RECREATED] = [4404, 4405]
+/** The close code for a token that is invalid, or has been revoked. */
+const INVALID = 4401
 /** The close code for a token that has expired. */
 const EXPIRED = 4419
 /** The close code for a message that the relay cannot read. */
@@ -44,6 +46,16 @@ const SILENT = [1000, 1001, 1005, 1006, 1012]
 const MAX_BUFFERED = 8 << 20
 /** How long a server has to say why it lets nobody in, in ms. */
 const LONGEST_ANSWER = 5_000
+/**
+ * A new token may still count as revoked for this long after a revocation, in ms, because many JWT
+ * libraries round `iat` down to seconds.
+ */
+const IAT_PRECISION = 1_000
+/**
+ * What the status of a token request, or the relay's close code, says about the user.
+ * @type {Record<number, Denial>}
+ */
+const DENIALS = { 401: 'login', 403: 'forbidden', 4401: 'login', 4403: 'forbidden', 4419: 'login' }
 
 /**
  * Puts a frame into the relay's envelope: one byte for the length of the receiver's id (0 for
@@ -128,6 +140,8 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   let pass = typeof token === 'string' ? token : undefined
   /** The login during which that token was requested. */
   let login = loginStamp()
+  /** When that token was requested, and when the relay last revoked the token of a connection. */
+  let [requestedAt, revokedAt] = [0, -Infinity]
   /** The relay has greeted the current socket. It repeats that in answer to each heartbeat. */
   let isAdmitted = false
   /** The relay has refused a token, and accepted none since. */
@@ -206,6 +220,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
   const act = {
     getToken() {
       const requestedIn = loginStamp()
+      requestedAt = performance.now()
       tokens
         .next()
         .then((next) => {
@@ -227,11 +242,10 @@ export const websocket = (options, platform, report, isRoom, relation) => {
               relation.lost()
               return tell('ended', 'lost')
             }
-            withoutToken(
-              'UNAUTHORIZED',
-              `\`channel.token\` did not provide a token: ${error?.message ?? error}`,
-              error ?? new Error('it was rejected without a reason'),
-            )
+            const cause = error ?? new Error('it was rejected without a reason')
+            const message = `\`channel.token\` did not provide a token: ${error?.message ?? error}`
+            if (!isNetworkFailure(cause)) deny(cause.status)
+            withoutToken('UNAUTHORIZED', message, cause)
             tell('got_token', false)
           },
         )
@@ -270,6 +284,25 @@ export const websocket = (options, platform, report, isRoom, relation) => {
     },
   }
 
+  /** @param {number} status The status of the token request, or the relay's close code. */
+  const deny = (status) => {
+    relation.admitted(null, DENIALS[status])
+    relation.access(null)
+  }
+
+  /**
+   * Denies the user, unless the next token may be accepted. A revocation is also how a server
+   * changes a role, so only the answer to a later request says whether the user has lost access.
+   * @param {number} code
+   */
+  const handleRefusal = (code) => {
+    const mayBeRevoked = code === INVALID && tokens.canChange
+    if (mayBeRevoked && isAdmitted) {
+      revokedAt = performance.now()
+      relation.admitted({ token: pass, login, isRevoked: true })
+    } else if (!mayBeRevoked || requestedAt >= revokedAt + IAT_PRECISION) deny(code)
+  }
+
   /**
    * @param {string} code
    * @param {string} message
@@ -277,8 +310,6 @@ export const websocket = (options, platform, report, isRoom, relation) => {
    */
   const withoutToken = (code, message, cause) => {
     reason = message
-    // That is how `fetch` fails during an outage.
-    if (!(cause instanceof TypeError)) relation.admitted(null)
     const problem = cause === undefined ? 'refused' : `failed ${cause.status}`
     if (problem === tokenProblem) return
     tokenProblem = problem
@@ -439,7 +470,7 @@ export const websocket = (options, platform, report, isRoom, relation) => {
       // A single expired token is routine: the function is simply asked for the next one.
       const isRoutine = code === EXPIRED && tokens.canChange && !wasRefused
       wasRefused = true
-      if (!isRoutine) relation.access(null)
+      if (!isRoutine) handleRefusal(code)
       // A token function that returns nothing may only be waiting for its server.
       if (code !== EXPIRED && (pass || !tokens.canChange)) relation.refused()
       if (!tokens.canChange) {

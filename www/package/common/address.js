@@ -9,7 +9,7 @@ import { TOKEN_HEADER } from './relay-http.js'
 /** The query parameter that names a made-up user in development. */
 const DEV_USER = 'conflux-user'
 /** What a proxy answers while the server behind it restarts. */
-const OUTAGES = [502, 503, 504]
+export const OUTAGES = [502, 503, 504]
 /**
  * For responses of the app's own code.
  * @type {Record<number, string>}
@@ -62,11 +62,13 @@ const fetchToken = async (route, { room, headers }) => {
   const url = `${route}${route.includes('?') ? '&' : '?'}${query}`
   const sent = await (typeof headers === 'function' ? headers() : headers)
   const request = new Request(url, { method: 'POST', credentials: 'include', headers: sent })
-  const response = await fetch(request).catch((cause) => {
+  /** @type {(cause: unknown) => never} */
+  const outage = (cause) => {
     throw Object.assign(new Error(`${route} cannot be reached`, { cause }), { isOutage: true })
-  })
+  }
+  const response = await fetch(request).catch(outage)
   const { ok, status } = response
-  const text = await response.text()
+  const text = await response.text().catch(outage)
   if (ok) return { text, hasOwnHeader: response.headers.has(TOKEN_HEADER) }
   const why = /^conflux: (.*)/.exec(text)?.[1] ?? HINTS[status] ?? "see the server's log"
   const error = new Error(`${route} responded with ${status}: ${why}`)

@@ -3,6 +3,7 @@ import { fail } from './errors.js'
 
 /** @import { Answer } from '../bindings/request-view.js' */
 /** @import { Options, Sealer, Status } from '../types/index.js' */
+/** @import { SharedStatus } from '../types/shared.js' */
 
 /** @typedef {(frame: Uint8Array) => void} Receive */
 /**
@@ -64,7 +65,9 @@ import { fail } from './errors.js'
  * @property {string} [token]
  * @property {Record<string, unknown>} [claims]
  * @property {() => Promise<Answer>} [view]
+ * @property {boolean} [isRevoked] The relay has revoked the token, and the node is getting another.
  */
+/** @typedef {NonNullable<SharedStatus['denial']>} Denial */
 
 /**
  * Lets an add-on keep a room's node without a connection. It sets `isOpen`, and calls `onChange`.
@@ -83,8 +86,8 @@ export const GATE = Symbol.for('conflux.gate')
  * @property {(max: number) => void} limit The relay takes messages of so many bytes at most.
  * @property {(role: Status['access']) => void} access The room has granted this role, or refused
  *   the token.
- * @property {(admission: Admission | null) => void} admitted A connection has been let in, or has
- *   renewed its token. `null` if there is no valid token.
+ * @property {(admission: Admission | null, denial?: Denial) => void} admitted A connection has been
+ *   let in, or its token has changed. `null` if the user is denied, with the reason if it is known.
  * @property {() => { node: any, view: Options<any, any>['view'] }} app For a memory room's judge.
  * @property {() => void} outdated The relay does not speak this node's version of Conflux.
  * @property {() => string | undefined} secret The secret for the next connection, if the node has

@@ -193,6 +193,11 @@ export interface SharedStatus {
   readonly user: string | null
   /** What the user may do. `null` until the server has answered. While `denied`, edits stay pending. */
   readonly access: 'read' | 'write' | 'denied' | null
+  /**
+   * Present only while `access` is `denied`. With `login`, the user must log in, and with
+   * `forbidden`, they have no access to this room. `null` if the server has failed without saying.
+   */
+  readonly denial?: 'login' | 'forbidden' | null
   /** The document has a newer `version`, so this page gets no more changes: ask the user to reload. */
   readonly outdated: boolean
   /** Why the engine could not load, or its node has stopped. */

@@ -57,12 +57,6 @@ const nodeOptionsOf = (given) => {
 const LONG_HOLD = 30_000
 
 /**
- * The error codes with which a node stops when the room refuses its token and it cannot get
- * another.
- */
-const DENIALS = ['UNAUTHORIZED', 'FORBIDDEN']
-
-/**
  * The values that identify the user, but are not part of the document's key in create-shared.js:
  * the functions `token` and `headers`, and the current login.
  * @param {SharedOptions<any>} options
@@ -289,15 +283,16 @@ export class DocumentLink {
   /** @returns {Partial<SharedStatus>} */
   status() {
     const { connected, pending, access } = progressOf(this.node)
-    const isDenied = this.host?.admission === null || DENIALS.includes(this.#error?.code ?? '')
+    const isDenied = this.host?.admission === null
     const granted = access === 'judge' || !this.node.room ? 'write' : access
     return {
       hasState: this.#connection.freshness !== 'early',
       connected,
       pending,
       ...this.#connection.undo?.status(),
-      user: isDenied ? null : userOf(this.node),
-      access: isDenied ? 'denied' : granted,
+      ...(isDenied
+        ? { user: null, access: 'denied', denial: this.host?.denial ?? null }
+        : { user: userOf(this.node), access: granted }),
       outdated: this.#isOutdated,
       error: this.#error,
     }
