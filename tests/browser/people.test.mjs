@@ -1,8 +1,10 @@
 // Cursors and avatars in plain HTML with a plain node, under a Content Security Policy.
 import assert from 'node:assert/strict'
 import { after, it } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { packageDir, snippets } from '../node/support.mjs'
 import { listening } from '../relay/app-server.mjs'
+import { startConnection } from './connection.mjs'
 import { serve } from './static.mjs'
 import { launch, openContext, openPage } from './support.mjs'
 
@@ -257,4 +259,51 @@ it('two users with one name have two avatars, and a user with two tabs has one',
   assert.equal(new Set(avatars).size, 2)
   assert.ok(avatars.every((it) => it.startsWith('Alex: ')))
   assert.ok(await other.isHidden('[part~=own] img'), 'a missing picture leaves the initials')
+})
+
+it('avatars stay during a short reconnect, and leave after a longer outage', async (t) => {
+  const { site } = await listening(t, {
+    allowOrigins: [origin],
+    authorize: ({ headers }) => ({ sub: headers.user, name: headers.user, role: 'write' }),
+  })
+  const connection = await startConnection(t, site)
+  const pages = [
+    await open(await openContext(t, browser), `url=${connection.origin}/conflux&user=Ann`),
+    await open(await openContext(t, browser), `url=${site}/conflux&user=Bob`),
+  ]
+  const inBoth = (run) => Promise.all(pages.map(run))
+  const presenceHas = async (count) => {
+    for (const page of pages) {
+      while ((await page.evaluate('node.presence.all().length')) !== count) await sleep(10)
+      await page.evaluate('new Promise(requestAnimationFrame)')
+    }
+  }
+  await inBoth((page) => page.waitForSelector('[part=avatar]:is([title=Ann], [title=Bob])'))
+  const others = await inBoth((page) => page.$('[part=avatar]'))
+  const areShown = () => Promise.all(others.map((it) => it.evaluate((it) => it.isConnected)))
+  // The test decides when the timers of the avatars fire, so that a slow machine cannot fail it.
+  await inBoth((page) =>
+    page.evaluate(() => {
+      const { setTimeout, clearTimeout } = globalThis
+      const timers = (globalThis.timers = new Set())
+      globalThis.setTimeout = (run, ms, ...args) =>
+        ms === 3500 ? timers.add(run) && run : setTimeout(run, ms, ...args)
+      globalThis.clearTimeout = (timer) => timers.delete(timer) || clearTimeout(timer)
+    }),
+  )
+  const passTime = () => inBoth((page) => page.evaluate('timers.forEach((run) => run())'))
+
+  connection.set('down')
+  await presenceHas(1)
+  assert.deepEqual(await areShown(), [true, true])
+  connection.set('up')
+  await presenceHas(2)
+  await passTime()
+  await presenceHas(2)
+  assert.deepEqual(await areShown(), [true, true])
+
+  connection.set('down')
+  await presenceHas(1)
+  await passTime()
+  await inBoth((page) => avatarsIn(page, 1))
 })

@@ -2,7 +2,11 @@
 import { PresenceLayer, createPart, personOf, setText } from './people.js'
 
 /** @import * as api from '../../types/shared.js' */
+/** @import { Present } from '../../types/index.js' */
 /** @import { Person } from './people.js' */
+
+/** An avatar stays for this many ms after its page has left: enough for a reconnect of three seconds. */
+const LINGER = 3500
 
 const STYLE = `
   :host {
@@ -49,9 +53,54 @@ const drawAvatar = (avatar, { name, color, picture }, isOwn) => {
   else image.removeAttribute('src')
 }
 
+/** Remembers the other pages that have just left, because they may only be reconnecting. */
+class RecentPages {
+  /**
+   * By the page's id, because the key of its person changes when the relay has verified it.
+   * @type {Map<string, { present: Present, timer?: ReturnType<typeof setTimeout> }>}
+   */
+  #pages = new Map()
+  /** @type {unknown} */ #node
+  #onExpiry
+
+  /** @param {() => void} onExpiry */
+  constructor(onExpiry) {
+    this.#onExpiry = onExpiry
+  }
+
+  /**
+   * Returns the pages that have just left this node's room, followed by `everybody`.
+   * @type {(node: unknown, everybody: readonly Present[]) => Present[]}
+   */
+  update(node, everybody) {
+    if (node !== this.#node) this.clear()
+    this.#node = node
+    for (const present of everybody.filter(({ isOwn }) => !isOwn)) {
+      clearTimeout(this.#pages.get(present.id)?.timer)
+      this.#pages.set(present.id, { present })
+    }
+    const current = new Set(everybody)
+    const left = [...this.#pages.values()].filter(({ present }) => !current.has(present))
+    for (const page of left)
+      page.timer ??= setTimeout(() => {
+        this.#pages.delete(page.present.id)
+        this.#onExpiry()
+      }, LINGER)
+    return [...left.map(({ present }) => present), ...everybody]
+  }
+
+  clear() {
+    for (const { timer } of this.#pages.values()) clearTimeout(timer)
+    this.#pages.clear()
+  }
+}
+
 /** @type {typeof api.avatars} */
 export const avatars = (element, options) => {
-  const layer = new PresenceLayer('avatars', element, STYLE, (everybody) => {
+  const recent = new RecentPages(() => layer.redraw())
+  /** @type {PresenceLayer} */
+  const layer = new PresenceLayer('avatars', element, STYLE, (present) => {
+    const everybody = recent.update(layer.node, present)
     const people = new Map(everybody.map(personOf).map((person) => [person.key, person]))
     const [own] = everybody.filter(({ isOwn }) => isOwn).map(personOf)
     const items = layer.itemsFor([...people.keys()], createAvatar)
@@ -59,5 +108,11 @@ export const avatars = (element, options) => {
       drawAvatar(items[i], person, person.key === own?.key)
   })
   layer.follow(options)
-  return { update: (next) => layer.follow(next), destroy: () => layer.destroy() }
+  return {
+    update: (next) => layer.follow(next),
+    destroy() {
+      recent.clear()
+      layer.destroy()
+    },
+  }
 }
