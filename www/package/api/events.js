@@ -116,6 +116,7 @@ export const emitStatus = (context) => {
  */
 export const emitPending = (context) => {
   const { listeners } = context
+  context.host.onUnsaved?.()
   if (listeners.pending.size === 0 && (context.shownPending === 0 || listeners.status.size === 0))
     return
   const pending = context.pending()

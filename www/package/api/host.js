@@ -31,6 +31,11 @@ export class NodeHost {
    * @type {Uploads | undefined}
    */
   uploads
+  /**
+   * Called whenever `unsaved` may have changed. The `pending` event misses some of those changes.
+   * @type {(() => void) | undefined}
+   */
+  onUnsaved
 
   /** @param {Context} context */
   constructor(context) {
@@ -63,6 +68,19 @@ export class NodeHost {
       connected: context.core.connected(),
       access: context.access,
     }
+  }
+
+  /**
+   * The number of performs that `settled()` waits for. The core's `pending` also counts reads, and
+   * cancelled or timed-out performs until the judge has skipped them.
+   */
+  get unsettled() {
+    return this.#context.tickets.performs.size
+  }
+
+  /** Those performs, and the uploads. */
+  get unsaved() {
+    return this.unsettled + (this.uploads?.size ?? 0)
   }
 
   /** Why the node is stopping, which the status does not say. */

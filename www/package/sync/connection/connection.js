@@ -265,6 +265,11 @@ export class Connection {
     return this.#held !== undefined
   }
 
+  /** Whether the running handler has changes that `flush` has not sent yet. */
+  get hasUnsent() {
+    return this.#paths.hasUnsent
+  }
+
   get reporting() {
     return this.#paths.reporting
   }

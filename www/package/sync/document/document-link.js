@@ -93,6 +93,8 @@ export class DocumentLink {
   #converter
   /** @type {SharedStatus['error']} */ #error = null
   #isOutdated = false
+  /** `pending` in the last result of `status`. */
+  #shownPending = 0
   /**
    * The last result of `committed`, and the inputs that it was computed from.
    * @type {{ stored: unknown, initial: Slices, state: Slices } | undefined}
@@ -170,7 +172,8 @@ export class DocumentLink {
       if (phase === 'refused' && !this.#error) this.node.read().catch(stop)
       notify()
     })
-    this.node.on('pending', notify)
+    if (this.host) this.host.onUnsaved = this.#updatePending
+    else this.node.on('pending', notify)
     this.node.on('outdated', () => {
       this.#isOutdated = true
       notify()
@@ -187,6 +190,8 @@ export class DocumentLink {
   /** @type {(before: Slices, after: Slices) => void} */
   edit(before, after) {
     this.#connection.edit({ doc: before }, { doc: after }, 'set')
+    // The edits may turn out to need no change.
+    queueMicrotask(this.#updatePending)
     this.checks?.edit(before, after)
   }
 
@@ -230,11 +235,22 @@ export class DocumentLink {
   }
 
   async settled() {
-    await this.node.settled()
-    await this.#connection.reporting
-    // A conflict is reported after its commit, and may make the page send a value again.
-    await new Promise((resolve) => afterOthers(() => resolve(undefined)))
-    await this.node.settled()
+    do {
+      await this.node.settled()
+      await this.#connection.reporting
+      // A conflict is reported after its commit, and may make the page send a value again.
+      await new Promise((resolve) => afterOthers(() => resolve(undefined)))
+    } while (this.host?.unsettled)
+  }
+
+  /** The edits of the running handler may be folded into a pending change, so they add none. */
+  get #pending() {
+    const unsaved = this.host?.unsaved ?? this.node.status().pending
+    return unsaved || Number(this.#connection.hasUnsent)
+  }
+
+  #updatePending = () => {
+    if (this.#pending !== this.#shownPending) this.#document.notify()
   }
 
   updateDefaults() {
@@ -282,13 +298,13 @@ export class DocumentLink {
 
   /** @returns {Partial<SharedStatus>} */
   status() {
-    const { connected, pending, access } = progressOf(this.node)
+    const { connected, access } = progressOf(this.node)
     const isDenied = this.host?.admission === null
     const granted = access === 'judge' || !this.node.room ? 'write' : access
     return {
       hasState: this.#connection.freshness !== 'early',
       connected,
-      pending,
+      pending: (this.#shownPending = this.#pending),
       ...this.#connection.undo?.status(),
       ...(isDenied
         ? { user: null, access: 'denied', denial: this.host?.denial ?? null }
