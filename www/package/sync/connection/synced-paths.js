@@ -15,7 +15,7 @@ import { FirstValues } from './first-values.js'
 import { Gesture, watchForDrags } from './gestures.js'
 import { reconcile } from './reconcile.js'
 
-/** @import { Dispatch, Dropped, Link, Writer, Written } from '../data/change.js' */
+/** @import { Dispatch, Dropped, Fits, Link, Writer, Written } from '../data/change.js' */
 /** @import { Part } from '../data/parts.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model } from '../node/node-options.js' */
@@ -212,7 +212,10 @@ export class SyncedPaths {
   #writeTogether(dispatches) {
     const states = dispatches.map(({ after }) => after)
     const all = { ...dispatches[0], after: states[states.length - 1], between: states.slice(0, -1) }
-    return this.write(all, dispatches.length > 1)
+    // A character has up to three bytes.
+    /** @type {Fits} */
+    const fits = (edits) => JSON.stringify(edits).length <= this.#page.status().maxBytes / 3
+    return this.write(all, dispatches.length > 1 ? fits : undefined)
   }
 
   /** @param {Dispatch[]} dispatches */
@@ -228,13 +231,13 @@ export class SyncedPaths {
   }
 
   /**
-   * Sends one change, and returns a promise that settles with it. With `isLimited`, a change that
-   * is too large is not sent, and the result is `undefined`.
+   * Sends one change, and returns a promise that settles with it. A change that `fits` refuses
+   * is not sent, and the result is `undefined`.
    * @param {Dispatch} dispatch
-   * @param {boolean} [isLimited]
+   * @param {Fits} [fits]
    * @returns {Promise<unknown> | undefined}
    */
-  write(dispatch, isLimited) {
+  write(dispatch, fits) {
     const { before, label } = dispatch
     const parts = this.#partsOf(dispatch)
     const unwritten = parts.filter(({ name }) => !this.first.isWritten(name))
@@ -246,8 +249,7 @@ export class SyncedPaths {
         ...status,
         unwritten: unwritten.map(({ name }) => name),
         isGesture: this.#gesture !== undefined,
-        // A character has up to three bytes.
-        ...(isLimited && { maxLength: maxBytes / 3 }),
+        fits,
       })
     } catch (error) {
       const dropped = this.writer.unsaved?.ofUnwritten(dispatch)

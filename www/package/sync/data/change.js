@@ -20,11 +20,12 @@
  * @property {Slices} [prediction] The provisional state, while it has the result of a pending
  *   method, whose new items may get other keys when it commits.
  */
-/** @typedef {Link & { unwritten: string[], isGesture: boolean, maxLength?: number }} WriteOptions */
+/** @typedef {Link & { unwritten: string[], isGesture: boolean, fits?: Fits }} WriteOptions */
+/** @typedef {(edits: unknown[]) => boolean} Fits Whether edits are small enough for one change. */
 /**
  * @typedef {object} Writer Creates changes in one of the two formats.
  * @property {(parts: Part[], dispatch: Dispatch, options: WriteOptions) => Written | undefined} write
- *   Returns nothing if the JSON exceeds `maxLength`. May throw.
+ *   Returns nothing if `fits` refuses the edits. May throw.
  * @property {(state: Slices, shown: Slices) => void} [show] Tells the writer that the store now
  *   shows this state of the node.
  * @property {(state: Slices, part: Part) => Map<unknown, unknown>} [counterparts] See reconcile.js.

@@ -217,7 +217,7 @@ export class MergeWriter {
   }
 
   /** @type {Writer['write']} */
-  write(parts, { before, after, between }, { unwritten, maxLength, isGesture, ...link }) {
+  write(parts, { before, after, between }, { unwritten, fits, isGesture, ...link }) {
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     /** @type {(edits: Edit[], draft: Draft, describe: Describe) => Edit[]} */
@@ -225,7 +225,7 @@ export class MergeWriter {
       hasTexts(this.#rules) ? withTextEdits(edits, draft, link, describe) : edits
     const compared = this.#compare(parts, before, after, between)
     const edits = merging(compared, this.#draft, newEdit(this.input))
-    if (maxLength && JSON.stringify(joinRuns(edits)).length > maxLength) return undefined
+    if (fits && !fits(joinRuns(edits))) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]
     if (edits.length === 0) return { names: [], fields: {} }
 
