@@ -288,6 +288,47 @@ describe("the guide's load", async () => {
     assert.equal(await notes(), 'abc')
   })
 
+  it('resumes a large load in the next page, without the parts that are committed', async (t) => {
+    const { server, open, visit } = await setUp(t)
+    const first = await open({ room: 'r' })
+    await first.evaluate(async () => {
+      await board.ready()
+      const notes = Array.from({ length: 600 }, (_, id) => ({ id, text: 'x'.repeat(5000) }))
+      const node = board.node
+      node.on('commit', () => node.simulate({ isolated: true }))
+      board.load({ notes }).catch(() => {})
+    })
+    await eventually(first, () => board.getState().notes.length > 0 && board.status().pending > 0)
+    // Wait until storage has the progress.
+    await eventually(first, async () => {
+      const opening = indexedDB.open('conflux:stores')
+      await new Promise((resolve) => (opening.onsuccess = resolve))
+      const [name] = opening.result.objectStoreNames
+      const reading = opening.result.transaction(name).objectStore(name).getAll()
+      await new Promise((resolve) => (reading.onsuccess = resolve))
+      opening.result.close()
+      return reading.result.some(({ copies }) => copies?.some(({ sent }) => sent?.notes))
+    })
+    await closePage(first)
+
+    const second = await visit()
+    const committed = await second.evaluate(async () => {
+      let onUnshared
+      const offer = new Promise((resolve) => (onUnshared = resolve))
+      const board = globalThis.createShared({ room: 'r', initial: { notes: [] }, onUnshared })
+      const { add } = await offer
+      const committed = board.getState().notes.length
+      board.set('notes', (notes) => notes.slice(1))
+      await add()
+      return committed
+    })
+    assert.ok(committed > 0 && committed < 600, `${committed}`)
+    assert.deepEqual(
+      (await server.read('r')).state.notes.map(({ id }) => id),
+      Array.from({ length: 599 }, (_, i) => i + 1),
+    )
+  })
+
   it('offers no key that is shared already, after a reload or in a tab that was open', async (t) => {
     const { open } = await setUp(t)
     const saved = { title: 'Mine', notes: [{ id: 'a' }] }

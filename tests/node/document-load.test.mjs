@@ -1,6 +1,6 @@
 // `load` takes over the data that a device has saved. tests/browser/document-sources.test.mjs reloads.
 import assert from 'node:assert/strict'
-import { it } from 'node:test'
+import { describe, it } from 'node:test'
 import { add, idsOf, openDocuments } from './documents.mjs'
 import { settle, warnings } from './stores.mjs'
 
@@ -121,4 +121,88 @@ it("an attached store's values stay defaults, and load shares them", async (t) =
   await settle(bob, ann)
   for (const store of stores)
     assert.deepEqual(store.getState(), { notes: cardsOf('ab'), volume: 5 })
+})
+
+describe('data that exceeds one change', () => {
+  const notesOf = (count, prefix = 'n', length = 1000) =>
+    Array.from({ length: count }, (_, i) => ({ id: prefix + i, text: 'ü'.repeat(length / 2) }))
+  const maxActionBytes = 20_000
+
+  it('is loaded at the default limit, and is no undo step', async (t) => {
+    const { ann, bob, offers } = await begin(t)
+    const data = { title: 'Mine', cards: notesOf(300, 'n', 5000), due: new Date(5) }
+    assert.equal(await ann.load(data), true)
+    await settle(bob)
+    assert.deepEqual([bob.get(), offers, ann.rejected, ann.status().canUndo], [data, [], [], false])
+  })
+
+  const texts = notesOf(60).map(({ id, text }) => id + text)
+  for (const [shape, cards, merge] of [
+    ['items without ids, some of them equal', texts.map((text) => ({ text: text.slice(2) }))],
+    ['strings', texts],
+    ['a positional list', texts.map((text) => text.slice(2)), { cards: { kind: 'positional' } }],
+    ['many tiny properties', Object.fromEntries(notesOf(3000).map(({ id }, i) => [id, i]))],
+    ['a few long properties', Object.fromEntries(notesOf(4, 'n', 15_000).map(Object.values))],
+    ['items near the limit', [...notesOf(5), ...notesOf(3, 'long', 18_000), ...notesOf(5, 'm')]],
+    ['lists in items', [...'ab'].map((id) => ({ list: notesOf(40, id), id, name: id }))],
+    ['items with another id', [{ list: notesOf(40), key: 1 }], { cards: 'key' }],
+  ])
+    it(`arrives unchanged as ${shape}`, async (t) => {
+      const initial = { cards: Array.isArray(cards) ? [] : {} }
+      const { ann, bob } = await begin(t, { initial, merge, maxActionBytes })
+      assert.equal(await ann.load({ cards }), true)
+      await settle(bob)
+      assert.deepEqual([JSON.stringify(bob.get().cards), ann.rejected], [JSON.stringify(cards), []])
+    })
+
+  it('has complete records in every part', async (t) => {
+    const isComplete = ({ name, open, done }) => Boolean(name && open && done)
+    const validate = (_change, _state, _performer, { cards }) => cards.every(isComplete)
+    const { ann } = await begin(t, { validate, maxActionBytes })
+    const cards = [{ id: 1, open: notesOf(30), done: notesOf(30, 'd'), name: 'Week 1' }]
+    assert.deepEqual([await ann.load({ cards }), ann.get().cards], [true, cards])
+  })
+
+  it('comes from one device, and add() brings that of the other', async (t) => {
+    const { ann, bob, offers } = await begin(t, { maxActionBytes })
+    const [first, second] = [notesOf(60, 'a'), notesOf(60, 'b')]
+    const results = await Promise.all([ann.load({ cards: first }), bob.load({ cards: second })])
+    await settle(ann, bob)
+    assert.deepEqual([results, bob.get().cards], [[true, false], first])
+    await offers[0].add()
+    await settle(ann)
+    assert.deepEqual([ann.get().cards, bob.rejected], [[...first, ...second], []])
+    assert.equal(await bob.load({}), true)
+  })
+
+  it('resumes after a refusal without what is committed, even if that was deleted', async (t) => {
+    let most = 30
+    const validate = (_change, _state, _performer, { cards }) => cards.length <= most
+    const { ann, bob, offers } = await begin(t, { validate, maxActionBytes })
+    const cards = notesOf(60)
+    assert.equal(await ann.load({ cards }), false)
+    await settle(bob)
+    bob.set('cards', (cards) => cards.slice(1))
+    await settle(bob, ann)
+    most = Infinity
+    const adding = offers[0].add()
+    await ann.settled()
+    assert.deepEqual([ann.getState().cards, ann.rejected.length], [cards.slice(1), 1])
+    await adding
+  })
+
+  for (const [what, cards] of [
+    ['a long string', [...notesOf(5), ...notesOf(1, 'long', 30_000)]],
+    ['a list of repeated strings', Array(60).fill(texts[0])],
+  ])
+    it(`names a key with ${what}, and shares the other keys`, async (t) => {
+      const { ann, offers } = await begin(t, { maxActionBytes })
+      assert.equal(await ann.load({ cards, title: 'Mine' }), false)
+      await assert.rejects(offers[0].add(), { code: 'TOO_LARGE', message: /^`cards` cannot/ })
+      const report = ['TOO_LARGE', [{ path: ['cards'], value: cards }]]
+      assert.deepEqual(
+        [ann.get().title, ann.get().cards, offers[0].data, ann.rejected],
+        ['Mine', [], { cards }, [report, report]],
+      )
+    })
 })

@@ -8,7 +8,7 @@
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
 import { finish, jobs, resume } from '../../common/finishing.js'
 import { hostOf, progressOf } from '../../common/host-of.js'
-import { CHANGE } from '../data/change.js'
+import { CHANGE, LOAD } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { withDefaults } from '../data/defaults.js'
 import { readParts } from '../data/parts.js'
@@ -28,7 +28,7 @@ import { UnsharedData } from './unshared.js'
 /** @import { AnyNode, Conflux } from '../../api/context.js' */
 /** @import { StoreNode } from '../../types/stores.js' */
 /** @import { Undo } from '../../types/undo.js' */
-/** @import { Dropped, Freshness } from '../data/change.js' */
+/** @import { Dropped, Fits, Freshness } from '../data/change.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Model, StoreOptions } from '../node/node-options.js' */
 /** @import { Folding } from './gestures.js' */
@@ -470,10 +470,12 @@ export class Connection {
   }
 
   /**
-   * Changes synced data directly in the node, and then updates the store with the result.
+   * Changes synced data directly in the node, and then updates the store with the result. Resolves
+   * with `false` if `fits` has refused the change.
    * @param {(shared: Slices) => [Slices, Dropped[]]} change
+   * @param {{ label?: string, fits?: Fits }} [options]
    */
-  async editShared(change) {
+  async editShared(change, { label = '@@conflux/add', fits } = {}) {
     this.flush()
     if (this.closed || !this.node) throw fail('CLOSED', 'the store is disconnected')
     const state = withDefaults(provisionalOf(this.node), this.model.defaults)
@@ -483,11 +485,12 @@ export class Connection {
     )
     this.#paths.writer.show?.(state, before)
     const [values, dropped] = change(before)
-    const label = '@@conflux/add'
-    const sending = this.#paths.write({ before, after: { ...before, ...values }, label })
+    const sending = this.#paths.write({ before, after: { ...before, ...values }, label }, fits)
     this.diverge()
+    if (!sending) return false
     await sending
     this.#paths.report({ type: CHANGE, label }, dropped)
+    return true
   }
 
   get #committed() {
@@ -511,7 +514,7 @@ export class Connection {
     const { node, undo, scheduler } = /** @type {Session} */ (this.#session)
     // A node on a server never gets a state, and a comparison would undo the action.
     if (this.#hasState) scheduler.pause()
-    const isUndoable = encoded.type === CHANGE && !encoded.isLoad
+    const isUndoable = encoded.type === CHANGE && encoded.label !== LOAD
     const performer = (isUndoable && undo) || /** @type {AnyNode} */ (node)
     const promise = performer.perform('dispatch', [encoded], {
       optimistic,

@@ -3,7 +3,7 @@
 import { TYPING } from '../../common/builtin.js'
 import { isDevelopment } from '../../common/development.js'
 import { fail } from '../../common/errors.js'
-import { CHANGE } from '../data/change.js'
+import { CHANGE, LOAD } from '../data/change.js'
 import { readParts } from '../data/parts.js'
 import { isEqual } from '../data/scope.js'
 import { META, getIn, isContainer } from '../data/values.js'
@@ -279,7 +279,7 @@ export class SyncedPaths {
    */
   #sendFirstValues(values) {
     const parts = this.#parts.filter(({ name }) => name in values)
-    const fields = { label: '@@conflux/load', isLoad: true }
+    const fields = { label: LOAD, isLoad: true }
     try {
       const changes = parts.map(({ name, scope }) => [name, replacement(values[name], scope)])
       this.#perform({

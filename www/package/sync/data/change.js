@@ -58,6 +58,8 @@
 export const CHANGE = '@@conflux/change'
 /** The label of a change that reverts another. */
 export const UNDO = '@@conflux/undo'
+/** The label of a change with data that a device has loaded. It cannot be undone. */
+export const LOAD = '@@conflux/load'
 
 /**
  * The size of a change, or a part of one, as it is sent.

@@ -4,10 +4,14 @@
 // still lacks after that stays in the browser as a "copy". `onUnshared` offers the copy on every
 // visit, until the app adds or discards it. Each value is imported only once, so that it cannot
 // bring back what users have deleted since.
+//
+// Data that fits into one change is sent as one. Otherwise each key is sent by itself, in parts
+// (large-values.js). The copy records the committed part of each key as `sent`.
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
+import { hostOf } from '../../common/host-of.js'
 import { StoreRecord } from '../connection/store-record.js'
 import { warnOfUnshared } from '../connection/unshared.js'
-import { CHANGE, inAppTerms } from '../data/change.js'
+import { CHANGE, LOAD, inAppTerms, jsonBytes } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
 import { enter, isEqual, toShared } from '../data/scope.js'
@@ -15,6 +19,7 @@ import { clone, own, pick } from '../data/values.js'
 import { fingerprint } from '../merge/identity.js'
 import { union } from '../merge/union.js'
 import { provisionalOf } from '../node/judge.js'
+import { sendNextPart } from './large-values.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Connection } from '../connection/connection.js' */
@@ -23,9 +28,15 @@ import { provisionalOf } from '../node/judge.js'
 /** @import { Slices } from '../data/values.js' */
 /** @import { SharedDocument } from './shared-document.js' */
 /** @typedef {Stored['copies'][number]} Copy */
+/**
+ * @typedef {(values: Slices) => Promise<boolean>} Send Sends one change. Resolves with `false` if
+ *   the values do not fit into one.
+ */
 
 /** How many loaded values are remembered, by their fingerprints. */
 const MAX_LOADS = 1000
+/** How much of the limit for a change its data may take. The rest is for its other fields. */
+const DATA_SHARE = 0.98
 
 export class DocumentLoad {
   #document
@@ -81,9 +92,11 @@ export class DocumentLoad {
 
   /** @type {(copy: Copy, next?: Copy) => Promise<void>} */
   #replace(copy, next) {
+    /** @param {Copy} other */
+    const isSame = (other) => isEqual(other.owner, copy.owner) && isEqual(other.values, copy.values)
     return this.#edit((stored) => ({
       ...stored,
-      copies: stored.copies.flatMap((other) => (isEqual(other, copy) ? (next ?? []) : other)),
+      copies: stored.copies.flatMap((other) => (isSame(other) ? (next ?? []) : other)),
     }))
   }
 
@@ -130,64 +143,155 @@ export class DocumentLoad {
   /**
    * Shares the values of a copy whose keys are unwritten, and offers the rest to `onUnshared`.
    * Resolves with whether it has offered anything.
-   * @param {Copy} copy
+   * @param {Copy} stored
    */
-  async #review(copy) {
-    const mine = copy.values.doc
-    const filled = await this.#fill(mine)
+  async #review(stored) {
+    const copy = { ...stored }
+    const [owner, mine] = [copy.owner, copy.values.doc]
+    await this.#fill(copy)
     await this.#node.settled()
-    if (this.#node.status().phase !== 'member') throw fail('CLOSED', 'the document is closed')
-    const [shared, defaults] = [this.#withDefaults(provisionalOf(this.#node)), this.#withDefaults()]
+    // A node that has sent an earlier page's changes reconnects, and is `forming` again meanwhile.
+    if (!['member', 'forming'].includes(this.#node.status().phase))
+      throw fail('CLOSED', 'the document is closed')
+    const [shared, base] = [this.#withDefaults(provisionalOf(this.#node)), this.#baseOf(copy)]
     /** @param {string} key */
     const isShared = (key) =>
-      filled.includes(key) ||
-      union(own(shared, key), mine[key], own(defaults, key), enter(this.#scope, key)).isContained
+      union(own(shared, key), mine[key], own(base, key), enter(this.#scope, key)).isContained
     const keys = Object.keys(mine).filter((key) => !isShared(key))
-    const values = pick(mine, keys)
+    if (keys.length === 0) return this.#replace(copy).then(() => false)
     // Remove the shared keys from the copy. Otherwise a later visit would offer the items that
     // users have deleted from them since.
-    const rest = keys.length > 0 ? { ...copy, values: { doc: values } } : undefined
+    const begun = Object.entries(copy.sent ?? {}).filter(([key]) => keys.includes(key))
+    const rest = { owner, values: { doc: pick(mine, keys) }, sent: Object.fromEntries(begun) }
     await this.#replace(copy, rest)
-    if (!rest) return false
 
-    /** @type {Parameters<Connection['editShared']>[0]} */
-    const combine = ({ doc }) => {
-      const { value, dropped } = union(pick(doc, keys), values, pick(defaults, keys), this.#scope)
-      return [{ doc: { ...doc, ...Object(value) } }, dropped]
-    }
     const discard = () => this.#replace(rest)
     call(this.#document.options.onUnshared ?? warnOfUnshared, {
-      data: this.#converter.fromJson({ doc: clone(values) }).doc,
-      add: () => this.#connection.editShared(combine).then(discard),
+      data: this.#converter.fromJson(clone(rest.values)).doc,
+      add: () => this.#add(rest, keys).then(discard),
       discard,
     })
     return true
   }
 
   /**
-   * Writes each value to its key if that key is unwritten, and resolves with the keys that it has
-   * written. The values are sent as a change's defaults, which the judge stores only where there is
-   * no value, so two devices cannot overwrite each other.
-   * @type {(values: Slices) => Promise<string[]>}
+   * What `union` must not add from a copy: the defaults, and what has been committed before.
+   * @param {Copy} copy
    */
-  async #fill(values) {
-    const { doc } = provisionalOf(this.#node)
-    const defaults = defaultsOf(values, ['doc']).filter(
-      ({ path }) => own(doc, path[1]) === undefined,
+  #baseOf({ sent }) {
+    return { ...this.#withDefaults(), ...sent }
+  }
+
+  get #limit() {
+    return Math.floor((hostOf(this.#node)?.maxBytes ?? Infinity) * DATA_SHARE)
+  }
+
+  /** @param {unknown} data */
+  #fits = (data) => jsonBytes(data) <= this.#limit
+
+  /**
+   * Records committed values. The next part does not wait for the write, or the page would show
+   * "Saved" meanwhile. If the write is lost, `union` still leaves out what the document has.
+   * @type {(copy: Copy, values: Slices) => void}
+   */
+  #noteSent(copy, values) {
+    copy.sent = { ...copy.sent, ...values }
+    this.#replace(copy, { ...copy })
+  }
+
+  /**
+   * Sends the next part of one key, or reports that the key is too large and throws.
+   * @type {(copy: Copy, key: string, send: Send) => Promise<void>}
+   */
+  async #sendNextPart(copy, key, send) {
+    if (!this.#record.isMine(copy)) throw fail('NOT_SENT', 'the user has changed during the import')
+    const value = copy.values.doc[key]
+    const root = { key, value, scope: enter(this.#scope, key) }
+    const error = await sendNextPart(root, own(copy.sent, key), this.#limit, (part) =>
+      send({ [key]: part }),
     )
-    if (defaults.length === 0 || this.#node.status().access === 'read') return []
+    if (!error) return
+    this.#document.reject(error, { dropped: [{ path: [key], value }] })
+    throw error
+  }
+
+  /**
+   * Adds what the document lacks of these keys. A key that fails does not stop the others.
+   * @type {(copy: Copy, keys: string[], label?: string) => Promise<void>}
+   */
+  async #add(copy, keys, label) {
+    const mine = copy.values.doc
+    /** @type {Send} */
+    const send = async (values) => {
+      const keys = Object.keys(values)
+      const base = pick(this.#baseOf(copy), keys)
+      /** @type {Parameters<Connection['editShared']>[0]} */
+      const combine = ({ doc }) => {
+        const { value, dropped } = union(pick(doc, keys), values, base, this.#scope)
+        return [{ doc: { ...doc, ...Object(value) } }, dropped]
+      }
+      const isSent = await this.#connection.editShared(combine, { label, fits: this.#fits })
+      if (isSent) this.#noteSent(copy, values)
+      return isSent
+    }
+    if (await send(pick(mine, keys))) return
+    const errors = []
+    for (const key of keys) {
+      try {
+        while (!isEqual(own(copy.sent, key), mine[key])) await this.#sendNextPart(copy, key, send)
+      } catch (error) {
+        errors.push(error)
+      }
+    }
+    if (errors.length > 0) throw errors[0]
+  }
+
+  /**
+   * Writes each value to its key if that key is unwritten. A value, or its first part, is sent as a
+   * change's default, which the judge stores only where there is no value. So one device wins each
+   * key, and only that device sends the other parts. Failures are reported, and never thrown.
+   * @param {Copy} copy
+   */
+  async #fill(copy) {
+    const [mine, { doc }] = [copy.values.doc, provisionalOf(this.#node)]
+    const keys = Object.keys(mine).filter(
+      (key) => own(doc, key) === undefined && own(copy.sent, key) === undefined,
+    )
+    if (keys.length === 0 || this.#node.status().access === 'read') return
+    /** @type {Send} */
+    const claim = (values) => this.#claim(copy, values)
+    if (await claim(pick(mine, keys))) return
+    for (const key of keys) {
+      try {
+        await this.#sendNextPart(copy, key, claim)
+        if (own(copy.sent, key) !== undefined) await this.#add(copy, [key], LOAD)
+      } catch {
+        // `onRejected` has the error, and the key stays in the copy.
+      }
+    }
+  }
+
+  /**
+   * Sends values as defaults, and records those that the judge has stored. Resolves with whether
+   * they fit into one change.
+   * @type {(copy: Copy, values: Slices) => Promise<boolean>}
+   */
+  async #claim(copy, values) {
+    const defaults = defaultsOf(values, ['doc'])
+    if (!this.#fits(defaults)) return false
     const change = { type: CHANGE, label: 'load', edits: [], defaults }
     try {
       /** @type {any} */
       const { edits } = await this.#node.perform('dispatch', [change], { optimistic: true })
       /** @type {(edit: Defaults[number]) => boolean} */
       const isOwn = ({ path, value }) => isEqual(value, values[path[1]])
-      return /** @type {Defaults} */ (edits).filter(isOwn).map(({ path }) => path[1])
+      const won = /** @type {Defaults} */ (edits).filter(isOwn).map(({ path }) => path[1])
+      this.#noteSent(copy, pick(values, won))
     } catch (/** @type {any} */ error) {
       if (!INTERRUPTIONS.includes(error.code))
         this.#document.reject(error, { dropped: defaultsOf(values) })
-      return []
     }
+    return true
   }
 
   close() {
