@@ -199,10 +199,10 @@ describe('data that exceeds one change', () => {
       const { ann, offers } = await begin(t, { maxActionBytes })
       assert.equal(await ann.load({ cards, title: 'Mine' }), false)
       await assert.rejects(offers[0].add(), { code: 'TOO_LARGE', message: /^`cards` cannot/ })
-      const report = ['TOO_LARGE', [{ path: ['cards'], value: cards }]]
+      const report = { dropped: [{ path: ['cards'], value: cards }] }
       assert.deepEqual(
-        [ann.get().title, ann.get().cards, offers[0].data, ann.rejected],
-        ['Mine', [], { cards }, [report, report]],
+        [ann.get().title, ann.get().cards, offers[0].data, ann.rejected, ann.changes],
+        ['Mine', [], { cards }, ['TOO_LARGE', 'TOO_LARGE'], [report, report]],
       )
     })
 })
