@@ -307,6 +307,11 @@ const outsideTheGate = (...others) => ({
 export const EXCEPTIONS = {
   '430e2c1': [
     ...inAll('0.4.0'),
+    {
+      reason: 'size',
+      why: 'Only the limits in xtask/size.mjs apply to the current build.',
+      patch: [['node/bundles', 'assert.deepEqual(exceeded, [])', '']],
+    },
     DROPPED_WITH_ANY_CODE,
     SINCE_4DCC88E,
     outsideTheGate('browser/conformance-1', 'browser/conformance-2'),
