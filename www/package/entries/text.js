@@ -6,7 +6,8 @@ import { StoreText } from '../sync/text/store-text.js'
 /** @import { Field } from '../addons/text/field-events.js' */
 /** @typedef {[source: any, path?: unknown, set?: (text: string) => void]} Arguments */
 
-export { createEdit, invertChange, transformEdit } from '../addons/text/edits.js'
+export { createEdit } from '../addons/text/edits.js'
+export { invertChange, transformEdit } from '../addons/text/method-edits.js'
 export { applyChange, plainText } from '../addons/text/spans.js'
 
 /** @type {(field: Field, ...args: Arguments) => () => void} */

@@ -3,9 +3,10 @@
 import { diffArrays } from 'diff'
 
 /**
- * @typedef {{ length: number, side: 'both' | 'from' | 'to' }} Run A stretch of text that both texts
- *   have, or only one.
+ * @typedef {{ length: number, side: 'both' | 'from' | 'to', after?: Deleted }} Run A stretch of
+ *   text that both texts have, or only one. A new one has `after` if it stands among deleted text.
  */
+/** @typedef {[id: string, count: number]} Deleted The first characters that an edit deleted. */
 /** @typedef {{ at: number, end: number, insert: string }} Replacement */
 
 /**

@@ -1,12 +1,11 @@
-// Edits of a shared text: creating, combining and inverting them, and fitting them to the current
-// text.
+// Edits of a shared text: creating and combining them, and fitting them to the current text.
 import { checkDeadline } from '../../common/deadline.js'
 import { fail } from '../../common/errors.js'
 import { align, carryOver, splitsPair } from './align.js'
 import { applyStep, revise, splice } from './spans.js'
 
 /** @import { SharedText, TextChange, TextEdit } from '../../types/text.js' */
-/** @import { Step, TextHistory, Baseline } from './spans.js' */
+/** @import { Step, TextHistory } from './spans.js' */
 /** @typedef {TextEdit['steps'][number]} EditStep */
 
 /** How many characters on each side locate a step whose baseline is lost. */
@@ -17,7 +16,7 @@ const EDGE = '\n\n\n\n'
 const MIN_MATCH = 8
 /** These two limit the work that one perform can cause. */
 const MAX_DISTANCE = 20_000
-const MAX_STEPS = 100
+export const MAX_STEPS = 100
 /** A longer step is not added to an earlier edit. */
 const MAX_COMBINED = 1000
 
@@ -135,34 +134,6 @@ export const match = (text, { at, remove, before, after }) => {
   return [best, most >= MIN_MATCH && text.startsWith(remove, best)]
 }
 
-/** @param {any} step */
-const isStep = (step) =>
-  Number.isInteger(step?.at) &&
-  step.at >= 0 &&
-  [step.remove, step.insert, step.before, step.after].every((part) => typeof part === 'string') &&
-  (!step.view || (Number.isInteger(step.view.revision) && Array.isArray(step.view.seen)))
-
-/**
- * An inverse refers to the text right after the edit that it undoes, whose id has the previous
- * number (`id`, `id.1`, `id.2`). Later edits that were undone leave the same characters, but as new
- * spans. So the baseline includes those edits, together with their inverses.
- * @type {(shared: TextHistory, inverse: string) => Baseline | undefined}
- */
-const baselineOfInverse = ({ revision, edits }, inverse) => {
-  const index = edits.lastIndexOf(previousId(inverse))
-  if (!inverse.split('.')[1] || index < 0) return undefined
-  /** @type {Map<string, string>} */
-  const unpaired = new Map()
-  const seen = edits.slice(index + 1).flatMap((id) => {
-    const [root] = id.split('.')
-    const partner = unpaired.get(root)
-    if (partner) unpaired.delete(root)
-    else unpaired.set(root, id)
-    return partner ? [partner, id] : []
-  })
-  return { revision: revision - edits.length + index + 1, seen }
-}
-
 /**
  * The text after a step, if the step was made for this one.
  * @type {(text: string, step: Omit<EditStep, 'before' | 'after'>) => string | undefined}
@@ -195,6 +166,14 @@ export const withBase = (edit, result) => {
 }
 
 /**
+ * A step in the text as it is now, as part of its newest revision.
+ * @type {(shared: TextHistory, at: number, remove: string, insert: string) => Step}
+ */
+const currentStep = ({ revision, text: { length } }, at, remove, insert) => {
+  return { revision: revision - 1, seen: [], length, at, remove, insert }
+}
+
+/**
  * Places steps by comparing the text that their author saw with the current one. Returns the
  * result, its steps, and the given steps from the first that was made for another text.
  * @type {(
@@ -217,14 +196,7 @@ const placeByBase = (shared, base, given) => {
     })
     ;[base, runs] = [next, nextRuns]
     for (const { at, end, insert } of replacements) {
-      const placed = {
-        revision: shared.revision - 1,
-        seen: [],
-        length: shared.text.length,
-        at,
-        remove: shared.text.slice(at, end),
-        insert,
-      }
+      const placed = currentStep(shared, at, shared.text.slice(at, end), insert)
       shared = applyStep(shared, placed)
       steps.push(placed)
     }
@@ -232,28 +204,14 @@ const placeByBase = (shared, base, given) => {
   return [shared, steps, []]
 }
 
-/** @type {(text: SharedText, edit: TextEdit) => TextChange} */
-export const transformEdit = (text, edit) => {
-  if (
-    typeof edit?.id !== 'string' ||
-    edit.id.length > 32 ||
-    !Array.isArray(edit.steps) ||
-    edit.steps.length > MAX_STEPS ||
-    !edit.steps.every(isStep)
-  ) {
-    throw fail('INVALID_ARGUMENT', 'this is not an edit from bindText, createEdit or invertChange')
-  }
-  return placeEdit(text, edit)
-}
+export const textConflict = () => fail('TEXT_CONFLICT', 'Somebody else has changed this text.')
 
 /**
- * `transformEdit` for an edit whose shape has been checked.
+ * Fits an edit, whose shape has been checked, to the current text.
  * @type {(text: SharedText, edit: TextEdit) => TextChange}
  */
 export const placeEdit = (text, edit) => {
-  const conflict = () => fail('TEXT_CONFLICT', 'Somebody else has changed this text.')
   let shared = revise(text, edit.id)
-  const undone = baselineOfInverse(shared, edit.id)
   const [first] = edit.steps
   let isApproximate =
     typeof edit.base === 'string' &&
@@ -266,49 +224,18 @@ export const placeEdit = (text, edit) => {
   const steps = rest.map((given) => {
     // What a user has typed is always kept. Other edits must find the text that they replace.
     const { view: typed, length, at, remove, insert } = given
-    const baseline = typed ?? undone
-    let step = baseline && {
-      revision: baseline.revision,
-      seen: baseline.seen,
-      length,
-      at,
-      remove,
-      insert,
-    }
+    let step = typed && { revision: typed.revision, seen: typed.seen, length, at, remove, insert }
     const result = step && splice(shared, step)?.[0]
     if (!step || !result) {
       const [at, isFound] = match(shared.text, given)
       if (typed) isApproximate = true
-      else if (remove && !isFound) throw conflict()
-      step = {
-        revision: shared.revision - 1,
-        seen: [],
-        length: shared.text.length,
-        at,
-        remove: isFound ? remove : '',
-        insert,
-      }
-    } else if (
-      !typed &&
-      insert &&
-      result.text.length > shared.text.length - remove.length + insert.length
-    )
-      throw conflict()
+      else if (remove && !isFound) throw textConflict()
+      step = currentStep(shared, at, isFound ? remove : '', insert)
+    }
     shared = result ?? applyStep(shared, step)
     return step
   })
   return { id: edit.id, steps: [...placed, ...steps], isApproximate }
-}
-
-/** @type {(before: SharedText, change: TextChange) => TextEdit} */
-export const invertChange = (before, { id, steps }) => {
-  let shared = revise(before, id)
-  const inverses = steps.map((step) => {
-    const old = shared.text
-    shared = applyStep(shared, step)
-    return diff(shared.text, old)
-  })
-  return { id: nextId(id), steps: inverses.reverse() }
 }
 
 /**

@@ -1,13 +1,14 @@
 // Finds the ranges in which two versions of a text differ: from its history, or by comparing them.
 import { align } from './align.js'
-import { diff } from './edits.js'
+import { diff, stepIn } from './edits.js'
 
-/** @import { Run } from './align.js' */
-/** @import { Span, TextHistory, Baseline } from './spans.js' */
+/** @import { Deleted, Run } from './align.js' */
+/** @import { EditStep } from './edits.js' */
+/** @import { TextHistory, Baseline } from './spans.js' */
 /**
- * @typedef {{ at: number, end: number, length: number }} Range The text from `at` to `end` is
- *   replaced by `length` characters. Ranges are listed from left to right, each in the result of
- *   the previous.
+ * @typedef {{ at: number, end: number, length: number, after?: Deleted }} Range The text from `at`
+ *   to `end` is replaced by `length` characters. Ranges are listed from left to right, each in the
+ *   result of the previous.
  */
 
 /** A rewrite with more differences than this counts as one replacement. */
@@ -33,21 +34,40 @@ export const baselineOf = (shown, committed) => {
   return { revision, seen: shown.edits.slice(revision - oldest) }
 }
 
-/** @type {(span: Span, sees: (mark: number) => boolean) => boolean} */
-const isVisible = ([, added, ...removed], sees) => sees(added) && !removed.some(sees)
-
 /**
  * Compares a baseline that the history still has with a later revision.
  * @type {(history: TextHistory, baseline: Baseline, until?: number) => Run[]}
  */
 export const runsSince = (history, { revision, seen }, until = history.revision) => {
   const seenIds = new Set(seen)
-  return history.spans.flatMap((span) => {
-    const was = isVisible(span, (it) => it <= revision || seenIds.has(editAt(history, it) ?? ''))
-    const is = isVisible(span, (mark) => mark <= until)
-    if (!was && !is) return []
-    return { length: span[0], side: was && is ? 'both' : was ? 'from' : 'to' }
-  })
+  /** @param {number} mark */
+  const sees = (mark) => mark <= revision || seenIds.has(editAt(history, mark) ?? '')
+  /** @type {Run[]} */
+  const runs = []
+  /** @type {Map<number, number>} */
+  const counts = new Map()
+  /** @type {Deleted | undefined} */
+  let after
+  let lastAdded = 0
+  for (const span of history.spans) {
+    const [length, added, removed = Infinity] = span
+    const gone = removed > until ? undefined : span.find((mark, i) => i > 1 && sees(mark))
+    const [was, is, last] = [sees(added) && !gone, added <= until && removed > until, runs.at(-1)]
+    if (was || is) {
+      const side = was && is ? 'both' : was ? 'from' : 'to'
+      if (side === 'both' && last?.side === side) last.length += length
+      else runs.push({ length, side, after: was ? undefined : after })
+      after = undefined
+      lastAdded = added
+    } else if (gone && gone !== added) {
+      const [id, count] = [editAt(history, gone) ?? '', counts.get(gone) ?? 0]
+      // The author of new text on the left saw these characters, if they were deleted later.
+      if (last?.side === 'to' && lastAdded < gone) last.after ??= [id, count]
+      counts.set(gone, count + length)
+      after = [id, count + length]
+    }
+  }
+  return runs
 }
 
 /**
@@ -72,16 +92,35 @@ export const runsFrom = (history, baseline, text) => {
 export const rangesOf = (runs, at = 0) => {
   /** @type {Range[]} */
   const ranges = []
-  for (const { length, side } of runs) {
+  for (const { length, side, after } of runs) {
     if (side !== 'both' && length > 0) {
       let last = ranges.at(-1)
-      if (!last || last.at + last.length !== at) ranges.push((last = { at, end: at, length: 0 }))
+      if (!last || after || last.at + last.length !== at)
+        ranges.push((last = { at, end: at, length: 0, after }))
       last[side === 'from' ? 'end' : 'length'] += length
     }
     if (side !== 'from') at += length
   }
   return ranges
 }
+
+/**
+ * The ranges that turn the text of a revision back into that of the one before.
+ * @type {(history: TextHistory, revision?: number) => Range[]}
+ */
+export const rangesBack = (history, revision = history.revision) => {
+  const opposite = /** @type {const} */ ({ both: 'both', from: 'to', to: 'from' })
+  const runs = runsSince(history, { revision: revision - 1, seen: [] }, revision)
+  return rangesOf(runs.map(({ length, side }) => ({ length, side: opposite[side] })))
+}
+
+/** @type {(from: string, to: string, ranges: Range[]) => EditStep[]} */
+export const stepsOf = (from, to, ranges) =>
+  ranges.map(({ at, end, length }) => {
+    const step = stepIn(from, at, end, to.slice(at, at + length))
+    from = from.slice(0, at) + step.insert + from.slice(end)
+    return step
+  })
 
 /** @type {(from: string, to: string) => Range[]} */
 export const rangesBetween = (from, to) => {

@@ -12,7 +12,8 @@ import { bindings, watchFocus } from './field-focus.js'
 import { placeOf, revertFocusScroll, selectionOf, setPlace } from './field-place.js'
 import { scrollToKeep, scrollToShow } from './field-scroll.js'
 import { FieldUndo } from './field-undo.js'
-import { revise, splice } from './spans.js'
+import { runsFrom } from './ranges.js'
+import { revise, splice, withHistory } from './spans.js'
 
 /** @import { SharedText } from '../../types/text.js' */
 /** @import { Replacement } from './align.js' */
@@ -127,7 +128,7 @@ class BoundField {
       this.#render()
     })
     this.#render()
-    if (!source.undo) this.#history ??= new FieldUndo(this.#text)
+    if (!source.undo) this.#history ??= new FieldUndo()
     if ('location' in source) bindings.add(this)
     return (this.#unbind = () => {
       if (this.#source === source) bindings.delete(this)
@@ -209,7 +210,7 @@ class BoundField {
         return toFieldOffset(text, exact ?? match(text, step)[0])
       }
       const place = this.#baseline === NO_BASELINE ? undefined : placeOf(this.#field)
-      this.#history?.follow(old, text)
+      this.#history?.follow(runsFrom(withHistory(shared), this.#baseline, old))
       this.#text = text
       if (reversed) this.#writeReversed(reversed)
       else if (!place) this.#write()
@@ -238,6 +239,7 @@ class BoundField {
     const before = bookmark(shown, this.#place)
     // Reading the scroll position would force a layout on every key.
     this.#place = { top: 0, left: 0, ...this.#place, ...selectionOf(field) }
+    const edit = { ...replacement, remove: this.#text.slice(start, end) }
     const id = this.#perform(replacement)
     // The edit has joined a `\r` and a `\n`, which are now one character in the field.
     if (this.#shown !== this.#value) {
@@ -248,7 +250,7 @@ class BoundField {
     // Safari has other types for the last inputs of a composition.
     if (this.#composition) type = 'insertCompositionText'
     if (id === undefined) this.#endComposition()
-    if (this.#history) this.#history.record(replacement, type, bookmarks)
+    if (this.#history) this.#history.record({ ...edit, id }, type, bookmarks)
     else if (id) this.#reversals.record(id, bookmarks)
     this.#render()
   }
@@ -275,9 +277,8 @@ class BoundField {
     const { undo, isReadOnly, onError = console.warn } = this.#source
     if (isReadOnly) return
     if (undo) return void (isRedo ? undo.redo() : undo.undo()).catch(onError)
-    const step = this.#history?.reverse(isRedo)
+    const step = this.#history?.reverse(isRedo, this.#text, (it) => this.#perform(it))
     if (!step) return
-    for (const replacement of step.replacements) this.#perform(replacement)
     this.#writeReversed(step.bookmark)
     this.#render()
   }

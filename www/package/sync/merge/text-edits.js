@@ -1,11 +1,10 @@
 // Makes and inverts the edits of a string with the kind `text`.
-import { nextId, stepIn } from '../../addons/text/edits.js'
-import { rangesOf, runsSince } from '../../addons/text/ranges.js'
+import { nextId } from '../../addons/text/edits.js'
+import { rangesBack, stepsOf } from '../../addons/text/ranges.js'
 import { kindOf } from '../data/scope.js'
 import { fingerprint, nameOf } from './identity.js'
 import { canBeText, historyOf } from './text-history.js'
 
-/** @import { Range } from '../../addons/text/ranges.js' */
 /** @import { TextHistory } from '../../addons/text/spans.js' */
 /** @import { Cell } from './cell.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
@@ -41,14 +40,6 @@ export const typingIn = (edits) => {
   return isTyping ? fingerprint(texts.map(({ path }) => nameOf(path))) : undefined
 }
 
-/** @type {(from: string, to: string, ranges: Range[]) => TextStep[]} */
-export const stepsOf = (from, to, ranges) =>
-  ranges.map(({ at, end, length }) => {
-    const step = stepIn(from, at, end, to.slice(at, at + length))
-    from = from.slice(0, at) + step.insert + from.slice(end)
-    return step
-  })
-
 /** @param {TextEdit} edit */
 export const insertedBy = ({ steps }) => steps.map(({ insert }) => insert).join('')
 
@@ -57,33 +48,28 @@ export const withoutContext = ({ length, at, remove, insert }) => ({ length, at,
 
 /**
  * An edit that is based on the text's current revision, in the form that is stored.
- * @type {(cell: Cell, edit: Pick<TextEdit, 'path' | 'id' | 'steps'>) => TextEdit}
+ * @type {(cell: Cell, edit: Pick<TextEdit, 'path' | 'id' | 'steps' | 'reverses'>) => TextEdit}
  */
-export const editOfCurrent = (cell, { path, id, steps }) => ({
+export const editOfCurrent = (cell, { path, id, steps, reverses }) => ({
   op: 'text',
   path,
   id,
   revision: historyOf(cell).revision,
   seen: [],
   steps: steps.map(withoutContext),
+  ...(reverses && { reverses }),
 })
 
 /**
  * The inverse of the edit that is about to change a cell's text to `next`. See also text-undo.js.
  * @type {(cell: Cell, id: string, next: TextHistory) => TextEdit}
  */
-export const invertText = (cell, id, next) => {
-  const revision = next.revision - 1
-  const opposite = /** @type {const} */ ({ both: 'both', from: 'to', to: 'from' })
-  const runs = runsSince(next, { revision, seen: [] })
-  const ranges = rangesOf(runs.map(({ length, side }) => ({ length, side: opposite[side] })))
-  return {
-    op: 'text',
-    path: cell.path,
-    id: nextId(id),
-    revision,
-    seen: [id],
-    steps: stepsOf(next.text, cell.value ?? '', ranges).map(withoutContext),
-    expects: fingerprint(next.text),
-  }
-}
+export const invertText = (cell, id, next) => ({
+  op: 'text',
+  path: cell.path,
+  id: nextId(id),
+  revision: next.revision - 1,
+  seen: [id],
+  steps: stepsOf(next.text, cell.value ?? '', rangesBack(next)).map(withoutContext),
+  expects: fingerprint(next.text),
+})

@@ -39,9 +39,11 @@ import { isPlain, map, own } from '../data/values.js'
  *   expects?: string,
  *   base?: string,
  *   unless?: string,
+ *   reverses?: string[],
  * }} TextEdit Changes a text as its author saw it. The optional fields of the edit and of its steps
  *   are for the judge: `base` is the author's text, and `expects` its fingerprint. The edit does
- *   nothing to a text with the fingerprint `unless`.
+ *   nothing to a text with the fingerprint `unless`. An undo names the edits that it `reverses`,
+ *   which only the undo of other pages reads.
  */
 
 /** The maximum number of characters in all histories of a state together. */

@@ -1,24 +1,62 @@
-// Rewrites the inverses of a user's text edits for the current text. An inverse as it was recorded
-// fits only while the state's history reaches back to it, or if nobody else has edited the text.
-import { EditLog } from '../../addons/text/edit-log.js'
+// Rewrites the inverses of a user's text edits for the current text. The page logs where its texts
+// are edited. That log outlasts the history in the state, so an undo still knows which characters
+// are this user's after minutes of typing together.
 import { previousId } from '../../addons/text/edits.js'
+import { editAt, oldestRevision } from '../../addons/text/ranges.js'
+import { MAX_ENTRIES, entriesOf, revert } from '../../addons/text/revert.js'
 import { groupBy } from '../data/values.js'
 import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
-import { insertedBy, stepsOf, textEditsIn, withoutContext } from './text-edits.js'
+import { insertedBy, textEditsIn } from './text-edits.js'
 import { historyOf, textAfter } from './text-history.js'
 import { baselineAt } from './text-writer.js'
 
+/** @import { Entry, Undos } from '../../addons/text/revert.js' */
+/** @import { TextHistory } from '../../addons/text/spans.js' */
 /** @import { Id } from '../data/scope.js' */
 /** @import { Slices } from '../data/values.js' */
 /** @import { PackedEdit } from './operations.js' */
-/** @import { TextEdit } from './text-history.js' */
+/** @import { TextEdit, TextStep } from './text-history.js' */
+/** @typedef {{ history: TextHistory, entries: Entry[], undos: Undos }} EditLog */
 
 /** A page keeps logs for this many of the texts that it has edited most recently. */
 const MAX_LOGS = 200
 
 /** @param {PackedEdit[]} edits */
 const byText = (edits) => groupBy(textEditsIn(edits), ({ path }) => nameOf(path))
+
+/**
+ * The log up to a later version of the text. It starts again if edits in between are unknown.
+ * @type {(log: EditLog | undefined, history: TextHistory) => EditLog}
+ */
+export const logUntil = (log, history) => {
+  if (!log) return { history, entries: entriesOf(history), undos: new Map() }
+  const [{ revision, edits, text }, { undos }] = [log.history, log]
+  if (history.revision === revision && history.text === text) return log
+  const [last, known] = [edits.at(-1), editAt(history, revision)]
+  const isInReach = revision < history.revision && oldestRevision(history) <= revision
+  const continues = isInReach && (!last || !known || last === known)
+  // Comparing the two texts could take another user's word for this user's.
+  if (!continues && history.text !== text)
+    return { history, entries: entriesOf(history, undos), undos }
+  const added = continues ? entriesOf(history, undos, revision) : []
+  return { history, entries: log.entries.slice(-MAX_ENTRIES).concat(added), undos }
+}
+
+/**
+ * Inserts after the first character that a step removes. At the start of the range, the insertion
+ * would come before whatever another user types there until the undo arrives.
+ * @type {(step: TextStep) => TextStep[]}
+ */
+const insertingWithin = ({ length, at, remove, insert }) => {
+  const [first = ''] = remove
+  const rest = remove.slice(first.length)
+  if (!insert || !rest) return [{ length, at, remove, insert }]
+  return [
+    { length, at: at + first.length, remove: rest, insert },
+    { length: length - rest.length + insert.length, at, remove: first, insert: '' },
+  ]
+}
 
 export class TextUndo {
   /** @type {Map<Id, EditLog>} */
@@ -41,11 +79,13 @@ export class TextUndo {
         new Draft(state).find(edit.path),
       )
       if (!cell) continue
-      const log = this.#logs.get(name)?.until(historyOf(old)) ?? new EditLog(historyOf(old))
+      const log = logUntil(this.#logs.get(name), historyOf(old))
       if (isOwn) this.#logs.delete(name)
+      else if (Array.isArray(edit.reverses))
+        log.undos.set(edit.id, { reverses: new Set(edit.reverses), isForeign: true })
       // Undoing the first keystroke also removes the string, with its history.
       const next = typeof cell.value !== 'string' && old && textAfter(old, edit)
-      this.#keep(name, log.until(next || historyOf(cell)))
+      this.#keep(name, logUntil(log, next || historyOf(cell)))
     }
   }
 
@@ -84,25 +124,26 @@ export class TextUndo {
   #join(inverses, state) {
     const last = inverses[inverses.length - 1]
     const [name, cell] = [nameOf(last.path), new Draft(state).find(last.path)]
-    if (!cell) return undefined
+    // An edit with `reverses` has been joined already.
+    if (!cell || last.reverses) return undefined
     const [history, committed] = [historyOf(cell), this.#committed()]
     const stored = historyOf(new Draft(committed).find(last.path))
-    const log = this.#logs.get(name)?.until(stored) ?? this.#keep(name, new EditLog(stored))
+    const log = this.#keep(name, logUntil(this.#logs.get(name), stored))
     const edits = new Map(inverses.map((it) => [previousId(it.id), insertedBy(it)]))
-    const result = log.until(history).without(edits)
-    if (!result) return undefined
+    const steps = revert(logUntil(log, history).entries, history.text, edits)
+    if (!steps) return undefined
 
     // An undo derives its id from the first keystroke that it reverts, and a redo from the last, so
     // that a bound field can restore the selection of that moment.
-    const [other = last.id] = log.reversed.get(previousId(last.id)) ?? []
+    const [other = last.id] = log.undos.get(previousId(last.id))?.reverses ?? []
     const id = `${other.split('.')[0]}.${last.id.split('.')[1]}`
-    log.reversed.set(id, new Set(edits.keys()))
-    const steps = stepsOf(history.text, ...result).map(withoutContext)
+    log.undos.set(id, { reverses: new Set(edits.keys()) })
     return {
       ...last,
       id,
       ...baselineAt(cell, committed),
-      steps,
+      steps: steps.flatMap(insertingWithin),
+      reverses: [...edits.keys()],
       expects: fingerprint(history.text),
     }
   }

@@ -1,11 +1,11 @@
 // Turns a page's new value for a text into an edit that merges.
 import { newId } from '../../addons/text/edits.js'
-import { rangesBetween, rangesOf, runsFrom, baselineOf } from '../../addons/text/ranges.js'
+import { rangesBetween, rangesOf, runsFrom, baselineOf, stepsOf } from '../../addons/text/ranges.js'
 import { jsonBytes } from '../data/change.js'
 import { META } from '../data/values.js'
 import { Draft } from './draft.js'
 import { fingerprint, nameOf } from './identity.js'
-import { setsText, stepsOf, textEditsIn } from './text-edits.js'
+import { setsText, textEditsIn } from './text-edits.js'
 import { historyOf } from './text-history.js'
 
 /** @import { Range } from '../../addons/text/ranges.js' */

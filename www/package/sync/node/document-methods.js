@@ -1,7 +1,7 @@
 // The methods of a document. A method sees the app's state and returns the keys that change. The
 // judge turns the result into an ordinary change, so the reducer, the log and older pages do not
 // need the method's code.
-import { rangesBetween } from '../../addons/text/ranges.js'
+import { rangesBetween, stepsOf } from '../../addons/text/ranges.js'
 import { fail } from '../../common/errors.js'
 import { hostOf } from '../../common/host-of.js'
 import { claimsOf } from '../../common/login.js'
@@ -18,7 +18,7 @@ import { editsTo } from '../merge/merge-state.js'
 import { neededDefaults, pathsOf } from '../merge/merge-writer.js'
 import { Editor } from '../merge/operations.js'
 import { joinRuns, splitRuns } from '../merge/runs.js'
-import { editOfCurrent, setsText, stepsOf } from '../merge/text-edits.js'
+import { editOfCurrent, setsText } from '../merge/text-edits.js'
 import { repairRoot } from './judge.js'
 
 /** @import { AnyNode, Callback, Judge } from '../../api/context.js' */
