@@ -52,6 +52,25 @@ describe('an undo that a later page sends', () => {
       assert.deepEqual(bob.get(), saved)
     })
 
+  it('also if the deletion ends a gesture that has typed', async (t) => {
+    const pages = await openList(t, [column], { merge: { title: { kind: 'text' } } })
+    const { ann, bob } = pages
+    const end = ann.gesture()
+    ann.set('title', 'Typed')
+    await settle(ann, bob)
+    const send = await storedWork(t, pages, async () => {
+      ann.set('cards', [])
+      end()
+      ann.undo()
+    })
+    const cards = [{ id: 'todo', items: cardsOf('abc') }]
+    bob.set({ cards })
+    await bob.settled()
+    await send()
+    await settle(bob)
+    assert.deepEqual(bob.get(), { cards, done: [] })
+  })
+
   it('restores the value that the change has really overwritten', async (t) => {
     const pages = await openList(t, [{ id: 'a', color: 'white' }])
     const { ann, bob } = pages
@@ -154,6 +173,18 @@ describe('an undo returns an item among its surviving neighbors', () => {
         assert.deepEqual([orderOf(ann), orderOf(bob)], [expected, expected])
       })
 
+  it('and is not refused for naming too many of them', async (t) => {
+    const cards = Array.from({ length: 200 }, (_, i) => ({ id: `${i}`.padStart(36, '0') }))
+    const { ann } = await openList(t, cards, { maxActionBytes: 32_000 })
+    ann.set(
+      'cards',
+      cards.filter((_, i) => i % 10 > 0),
+    )
+    await ann.settled()
+    await ann.undo()
+    assert.deepEqual([ann.get().cards, ann.rejected], [cards, []])
+  })
+
   it('it was dragged to another list, which had its defaults until then', async (t) => {
     const { ann, bob } = await openDocuments(t, { initial: { cards: cardsOf('12345'), done: [] } })
     const end = ann.gesture()
@@ -177,3 +208,43 @@ describe('an undo returns an item among its surviving neighbors', () => {
     assert.doesNotMatch(JSON.stringify(commits), /near|reverts/)
   })
 })
+
+it('after `settled()`, the page no longer shows the redo of a rejected change', async (t) => {
+  const validate = (_change, _state, _user, next) => next.cards.length < 2
+  const { ann } = await openList(t, cardsOf('a'), { validate })
+  ann.node.simulate({ isolated: true })
+  await add(ann, 'b')
+  ann.undo()
+  ann.redo()
+  ann.node.simulate({ isolated: false })
+  await ann.settled()
+  assert.deepEqual([orderOf(ann), ann.rejected], ['a', ['REJECTED']])
+})
+
+for (const isPending of [false, true])
+  it(`a deletion that arrives in a snapshot is undone in full, pending: ${isPending}`, async (t) => {
+    let onJudged = () => {}
+    const validate = () => void onJudged()
+    const { ann, bob } = await openList(t, [{ id: 'todo', items: [] }], { validate })
+    const cards = [{ id: 'todo', items: cardsOf('a') }]
+    // Ann loses her connection when she has sent her deletion, and has not seen Bob's addition.
+    await new Promise((resolve) => {
+      const steps = [() => ann.node.simulate({ isolated: true }), resolve]
+      onJudged = () => steps.shift()?.()
+      bob.set({ cards })
+      ann.set('cards', [])
+    })
+    const commit = t.mock.fn()
+    ann.node.on('commit', ({ action, isOwn }) => isOwn && commit(action.label))
+    if (isPending) ann.undo()
+    for (let i = 0; i < 8; i++) {
+      bob.set('filler', `${i}`.repeat(500_000))
+      await bob.settled()
+    }
+    assert.equal(orderOf(bob), '')
+    ann.node.simulate({ isolated: false })
+    await ann.settled()
+    if (!isPending) await ann.undo()
+    await settle(ann, bob)
+    assert.deepEqual([bob.get().cards, commit.mock.callCount()], [cards, 1])
+  })

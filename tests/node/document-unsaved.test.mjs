@@ -40,6 +40,7 @@ describe('inside a removed item', () => {
   ]
   const silent = [
     ['a drag', (page) => edit(page, { x: 5 })],
+    ['a first drag', (page) => edit(page, { position: { x: 5, y: 5 } })],
     ['a reorder', (page) => page.set('todo', (todo) => todo.toReversed())],
     ['a move', moveToDone],
     ['a second deletion', remove],
@@ -108,6 +109,18 @@ describe('inside a removed item', () => {
     await concurrently(ann, bob, () => [(redoing = bob.redo()), remove(ann)])
     await redoing
     assert.deepEqual(bob.rejected, [conflict(['todo', 'a', 'text'], 'Buy milk')])
+  })
+
+  it('an item that a redo brings back is handed back, although the rest applies', async (t) => {
+    const { ann, bob } = await openBoard(t)
+    const comments = [{ id: 'c' }]
+    await bob.set('todo', (todo) => todo.map((it) => ({ ...it, comments })))
+    await bob.undo()
+    await settle(bob, ann)
+    await concurrently(ann, bob, () => [bob.redo(), remove(ann)])
+    await bob.settled()
+    assert.deepEqual(bob.get().todo, [{ ...card('b'), comments }])
+    assert.deepEqual(bob.rejected, [conflict(['todo', 'a', 'comments'], comments)])
   })
 
   it('a text that is too large for a text edit is handed back', async (t) => {

@@ -15,9 +15,9 @@
  *   to `state` what these do in turn, or nothing if that is too large.
  * @property {(inverse: any) => boolean} needsFold Whether an inverse needs `fold` even on its own.
  * @property {any} empty The inverse of a perform that has no effect.
- * @property {(call: any, id: string, reverts?: unknown[]) => any[] | undefined} mark If the judge can
- *   reverse this perform by an id, returns its arguments with that id. `reverts` are the ids of the
- *   performs whose predictions it reverses.
+ * @property {(call: any) => boolean} canMark Whether the judge can reverse this perform by an id.
+ * @property {(call: any, ids: { id: string, reverts?: unknown[] }, maxBytes: number) => any[]} mark
+ *   Returns its arguments with that id, and with those of the performs that it reverses.
  */
 
 /** How the option `latest` begins when a store performs a user's typing. */

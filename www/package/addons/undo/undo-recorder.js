@@ -19,16 +19,19 @@ import { remove } from './undo-steps.js'
  * @property {boolean} [optimistic]
  * @property {boolean} [isGesture] It was performed with `latest`, so only its result matters, or it
  *   reverses such a perform.
+ * @property {boolean} [isTyping] It is typing in a text, or reverses that.
  * @property {Prediction} [prediction]
  * @property {Call | null} [inverse] Known once it has committed.
+ * @property {boolean} [isEstimate] It has arrived in a snapshot, so its inverse is for the state that
+ *   the page has predicted.
  * @property {Promise<void>} [pending] Resolves when it has settled.
  * @property {Step[]} [redos] The steps that can no longer be redone once it has an effect.
  * @property {boolean} [isReplaced]
  * @property {Error} [timeout] Its error if it has timed out, and may still commit.
  */
 /**
- * @typedef {Pick<Entry, 'redos' | 'isGesture'> & { reverts?: Entry[] }} Origin `reverts` are the
- *   entries that a perform reverses by their predictions.
+ * @typedef {Pick<Entry, 'redos' | 'isGesture' | 'isTyping'> & { reverts?: Entry[] }} Origin `reverts`
+ *   are the entries that a perform reverses.
  */
 
 export class Recorder {
@@ -90,7 +93,7 @@ export class Recorder {
    * Performs, and records that in a step.
    * @type {(step: Step, call: Call, options: PerformOptions, origin: Origin) => Promise<unknown>}
    */
-  record(step, call, options, { reverts, ...known }) {
+  record(step, call, options, { reverts = [], ...known }) {
     /** @type {Entry} */
     const entry = { optimistic: options.optimistic, ...known }
     /** @param {Prediction} prediction */
@@ -113,8 +116,9 @@ export class Recorder {
     const finish = (action) => {
       try {
         // An action that arrives in a snapshot has no `commit` event.
-        if (action !== undefined && entry.prediction)
-          this.#commit(entry, action, entry.prediction.before)
+        if (action === undefined || !entry.prediction) return
+        entry.isEstimate = true
+        this.#commit(entry, action, entry.prediction.before)
       } finally {
         this.settle(step, entry)
       }
@@ -129,28 +133,33 @@ export class Recorder {
 
   /**
    * Gives a built-in change an id, which it keeps when `combine` or `sendAs` replaces its arguments.
+   * An undo also names what it reverts, unless the page knows the real inverses.
    * @type {(
    *   entry: Entry,
    *   call: Call,
    *   options: PerformOptions,
-   *   reverts?: Entry[],
+   *   reverts: Entry[],
    * ) => [args: any, options: PerformOptions]}
    */
   #mark(entry, call, options, reverts) {
-    const [{ folder }, { combine, sendAs }] = [this, options]
-    const id = Math.random().toString(36).slice(2)
-    const ids = reverts?.map((it) => it.id ?? null)
-    const args = folder?.mark(call, id, ids)
-    if (!args) return [call[1], options]
-    entry.id = id
-    /** @param {Call} later */
-    const markLater = (later) => folder?.mark(later, id) ?? later[1]
+    const [{ folder, host }, { combine, sendAs }] = [this, options]
+    if (!folder?.canMark(call)) return [call[1], options]
+    const id = (entry.id = Math.random().toString(36).slice(2))
+    // An undo of typing merges with the text of others, so the judge need not correct it.
+    if (entry.isTyping) return [call[1], options]
+    /** @param {Call} call */
+    const mark = (call) => {
+      if (!folder.canMark(call)) return call[1]
+      const isPredicted = reverts.some(({ pending, isEstimate }) => pending || isEstimate)
+      const ids = { id, ...(isPredicted && { reverts: reverts.map((it) => it.id ?? null) }) }
+      return folder.mark(call, ids, host?.maxBytes ?? Infinity)
+    }
     return [
-      args,
+      mark(call),
       {
         ...options,
-        combine: combine && ((...both) => markLater([call[0], combine(...both)])),
-        sendAs: sendAs?.then((final) => final && [final[0], markLater(final)]),
+        combine: combine && ((...both) => mark([call[0], combine(...both)])),
+        sendAs: sendAs?.then((final) => final && [final[0], mark(final)]),
       },
     ]
   }

@@ -7,7 +7,7 @@
 // (sync/node/real-inverses.js).
 import { counts } from './undo-steps.js'
 
-/** @import { Call, Entry, Recorder } from './undo-recorder.js' */
+/** @import { Call, Entry, Origin, Recorder } from './undo-recorder.js' */
 /** @import { Step } from './undo-steps.js' */
 /** @typedef {Promise<unknown> | undefined} Perform */
 
@@ -34,6 +34,12 @@ const blockersIn = (step) =>
   [...step]
     .filter((entry) => counts(entry) && !entry.id && !entry.prediction && !entry.inverse)
     .map(({ pending }) => pending)
+
+/** @type {(reverts: Entry[]) => Origin} */
+const originOf = (reverts) => {
+  const [{ isGesture, isTyping }] = reverts
+  return { isGesture, isTyping, reverts }
+}
 
 export class Reverser {
   #recorder
@@ -81,8 +87,8 @@ export class Reverser {
   /** @type {(entry: Entry, opposite: Step) => Perform} */
   #reverseOne(entry, opposite) {
     const recorder = this.#recorder
-    const { inverse, pending, optimistic, isGesture } = entry
-    if (inverse) return recorder.record(opposite, inverse, { optimistic }, { isGesture })
+    const { inverse, pending, optimistic } = entry
+    if (inverse) return recorder.record(opposite, inverse, { optimistic }, originOf([entry]))
     if (entry.timeout) return Promise.reject(entry.timeout)
     // A change that has no effect here may have one on the judge.
     const empty = entry.id && counts(entry) ? recorder.folder?.empty : undefined
@@ -91,8 +97,7 @@ export class Reverser {
     const sendAs = pending?.then(() =>
       entry.timeout ? Promise.reject(entry.timeout) : entry.inverse,
     )
-    const origin = { isGesture, reverts: [entry] }
-    return recorder.record(opposite, predicted, { optimistic, sendAs }, origin)
+    return recorder.record(opposite, predicted, { optimistic, sendAs }, originOf([entry]))
   }
 
   /** @type {(entries: Entry[], state: unknown, maxBytes: number) => Call | undefined} */
@@ -109,7 +114,7 @@ export class Reverser {
   #reverseNext(queue, opposite) {
     const recorder = this.#recorder
     const { host, folder } = recorder
-    const end = queue.findIndex(({ isGesture }) => !isGesture)
+    const end = queue.findIndex((it) => !it.isGesture || it.isTyping !== queue[0].isTyping)
     // Half, because the real inverse may be larger than the predicted one.
     const maxBytes = (host?.maxBytes ?? 0) / 2
     const [count, together] = longest(
@@ -128,9 +133,8 @@ export class Reverser {
       this.#fold(taken, recorder.committed(), maxBytes) ??
       this.#fold(taken, recorder.committed(), Infinity)
     const sendAs = earlier.length > 0 ? Promise.allSettled(earlier).then(final) : undefined
-    const { optimistic, isGesture } = taken[0]
-    const origin = { isGesture, reverts: taken.some(({ pending }) => pending) ? taken : undefined }
-    return recorder.record(opposite, folded, { optimistic, sendAs }, origin).finally(() => {
+    const options = { optimistic: taken[0].optimistic, sendAs }
+    return recorder.record(opposite, folded, options, originOf(taken)).finally(() => {
       for (const { timeout } of taken) if (timeout) throw timeout
     })
   }

@@ -74,11 +74,12 @@ export const createUndo = (node, { invert, onFailure, limit = 100, pause = 0 }) 
     perform(name, args, how) {
       const options = typeof how === 'number' ? { timeout: how } : { ...how }
       const isGesture = options.latest !== undefined
-      const gap = String(options.latest).startsWith(TYPING) ? Math.max(pause, TYPING_PAUSE) : pause
+      const isTyping = String(options.latest).startsWith(TYPING)
+      const gap = isTyping ? Math.max(pause, TYPING_PAUSE) : pause
       const [step, isFirstOfMany] = steps.next(JSON.stringify([name, options.latest]), gap)
       // One perform cannot belong to two steps.
       if (isFirstOfMany && isGesture) options.combine = () => null
-      const origin = { redos: [...steps.undone], isGesture }
+      const origin = { redos: [...steps.undone], isGesture, isTyping }
       const promise = recorder.record(step, [name, args], options, origin)
       notify()
       return promise

@@ -241,6 +241,8 @@ export class DocumentLink {
       // A conflict is reported after its commit, and may make the page send a value again.
       await new Promise((resolve) => afterOthers(() => resolve(undefined)))
     } while (this.host?.unsettled)
+    // An undo that is dropped with its rejected change causes no event that updates the page.
+    this.#connection.update()
   }
 
   /** The edits of the running handler may be folded into a pending change, so they add none. */

@@ -14,6 +14,7 @@
 //   change may have copied elsewhere. If others have edited the value since, the copy lacks their
 //   edits.
 import { idName, idOf, isEqual, isId, kindOf } from '../data/scope.js'
+import { isPlain } from '../data/values.js'
 import { Cell } from './cell.js'
 import { fingerprint, isHidden, isMoved, nameOf, readable } from './identity.js'
 import { insertedBy } from './text-edits.js'
@@ -21,7 +22,7 @@ import { insertedBy } from './text-edits.js'
 /** @import { Dropped } from '../data/change.js' */
 /** @import { Draft } from './draft.js' */
 /** @import { Step } from './identity.js' */
-/** @import { Edit, Outcome } from './operations.js' */
+/** @import { Edit, Outcome, PackedEdit } from './operations.js' */
 
 /**
  * Whether a cell is, or is inside, an item without an id that has moved.
@@ -53,14 +54,27 @@ export const describe = (edit) => {
 export const sourceOf = (edit) => ({ path: edit.path, ...(edit.op === 'text' && { id: edit.id }) })
 
 /**
+ * Whether an edit inserts characters or list items.
+ * @param {PackedEdit} edit
+ */
+export const inserts = (edit) =>
+  edit.op === 'add' || (edit.op === 'text' && insertedBy(edit) !== '')
+
+/**
+ * Whether a value is an object like `{ x, y }`, which the first drag of an item may create.
+ * @param {unknown} value
+ */
+const isPosition = (value) => isPlain(value) && Object.values(value).every(Number.isFinite)
+
+/**
  * Whether an edit types or adds something. A string is set with `expects` if its text edit would be
  * too large (text-writer.js).
  * @param {Edit} edit
  */
 const addsContent = (edit) => {
-  if (edit.op === 'text') return insertedBy(edit) !== ''
-  if (edit.op !== 'set') return edit.op === 'add'
-  return edit.isNew || (typeof edit.value === 'string' && edit.expects !== undefined)
+  if (edit.op !== 'set') return inserts(edit)
+  if (edit.isNew) return !isPosition(edit.value)
+  return typeof edit.value === 'string' && edit.expects !== undefined
 }
 
 /**
@@ -128,4 +142,15 @@ export const conflictOf = (edit, outcome, { before, after }, { hasSameKeys, isDo
   const isLost =
     value !== undefined && fingerprint(value) !== edit.seen && !isEqual(value, edit.value)
   return isLost ? ['dropped', { path: readable(edit.path), value }] : undefined
+}
+
+/**
+ * Like `conflictOf`, for a document's undo. It skips what others have changed without a report,
+ * apart from the characters and items that it could not bring back.
+ * @type {(edit: Edit, outcome: Outcome) => ['dropped', Dropped] | undefined}
+ */
+export const conflictOfUndo = (edit, outcome) => {
+  // An item is a `mismatch` if somebody has restored and edited it already.
+  const isLost = outcome === 'removed' || (outcome === 'mismatch' && edit.op === 'text')
+  return isLost && inserts(edit) ? ['dropped', describe(edit)] : undefined
 }

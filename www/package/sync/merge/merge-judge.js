@@ -4,7 +4,7 @@ import { CHANGE, UNDO } from '../data/change.js'
 import { RESERVED, enterItem, hasLocal, isId, isLocal } from '../data/scope.js'
 import { META, isPlain, own } from '../data/values.js'
 import { Cell } from './cell.js'
-import { conflictOf, describe, sourceOf } from './conflicts.js'
+import { conflictOf, conflictOfUndo, describe, sourceOf } from './conflicts.js'
 import { applyDelta, isDelta } from './delta.js'
 import { Draft } from './draft.js'
 import { fingerprint, readable } from './identity.js'
@@ -243,7 +243,9 @@ export const judgeEdits = ({ label, edits, bases, defaults = [] }, state, parts,
     // whose own conflict is reported.
     const hasSameKeys = edit.op === 'delta' || own(bases, name) === state[META].merge.bases[name]
     const page = { isDocument, hasSameKeys: hasSameKeys && hasSameDefaults }
-    const conflict = !isUndo && conflictOf(edit, outcome, drafts, page)
+    const conflict = isUndo
+      ? isDocument && conflictOfUndo(edit, outcome)
+      : conflictOf(edit, outcome, drafts, page)
     if (conflict) report(given, ...conflict)
     return edit
   })

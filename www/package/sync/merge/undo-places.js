@@ -67,6 +67,17 @@ export const withNeighbors = (edits, restored) => {
   return edits.map((edit) => mapPlaces(edit, draft, hint))
 }
 
+/** @param {HintedPlace} place */
+const withoutNear = ({ near: _, ...place }) => place
+
+/** @type {(edits: PackedEdit[]) => unknown[]} */
+export const withoutNeighbors = (edits) =>
+  edits.map((edit) =>
+    edit.op === 'order'
+      ? { ...edit, places: edit.places.map(withoutNear) }
+      : withoutNear(Object(edit)),
+  )
+
 /**
  * Where to divide a list of neighbors, so that the fewest are on the wrong side.
  * @type {(neighbors: Cell[], earlier: Set<Cell>) => number}

@@ -3,10 +3,9 @@
 // fails, its item may be gone. So the page notes both while it still shows the item.
 import { idOf } from '../data/scope.js'
 import { Cell } from './cell.js'
-import { describe, sourceOf } from './conflicts.js'
+import { describe, inserts, sourceOf } from './conflicts.js'
 import { isHidden, nameOf, readable } from './identity.js'
 import { splitRuns } from './runs.js'
-import { insertedBy } from './text-edits.js'
 
 /** @import { Dispatch, Dropped } from '../data/change.js' */
 /** @import { Id } from '../data/scope.js' */
@@ -141,9 +140,7 @@ export class UnsavedWork {
    * @param {PackedEdit[]} edits
    */
   ofUndo(edits) {
-    return this.ofFailure(
-      edits.filter((it) => it.op === 'add' || (it.op === 'text' && insertedBy(it))),
-    )
+    return this.ofFailure(edits.filter(inserts))
   }
 
   /**

@@ -11,7 +11,7 @@
 //   shared. They are reduced if a later version shares the slice again.
 import { withTraits } from '../../common/builtin.js'
 import { withoutCopy } from '../../common/listeners.js'
-import { CHANGE, UNDO } from '../data/change.js'
+import { CHANGE, UNDO, jsonBytes } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { readParts, writeParts } from '../data/parts.js'
 import { toStorable } from '../data/scope.js'
@@ -19,8 +19,9 @@ import { IMPORT, META, clone, decode, getIn, isEmpty, pick, setIn } from '../dat
 import { foldUndos } from '../merge/fold-undos.js'
 import { canonical } from '../merge/identity.js'
 import { adopt, applyEdits, undoOf, withBases, withOrigins } from '../merge/merge-state.js'
-import { textEditsIn, typingIn } from '../merge/text-edits.js'
+import { textEditsIn } from '../merge/text-edits.js'
 import { TextUndo } from '../merge/text-undo.js'
+import { withoutNeighbors } from '../merge/undo-places.js'
 import { applyChange, invertChange } from '../patches/patch-change.js'
 import { createJudge } from './judge.js'
 
@@ -106,11 +107,11 @@ const createFolder = (committed) => {
   return {
     follow: (action, before, isOwn) => hasEdits(action) && texts.follow(action, before, isOwn),
     empty: ['dispatch', [{ type: CHANGE, label: UNDO, edits: [] }]],
-    mark([name, args], id, reverts) {
-      const change = args?.[0]
-      if (name !== 'dispatch' || !hasEdits(change)) return undefined
-      // An undo of typing merges with the text of others, so the judge need not correct it.
-      return [typingIn(change.edits) ? change : { ...change, id, ...(reverts && { reverts }) }]
+    canMark: ([name, args]) => name === 'dispatch' && hasEdits(args?.[0]),
+    mark([, [change]], ids, maxBytes) {
+      // The names of further neighbors must not make an undo too large.
+      const isLarge = change.label === UNDO && jsonBytes(change) > maxBytes / 2
+      return [{ ...change, ...ids, ...(isLarge && { edits: withoutNeighbors(change.edits) }) }]
     },
     needsFold: ([, [undo]]) => textEditsIn(undo.edits).length > 0,
     fold(inverses, state, maxBytes) {
