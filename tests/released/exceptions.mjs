@@ -334,6 +334,11 @@ export const EXCEPTIONS = {
           "bob.rejected], ['', [], [], []])",
           "bob.rejected.map(([code]) => code)], ['', [], [], ['SYNC_CONFLICT']])",
         ],
+        [
+          'node/merge-text-random',
+          'page.rejected.splice(0).sort()',
+          "page.rejected.splice(0).filter(([code]) => code !== 'SYNC_CONFLICT').sort()",
+        ],
       ],
     },
   ],
