@@ -191,6 +191,128 @@ describe('data that exceeds one change', () => {
     await adding
   })
 
+  it('arrives once if two devices load it, and the second calls add()', async (t) => {
+    const adding = []
+    const onUnshared = ({ add }) => adding.push(add())
+    const { ann, bob } = await begin(t, { onUnshared, maxActionBytes })
+    const cards = texts.map((text) => ({ text: text.slice(2) }))
+    await Promise.all([ann.load({ cards }), bob.load({ cards })])
+    await Promise.all(adding)
+    await settle(ann, bob)
+    assert.deepEqual([adding.length, bob.get().cards, bob.rejected], [1, cards, []])
+  })
+
+  for (const [what, data, remove, path] of [
+    ['an item', [{ id: 'col', items: notesOf(60) }], [], ['cards', 'col']],
+    ['a property', { col: { items: notesOf(60) } }, {}, ['cards', 'col']],
+  ])
+    it(`does not bring back ${what} that was deleted halfway, and reports it`, async (t) => {
+      let most = 30
+      const validate = (_change, _state, _performer, { cards }) =>
+        Object.values(cards).every(({ items }) => items.length <= most)
+      const options = { initial: { cards: remove }, merge: {}, validate, maxActionBytes }
+      const { ann, bob, offers } = await begin(t, options)
+      assert.equal(await ann.load({ cards: data }), false)
+      await settle(bob)
+      bob.set('cards', remove)
+      await settle(bob, ann)
+      most = Infinity
+      await offers[0].add()
+      await settle(ann, bob)
+      const dropped = [{ path, value: Object.values(data)[0] }]
+      assert.deepEqual(
+        [bob.get().cards, ann.rejected, await ann.load({})],
+        [remove, ['REJECTED', ['SYNC_CONFLICT', dropped]], true],
+      )
+    })
+
+  it('does not refill a positional list that was emptied halfway', async (t) => {
+    let most = 30
+    const validate = (_change, _state, _performer, { cards }) => cards.length <= most
+    const merge = { cards: { kind: 'positional' } }
+    const { ann, offers } = await begin(t, { merge, validate, maxActionBytes })
+    await ann.load({ cards: texts })
+    ann.set('cards', [])
+    most = Infinity
+    await offers[0].add()
+    const dropped = [{ path: ['cards'], value: texts }]
+    assert.deepEqual([ann.get().cards, ann.rejected.at(-1)], [[], ['SYNC_CONFLICT', dropped]])
+  })
+
+  const tableOf = (prefix) => {
+    const notes = notesOf(100, prefix)
+    const entities = Object.fromEntries(notes.map((note) => [note.id, note]))
+    return { ids: Object.keys(entities), entities }
+  }
+
+  it('comes from the same device for all keys', async (t) => {
+    const initial = { ids: [], entities: {}, one: '', two: '' }
+    const { ann, bob } = await begin(t, { initial, merge: {}, maxActionBytes })
+    const [first, second] = [tableOf('a'), tableOf('b')]
+    const strings = { one: '1'.repeat(15_000), two: '2'.repeat(15_000) }
+    const results = await Promise.all([ann.load({ ...first, ...strings }), bob.load(second)])
+    await settle(ann, bob)
+    assert.deepEqual([results, bob.get()], [[true, false], { ...first, ...strings }])
+  })
+
+  it('has no id without its record in any part', async (t) => {
+    const isWhole = ({ ids, entities }) => ids.every((id) => id in entities)
+    const validate = (_change, _state, _performer, next) => isWhole(next) && isWhole(next.inner)
+    const initial = { ids: [], entities: {}, inner: { ids: [], entities: {} } }
+    const { ann } = await begin(t, { initial, merge: {}, validate, maxActionBytes })
+    const data = { ...tableOf('a'), inner: tableOf('b') }
+    assert.deepEqual([await ann.load(data), ann.get()], [true, data])
+  })
+
+  const example = { id: 'example', text: 'Welcome' }
+  const withExample = { initial: { cards: [example] }, merge: {}, maxActionBytes }
+
+  it('keeps a default row when it fills a key', async (t) => {
+    const { ann } = await begin(t, withExample)
+    const cards = [...notesOf(60), example]
+    assert.deepEqual([await ann.load({ cards }), ann.get().cards], [true, cards])
+  })
+
+  it('does not bring back a deleted default row with add()', async (t) => {
+    const { ann, bob, offers } = await begin(t, withExample)
+    bob.set('cards', cardsOf('b'))
+    await settle(bob, ann)
+    await ann.load({ cards: [...notesOf(60), example] })
+    await offers[0].add()
+    assert.deepEqual(ann.get().cards, [{ id: 'b' }, ...notesOf(60)])
+  })
+
+  it('is not split or refused just under the limit', async (t) => {
+    const { ann, bob, offers } = await begin(t)
+    const text = 'x'.repeat(2 ** 20 - 300)
+    assert.equal(await ann.load({ title: text }), true)
+    add(ann, 'a')
+    await settle(ann, bob)
+    await bob.load({ cards: [{ id: 'b', text }] })
+    await offers[0].add()
+    assert.deepEqual([idsOf(bob), ann.rejected, bob.rejected], [['a', 'b'], [], []])
+  })
+
+  it('arrives at every size around the limit', async (t) => {
+    for (let length = 9800; length <= 10_000; length += 20) {
+      const { ann, bob, offers } = await begin(t, { maxActionBytes })
+      const [first, second] = [notesOf(2, 'a', length), notesOf(2, 'b', length)]
+      assert.deepEqual([await ann.load({ cards: first }), ann.rejected], [true, []])
+      await settle(bob)
+      await bob.load({ cards: second })
+      await offers[0].add()
+      assert.deepEqual([bob.get().cards, bob.rejected], [[...first, ...second], []])
+    }
+  })
+
+  it('names a key once if only the node finds its change too large', async (t) => {
+    const { ann, offers } = await begin(t, { maxActionBytes })
+    add(ann, 'a')
+    await ann.load({ cards: [{ id: 'b', text: 'x'.repeat(maxActionBytes - 150) }] })
+    await assert.rejects(offers[0].add(), { code: 'TOO_LARGE', message: /^`cards` cannot/ })
+    assert.deepEqual([idsOf(ann), ann.rejected], [['a'], ['TOO_LARGE']])
+  })
+
   for (const [what, cards] of [
     ['a long string', [...notesOf(5), ...notesOf(1, 'long', 30_000)]],
     ['a list of repeated strings', Array(60).fill(texts[0])],

@@ -56,6 +56,8 @@ import { UnsharedData } from './unshared.js'
 
 /** How long a disconnected node may take to finish its pending actions, in ms. */
 const CLOSE_DELAY = 10_000
+/** The label of a change that adds a device's data to the shared data. */
+const ADD = '@@conflux/add'
 
 /** @type {(a: Slices, b: Slices) => boolean} */
 const isIdentical = (a, b) => Object.keys(a).every((name) => Object.is(a[name], b[name]))
@@ -475,7 +477,7 @@ export class Connection {
    * @param {(shared: Slices) => [Slices, Dropped[]]} change
    * @param {{ label?: string, fits?: Fits }} [options]
    */
-  async editShared(change, { label = '@@conflux/add', fits } = {}) {
+  async editShared(change, { label = ADD, fits } = {}) {
     this.flush()
     if (this.closed || !this.node) throw fail('CLOSED', 'the store is disconnected')
     const state = withDefaults(provisionalOf(this.node), this.model.defaults)
@@ -485,7 +487,8 @@ export class Connection {
     )
     this.#paths.writer.show?.(state, before)
     const [values, dropped] = change(before)
-    const sending = this.#paths.write({ before, after: { ...before, ...values }, label }, fits)
+    const after = { ...before, ...values }
+    const sending = this.#paths.write({ before, after, label, isImport: true }, fits)
     this.diverge()
     if (!sending) return false
     await sending
@@ -531,6 +534,9 @@ export class Connection {
       error.code === 'OUTCOME_UNKNOWN' && this.closed && !this.node?.status().connected
     if (isStored && (INTERRUPTIONS.includes(error.code) || isKeptForOwner))
       this.#session?.scheduler.cancel()
+    // A document sends such data again in parts, or reports the key: see document-load.js.
+    else if (error.code === 'TOO_LARGE' && this.model.root && [ADD, LOAD].includes(action.label))
+      this.diverge()
     // A node on a server only renders, so its `UNSUPPORTED` errors are not rejections.
     else if (this.#hasState || error.code !== 'UNSUPPORTED') this.#reject(action, error)
   }

@@ -16,9 +16,10 @@ import { forgetUser, readLogin } from '../../common/login.js'
  * @property {{ owner: Partial<Stamp>, name: string, source: string }[]} loads The paths that a user
  *   has loaded on this device. Since that load, the app's own storage has only mirrored the shared
  *   data.
- * @property {{ owner: Partial<Stamp>, values: Slices, initial?: string[], sent?: Slices }[]} copies
+ * @property {{ owner: Partial<Stamp>, values: Slices, initial?: string[], sent?: Slices, won?: string[] }[]} copies
  *   See unshared.js. `initial` names the values that were the store's initial state. `sent` has the
- *   committed parts of a document's keys: see document-load.js.
+ *   committed parts of a document's keys, and `won` the keys that the copy has written first:
+ *   see document-load.js.
  * @property {boolean} [tracksInitial] Absent if the record was created by an earlier release, which
  *   did not list the initial state in `loads`.
  */

@@ -36,9 +36,9 @@
  * @property {import('../merge/unsaved-work.js').UnsavedWork} [unsaved] Only a document has this.
  */
 /**
- * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[] }} Dispatch The
- *   store's parts before and after a dispatch. If it stands for several dispatches, `between` has
- *   the intermediate states.
+ * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[], isImport?: boolean }} Dispatch
+ *   The store's parts before and after a dispatch. If it stands for several dispatches, `between`
+ *   has the intermediate states. With `isImport`, it adds data that a device has saved.
  */
 /**
  * @typedef {{

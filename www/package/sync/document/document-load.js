@@ -5,21 +5,21 @@
 // visit, until the app adds or discards it. Each value is imported only once, so that it cannot
 // bring back what users have deleted since.
 //
-// Data that fits into one change is sent as one. Otherwise each key is sent by itself, in parts
-// (large-values.js). The copy records the committed part of each key as `sent`.
+// Data that fits into one change is sent as one, and other data in parts (large-values.js). The copy
+// records the committed part of each key as `sent`, and the keys that it has written first as `won`.
 import { INTERRUPTIONS, call, fail } from '../../common/errors.js'
-import { hostOf } from '../../common/host-of.js'
+import { maxActionBytes } from '../../common/limits.js'
 import { StoreRecord } from '../connection/store-record.js'
 import { warnOfUnshared } from '../connection/unshared.js'
 import { CHANGE, LOAD, inAppTerms, jsonBytes } from '../data/change.js'
 import { Converter } from '../data/converter.js'
 import { defaultsOf, withDefaults } from '../data/defaults.js'
-import { enter, isEqual, toShared } from '../data/scope.js'
+import { isEqual, toShared } from '../data/scope.js'
 import { clone, own, pick } from '../data/values.js'
 import { fingerprint } from '../merge/identity.js'
 import { union } from '../merge/union.js'
 import { provisionalOf } from '../node/judge.js'
-import { sendNextPart } from './large-values.js'
+import { canBeSent, childrenOf, firstParts, sendNextPart } from './large-values.js'
 
 /** @import { AnyNode } from '../../api/context.js' */
 /** @import { Connection } from '../connection/connection.js' */
@@ -35,8 +35,6 @@ import { sendNextPart } from './large-values.js'
 
 /** How many loaded values are remembered, by their fingerprints. */
 const MAX_LOADS = 1000
-/** How much of the limit for a change its data may take. The rest is for its other fields. */
-const DATA_SHARE = 0.98
 
 export class DocumentLoad {
   #document
@@ -147,22 +145,21 @@ export class DocumentLoad {
    */
   async #review(stored) {
     const copy = { ...stored }
-    const [owner, mine] = [copy.owner, copy.values.doc]
+    const mine = copy.values.doc
     await this.#fill(copy)
     await this.#node.settled()
     // A node that has sent an earlier page's changes reconnects, and is `forming` again meanwhile.
     if (!['member', 'forming'].includes(this.#node.status().phase))
       throw fail('CLOSED', 'the document is closed')
-    const [shared, base] = [this.#withDefaults(provisionalOf(this.#node)), this.#baseOf(copy)]
-    /** @param {string} key */
-    const isShared = (key) =>
-      union(own(shared, key), mine[key], own(base, key), enter(this.#scope, key)).isContained
-    const keys = Object.keys(mine).filter((key) => !isShared(key))
+    const shared = this.#withDefaults(provisionalOf(this.#node))
+    const keys = Object.keys(mine).filter(
+      (key) => !this.#union(shared, pick(mine, [key]), copy).isContained,
+    )
     if (keys.length === 0) return this.#replace(copy).then(() => false)
     // Remove the shared keys from the copy. Otherwise a later visit would offer the items that
     // users have deleted from them since.
     const begun = Object.entries(copy.sent ?? {}).filter(([key]) => keys.includes(key))
-    const rest = { owner, values: { doc: pick(mine, keys) }, sent: Object.fromEntries(begun) }
+    const rest = { ...copy, values: { doc: pick(mine, keys) }, sent: Object.fromEntries(begun) }
     await this.#replace(copy, rest)
 
     const discard = () => this.#replace(rest)
@@ -175,19 +172,19 @@ export class DocumentLoad {
   }
 
   /**
-   * What `union` must not add from a copy: the defaults, and what has been committed before.
-   * @param {Copy} copy
+   * Adds values of a copy to the shared ones. A key that the copy has won never had its default, so
+   * it must get the default rows too.
+   * @type {(shared: Slices, values: Slices, copy: Copy) => ReturnType<typeof union>}
    */
-  #baseOf({ sent }) {
-    return { ...this.#withDefaults(), ...sent }
+  #union(shared, values, { sent, won }) {
+    const keys = Object.keys(values)
+    const others = keys.filter((key) => !won?.includes(key))
+    return union(pick(shared, keys), values, pick(this.#withDefaults(), others), this.#scope, sent)
   }
 
   get #limit() {
-    return Math.floor((hostOf(this.#node)?.maxBytes ?? Infinity) * DATA_SHARE)
+    return maxActionBytes(this.#node)
   }
-
-  /** @param {unknown} data */
-  #fits = (data) => jsonBytes(data) <= this.#limit
 
   /**
    * Records committed values. The next part does not wait for the write, or the page would show
@@ -200,45 +197,61 @@ export class DocumentLoad {
   }
 
   /**
-   * Sends the next part of one key, or reports that the key is too large and throws.
-   * @type {(copy: Copy, key: string, send: Send) => Promise<void>}
+   * Reports a key that cannot be sent, and returns the error.
+   * @type {(copy: Copy, key: string) => Error}
    */
-  async #sendNextPart(copy, key, send) {
-    if (!this.#record.isMine(copy)) throw fail('NOT_SENT', 'the user has changed during the import')
-    const value = copy.values.doc[key]
-    const root = { key, value, scope: enter(this.#scope, key) }
-    const error = await sendNextPart(root, own(copy.sent, key), this.#limit, (part) =>
-      send({ [key]: part }),
+  #rejectKey(copy, key) {
+    const error = fail(
+      'TOO_LARGE',
+      `\`${key}\` cannot be shared, because one of its values does not fit into a change of ${this.#limit} bytes and cannot be split: store that value as a file, or raise \`maxActionBytes\``,
     )
-    if (!error) return
-    this.#document.reject(error, { dropped: [{ path: [key], value }] })
-    throw error
+    this.#document.reject(error, { dropped: [{ path: [key], value: copy.values.doc[key] }] })
+    return error
   }
+
+  /** @param {Copy} copy */
+  #checkOwner(copy) {
+    if (!this.#record.isMine(copy)) throw fail('NOT_SENT', 'the user has changed during the import')
+  }
+
+  /**
+   * Whether a change with this data may fit. Only the node knows the exact size, so it can still
+   * answer `TOO_LARGE`.
+   * @param {unknown} data
+   */
+  #mayFit = (data) => jsonBytes(data) <= this.#limit
 
   /**
    * Adds what the document lacks of these keys. A key that fails does not stop the others.
    * @type {(copy: Copy, keys: string[], label?: string) => Promise<void>}
    */
   async #add(copy, keys, label) {
-    const mine = copy.values.doc
+    const mine = pick(copy.values.doc, keys)
     /** @type {Send} */
     const send = async (values) => {
-      const keys = Object.keys(values)
-      const base = pick(this.#baseOf(copy), keys)
       /** @type {Parameters<Connection['editShared']>[0]} */
       const combine = ({ doc }) => {
-        const { value, dropped } = union(pick(doc, keys), values, base, this.#scope)
+        const { value, dropped } = this.#union(doc, values, copy)
         return [{ doc: { ...doc, ...Object(value) } }, dropped]
       }
-      const isSent = await this.#connection.editShared(combine, { label, fits: this.#fits })
+      const isSent = await this.#connection
+        .editShared(combine, { label, fits: this.#mayFit })
+        .catch((error) => error.code !== 'TOO_LARGE' && Promise.reject(error))
       if (isSent) this.#noteSent(copy, values)
       return isSent
     }
-    if (await send(pick(mine, keys))) return
+    if (await send(mine)) return
     const errors = []
-    for (const key of keys) {
+    for (const root of childrenOf({ value: mine, scope: this.#scope })) {
+      const { key, value } = root
+      /** @param {unknown} part */
+      const sendPart = (part) => send({ [key]: part })
       try {
-        while (!isEqual(own(copy.sent, key), mine[key])) await this.#sendNextPart(copy, key, send)
+        while (!isEqual(own(copy.sent, key), value)) {
+          this.#checkOwner(copy)
+          if (!(await sendNextPart(root, own(copy.sent, key), this.#limit, sendPart)))
+            throw this.#rejectKey(copy, key)
+        }
       } catch (error) {
         errors.push(error)
       }
@@ -258,16 +271,23 @@ export class DocumentLoad {
       (key) => own(doc, key) === undefined && own(copy.sent, key) === undefined,
     )
     if (keys.length === 0 || this.#node.status().access === 'read') return
-    /** @type {Send} */
-    const claim = (values) => this.#claim(copy, values)
-    if (await claim(pick(mine, keys))) return
-    for (const key of keys) {
-      try {
-        await this.#sendNextPart(copy, key, claim)
-        if (own(copy.sent, key) !== undefined) await this.#add(copy, [key], LOAD)
-      } catch {
-        // `onRejected` has the error, and the key stays in the copy.
+    if (await this.#claim(copy, pick(mine, keys))) return
+    const [scope, limit] = [this.#scope, this.#limit]
+    const sendable = []
+    for (const root of childrenOf({ value: pick(mine, keys), scope })) {
+      if (canBeSent(root, limit)) sendable.push(root.key)
+      else this.#rejectKey(copy, root.key)
+    }
+    try {
+      for (const parts of firstParts(pick(mine, sendable), scope, limit)) {
+        this.#checkOwner(copy)
+        if (await this.#claim(copy, parts)) continue
+        for (const key of Object.keys(parts)) this.#rejectKey(copy, key)
       }
+      const won = keys.filter((key) => copy.won?.includes(key))
+      await this.#add(copy, won, LOAD)
+    } catch {
+      // `onRejected` has the error, and the key stays in the copy.
     }
   }
 
@@ -278,7 +298,7 @@ export class DocumentLoad {
    */
   async #claim(copy, values) {
     const defaults = defaultsOf(values, ['doc'])
-    if (!this.#fits(defaults)) return false
+    if (!this.#mayFit(defaults)) return false
     const change = { type: CHANGE, label: 'load', edits: [], defaults }
     try {
       /** @type {any} */
@@ -286,8 +306,10 @@ export class DocumentLoad {
       /** @type {(edit: Defaults[number]) => boolean} */
       const isOwn = ({ path, value }) => isEqual(value, values[path[1]])
       const won = /** @type {Defaults} */ (edits).filter(isOwn).map(({ path }) => path[1])
+      copy.won = [...(copy.won ?? []), ...won]
       this.#noteSent(copy, pick(values, won))
     } catch (/** @type {any} */ error) {
+      if (error.code === 'TOO_LARGE') return false
       if (!INTERRUPTIONS.includes(error.code))
         this.#document.reject(error, { dropped: defaultsOf(values) })
     }

@@ -1,17 +1,18 @@
 // Sends a value that is too large for one change as a series of growing parts. Each part contains
 // the previous one, so the last committed part is all that is needed to resume.
-import { fail } from '../../common/errors.js'
 import { jsonBytes } from '../data/change.js'
-import { enter, enterItem, idName, idOf, isEqual, isWhole, kindOf } from '../data/scope.js'
+import { enter, enterItem, idName, idOf, isEqual, isId, isWhole, kindOf } from '../data/scope.js'
 import { own } from '../data/values.js'
 
 /** @import { Scope } from '../data/scope.js' */
+/** @import { Slices } from '../data/values.js' */
 /**
  * @typedef {object} Piece A value, or a value inside it.
  * @property {any} value
  * @property {Scope} scope
  * @property {string} key Its key or index in its parent.
  * @property {Scope} [list] The scope of its parent, if that is a list.
+ * @property {boolean} [isRecord] Every part must have all its properties.
  */
 
 /**
@@ -19,16 +20,29 @@ import { own } from '../data/values.js'
  * record, because `validate` and the app's components expect them.
  */
 const MAX_FIELDS = 32
-/** A part that does not fit is tried again with half the size, down to this share of the limit. */
-const SMALLEST_SHARE = 1 / 256
+/** A part has half the size limit at first. If it does not fit, the next share is tried. */
+const SHARES = [2, 4, 8, 16, 32, 64, 128, 256].map((divisor) => 1 / divisor)
 
-/** @type {(piece: Piece) => Piece[]} */
-const childrenOf = ({ value, scope }) =>
-  Object.entries(value).map(([key, child]) =>
-    Array.isArray(value)
-      ? { key, value: child, scope: enterItem(scope, child, key), list: scope }
-      : { key, value: child, scope: enter(scope, key) },
-  )
+/** @param {Piece} piece */
+const isIdList = ({ value, scope }) =>
+  Array.isArray(value) && isId(value[0]) && idOf(value[0], scope) !== undefined
+
+/**
+ * The items or properties of a value, in the order of sending. Lists of ids come last, so that no
+ * page shows an id without its record.
+ * @type {(piece: { value: any, scope: Scope }) => Piece[]}
+ */
+export const childrenOf = ({ value, scope }) =>
+  Array.isArray(value)
+    ? value.map((item, i) => ({
+        key: `${i}`,
+        value: item,
+        scope: enterItem(scope, item, i),
+        list: scope,
+      }))
+    : Object.keys(value)
+        .map((key) => ({ key, value: value[key], scope: enter(scope, key) }))
+        .sort((a, b) => Number(isIdList(a)) - Number(isIdList(b)))
 
 /**
  * Whether `union` can put the piece together again. It finds an item by its id, and cannot tell a
@@ -42,18 +56,21 @@ const isDivisible = ({ value, scope, list }) => {
 }
 
 /** @type {(piece: Piece, limit: number) => boolean} */
-const canBeSent = (piece, limit) =>
+export const canBeSent = (piece, limit) =>
   jsonBytes(piece.value) <= limit ||
   (isDivisible(piece) && childrenOf(piece).every((child) => canBeSent(child, limit)))
 
 /**
- * Returns `sent` with about `budget` more bytes of the value, and always with at least one piece.
+ * Returns `sent` with about `budget` more bytes of the value. The first part may be empty, and each
+ * later one adds at least one piece.
  * @type {(root: Piece, sent: unknown, budget: number, limit: number) => unknown}
  */
 const nextPart = (root, sent, budget, limit) => {
   let left = budget
+  const mustGrow = sent !== undefined
   /** @param {Piece} piece */
-  const isSplit = (piece) => jsonBytes(piece.value) > budget && isDivisible(piece)
+  const isSplit = (piece) =>
+    (jsonBytes(piece.value) > budget || isIdList(piece)) && isDivisible(piece)
   /** @param {Piece[]} children */
   const areFields = (children) =>
     children.length <= MAX_FIELDS &&
@@ -68,38 +85,63 @@ const nextPart = (root, sent, budget, limit) => {
       return value
     }
     const [children, isList] = [childrenOf(piece), Array.isArray(value)]
-    const isRecord = !isList && areFields(children)
-    const entries = []
+    const isRecord = piece.isRecord ?? (!isList && areFields(children))
+    const parts = new Map()
     for (const child of children) {
       const { key } = child
       const earlier = isList ? sent?.[key] : own(sent, key)
       const isId = key === idName(scope) || key === idName(list)
       const isRequired = isRecord || isId || earlier !== undefined
       if (left < 0 && !isRequired) continue
-      const isFirst = left === budget
+      const isFirst = mustGrow && left === budget
       const part = grow(child, earlier)
-      if (left >= 0 || isRequired || isFirst) entries.push([key, part])
+      if (left >= 0 || isRequired || isFirst) parts.set(key, part)
     }
-    return isList ? entries.map(([, part]) => part) : Object.fromEntries(entries)
+    if (isList) return [...parts.values()]
+    const keys = Object.keys(value).filter((key) => parts.has(key))
+    return Object.fromEntries(keys.map((key) => [key, parts.get(key)]))
   }
   return grow(root, sent)
 }
 
 /**
+ * The first parts of several top-level keys, grouped into changes. Keys may refer to each other, so
+ * there is only one group, unless values that cannot be split need more.
+ * @type {(values: Slices, scope: Scope, limit: number) => Slices[]}
+ */
+export const firstParts = (values, scope, limit) => {
+  const root = { key: '', value: values, scope, isRecord: true }
+  const room = limit * SHARES[0]
+  let parts = values
+  for (const share of SHARES)
+    if (jsonBytes(parts) > room) parts = Object(nextPart(root, undefined, limit * share, limit))
+  const sizes = Object.keys(parts).map((key) => ({ key, size: jsonBytes([key, parts[key]]) }))
+  /** @type {Slices[]} */
+  const groups = []
+  let left = 0
+  for (const { key, size } of sizes.sort((a, b) => a.size - b.size)) {
+    if (size > left) {
+      groups.push({})
+      left = room
+    }
+    groups[groups.length - 1][key] = parts[key]
+    left -= size
+  }
+  return groups
+}
+
+/**
  * Sends as much as fits into one change of what a top-level key's value has beyond `sent`. Resolves
- * with an error, and sends nothing, if the value contains something that fits into no change.
+ * with `false`, and sends nothing, if the value contains something that fits into no change.
  * @param {Piece} root
  * @param {unknown} sent The last committed part, if any.
  * @param {number} limit In bytes.
  * @param {(part: unknown) => Promise<boolean>} send Resolves with `false` if the part does not fit.
  */
 export const sendNextPart = async (root, sent, limit, send) => {
-  if (await send(root.value)) return undefined
+  if (await send(root.value)) return true
   if (canBeSent(root, limit))
-    for (let budget = limit / 2; budget >= limit * SMALLEST_SHARE; budget /= 2)
-      if (await send(nextPart(root, sent, budget, limit))) return undefined
-  return fail(
-    'TOO_LARGE',
-    `\`${root.key}\` cannot be shared, because one of its values exceeds ${limit} bytes and cannot be split: store that value as a file, or raise \`maxActionBytes\``,
-  )
+    for (const share of SHARES)
+      if (await send(nextPart(root, sent, limit * share, limit))) return true
+  return false
 }

@@ -18,7 +18,7 @@ import { Cell } from './cell.js'
 import { Draft } from './draft.js'
 import { excerptOf } from './excerpt.js'
 import { idCounter } from './id-counts.js'
-import { fingerprint, idKey, isGlobal, nameOf } from './identity.js'
+import { deriveKeys, fingerprint, idKey, isGlobal, nameOf } from './identity.js'
 import { matchItems } from './matching.js'
 import { Moves } from './moves.js'
 import { Editor } from './operations.js'
@@ -37,6 +37,8 @@ import { classifyChange } from './slots.js'
  * @typedef {object} Context
  * @property {Draft} draft
  * @property {() => string} newKey
+ * @property {boolean} [isImport] New items get keys from their contents, so that two pages that
+ *   import the same item at once add it only once.
  * @property {Slices[]} [between] The store's values after each dispatch but the last.
  * @property {() => Draft} [stepwise] Returns the draft after the change's dispatches have been
  *   applied one by one. Its keys tell an edited item from a new one that has taken its place.
@@ -268,7 +270,7 @@ class Comparison {
         const itemScope = enterItem(scope, item, j)
         const shared = toShared(item, itemScope)
         const value = this.#moves?.without(shared, itemScope) ?? shared
-        previous = this.#context.keyAfter?.(path, previous) ?? keyFor(item)
+        previous = this.#context.keyAfter?.(path, previous) ?? keyFor(item, j)
         this.#edits.push({ op: 'add', path, items: [[previous, value]], ...place })
         this.arrivals.push({ value, scope: itemScope, list: scope, target: list })
         if (value !== shared) inner.push([value, j, new Cell(list, previous, value)])
@@ -280,10 +282,11 @@ class Comparison {
   /**
    * Returns a function that chooses the key of a new item: the item's id, or a generated key if it
    * has no id or another item uses that id.
-   * @type {(items: unknown[], all: unknown[], list: Cell, scope: Scope) => (item: unknown) => Id}
+   * @type {(items: unknown[], all: unknown[], list: Cell, scope: Scope) => (item: unknown, index: number) => Id}
    */
   #keysFor(items, all, list, scope) {
-    const { draft, newKey } = this.#context
+    const { draft, newKey, isImport } = this.#context
+    const derived = isImport ? deriveKeys(items, scope) : undefined
     /** @type {Map<Id | undefined, unknown[]> | undefined} */
     let byId
     /** @param {Id} id */
@@ -296,12 +299,12 @@ class Comparison {
       return byId.get(id)?.length === 1
     }
     const { path } = list
-    return (item) => {
-      const id = idKey(item, scope)
+    return (item, index) => {
+      const id = derived?.[index] ?? idKey(item, scope)
       const isFree =
         id !== undefined &&
         !list.item(id) &&
-        isOnlyItemWith(id) &&
+        (isImport || isOnlyItemWith(id)) &&
         !draft.findMoved([...path, [id]])
       return isFree ? id : newKey()
     }

@@ -27,6 +27,7 @@ import { UnsavedWork } from './unsaved-work.js'
 /** @import { Rules, Scope } from '../data/scope.js' */
 /** @import { Action, Slices } from '../data/values.js' */
 /** @import { Cell } from './cell.js' */
+/** @import { Context } from './compare.js' */
 /** @import { Change } from './merge-state.js' */
 /** @import { Edit, PackedEdit, SetEdit } from './operations.js' */
 /** @import { Describe, Input } from './text-writer.js' */
@@ -211,19 +212,20 @@ export class MergeWriter {
     }
   }
 
-  /** @type {(parts: Part[], before: Slices, after: Slices, between?: Slices[]) => Edit[]} */
-  #compare(parts, before, after, between) {
-    return compareParts(parts, before, after, { draft: this.#draft, newKey: this.#newKey, between })
+  /** @type {(parts: Part[], before: Slices, after: Slices, options?: Partial<Context>) => Edit[]} */
+  #compare(parts, before, after, options) {
+    const context = { draft: this.#draft, newKey: this.#newKey, ...options }
+    return compareParts(parts, before, after, context)
   }
 
   /** @type {Writer['write']} */
-  write(parts, { before, after, between }, { unwritten, fits, isGesture, ...link }) {
+  write(parts, { before, after, between, isImport }, { unwritten, fits, isGesture, ...link }) {
     const changed = parts.filter(({ name }) => !Object.is(before[name], after[name]))
     this.#align(changed, before, unwritten)
     /** @type {(edits: Edit[], draft: Draft, describe: Describe) => Edit[]} */
     const merging = (edits, draft, describe) =>
       hasTexts(this.#rules) ? withTextEdits(edits, draft, link, describe) : edits
-    const compared = this.#compare(parts, before, after, between)
+    const compared = this.#compare(parts, before, after, { between, isImport })
     const edits = merging(compared, this.#draft, newEdit(this.input))
     if (fits && !fits(joinRuns(edits))) return undefined
     for (const { name } of changed) this.#shown[name] = after[name]

@@ -23,6 +23,9 @@ import { valuesOf } from './unique-values.js'
  * @typedef {{ value: unknown, isContained: boolean, dropped: Dropped[] }} Union The combined value,
  *   and whether the shared value already contains all of the device's data.
  */
+/**
+ * @typedef {(shared: unknown[], mine: unknown[], initial: any, scope: Scope, sent: unknown[]) => Union} UniteLists
+ */
 
 /**
  * Passed in place of the defaults if the device's initial state may contain the user's data. Empty
@@ -45,13 +48,20 @@ const defaultAt = (initial, key) => {
 /** @type {(value: unknown, isContained: boolean) => Union} */
 const resultOf = (value, isContained) => ({ value, isContained, dropped: [] })
 
+/** @type {(shared: unknown, mine: unknown, scope: Scope) => Union} */
+const conflictOf = (shared, mine, scope) => ({
+  value: shared,
+  isContained: false,
+  dropped: [{ path: pathOf(scope), value: mine }],
+})
+
 /**
  * Puts the results for some properties or indexes into a copy of `shared`.
  * @type {(shared: any, parts: [Id, Union][]) => Union}
  */
 const assemble = (shared, parts) => {
   const value = map(shared, (part) => part)
-  for (const [key, part] of parts) value[key] = part.value
+  for (const [key, part] of parts) if (part.value !== undefined) value[key] = part.value
   return {
     value,
     isContained: parts.every(([, { isContained }]) => isContained),
@@ -79,8 +89,8 @@ const isOneRow = (initial, versions, dropped, isFixed) => {
   return isContainer(initial) && keepsTexts && !losesContent
 }
 
-/** @type {(shared: unknown[], mine: unknown[], defaults: unknown, scope: Scope) => Union} */
-const uniteKeyed = (shared, mine, defaults, scope) => {
+/** @type {UniteLists} */
+const uniteKeyed = (shared, mine, defaults, scope, sent) => {
   const initial = Array.isArray(defaults) ? defaults : []
   const isFixed =
     initial.length > 1 && [shared, mine].every(({ length }) => length === initial.length)
@@ -92,17 +102,18 @@ const uniteKeyed = (shared, mine, defaults, scope) => {
   const descendants = new Map(Array.from(sharedOrigins, (origin, i) => [origin, i]))
   const taken = new Set()
 
-  /** @type {(item: unknown, origin: number) => [number, Union] | undefined} */
-  const uniteDefaultRow = (item, origin) => {
+  /** @type {(item: unknown, j: number) => [number, Union] | undefined} */
+  const uniteDefaultRow = (item, j) => {
+    const origin = origins[j]
     const [i, id] = [descendants.get(origin), idOf(item, scope)]
     if (origin < 0 || i === undefined || idOf(shared[i], scope) !== id) return undefined
-    const result = union(shared[i], item, initial[origin], enterItem(scope, item, i))
+    const result = union(shared[i], item, initial[origin], enterItem(scope, item, i), sent[j])
     if (id === undefined && !isOneRow(initial[origin], [shared[i], item], result.dropped, isFixed))
       return undefined
     taken.add(i)
     return [i, result]
   }
-  const defaultRows = mine.map((item, j) => uniteDefaultRow(item, origins[j]))
+  const defaultRows = mine.map(uniteDefaultRow)
 
   let end = shared.length
   /** @type {(item: unknown, j: number) => [number, Union][]} */
@@ -113,29 +124,33 @@ const uniteKeyed = (shared, mine, defaults, scope) => {
     const equal = indexes.get(keyOf(item)) ?? []
     while (taken.has(equal[0])) equal.shift()
     const i = equal.shift()
+    if (i === undefined && j < sent.length)
+      return [[end, union(undefined, item, undefined, enterItem(scope, item, j), sent[j])]]
     if (i === undefined) return [[end++, resultOf(item, false)]]
     const inner = defaults === UNKNOWN_DEFAULTS ? defaults : undefined
-    return [[i, union(shared[i], item, inner, enterItem(scope, item, i))]]
+    return [[i, union(shared[i], item, inner, enterItem(scope, item, i), sent[j])]]
   }
   return assemble(shared, mine.flatMap(uniteItem))
 }
 
-/** @type {(shared: unknown[], mine: unknown[], initial: any, scope: Scope) => Union} */
-const uniteLists = (shared, mine, initial, scope) => {
+/** @type {UniteLists} */
+const uniteLists = (shared, mine, initial, scope, sent) => {
   const blank = initial === UNKNOWN_DEFAULTS ? mine.filter((item) => !isContainer(item)) : initial
   const hasSlots =
     Array.isArray(blank) &&
     blank.some(isFlag) &&
     [shared, mine].every(({ length }) => length === blank.length)
   if (scope.rule ? kindOf(scope) !== 'positional' : !hasSlots)
-    return uniteKeyed(shared, mine, initial, scope)
+    return uniteKeyed(shared, mine, initial, scope, sent)
+  // The remaining slots cannot follow slots that have been removed.
+  if (shared.length < sent.length) return conflictOf(shared, mine, scope)
   const end =
     mine.findLastIndex((item, i) => !isDefault(item, defaultAt(initial, i), enter(scope, i))) + 1
   /** @type {(item: unknown, i: number) => [number, Union]} */
   const uniteSlot = (item, i) => [
     i,
     i < shared.length
-      ? union(shared[i], item, defaultAt(initial, i), enter(scope, i))
+      ? union(shared[i], item, defaultAt(initial, i), enter(scope, i), sent[i])
       : resultOf(item, false),
   ]
   return assemble(shared, mine.slice(0, end).map(uniteSlot))
@@ -145,20 +160,31 @@ const uniteLists = (shared, mine, initial, scope) => {
  * Adds the device's value `mine` to the `shared` one. On either side, a value that still equals the
  * default counts as missing. If the two sides conflict, the shared value stays, and the device's
  * value is listed in `dropped`.
- * @type {(shared: any, mine: any, initial: any, scope: Scope) => Union}
+ *
+ * `sent` is the part of `mine` that has been added before, and its lists are prefixes of those in
+ * `mine`. It is not added again. If users have deleted a list or object that was sent in part, it
+ * stays deleted, and is listed in `dropped`.
+ * @type {(shared: any, mine: any, initial: any, scope: Scope, sent?: any) => Union}
  */
-export const union = (shared, mine, initial, scope) => {
-  if (isDefault(mine, initial, scope) || isEqual(mine, shared, scope)) return resultOf(shared, true)
+export const union = (shared, mine, initial, scope, sent) => {
+  if (isDefault(mine, initial, scope) || [shared, sent].some((it) => isEqual(mine, it, scope)))
+    return resultOf(shared, true)
   if (isSameKind(shared, mine) && !isWhole(shared, scope) && !isWhole(mine, scope)) {
-    if (Array.isArray(mine)) return uniteLists(shared, mine, initial, scope)
+    if (Array.isArray(mine)) return uniteLists(shared, mine, initial, scope, sent ?? [])
     /** @type {(key: string) => [string, Union]} */
     const uniteKey = (key) => [
       key,
-      union(own(shared, key), mine[key], defaultAt(initial, key), enter(scope, key)),
+      union(
+        own(shared, key),
+        mine[key],
+        defaultAt(initial, key),
+        enter(scope, key),
+        own(sent, key),
+      ),
     ]
     if (shared[idName(scope)] === mine[idName(scope)])
       return assemble(shared, sharedKeys(mine, scope).map(uniteKey))
   }
-  if (isDefault(shared, initial, scope)) return resultOf(mine, false)
-  return { value: shared, isContained: false, dropped: [{ path: pathOf(scope), value: mine }] }
+  if (sent === undefined && isDefault(shared, initial, scope)) return resultOf(mine, false)
+  return conflictOf(shared, mine, scope)
 }
