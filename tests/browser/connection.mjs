@@ -8,6 +8,8 @@ import net from 'node:net'
  * decides what happens to their WebSockets:
  *
  * - `'up'`: they work.
+ * - `'stalled'`: their data waits until the state changes.
+ * - `'deaf'`: the same, but only the data for the page.
  * - `'silent'`: they stay open, and all their data is lost, including the close.
  * - `'down'`: they are closed, and new ones fail.
  *
@@ -15,13 +17,20 @@ import net from 'node:net'
  */
 export const startConnection = async (t, origin) => {
   const [sockets, webSockets] = [new Set(), new Set()]
+  const toPages = new WeakSet()
   let state = 'up'
+
+  const throttle = (socket) =>
+    state === 'stalled' || (state === 'deaf' && toPages.has(socket))
+      ? socket.pause()
+      : socket.resume()
 
   const connect = (client, request) => {
     const isWebSocket = /^upgrade: websocket/im.test(request)
     if (isWebSocket && state === 'down') return client.destroy()
     const relay = net.connect({ host: '127.0.0.1', port: new URL(origin).port, noDelay: true })
-    const passes = () => !isWebSocket || state === 'up'
+    const passes = () => !isWebSocket || (state !== 'silent' && state !== 'down')
+    toPages.add(relay)
     for (const [from, to] of [
       [client, relay],
       [relay, client],
@@ -31,6 +40,7 @@ export const startConnection = async (t, origin) => {
       from.on('data', (data) => passes() && to.write(data))
       from.on('error', () => {})
       from.on('close', () => passes() && to.end())
+      if (isWebSocket) throttle(from)
     }
     if (passes()) relay.write(request)
   }
@@ -51,6 +61,7 @@ export const startConnection = async (t, origin) => {
       if (next === state) return
       if (next === 'down' || state === 'silent') for (const socket of webSockets) socket.destroy()
       state = next
+      for (const socket of webSockets) throttle(socket)
     },
   }
 }

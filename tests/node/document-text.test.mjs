@@ -1,4 +1,4 @@
-// Strings with the kind `text`. merge-text-random.test.mjs has the oracle.
+// Strings with the kind `text`. tests/checker has the oracle.
 import assert from 'node:assert/strict'
 import { describe, it } from 'node:test'
 import { concurrently, openDocuments, pausesOf } from './documents.mjs'

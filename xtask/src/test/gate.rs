@@ -47,6 +47,7 @@ pub(super) const FILES: &[&str] = &[
     "tests/node/document-unsaved.test.mjs",
     "tests/node/document-undo.test.mjs",
     "tests/relay/documents.test.mjs",
+    "tests/relay/nothing-vanishes.test.mjs",
     "tests/node/gestures.test.mjs",
     "tests/node/held-gesture.test.mjs",
     "tests/node/failing-stores.test.mjs",

@@ -46,7 +46,7 @@ const WINDOWED: &[&str] = &["engines/chromium.", "engines/rooms."];
 const OWN_STAGES: [&[&str]; 6] = [RELEASES, BUNDLERS, SITE, OPERATORS, SEARCHES, WINDOWED];
 
 // The full run repeats these with more seeds, more rounds or another browser.
-const SEEDS: [(&str, &str); 21] = [
+const SEEDS: [(&str, &str); 23] = [
     ("tests/core/", "1000"),
     ("sim/tests/clusters.", "2000"),
     ("sim/tests/rooms.", "2000"),
@@ -68,6 +68,8 @@ const SEEDS: [(&str, &str); 21] = [
     ("browser/app-life.", "5"),
     ("browser/files-faults.", "10"),
     ("relay/app-server-faults.", "10"),
+    ("relay/nothing-vanishes.", "200"),
+    ("browser/nothing-vanishes.", "30"),
 ];
 const IN_CHROMIUM: &[&str] = &["browser/crashes.", "browser/elastic.", "browser/tabs."];
 const IN_ALL_ENGINES: &[&str] = &[

@@ -1,0 +1,163 @@
+// Judges a run by this rule: each character typed into a text and each added item is saved, or handed
+// back to its author. Afterwards, only a deliberate removal takes it away.
+//
+// A run has `commits`, the room's saved states in order, and `events`, each of one `user`:
+// - `edit`: a step, with the marks that it `added` and `removed`, and the page `before` and `after`.
+// - `undo`: the same for an undo or redo, as the page showed it.
+// - `rejected`: a call of `onRejected`, with the `marks` that it handed back or `estimated`.
+// - `uncaught`: an exception in a browser's page, with its `stack`.
+import { isDeepStrictEqual } from 'node:util'
+import { format, placesOf } from './board.mjs'
+import { misplaced } from './order.mjs'
+
+/** Each disappearance of a mark. `chain` is the mark, and the items around it that went with it. */
+const findRemovals = (commits) =>
+  commits.slice(1).flatMap(({ user, parents }, index) => {
+    const old = commits[index].parents
+    const isGone = (mark) => old.has(mark) && !parents.has(mark)
+    const chainOf = (mark) => (isGone(mark) ? [mark, ...chainOf(old.get(mark))] : [])
+    return [...old.keys()]
+      .filter(isGone)
+      .map((mark) => ({ mark, user, index, chain: chainOf(mark) }))
+  })
+
+const touches = ({ added = [], removed = [] }, mark) => [...added, ...removed].includes(mark)
+
+/** A user's last event that added or removed a mark, and their events since. */
+const lastTouch = (events, user, mark) => {
+  const own = events.filter((event) => event.user === user)
+  const index = own.findLastIndex((event) => touches(event, mark))
+  return { last: own[index], since: own.slice(index + 1) }
+}
+
+const handsBack = (event, mark) => event.is === 'rejected' && event.marks.includes(mark)
+
+/** An undo acts on the server's state, so it can remove what its page does not show. */
+const mayRemoveUnseen = ({ is, before, after }, mark) =>
+  is === 'undo' && (isDeepStrictEqual(before, after) || !new Map(placesOf(after)).has(mark))
+
+function* diverged({ views, commits }) {
+  for (const [user, { shown, saved }] of Object.entries(views))
+    for (const [getter, state] of Object.entries({ get: shown, getState: saved }))
+      if (!isDeepStrictEqual(state, commits.at(-1).state))
+        yield `${user}'s ${getter}() has ${format(state)}`
+}
+
+function* duplicated({ commits }) {
+  for (const { state } of commits) {
+    const marks = placesOf(state).map(([mark]) => mark)
+    const twice = marks.find((mark, index) => marks.indexOf(mark) < index)
+    if (twice) return yield `${twice} is saved twice`
+  }
+}
+
+/** Written, not taken back by its author, and neither saved nor handed back. */
+function* unreported({ commits, events, authors }) {
+  for (const [mark, user] of authors) {
+    if (commits.some(({ parents }) => parents.has(mark))) continue
+    if (lastTouch(events, user, mark).last.removed.includes(mark)) continue
+    if (events.some((event) => event.user === user && handsBack(event, mark))) continue
+    yield `${user}'s ${mark} was neither saved nor handed back`
+  }
+}
+
+/** How many commits of a user can have removed an item, up to the user's last deletion of it. */
+const removalsUntilDeletion = (events, user, item) => {
+  const own = events.filter((event) => event.user === user)
+  const end = own.findLastIndex(({ is, removed }) => is === 'edit' && removed.includes(item))
+  const mayRemove = (event) => event.removed?.includes(item) || mayRemoveUnseen(event, item)
+  return own.slice(0, end + 1).filter(mayRemove).length
+}
+
+/** An undo or redo may take only its user's own marks, and those that the user had deleted before. */
+function* erasedByUndo({ removals, events, authors }) {
+  for (const { mark, user, index, chain } of removals) {
+    const earlier = (item) =>
+      removals.filter((it) => it.mark === item && it.user === user && it.index < index).length
+    if (authors.get(mark) === user || earlier(mark) > 0) continue
+    if (chain.some((item) => earlier(item) < removalsUntilDeletion(events, user, item))) continue
+    yield `${user} has erased ${authors.get(mark) ?? 'the board'}'s ${mark} without deleting it`
+  }
+}
+
+/** An item that comes back has all that went with it, also what its remover had not seen. */
+function* partlyRestored({ removals, commits }) {
+  for (const { mark, index, chain } of removals.filter(({ chain }) => chain.length > 1)) {
+    const back = commits.slice(index + 1).find(({ parents }) => parents.has(chain[1]))
+    if (back && !back.parents.has(mark)) yield `${back.user} restored ${chain[1]} without ${mark}`
+  }
+}
+
+/** Saved and gone, although the user who removed it never meant to, or has undone that. */
+function* vanished({ removals, events, commits }) {
+  for (const { mark, user, chain } of new Map(removals.map((it) => [it.mark, it])).values()) {
+    const isMeant = (item) => {
+      const { last, since } = lastTouch(events, user, item)
+      if (last?.removed.includes(item)) return true
+      return last && since.some((event) => handsBack(event, item) || mayRemoveUnseen(event, item))
+    }
+    if (!commits.at(-1).parents.has(mark) && !chain.some(isMeant))
+      yield `${mark} was saved, and is gone through a removal that ${user} did not make, or undid`
+  }
+}
+
+/** Still there, although a user has deleted it, was told nothing, and nobody has restored it. */
+function* survived({ removals, events, commits }) {
+  for (const mark of commits.at(-1).parents.keys()) {
+    if (removals.some((it) => it.mark === mark)) continue
+    for (const { user, after, before } of events.filter((it) => it.removed?.includes(mark))) {
+      const { last, since } = lastTouch(events, user, mark)
+      // What went only with its card or column may have been moved out of it.
+      const parent = new Map(placesOf(before)).get(mark)
+      if (parent !== 'board' && !new Map(placesOf(after)).has(parent)) continue
+      // An undo leaves an item that somebody else has edited.
+      if (last.after !== after || (last.is === 'undo' && mark.length > 1)) continue
+      if (since.some((event) => event.is === 'rejected' || mayRemoveUnseen(event, mark))) continue
+      yield `${user} has removed ${mark}, but it is still there`
+    }
+  }
+}
+
+/** No run is long enough for a text to forget its edits, unless its card is deleted and restored. */
+function* needlessEstimate({ events, removals }) {
+  for (const { user, estimated: [mark] = [] } of events) {
+    if (!mark || events.some((it) => it.user === user && it.estimated?.length === 0)) continue
+    const { step } = events.find(({ is, added }) => is === 'edit' && added.includes(mark)) ?? {}
+    if (!removals.some((it) => it.mark === step?.card)) yield `${user} got an estimate for ${mark}`
+  }
+}
+
+function* unusablePath({ events }) {
+  for (const { user, parts = [] } of events)
+    for (const { path } of parts) if (path.includes('*')) yield `${user} got ${path.join('.')}`
+}
+
+function* uncaught({ events }) {
+  for (const { is, stack } of events) if (is === 'uncaught') yield stack
+}
+
+const CHECKS = {
+  uncaught,
+  diverged,
+  duplicated,
+  unreported,
+  erasedByUndo,
+  partlyRestored,
+  vanished,
+  survived,
+  misplaced,
+  needlessEstimate,
+  unusablePath,
+}
+
+/** The run's faults, as `{ kind, message }`. */
+export const faultsOf = (run) => {
+  if (run.error) return [{ kind: 'error', message: run.error.stack }]
+  const commits = run.commits.map((it) => ({ ...it, parents: new Map(placesOf(it.state)) }))
+  const edits = run.events.filter(({ is }) => is === 'edit')
+  const authors = new Map(edits.flatMap(({ user, added }) => added.map((mark) => [mark, user])))
+  const facts = { ...run, commits, authors, removals: findRemovals(commits) }
+  return Object.entries(CHECKS).flatMap(([kind, check]) =>
+    [...check(facts)].map((message) => ({ kind, message })),
+  )
+}

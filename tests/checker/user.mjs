@@ -1,0 +1,114 @@
+// One user's page, in Node.js or in a browser. It takes steps, and reports what the user did and was
+// told. It uses only the public API.
+import { edited, marksIn, placesOf, rules } from './board.mjs'
+import { skipSecond } from './clock.mjs'
+
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms))
+const marksOf = (state) => placesOf(state).map(([mark]) => mark)
+
+/** The marks that a user saw come and go, and the state that they then saw. */
+const difference = (before, after) => {
+  const [old, now] = [marksOf(before), marksOf(after)]
+  const only = (marks, others) => marks.filter((mark) => !others.includes(mark))
+  return { added: only(now, old), removed: only(old, now), before, after }
+}
+
+/**
+ * `createField(board, path)` returns a bound field with `setSelectionRange`, `paste` and `unbind`.
+ * `report` gets the events that oracle.mjs describes.
+ */
+export const createUser = ({ createShared, createField, options, report }) => {
+  const onRejected = ({ code }, { dropped = [], unconfirmed = [], estimated = [], args }) => {
+    const parts = [...dropped, ...unconfirmed]
+    report({
+      is: 'rejected',
+      code,
+      parts,
+      marks: marksIn([parts.map(({ value }) => value), args]),
+      estimated: marksIn(estimated.map(({ value }) => value)),
+    })
+  }
+  const board = createShared({ ...rules, ...options, onRejected })
+  /** The running drag. Its `edits` count only once it is dropped. */
+  let hold
+  let focus
+
+  const typeInField = ({ card, at, erase = 0, text }) => {
+    if (focus?.card !== card) {
+      focus?.field.unbind()
+      focus = { card, field: createField(board, ['columns', '*', 'cards', card, 'text']) }
+    }
+    focus.field.setSelectionRange(at, at + erase)
+    focus.field.paste(text)
+  }
+
+  const edit = (step) => {
+    const before = board.get()
+    const after = edited(before, step)
+    if (!after || (step.by === 'field' && board.status().access === 'read')) return
+    const event = { is: 'edit', step, ...difference(before, after) }
+    if (hold && step.by !== 'method') hold.edits.push(event)
+    else report(event)
+    if (step.by === 'method') board.perform('edit', [step])
+    else if (step.by === 'field') typeInField(step)
+    else board.set(after)
+  }
+
+  const reverse = (step) => {
+    if (hold || !board.status()[step.do === 'undo' ? 'canUndo' : 'canRedo']) return
+    const before = board.get()
+    board[step.do]()
+    report({ is: 'undo', step, ...difference(before, board.get()) })
+  }
+
+  const commands = {
+    undo: reverse,
+    redo: reverse,
+    pause: skipSecond,
+    hold: () => (hold ??= { end: board.gesture({ hold: true }), edits: [] }),
+    drop() {
+      for (const event of hold?.edits ?? []) report(event)
+      hold = void hold?.end()
+    },
+    cancel: () => (hold = void hold?.end.cancel()),
+  }
+
+  /** Awaits something that needs the connection, and cuts the page's backoff short meanwhile. */
+  const online = async (start) => {
+    let isDone = false
+    const result = start().finally(() => (isDone = true))
+    for (let ms = 50; !isDone && !board.status().error; ms *= 2) {
+      if (!board.status().connected) {
+        skipSecond()
+        board.node.reconnect()
+      }
+      await Promise.race([result, sleep(ms)])
+    }
+    return result
+  }
+
+  return {
+    loaded: async () => void (await board.loaded()),
+    ready: () => board.ready(),
+    view: () => ({
+      shown: board.get(),
+      saved: board.getState(),
+      status: board.status(),
+      isHolding: Boolean(hold),
+    }),
+    /** Each step is an event handler of its own. */
+    async take(step) {
+      ;(commands[step.do] ?? edit)(step)
+      await sleep(0)
+    },
+    save: () => online(board.settled),
+    async catchUp() {
+      await online(() => board.node.read())
+      await sleep(0)
+    },
+    close() {
+      focus?.field.unbind()
+      return board.close()
+    },
+  }
+}
