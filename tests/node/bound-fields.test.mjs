@@ -143,7 +143,7 @@ describe('with read access', () => {
     assert.deepEqual([reader.get().cards, reader.rejected], [[{ id: 'a', draft: 'hi' }], []])
   })
 
-  it("a node's field refuses input", async (t) => {
+  it("a node's field takes input, and reports its rejection", async (t) => {
     const [judge, reader] = [undefined, 'read'].map((role) =>
       conflux({ ...app, channel: { name: 'memory', room: 'read-only-field', role } }),
     )
@@ -153,7 +153,7 @@ describe('with read access', () => {
     const field = new Field(reader)
     field.type('x')
     await settle({ node: reader })
-    assert.deepEqual([field.value, field.errors], ['plan', []])
+    assert.deepEqual([field.value, field.errors], ['plan', ['FORBIDDEN']])
   })
 })
 
@@ -194,7 +194,7 @@ describe('every id and key can be bound', () => {
       assert.deepEqual(bob.rejected, [])
     })
 
-  it('and `{ key: '*' }` is never another item, while the wildcard still searches', async (t) => {
+  it('and `{ key: ' * ' }` is never another item, while the wildcard still searches', async (t) => {
     warnings(t)
     const data = { signs: { '+': 'plus' }, items: [item('first')] }
     const { ann } = await open(t, data, { 'signs.*': TEXT })

@@ -1,5 +1,4 @@
 // A field's source for a `SharedText` in the state of a node, which the app's method edits.
-import { progressOf } from '../../common/host-of.js'
 import { maxActionBytes } from '../../common/limits.js'
 import { combineEdits, editOf, stepIn, withBase } from './edits.js'
 import { withHistory } from './spans.js'
@@ -26,10 +25,6 @@ export class NodeText {
 
   get onError() {
     return this.#options.onError
-  }
-
-  get isReadOnly() {
-    return progressOf(this.#options.node).access === 'read'
   }
 
   group() {

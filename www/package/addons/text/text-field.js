@@ -27,7 +27,7 @@ import { revise, splice, withHistory } from './spans.js'
  * @typedef {object} TextSource Where a field reads its text and sends its edits.
  * @property {() => Snapshot} read
  * @property {(callback: () => void) => () => void} subscribe
- * @property {boolean} isReadOnly The room would reject every edit.
+ * @property {boolean} [isReadOnly] The room would reject every edit.
  * @property {(replacement: Replacement, text: string, baseline: Baseline) => string | undefined} edit
  *   Sends a replacement in the text that the field shows. Returns the id of the edit that has it,
  *   or nothing if the text's item is missing.
@@ -111,7 +111,7 @@ class BoundField {
     listen(
       this.#field,
       {
-        isReadOnly: () => source.isReadOnly,
+        isReadOnly: () => Boolean(source.isReadOnly),
         input: (type) => this.#input(type),
         compose: (isComposing) => this.#compose(isComposing),
         remember: () => this.#remember(),
