@@ -28,7 +28,9 @@ const hasBetterState = (source, { index }) => {
   // After the Back button, the cached copy is often newer than the rendered state.
   const hasCaughtUp = phase !== 'forming' || lastApplied >= index
   const isOffline = reason !== null && reason !== CONNECTING
-  return hasState && (hasCaughtUp || isOffline || pending > 0)
+  // The remaining edits of a running handler are still based on the rendered state.
+  const inHandler = internalsOf(source)?.document.link?.pendingInHandler ?? 0
+  return hasState && (hasCaughtUp || isOffline || pending > inHandler)
 }
 
 /** @type {(source: AnyNode | Shared<any>, first: FirstView<unknown>) => boolean} */
@@ -74,8 +76,8 @@ const ofDocument = (shared, first) => {
     getState: () => (isLive(shared, first) ? shared.getState() : state),
     /** @type {(keyOrChanges: unknown, value?: unknown) => void} */
     set(keyOrChanges, value) {
-      // A pending edit ends the first view. The status counts the edit only after this turn, so
-      // `end` switches to the live state at once.
+      // A pending edit ends the first view, but only after its handler. `end` switches to the live
+      // state at once.
       const edited = { state, end: () => live.set(shared, true) }
       internals.set(keyOrChanges, value, isLive(shared, first) ? undefined : edited)
     },

@@ -8,8 +8,11 @@
 /**
  * @typedef {object} Internals
  * @property {SharedOptions<any>} options
- * @property {{ reject(error: ConfluxError, change: {}): void, isEditing?: boolean }} document The
- *   document, which all its handles share.
+ * @property {{
+ *   reject(error: ConfluxError, change: {}): void,
+ *   isEditing?: boolean,
+ *   link?: { pendingInHandler: number },
+ * }} document The document, which all its handles share.
  * @property {{ state: object, status: SharedStatus }} first What a server renders.
  * @property {{ view?: unknown }} [rendered] The first view of `withFirstView`.
  * @property {(keyOrChanges: unknown, value: unknown, firstView?: EditedFirstView) => void} set Like

@@ -245,10 +245,17 @@ export class DocumentLink {
     this.#connection.update()
   }
 
-  /** The edits of the running handler may be folded into a pending change, so they add none. */
+  get #unsaved() {
+    return this.host?.unsaved ?? this.node.status().pending
+  }
+
+  /** What the running handler adds to `pending`. Its edits may be folded into a pending change. */
+  get pendingInHandler() {
+    return Number(this.#connection.hasUnsent && this.#unsaved === 0)
+  }
+
   get #pending() {
-    const unsaved = this.host?.unsaved ?? this.node.status().pending
-    return unsaved || Number(this.#connection.hasUnsent)
+    return this.#unsaved + this.pendingInHandler
   }
 
   #updatePending = () => {
