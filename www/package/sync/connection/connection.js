@@ -277,7 +277,7 @@ export class Connection {
   }
 
   get unsaved() {
-    return this.#paths.writer.unsaved
+    return this.#paths.unsaved
   }
 
   /** Sends what the running handler has changed so far. */

@@ -170,6 +170,11 @@ export class SyncedPaths {
     this.#batch.dispatches.push(dispatch)
   }
 
+  /** Only a document has this. */
+  get unsaved() {
+    return this.writer instanceof MergeWriter ? this.writer.unsaved : undefined
+  }
+
   get hasUnsent() {
     return this.#batch !== undefined
   }
@@ -252,7 +257,7 @@ export class SyncedPaths {
         fits,
       })
     } catch (error) {
-      const dropped = this.writer.unsaved?.ofUnwritten(dispatch)
+      const dropped = this.unsaved?.ofUnwritten(dispatch)
       return this.#fail({ label, ...(dropped && { dropped }) }, error)
     }
     if (!written || written.names.length === 0) return written && Promise.resolve()

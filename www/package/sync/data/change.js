@@ -33,7 +33,6 @@
  *   this page's pending changes.
  * @property {(change: Action, send: (again: Written) => void) => Dropped[]} [recover] Sends the
  *   dropped parts again where that is possible, and returns the rest.
- * @property {import('../merge/unsaved-work.js').UnsavedWork} [unsaved] Only a document has this.
  */
 /**
  * @typedef {{ before: Slices, after: Slices, label: string, between?: Slices[], isImport?: boolean }} Dispatch
