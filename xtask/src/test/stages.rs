@@ -293,7 +293,7 @@ mod tests {
             let paths: Vec<_> = stage.tests.iter().map(|test| &test.path).collect();
             assert_eq!(paths, ["tests/node/api.test.mjs"]);
         }
-        assert!(matching(&all, &["node/api".into(), "nothing".into()]).is_err());
+        assert!(matching(&all, &["node/api".into(), "no-such-file".into()]).is_err());
         assert!(full(&all, &["nothing".into()]).is_err());
     }
 }
