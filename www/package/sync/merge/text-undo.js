@@ -29,7 +29,7 @@ const byText = (edits) => groupBy(textEditsIn(edits), ({ path }) => nameOf(path)
  * The log up to a later version of the text. It starts again if edits in between are unknown.
  * @type {(log: EditLog | undefined, history: TextHistory) => EditLog}
  */
-export const logUntil = (log, history) => {
+const logUntil = (log, history) => {
   if (!log) return { history, entries: entriesOf(history), undos: new Map() }
   const [{ revision, edits, text }, { undos }] = [log.history, log]
   if (history.revision === revision && history.text === text) return log
